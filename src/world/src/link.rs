@@ -2,7 +2,7 @@
 //! stream, and frames of one connection never overtake each other.
 //!
 //! Loss is what TCP makes of it. A frame counts as one segment. A lost segment is sent again after a retransmission timeout,
-//! which doubles each time, so a lossy link shows as delay; and as the connection delivers in order, what was sent later
+//! which doubles each time, over the link as it is then. So a lossy link shows as delay; and as the connection delivers in order, what was sent later
 //! waits as well (head-of-line blocking). Fast retransmission is left out: Kafka's requests and answers mostly travel alone,
 //! with nothing behind them that would provoke duplicate acknowledgements. After [`MAX_RETRANSMISSIONS`] the sender gives the
 //! connection up, as Linux does (`tcp_retries2`); the other end learns it when it sends next.
@@ -43,34 +43,46 @@ pub struct Link {
 pub(crate) enum Passage {
     /// It arrives after so many microseconds.
     Arrives(u64),
-    /// It never arrives; after so many microseconds its sender gives up.
-    GivenUp(u64),
+    /// It is lost. What becomes of it next depends on the link as it is then.
+    Lost(Retransmission),
+}
+
+/// What a sender does about a segment that is lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Retransmission {
+    /// So long it waits.
+    pub(crate) timeout_us: u64,
+    /// So often it will send it again, at most.
+    left: u32,
 }
 
 impl Link {
     /// Draws what becomes of a segment; `syn` asks for a connection.
     pub(crate) fn draw(&mut self, syn: bool) -> Passage {
-        let travel_us = self.latency_us + self.extra_us + self.rng.below(self.jitter_us + 1);
-        if self.loss_percent == 0 && self.lose_next == 0 {
+        let travel_us = self.travel_us();
+        if self.lose_next == 0 && !self.is_lost() {
             return Passage::Arrives(travel_us);
         }
-        let (first_us, most) = match syn {
-            true => (RTO_SYN_US, MAX_SYN_RETRANSMISSIONS),
-            false => (RTO_MIN_US + 2 * (self.latency_us + self.extra_us), MAX_RETRANSMISSIONS),
-        };
-        let (mut waited_us, mut timeout_us, mut sent_again) = (0, first_us.min(RTO_MAX_US), 0);
-        let mut lost = self.lose_next > 0 || self.is_lost();
         self.lose_next = self.lose_next.saturating_sub(1);
-        while lost {
-            waited_us += timeout_us;
-            if sent_again == most {
-                return Passage::GivenUp(waited_us);
-            }
-            sent_again += 1;
-            timeout_us = (2 * timeout_us).min(RTO_MAX_US);
-            lost = self.is_lost();
+        let (timeout_us, left) = match syn {
+            true => (RTO_SYN_US, MAX_SYN_RETRANSMISSIONS),
+            false => ((RTO_MIN_US + 2 * (self.latency_us + self.extra_us)).min(RTO_MAX_US), MAX_RETRANSMISSIONS),
+        };
+        match self.loss_percent {
+            0 => Passage::Arrives(timeout_us + travel_us),
+            _ => Passage::Lost(Retransmission { timeout_us, left }),
         }
-        Passage::Arrives(waited_us + travel_us)
+    }
+
+    /// Draws what becomes of a segment whose timeout is over; `None` if its sender gives up.
+    pub(crate) fn draw_again(&mut self, last: Retransmission) -> Option<Passage> {
+        let next =
+            Retransmission { timeout_us: (2 * last.timeout_us).min(RTO_MAX_US), left: last.left.checked_sub(1)? };
+        Some(if self.cut || self.is_lost() { Passage::Lost(next) } else { Passage::Arrives(self.travel_us()) })
+    }
+
+    fn travel_us(&mut self) -> u64 {
+        self.latency_us + self.extra_us + self.rng.below(self.jitter_us + 1)
     }
 
     fn is_lost(&mut self) -> bool {

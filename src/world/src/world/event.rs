@@ -1,7 +1,7 @@
 //! The events in the queue. Serves the world; invariant: an event that names something gone does nothing.
 
 use super::{World, network::Segment};
-use crate::{ConnectionId, FlushId, HostId, Input, Pid};
+use crate::{ConnectionId, FlushId, HostId, Input, Pid, link::Retransmission};
 
 /// Something that is due at a moment.
 #[derive(Clone, Debug)]
@@ -12,8 +12,8 @@ pub(super) enum Event {
     Wake { pid: Pid },
     /// A segment reaches the far end of its connection.
     Arrive { connection: ConnectionId, to_server: bool, segment: Segment },
-    /// An end of a connection has sent the same segment again and again and gives up.
-    GiveUp { connection: ConnectionId, sender_is_server: bool },
+    /// The timeout of a lost segment is over.
+    Retransmit { connection: ConnectionId, to_server: bool, number: u64, last: Retransmission },
     /// A flush reaches the disk.
     FlushDone { flush: FlushId },
     /// The operating system brings a host's dirty pages to the disk.
@@ -26,7 +26,9 @@ impl World {
             Event::Input { pid, input } => self.deliver(pid, input),
             Event::Wake { pid } => self.wake(pid),
             Event::Arrive { connection, to_server, segment } => self.arrive(connection, to_server, segment),
-            Event::GiveUp { connection, sender_is_server } => self.give_up(connection, sender_is_server),
+            Event::Retransmit { connection, to_server, number, last } => {
+                self.retransmit(connection, to_server, number, last)
+            }
             Event::FlushDone { flush } => self.flush_done(flush),
             Event::WriteBack { host } => {
                 let host = &mut self.hosts[host.0 as usize];

@@ -4,7 +4,7 @@
 //! does) and the sender is not told; a process that dies resets its connections; a host without power says nothing.
 
 use super::{World, event::Event};
-use crate::link::Passage;
+use crate::link::{Passage, Retransmission};
 use crate::{ConnectError, ConnectionId, HostId, Input, Link, Pid, Rng, Time, TraceEvent};
 use bytes::Bytes;
 use std::collections::VecDeque;
@@ -35,8 +35,19 @@ struct End {
     last_arrival: Time,
     /// Segments that a cut link holds back.
     held: VecDeque<Segment>,
-    /// A segment was lost once too often: nothing sent from here arrives any more.
-    given_up: bool,
+    /// A segment that is lost and all behind it, each with the time at which it is across, if it is.
+    waiting: VecDeque<(Segment, Option<Time>)>,
+    /// How many have waited there before: the number of the first one.
+    waited: u64,
+}
+
+impl End {
+    /// Nothing is sent again from here.
+    fn forget(&mut self) {
+        self.held.clear();
+        self.waited += self.waiting.len() as u64;
+        self.waiting.clear();
+    }
 }
 
 /// A connection; `client` opened it.
@@ -89,8 +100,15 @@ impl World {
     /// Asks for a connection to a port of `localhost`, for a program on the host `from`.
     pub(super) fn open(&mut self, pid: Pid, from: HostId, id: ConnectionId, port: u16) {
         let to = self.ports.get(&port).copied().unwrap_or(from);
-        let end =
-            |host, pid| End { host, pid, was: None, last_arrival: Time::ZERO, held: VecDeque::new(), given_up: false };
+        let end = |host, pid| End {
+            host,
+            pid,
+            was: None,
+            last_arrival: Time::ZERO,
+            held: VecDeque::new(),
+            waiting: VecDeque::new(),
+            waited: 0,
+        };
         let connection = Connection { port, client: end(from, Some(pid)), server: end(to, None), open: false };
         self.connections.insert(id, connection);
         self.transmit(id, true, Segment::Syn);
@@ -115,17 +133,13 @@ impl World {
         }
     }
 
-    /// Puts a segment on its link; the time it arrives, or `None` if it is held back.
+    /// Puts a segment on its link; the time it arrives, or `None` if that is not known yet.
     fn transmit(&mut self, id: ConnectionId, to_server: bool, segment: Segment) -> Option<Time> {
         let connection = self.connections.get(&id)?;
         let (sender, receiver) = match to_server {
             true => (&connection.client, &connection.server),
             false => (&connection.server, &connection.client),
         };
-        if sender.given_up {
-            // Behind a segment that will never arrive, nothing does.
-            return None;
-        }
         let (from, to) = (sender.host, receiver.host);
         let link = self.link(from, to);
         if link.cut {
@@ -135,15 +149,46 @@ impl World {
         let passage = link.draw(segment == Segment::Syn);
         let now = self.now;
         let sender = self.connections.get_mut(&id)?.end(!to_server);
-        let delay = match passage {
-            Passage::Arrives(delay) => delay,
-            Passage::GivenUp(after) => {
-                sender.given_up = true;
-                self.schedule(now + after, Event::GiveUp { connection: id, sender_is_server: !to_server });
-                return None;
+        match passage {
+            Passage::Arrives(delay) if sender.waiting.is_empty() => {
+                return self.bring(id, to_server, segment, now + delay);
             }
+            Passage::Arrives(delay) => sender.waiting.push_back((segment, Some(now + delay))),
+            Passage::Lost(last) => {
+                let number = sender.waited + sender.waiting.len() as u64;
+                sender.waiting.push_back((segment, None));
+                self.schedule(now + last.timeout_us, Event::Retransmit { connection: id, to_server, number, last });
+            }
+        }
+        None
+    }
+
+    /// Sends a lost segment again. With it arrives what has waited for it alone.
+    pub(super) fn retransmit(&mut self, id: ConnectionId, to_server: bool, number: u64, last: Retransmission) {
+        let Some(connection) = self.connections.get_mut(&id) else { return };
+        let (now, to, sender) = (self.now, connection.end(to_server).host, connection.end(!to_server));
+        let (from, Some(place)) = (sender.host, number.checked_sub(sender.waited)) else { return };
+        let delay = match self.link(from, to).draw_again(last) {
+            Some(Passage::Arrives(delay)) => delay,
+            Some(Passage::Lost(last)) => {
+                return self
+                    .schedule(now + last.timeout_us, Event::Retransmit { connection: id, to_server, number, last });
+            }
+            None => return self.give_up(id, !to_server),
         };
-        let at = (now + delay).max(sender.last_arrival);
+        let Some(sender) = self.connections.get_mut(&id).map(|connection| connection.end(!to_server)) else { return };
+        sender.waiting[place as usize].1 = Some(now + delay);
+        let across = sender.waiting.iter().take_while(|(_, at)| at.is_some()).count();
+        sender.waited += across as u64;
+        for (segment, at) in sender.waiting.drain(..across).collect::<Vec<_>>() {
+            self.bring(id, to_server, segment, at.unwrap_or(now));
+        }
+    }
+
+    /// A segment is across at this time; the time it arrives, behind those before it.
+    fn bring(&mut self, id: ConnectionId, to_server: bool, segment: Segment, at: Time) -> Option<Time> {
+        let sender = self.connections.get_mut(&id)?.end(!to_server);
+        let at = at.max(sender.last_arrival);
         sender.last_arrival = at;
         self.schedule(at, Event::Arrive { connection: id, to_server, segment });
         Some(at)
@@ -204,11 +249,11 @@ impl World {
     }
 
     /// The sender's TCP gives up: the program there sees its connection end, the other end knows nothing of it.
-    pub(super) fn give_up(&mut self, id: ConnectionId, sender_is_server: bool) {
+    fn give_up(&mut self, id: ConnectionId, sender_is_server: bool) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let open = connection.open;
         let sender = connection.end(sender_is_server);
-        sender.given_up = false;
+        sender.forget();
         let Some(pid) = sender.pid.take() else { return };
         if !open || connection.end(!sender_is_server).pid.is_none() {
             return self.closed_by_peer(id, pid);
@@ -260,7 +305,7 @@ impl World {
                 let end = connection.end(server);
                 if end.host == host {
                     end.pid = None;
-                    end.held.clear();
+                    end.forget();
                 }
             }
             connection.client.pid.is_some() || connection.server.pid.is_some()

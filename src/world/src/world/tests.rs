@@ -267,6 +267,20 @@ fn a_lossy_link_delays_and_keeps_the_order() {
 }
 
 #[test]
+fn a_link_that_is_well_again_carries_the_next_retransmission() {
+    for percent in [60, 90, 100] {
+        let mut b = bench(false);
+        let [server, laptop] = b.hosts;
+        let mut all = b.until_ms(50);
+        b.world.cause(&Fault::LossyLink { from: laptop, to: server, percent });
+        all += &b.until_ms(1_000);
+        b.world.cause(&Fault::LossyLink { from: laptop, to: server, percent: 0 });
+        all += &b.until_ms(1_950);
+        assert_eq!(all, "12345678901234567890", "{percent} %");
+    }
+}
+
+#[test]
 fn a_segment_lost_once_comes_after_the_retransmission_timeout() {
     let mut b = bench(false);
     let [server, laptop] = b.hosts;
