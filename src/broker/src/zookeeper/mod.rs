@@ -292,7 +292,7 @@ impl Broker {
     fn watch_tells(&mut self, cx: &mut Context<'_>, event: &WatchedEvent) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         if let Some(office) = &mut beside.office {
-            let next = office.mirror.watched(event);
+            let next = office.watched(event);
             beside.ask_all(&Errand::Mirrored, next);
         }
         match event.path.as_str() {

@@ -1,7 +1,7 @@
 //! The controller of the cluster, in the broker that was elected (`KafkaController`): one step at a time.
 //!
 //! Serves the node. Invariants: a step is in ZooKeeper before it is in the image, and in the image before a broker hears of it; each write
-//! holds only while the controller epoch is this one's. After a write that failed all is read anew.
+//! holds only while the controller epoch is this one's. After a write that failed all is read anew, but for which brokers it knew.
 
 use super::{
     BesideZooKeeper, Channels, Errand,
@@ -27,7 +27,7 @@ use ottla_wire::{
     zk::{self, ControlledShutdownResponse, RemainingPartition},
 };
 use ottla_world::{ConnectionId, Context, Time};
-use ottla_zookeeper::{Answer, Request, ZkError};
+use ottla_zookeeper::{Answer, Request, WatchedEvent, ZkError};
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
     sync::Arc,
@@ -87,6 +87,10 @@ pub(super) struct Office {
     epoch_version: i32,
     pub(super) mirror: Mirror,
     stage: Stage,
+    /// The brokers that it knew when it had to read all anew. One that has gone and come meanwhile may have lost the end of its log: it has to be seen going.
+    known: Vec<MetadataRecord>,
+    /// Neither mirror nor image has changed since they last asked for nothing.
+    is_content: bool,
     wishes: VecDeque<(Asker, Wish)>,
     step: Option<Step>,
     pub(super) orders: Channels<()>,
@@ -108,6 +112,8 @@ impl Office {
             epoch_version,
             mirror: Mirror::default(),
             stage: Stage::Nodes,
+            known: Vec::new(),
+            is_content: false,
             wishes: VecDeque::new(),
             step: None,
             orders: Channels::new(config.version, config.node_id),
@@ -142,8 +148,15 @@ impl Office {
         self.step.is_none() && self.mirror.is_settled()
     }
 
+    /// A watch tells; what to ask now.
+    pub(super) fn watched(&mut self, event: &WatchedEvent) -> Vec<Request> {
+        self.is_content = false;
+        self.mirror.watched(event)
+    }
+
     /// Settings that elections depend on.
     pub(super) fn learn(&mut self, now: Time, records: &[MetadataRecord]) {
+        self.is_content = false;
         if let Stage::Ready(controller) = &mut self.stage {
             for record in records.iter().filter(|record| matches!(record, MetadataRecord::Config(_))) {
                 controller.replay(now, self.offset, record);
@@ -159,6 +172,7 @@ impl Office {
                 records.push(MetadataRecord::RegisterBroker(node.registration(id, stat.czxid)));
             }
         }
+        records.extend(self.known.iter().cloned());
         for (name, (data, _)) in self.mirror.below(TOPICS) {
             let Some(TopicNode { id: Some(topic_id), partitions, adding, removing }) = TopicNode::from_json(data)
             else {
@@ -277,10 +291,13 @@ impl Broker {
             }
             Stage::Ready(controller) => {
                 let draw = || plan::topic_id(|| cx.rng().uuid_bytes());
-                if let Some(plan) = plan::next(controller, &office.mirror, draw) {
+                if !office.is_content
+                    && let Some(plan) = plan::next(controller, &office.mirror, draw)
+                {
                     self.begin_step(cx, office, plan, None);
                     return true;
                 }
+                office.is_content = true;
                 if let Some(topic_id) = plan::doomed(controller, &office.mirror, &office.doomed) {
                     let gone = [MetadataRecord::RemoveTopic { topic_id }];
                     let (before, mut after) = (controller.image().clone(), controller.image().as_ref().clone());
@@ -386,6 +403,7 @@ impl Broker {
     /// What was written counts: the image follows, brokers are told, who asked is answered.
     fn finish_step(&mut self, cx: &mut Context<'_>, office: &mut Office, step: Step) {
         let Stage::Ready(controller) = &mut office.stage else { return };
+        office.is_content = false;
         let before = controller.image().clone();
         if let Some(decision) = decision_of(&before, step.reason, &step.records) {
             cx.note(Fact::Decided(decision));
@@ -436,6 +454,7 @@ impl Broker {
         answer: Result<Answer, ZkError>,
     ) {
         let Some(mut office) = self.beside().and_then(|beside| beside.office.take()) else { return };
+        office.is_content = false;
         let mut is_over = false;
         match errand {
             Errand::Mirrored => {
@@ -481,7 +500,10 @@ impl Broker {
 
     /// A write failed: how far the step came stands in ZooKeeper.
     fn start_over(&mut self, cx: &mut Context<'_>, office: &mut Office, step: Step) {
-        office.stage = Stage::Nodes;
+        if let Stage::Ready(controller) = std::mem::replace(&mut office.stage, Stage::Nodes) {
+            office.known = controller.image().to_records();
+            office.known.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));
+        }
         let first = office.mirror.begin();
         self.beside().into_iter().for_each(|beside| {
             beside.forget_questions_of_office();

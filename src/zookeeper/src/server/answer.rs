@@ -115,6 +115,11 @@ impl Running {
         let Some(client) = self.clients.get_mut(&connection) else { return };
         // Another connection of the same session may have asked; its client has given up on the answer.
         let Some(asked) = client.queue.pop_front_if(|asked| asked.waits && asked.xid == txn.cxid) else { return };
+        // A server that was slow has taken up a connection that the client gave up long ago. Only by connecting again does the client get its
+        // session back (ZOOKEEPER-710).
+        if matches!(answer, Err(ZkError::SessionMoved)) {
+            return self.end(cx, Some(connection));
+        }
         self.answer(cx, connection, &asked, &answer);
         self.serve(cx, connection);
     }
