@@ -211,6 +211,10 @@ impl Consumer {
         let version = self.network.metadata.update_version;
         let is_fresh = |leading: &mut Leading| leading.after_update.is_none_or(|after| version > after);
         let Some(leading) = self.coordinator.leading.take_if(is_fresh) else { return };
+        if self.coordinator.state != MemberState::Completing {
+            // A heartbeat has found meanwhile that the group went on without it: there is no generation to assign for.
+            return self.join_again(cx, "UnknownMemberIdException", 0);
+        }
         let topics: BTreeSet<String> = leading.members.values().flat_map(|m| m.topics.iter().cloned()).collect();
         let counts = self.partition_counts(topics.iter());
         let assignment = leading.assignor.assign(&counts, &leading.members);
