@@ -186,6 +186,7 @@ impl Sum {
         all.acknowledged += tally.acknowledged;
         all.written += tally.written;
         all.delivered += tally.delivered;
+        all.unjudged += tally.unjudged;
         all.hash ^= tally.hash;
         self.slowest_heal = self.slowest_heal.max((tally.healed_ms, seed));
     }

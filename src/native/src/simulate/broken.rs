@@ -39,6 +39,8 @@ pub(crate) enum Broken {
     Metadata(String),
     #[error("replicas differ at rest: {0}")]
     Replicas(String),
+    #[error("a log can't be read: {0}")]
+    Unreadable(String),
     #[error("a client failed that should not: {0}")]
     Client(String),
     #[error("no progress: {0}")]
@@ -68,6 +70,7 @@ impl Broken {
             Broken::TwoLeaders(_) => "one leader an epoch",
             Broken::Metadata(_) => "metadata agreement",
             Broken::Replicas(_) => "replicas converge",
+            Broken::Unreadable(_) => "logs can be read",
             Broken::Client(_) => "clients fail for want of time only",
             Broken::Liveness(_) => "progress",
             Broken::Panic(_) => "the engine's own asserts",

@@ -162,6 +162,12 @@ fn report(sum: &Sum) {
         all.delivered,
     );
     println!("slowest to heal: {} ms (seed {}); hash {:016x}", sum.slowest_heal.0, sum.slowest_heal.1, all.hash);
+    if all.unjudged > 0 {
+        let runs = all.unjudged;
+        println!(
+            "in {runs} of them replicas stayed apart, which Kafka with ZooKeeper does not exclude: a leader lost power unseen"
+        );
+    }
     let runs = sum.passed + sum.failed.len() as u64;
     let per_second = runs * 100_000 / sum.millis.max(1);
     println!(

@@ -32,6 +32,8 @@ pub(super) struct Tally {
     pub(super) delivered: u64,
     /// How long the cluster took to heal, in milliseconds.
     pub(super) healed_ms: u64,
+    /// Runs that ended in a gap of that time's Kafka (`risk`): they were watched, and their end can't be judged.
+    pub(super) unjudged: u64,
     pub(super) hash: u64,
 }
 
@@ -73,14 +75,14 @@ impl<'a> Run<'a> {
         self.begin()?;
         self.under_faults()?;
         let healed_ms = match self.heal() {
-            Err(Broken::Liveness(_)) if self.stage.watch.may_differ_for_ever() => return Ok(self.tally(0, 0)),
+            Err(Broken::Liveness(_)) if self.stage.watch.may_differ_for_ever() => return Ok(self.unjudged(0)),
             healed => healed?,
         };
         self.drain()?;
         self.work()?;
         self.catch_up()?;
         let written = match verdict::judge(&self.stage) {
-            Err(Broken::Replicas(_)) if self.stage.watch.may_differ_for_ever() => 0,
+            Err(Broken::Replicas(_)) if self.stage.watch.may_differ_for_ever() => return Ok(self.unjudged(healed_ms)),
             written => written?,
         };
         Ok(self.tally(healed_ms, written))
@@ -274,6 +276,10 @@ impl<'a> Run<'a> {
         rest::come_to_rest(&mut self.stage, READ_LIMIT_MS)
     }
 
+    fn unjudged(&self, healed_ms: u64) -> Tally {
+        Tally { unjudged: 1, ..self.tally(healed_ms, 0) }
+    }
+
     fn tally(&self, healed_ms: u64, written: u64) -> Tally {
         let clients = self.stage.watch.clients();
         Tally {
@@ -285,6 +291,7 @@ impl<'a> Run<'a> {
             written,
             delivered: clients.consumers.values().map(|consumer| consumer.received.len() as u64).sum(),
             healed_ms,
+            unjudged: 0,
             hash: self.stage.lab.world().history_hash(),
         }
     }

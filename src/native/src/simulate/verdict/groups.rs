@@ -70,7 +70,7 @@ pub(super) fn keep_offsets(lab: &Lab, clients: &Clients) -> Result<(), Broken> {
         return Ok(());
     }
     for (partition, state) in &topic.partitions {
-        let broken = |error| Broken::Replicas(format!("{OFFSETS_TOPIC}-{partition} of {}: {error}", state.leader));
+        let broken = |error| Broken::Unreadable(format!("{OFFSETS_TOPIC}-{partition} of {}: {error}", state.leader));
         let mut records = replicas::records(lab, state.leader, (OFFSETS_TOPIC, *partition)).map_err(broken)?;
         // What was committed in a transaction counts from its marker on.
         records.retain(|entry| entry.fate.is_visible());

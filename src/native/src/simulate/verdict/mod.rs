@@ -158,7 +158,7 @@ impl Logs {
             // They are all the same.
             let Some(id) = state.replicas.first().copied() else { continue };
             let records = replicas::records(lab, id, (TOPIC, partition))
-                .map_err(|error| Broken::Replicas(format!("{TOPIC}-{partition} of broker {id}: {error}")))?;
+                .map_err(|error| Broken::Unreadable(format!("{TOPIC}-{partition} of broker {id}: {error}")))?;
             let mut seen = BTreeSet::new();
             let begins = records.iter().filter(|entry| seen.insert(entry.producer));
             late_begun.push(begins.filter(|entry| entry.sequence > 0).map(|entry| entry.producer).collect());

@@ -68,7 +68,7 @@ pub(super) fn are_copied_once(lab: &Lab, logs: &Logs) -> Result<(), Broken> {
         all.extend(logs.readable(partition, true).keys().map(|offset| (format!("{partition}@{offset}"), None)));
     }
     for (partition, state) in &copies.partitions {
-        let broken = |error| Broken::Replicas(format!("{COPIES}-{partition} of broker {}: {error}", state.leader));
+        let broken = |error| Broken::Unreadable(format!("{COPIES}-{partition} of broker {}: {error}", state.leader));
         let records = replicas::records(lab, state.leader, (COPIES, *partition)).map_err(broken)?;
         for entry in records.into_iter().filter(|entry| entry.fate.is_visible()) {
             let of = String::from_utf8_lossy(&entry.value.unwrap_or_default()).into_owned();
