@@ -6,6 +6,7 @@ pub mod calendar;
 pub mod catalogue;
 pub mod files;
 pub mod getopt;
+pub mod pad;
 pub mod program;
 pub mod script;
 pub mod sink;

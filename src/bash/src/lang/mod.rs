@@ -26,6 +26,7 @@ pub use ast::{
     Part, Pipeline, Place, Redirect, RedirectKind, Simple, Term, VariableUse, Word,
 };
 pub use braces::expand_braces;
+pub(crate) use braces::too_many_words;
 pub use glob::{fixed_length, has_glob, matches_glob};
 pub use layout::function_text;
 pub use parser::{parse, parse_at, text_word};

@@ -168,6 +168,9 @@ impl Shell {
         word: &Word,
         results: &mut Results<'_>,
     ) -> Result<Vec<String>, Stop> {
+        if let Some(refusal) = crate::lang::too_many_words(word) {
+            return Err(Stop::from(refusal.as_str()));
+        }
         let mut fields = Fields::default();
         let ifs = self.separators();
         // "$@" alone: as many words as there are arguments, even none.

@@ -29,7 +29,11 @@ pub fn nl(args: &[String]) -> Parsed<Nl> {
     if let Some(style) = args.value('b').filter(|style| !["a", "t", "n"].contains(style)) {
         return Err(Failure::new(1, format!("invalid body numbering style: {}", marked(style))));
     }
-    let width = number(&args, 'w', 6, "line number field width")?.clamp(1, MAX_WIDTH as i64) as usize;
+    let width = number(&args, 'w', 6, "line number field width")?;
+    if width > MAX_WIDTH as i64 {
+        return Err(Failure::new(1, super::beyond(MAX_WIDTH, "columns")));
+    }
+    let width = width.max(1) as usize;
     let (step, first) =
         (number(&args, 'i', 1, "line number increment")?, number(&args, 'v', 1, "starting line number")?);
     let files = std::mem::take(&mut args.operands);

@@ -7,6 +7,7 @@ use super::{
     format::Directive,
     io::Io,
 };
+use ottla_command::pad;
 
 /// How a piece of a row is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,6 +123,9 @@ fn number(args: &Args, letter: char, default: usize) -> Result<usize, String> {
     number.map(|n| n.saturating_mul(unit)).map_err(|_| format!("invalid -{letter} argument {}", marked(text)))
 }
 
+/// Bytes in a row, at most.
+const MAX_ROW: usize = 1 << 20;
+
 impl Dump {
     fn new(args: &Args, kinds: Vec<Kind>, address: Address) -> Result<Dump, String> {
         // Numbers of all kinds stand below the bytes they are made of.
@@ -129,10 +133,14 @@ impl Dump {
         let several = kinds.len() > 1;
         let wide = |kind: Kind| Kind { width: if several { each * kind.size } else { kind.width }, ..kind };
         let skip = number(args, if args.value('s').is_some() { 's' } else { 'j' }, 0)?;
+        let row = number(args, 'w', 16)?.max(1);
+        if row > MAX_ROW {
+            return Err(super::beyond(MAX_ROW, "bytes in a row"));
+        }
         Ok(Dump {
             kinds: kinds.into_iter().map(wide).collect(),
             address,
-            row: number(args, 'w', 16)?.max(1),
+            row,
             skip,
             left: number(args, if args.value('n').is_some() { 'n' } else { 'N' }, usize::MAX)?,
             all: args.has('v'),
@@ -301,7 +309,7 @@ impl Dump {
         for kind in &self.kinds {
             let cells: String = row.chunks(kind.size).map(|bytes| kind.shown(bytes)).collect();
             let full = self.row.div_ceil(kind.size) * kind.width;
-            let padded = if kind.text || self.hexdump { format!("{cells:<full$}") } else { cells };
+            let padded = if kind.text || self.hexdump { pad::left(&cells, full) } else { cells };
             let text = if kind.text { format!("  >{}<", letters(row)) } else { String::new() };
             io.line(format!("{before}{padded}{text}"));
             before = " ".repeat(before.len());

@@ -237,6 +237,8 @@ struct FilterProcess {
     /// Whether one of the files that failed is a directory.
     directory: bool,
     followed: Vec<Followed>,
+    /// Blocks that were read from `/dev/zero`.
+    zero_blocks: u32,
     wake: Option<Time>,
 }
 
@@ -279,6 +281,7 @@ fn process(
         failed: false,
         directory: false,
         followed: Vec::new(),
+        zero_blocks: 0,
         wake: None,
     };
     ready(process, true)
@@ -337,6 +340,9 @@ impl FilterProcess {
                 self.from_pipe = Some(pipe);
                 return None;
             }
+            if self.filter.as_ref().is_ok_and(|filter| filter.is_raw()) && name == "/dev/zero" {
+                return self.feed_zeros(io);
+            }
             if let Some(code) = self.read(io, &name) {
                 return Some(code);
             }
@@ -359,9 +365,6 @@ impl FilterProcess {
     }
 
     fn read(&mut self, io: &mut Io<'_, '_>, name: &str) -> Option<u8> {
-        if self.filter.as_ref().is_ok_and(|filter| filter.is_raw()) && name == "/dev/zero" {
-            return self.feed_zeros(io);
-        }
         let path = resolve(&self.cwd, name);
         let files = Files::of(io.cx);
         let filter = self.filter.as_mut().ok()?;
@@ -390,9 +393,16 @@ impl FilterProcess {
         self.feed(io, &data).or_else(|| self.flush(io))
     }
 
-    /// An endless file of zeros: read until the filter has enough, and at most so many.
+    /// An endless file of zeros, a block at a time: in between the filter can be ended, or lose its reader.
     fn feed_zeros(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
-        (0..MAX_ZERO_BLOCKS).find_map(|_| self.feed(io, &[0; 65_536]))
+        if self.zero_blocks == MAX_ZERO_BLOCKS {
+            io.error(super::beyond(MAX_ZERO_BLOCKS as usize / 16, "MiB of /dev/zero"));
+            self.failed = true;
+            return self.end(io);
+        }
+        self.zero_blocks += 1;
+        self.wake = Some(io.cx.now().plus_millis(1));
+        self.feed(io, &[0; 65_536])
     }
 
     fn look_again(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
@@ -497,6 +507,7 @@ impl Process for FilterProcess {
                 self.from_pipe = None;
                 self.flush(&mut io).or_else(|| self.proceed(&mut io))
             }
+            Input::Wake if self.zero_blocks > 0 => self.feed_zeros(&mut io),
             Input::Wake => self.look_again(&mut io),
             Input::Signal(Signal::Interrupt) => Some(130),
             Input::Signal(signal) => Some(128 + signal.number()),

@@ -2,9 +2,12 @@
 //! can't fill the memory.
 
 use super::real;
+use ottla_command::pad;
 
-/// Columns that a number or text may be made to fill, at most.
-const MAX_WIDTH: usize = 1000;
+/// Decimals of a number, at most, and the columns that it may be made to fill where nobody counts what is printed.
+pub const MAX_WIDTH: usize = 1000;
+/// Bytes that one `printf` may print: enough for a record that brokers find too large.
+pub const MAX_PRINTED: usize = 8 << 20;
 
 /// What stands between `%` and its letter, and the letter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,6 +19,8 @@ pub struct Directive {
     alternative: bool,
     width: usize,
     precision: Option<usize>,
+    /// The bound that width or precision was cut to.
+    cut_to: Option<usize>,
     /// What is to be printed: `d`, `s`, `f`, …
     pub letter: char,
 }
@@ -24,6 +29,11 @@ impl Directive {
     /// Reads what follows a `%`, and what is left of the text; `star` gives the number that a `*` stands for. `None` if the
     /// text ends before the letter.
     pub fn read<'a>(text: &'a str, star: &mut dyn FnMut() -> i64) -> Option<(Directive, &'a str)> {
+        Directive::read_up_to(MAX_WIDTH, text, star)
+    }
+
+    /// The same with another bound for the columns.
+    pub fn read_up_to<'a>(most: usize, text: &'a str, star: &mut dyn FnMut() -> i64) -> Option<(Directive, &'a str)> {
         let mut directive = Directive::default();
         let mut rest = text;
         while let Some(c) = rest.chars().next().filter(|c| "-+ 0#".contains(*c)) {
@@ -38,16 +48,30 @@ impl Directive {
         }
         let width = size(&mut rest, star);
         directive.left |= width < 0;
-        directive.width = bounded(width);
+        directive.width = directive.bounded(width, most);
+        let mut precision = -1;
         if let Some(after) = rest.strip_prefix('.') {
             rest = after;
-            let precision = size(&mut rest, star);
-            directive.precision = (precision >= 0).then(|| bounded(precision));
+            precision = size(&mut rest, star);
         }
         rest = rest.trim_start_matches(['l', 'h', 'z', 'j', 't', 'L']);
         let mut letters = rest.chars();
         directive.letter = letters.next()?;
+        let most = if directive.is_number() && !directive.is_whole() { MAX_WIDTH } else { most };
+        directive.precision = (precision >= 0).then(|| directive.bounded(precision, most));
         Some((directive, letters.as_str()))
+    }
+
+    fn bounded(&mut self, number: i64, most: usize) -> usize {
+        usize::try_from(number.unsigned_abs())
+            .ok()
+            .filter(|size| *size <= most)
+            .unwrap_or_else(|| *self.cut_to.insert(most))
+    }
+
+    /// What is said if it asks for more than there is room for.
+    pub fn refusal(&self) -> Option<String> {
+        self.cut_to.map(|most| super::beyond(most, "columns"))
     }
 
     /// Whether the letter asks for a number.
@@ -72,7 +96,7 @@ impl Directive {
     pub fn whole(&self, number: i128) -> String {
         let digits = |text: String| match self.precision {
             Some(0) if number == 0 => String::new(),
-            least => format!("{text:0>least$}", least = least.unwrap_or(1)),
+            least => pad::zeros(&text, least.unwrap_or(1)),
         };
         // Without a sign a negative number is what its 64 bits mean.
         let unsigned = number as u64;
@@ -122,19 +146,15 @@ impl Directive {
     fn fill(&self, text: String, zeros: bool) -> String {
         let width = self.width;
         if self.left {
-            return format!("{text:<width$}");
+            return pad::left(&text, width);
         }
         if !(self.zero && zeros) {
-            return format!("{text:>width$}");
+            return pad::right(&text, width);
         }
         let signs = usize::from(text.starts_with(['-', '+', ' ']));
         let (sign, digits) = text.split_at(signs);
-        format!("{sign}{digits:0>least$}", least = width.saturating_sub(signs))
+        [sign, &pad::zeros(digits, width.saturating_sub(signs))].concat()
     }
-}
-
-fn bounded(number: i64) -> usize {
-    usize::try_from(number.unsigned_abs()).unwrap_or(MAX_WIDTH).min(MAX_WIDTH)
 }
 
 fn size(rest: &mut &str, star: &mut dyn FnMut() -> i64) -> i64 {

@@ -5,6 +5,7 @@ use super::{
     filter::{Failure, Filter, Parsed},
     io::Io,
 };
+use ottla_command::pad;
 
 /// `tac`.
 #[derive(Clone, Debug)]
@@ -195,7 +196,7 @@ impl Filter for Column {
                 let cell = row.get(at).map_or("", String::as_str);
                 match at + 1 == widths.len() {
                     true => cell.to_owned(),
-                    false => format!("{cell:<width$}{}", self.between),
+                    false => pad::left(cell, *width) + &self.between,
                 }
             };
             io.line(widths.iter().enumerate().map(cell).collect::<String>());

@@ -273,3 +273,8 @@ fn script(call: &Invocation) -> Program {
     let (process, reads_stdin) = script_process(call);
     Program { process, reads_stdin, startup_us: STARTUP_US }
 }
+
+/// What is said at a bound that the real tool has not: nothing is cut short in silence.
+pub(crate) fn beyond(most: usize, what: &str) -> String {
+    format!("[ottla] more than {most} {what}: there is no room for that here")
+}

@@ -4,10 +4,11 @@ use super::{
     args::{self, Args, marked},
     curves,
     filter::{Failure, Filter, Parsed},
-    format::Directive,
+    format::{Directive, MAX_WIDTH},
     io::Io,
     real,
 };
+use ottla_command::pad;
 
 const UNITS: &str = "KMGTPEZY";
 
@@ -29,6 +30,11 @@ pub fn numfmt(args: &[String]) -> Parsed<Numfmt> {
             let option = if letter == 't' { "--to" } else { "--from" };
             return Err(Failure::new(1, format!("invalid argument {} for {}", marked(scale), marked(option))));
         }
+    }
+    let padding = args.value('p').and_then(|padding| padding.parse::<i64>().ok()).map_or(0, i64::unsigned_abs);
+    let format = args.value('F').and_then(|format| Directive::read(format.split_once('%')?.1, &mut || 0));
+    if padding > MAX_WIDTH as u64 || format.is_some_and(|(directive, _)| directive.refusal().is_some()) {
+        return Err(Failure::new(1, super::beyond(MAX_WIDTH, "columns")));
     }
     let header = args.value('H').map_or(0, |count| count.parse().unwrap_or(1));
     let numbers = std::mem::take(&mut args.operands);
@@ -134,12 +140,12 @@ impl Numfmt {
             let blanks = part.len() - word.len();
             let padding = self.args.value('p').and_then(|p| p.parse::<i64>().ok());
             *part = match padding {
-                Some(width @ 0..) => format!("{number:>width$}", width = width as usize),
-                Some(width) => format!("{number:<width$}", width = width.unsigned_abs() as usize),
+                Some(width @ 0..) => pad::right(&number, width as usize),
+                Some(width) => pad::left(&number, width.unsigned_abs() as usize),
                 // In a table numbers end where they did; one blank always stays.
                 None if delimiter.is_none() && blanks > 0 => {
                     let width = part.len() - 1;
-                    format!(" {number:>width$}")
+                    format!(" {}", pad::right(&number, width))
                 }
                 None => number,
             };

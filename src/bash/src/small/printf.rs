@@ -3,14 +3,11 @@
 
 use super::{
     escape::{self, push},
-    format::Directive,
+    format::{Directive, MAX_PRINTED},
     io::Io,
     real,
 };
 use ottla_command::{calendar::DateTime, program::Invocation};
-
-/// Bytes that one `printf` may print, about.
-const MAX_PRINTED: usize = 1 << 20;
 
 /// `echo` as a program of its own.
 pub fn echo_program(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
@@ -90,7 +87,7 @@ pub fn printf(format: &str, args: &[String], now_ms: i64) -> (Vec<u8>, Vec<Strin
     loop {
         let before = left.len();
         let goes_on = push_format(&mut out, &mut errors, format, &mut left, now_ms);
-        if !goes_on || left.len() == 0 || left.len() == before || out.len() > MAX_PRINTED {
+        if !goes_on || left.len() == 0 || left.len() == before {
             return (out, errors);
         }
     }
@@ -150,6 +147,10 @@ fn push_format(
     while let Some(at) = rest.find('%') {
         out.extend(escaped(&rest[..at], escape::PRINTF, "\"'?").0);
         rest = &rest[at + 1..];
+        if out.len() > MAX_PRINTED {
+            errors.push(super::beyond(MAX_PRINTED, "bytes"));
+            return false;
+        }
         if let Some(after) = rest.strip_prefix('%') {
             out.push(b'%');
             rest = after;
@@ -163,11 +164,15 @@ fn push_format(
             continue;
         }
         let mut star = || args.next().and_then(|arg| arg.parse().ok()).unwrap_or(0);
-        let Some((directive, after)) = Directive::read(rest, &mut star) else {
+        let Some((directive, after)) = Directive::read_up_to(MAX_PRINTED, rest, &mut star) else {
             errors.push("`%': missing format character".to_owned());
             return false;
         };
         rest = after;
+        if let Some(refusal) = directive.refusal() {
+            errors.push(refusal);
+            return false;
+        }
         if !directive.is_number() && !"sbcq".contains(directive.letter) {
             errors.push(format!("`{}': invalid format character", directive.letter));
             return false;

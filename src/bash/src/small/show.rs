@@ -4,7 +4,7 @@
 use super::{
     args::{marked, try_help},
     big::Big,
-    format::Directive,
+    format::{Directive, MAX_PRINTED},
     io::Io,
     moment::moment,
     once::args,
@@ -67,8 +67,9 @@ pub fn date(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     0
 }
 
-/// Numbers that `seq` prints, at most.
+/// Numbers that `seq` prints after the first, and bytes, at most.
 const MAX_NUMBERS: usize = 1_000_000;
+const MAX_BYTES: usize = 128 << 20;
 
 /// A number as typed, also `1e3`.
 fn number(text: &str) -> Option<Big> {
@@ -99,12 +100,12 @@ fn bounds(words: &[String]) -> Result<(Big, Big, Big), String> {
 }
 
 /// Numbers without decimals, which need no sums of any length; `None` if they are others.
-fn whole_numbers(first: &Big, step: &Big, last: &Big) -> Option<Vec<String>> {
+fn whole_numbers(first: &Big, step: &Big, last: &Big) -> Option<impl Iterator<Item = String> + use<>> {
     let small = |number: &Big| number.to_i64().filter(|n| number.scale == 0 && n.unsigned_abs() < 1 << 60);
     let (first, step, last) = (small(first)?, small(step)?, small(last)?);
-    let within = |n: &i64| if step > 0 { *n <= last } else { *n >= last };
-    let all = std::iter::successors(Some(first), |n| n.checked_add(step)).take_while(within);
-    Some(all.take(MAX_NUMBERS).map(|n| n.to_string()).collect())
+    let within = move |n: &i64| if step > 0 { *n <= last } else { *n >= last };
+    let all = std::iter::successors(Some(first), move |n| n.checked_add(step)).take_while(within);
+    Some(all.map(|n| n.to_string()))
 }
 
 /// How `-f` writes a number: what stands before it, the directive, and what stands behind it.
@@ -114,7 +115,8 @@ fn written(format: Option<&str>) -> Result<Written<'_>, String> {
     let Some(format) = format else { return Ok(None) };
     let no_directive = || format!("format {} has no % directive", marked(format));
     let (before, rest) = format.split_once('%').ok_or_else(no_directive)?;
-    let (directive, after) = Directive::read(rest, &mut || 0).ok_or_else(no_directive)?;
+    let (directive, after) = Directive::read_up_to(MAX_PRINTED, rest, &mut || 0).ok_or_else(no_directive)?;
+    directive.refusal().map_or(Ok(()), Err)?;
     match "efgEFG".contains(directive.letter) {
         true => Ok(Some((before, directive, after))),
         false => Err(format!("format {} has unknown %{} directive", marked(format), directive.letter)),
@@ -141,16 +143,14 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         }
     };
     if let (None, false, Some(texts)) = (&format, args.has('w'), whole_numbers(&first, &step, &last)) {
-        io.write(texts.join(args.value('s').unwrap_or("\n")).as_bytes());
-        io.write(if texts.is_empty() { b"" } else { b"\n" });
-        return 0;
+        return print_numbers(io, texts, args.value('s').unwrap_or("\n"));
     }
     // The last number says nothing of decimals.
     let places = words.iter().take(2.min(words.len().max(2) - 1)).filter_map(|w| number(w)).map(|n| n.scale).max();
     let places = places.unwrap_or(0);
     let up = step.order(&Big::default()).is_gt();
     let within = |n: &Big| if up { n.order(&last).is_le() } else { n.order(&last).is_ge() };
-    let all = std::iter::successors(Some(first.clone()), |n| n.plus(&step)).take_while(within).take(MAX_NUMBERS);
+    let all = std::iter::successors(Some(first.clone()), |n| n.plus(&step)).take_while(within);
     let width = if args.has('w') { fixed(&first, places).len().max(fixed(&last, places).len()) } else { 0 };
     let shown = |number: Big| match &format {
         Some((before, directive, after)) => {
@@ -163,11 +163,24 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             format!("{sign}{digits:0>least$}", least = width.saturating_sub(sign.len()))
         }
     };
-    let texts: Vec<String> = all.map(shown).collect();
-    if !texts.is_empty() {
-        io.line(texts.join(args.value('s').unwrap_or("\n")));
+    print_numbers(io, all.map(shown), args.value('s').unwrap_or("\n"))
+}
+
+fn print_numbers(io: &mut Io<'_, '_>, texts: impl Iterator<Item = String>, between: &str) -> u8 {
+    let (mut bytes, mut code) = (0, 0);
+    for (nth, text) in texts.enumerate() {
+        if nth > MAX_NUMBERS || bytes > MAX_BYTES {
+            let (most, what) = if nth > MAX_NUMBERS { (MAX_NUMBERS, "numbers") } else { (MAX_BYTES, "bytes") };
+            io.error(super::beyond(most, what));
+            code = 1;
+            break;
+        }
+        io.write(if nth > 0 { between.as_bytes() } else { b"" });
+        io.write(text.as_bytes());
+        bytes += between.len() + text.len();
     }
-    0
+    io.write(if bytes > 0 { b"\n" } else { b"" });
+    code
 }
 
 /// The last part of a path.

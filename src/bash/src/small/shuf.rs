@@ -28,9 +28,12 @@ pub fn shuf(args: &[String]) -> Parsed<Shuf> {
     }
     if let Some(range) = args.value('i') {
         let numbers = range.split_once('-').and_then(|(a, b)| Some((a.parse::<u64>().ok()?, b.parse::<u64>().ok()?)));
-        let numbers = numbers.filter(|(first, last)| first <= last && last - first < MAX_NUMBERS);
+        let numbers = numbers.filter(|(first, last)| first <= last);
         let (first, last) =
             numbers.ok_or_else(|| Failure::new(1, format!("invalid input range: {}", marked(range))))?;
+        if last - first >= MAX_NUMBERS {
+            return Err(Failure::new(1, super::beyond(MAX_NUMBERS as usize, "numbers")));
+        }
         lines = (first..=last).map(|number| number.to_string().into_bytes()).collect();
     }
     if args.value('n').is_some_and(|count| count.parse::<usize>().is_err()) {
@@ -53,6 +56,10 @@ impl Filter for Shuf {
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         let count = self.args.value('n').and_then(|n| n.parse().ok()).unwrap_or(usize::MAX);
         let repeats = self.args.has('r') && !self.lines.is_empty();
+        if repeats && self.args.value('n').is_some() && count > MAX_NUMBERS as usize {
+            io.error(super::beyond(MAX_NUMBERS as usize, "lines"));
+            return 1;
+        }
         for _ in 0..if repeats { count.min(MAX_NUMBERS as usize) } else { count.min(self.lines.len()) } {
             let at = io.cx.rng().below(self.lines.len() as u64) as usize;
             let line = if repeats { self.lines[at].clone() } else { self.lines.swap_remove(at) };

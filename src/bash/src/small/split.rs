@@ -98,18 +98,22 @@ impl Filter for Split {
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         let data = std::mem::take(&mut self.data);
         let pieces: Vec<Vec<u8>> = match self.by {
-            By::Bytes(size) => data.chunks(size).map(<[u8]>::to_vec).collect(),
+            By::Bytes(size) => data.chunks(size).take(MAX_PIECES + 1).map(<[u8]>::to_vec).collect(),
             By::Parts(parts) => {
                 let size = data.len() / parts;
                 let end = |at: usize| if at + 1 == parts { data.len() } else { (at + 1) * size };
-                (0..parts.min(MAX_PIECES)).map(|at| data[at * size..end(at)].to_vec()).collect()
+                (0..parts.min(MAX_PIECES + 1)).map(|at| data[at * size..end(at)].to_vec()).collect()
             }
             By::Lines(lines) => {
                 let all: Vec<&[u8]> = data.split_inclusive(|byte| *byte == b'\n').collect();
                 all.chunks(lines).map(<[&[u8]]>::concat).collect()
             }
         };
-        for (at, piece) in pieces.into_iter().take(MAX_PIECES).enumerate() {
+        if pieces.len() > MAX_PIECES {
+            io.error(super::beyond(MAX_PIECES, "files"));
+            return 1;
+        }
+        for (at, piece) in pieces.into_iter().enumerate() {
             let name = self.name(at);
             if let Err(error) = io.cx.disk().replace(&resolve(&self.cwd, &name), &piece) {
                 io.error(format!("{name}: {error}"));

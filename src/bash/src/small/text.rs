@@ -68,7 +68,7 @@ impl Filter for Cat {
                     b'\r' if self.ends && line.get(at + 1) == Some(&b'\n') => out.extend(b"^M"),
                     b'\t' if self.tabs => out.extend(b"^I"),
                     b'\t' | b'\n' => out.push(*byte),
-                    other if self.others => out.extend(visible(*other).bytes()),
+                    other if self.others => show(*other, &mut out),
                     other => out.push(*other),
                 }
             }
@@ -82,13 +82,14 @@ impl Filter for Cat {
     }
 }
 
-/// A byte as `cat -v` shows it.
-fn visible(byte: u8) -> String {
-    match byte {
-        128.. => format!("M-{}", visible(byte - 128)),
-        127 => "^?".to_owned(),
-        ..32 => format!("^{}", char::from(byte + 64)),
-        _ => char::from(byte).to_string(),
+/// Adds a byte as `cat -v` shows it.
+fn show(byte: u8, out: &mut Vec<u8>) {
+    if byte >= 128 {
+        out.extend(b"M-");
+    }
+    match byte & 127 {
+        control @ (..32 | 127) => out.extend([b'^', control ^ 64]),
+        letter => out.push(letter),
     }
 }
 

@@ -40,6 +40,10 @@ pub fn start(invocation: &Invocation) -> Program {
 /// Runs that are planned, at most.
 const MAX_RUNS: usize = 10_000;
 
+fn has_room(runs: usize) -> Result<(), String> {
+    if runs > MAX_RUNS { Err(super::beyond(MAX_RUNS, "commands")) } else { Ok(()) }
+}
+
 /// The words of the input: quotes and backslashes keep blanks, as in the original.
 fn words(input: &str) -> Result<Vec<String>, String> {
     let mut words = Vec::new();
@@ -90,7 +94,8 @@ impl Xargs {
             None => Ok(None),
         };
         if let Some(mark) = args.value('I').filter(|mark| !mark.is_empty()) {
-            let lines = input.lines().filter(|l| !l.is_empty()).take(MAX_RUNS);
+            let lines = input.lines().filter(|l| !l.is_empty());
+            has_room(lines.clone().count())?;
             self.runs = lines.map(|line| run(fixed.iter().map(|a| a.replace(mark, line)).collect())).collect();
             return Ok(());
         }
@@ -111,8 +116,8 @@ impl Xargs {
             (None, None) if words.is_empty() => Vec::new(),
             (None, None) => vec![words],
         };
-        let runs = chunks.into_iter().take(MAX_RUNS);
-        self.runs = runs.map(|chunk| run([fixed.as_slice(), &chunk].concat())).collect();
+        has_room(chunks.len())?;
+        self.runs = chunks.into_iter().map(|chunk| run([fixed.as_slice(), &chunk].concat())).collect();
         if self.runs.is_empty() && !args.has('r') {
             self.runs = VecDeque::from([run(fixed)]);
         }

@@ -3,7 +3,7 @@
 
 use super::throwable::throwable;
 use ottla_client::JavaError;
-use ottla_command::calendar::DateTime;
+use ottla_command::{calendar::DateTime, pad};
 
 /// A moment in this pattern.
 ///
@@ -49,7 +49,7 @@ pub fn format_date(pattern: &str, wall_ms: i64) -> Result<String, JavaError> {
                 continue;
             }
         };
-        out.push_str(&format!("{number:0width$}"));
+        out.push_str(&pad::zeros(&number.to_string(), width));
     }
     Ok(out)
 }

@@ -3,6 +3,7 @@
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::java::{Kind, OptionSpec, Parsed, VERSION, flag, invalid_with, required_arg};
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
+use ottla_command::pad;
 use std::collections::BTreeMap;
 
 /// The options.
@@ -124,9 +125,9 @@ impl AdminCommand for Groups {
                 let rows: Vec<[String; 3]> = rows.collect();
                 // All columns are as wide as the widest cell of any.
                 let width = rows.iter().flatten().map(|cell| cell.chars().count()).max().unwrap_or(0).max(20);
-                io.tool.println(format!("{:<width$} {:<width$} {:<width$}", "GROUP", "TYPE", "PROTOCOL"));
+                io.tool.println(["GROUP", "TYPE", "PROTOCOL"].map(|cell| pad::left(cell, width)).join(" "));
                 for [group, kind, protocol] in rows {
-                    io.tool.println(format!("{group:<width$} {kind:<width$} {protocol:<width$} "));
+                    io.tool.println([group, kind, protocol].map(|cell| pad::left(&cell, width) + " ").concat());
                 }
                 Step::Exit(0)
             }

@@ -6,7 +6,11 @@ use super::{
     value::Value,
     waits::{Answer, Ask},
 };
-use crate::small::{curves, format::Directive, real};
+use crate::small::{
+    curves,
+    format::{Directive, MAX_PRINTED},
+    real,
+};
 use ottla_command::calendar::DateTime;
 
 /// Each function with the fewest and the most arguments it takes.
@@ -175,6 +179,7 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
         }
         _ => {
             let (text, wrong) = format(machine, &text, &values[1..]);
+            machine.charge(text.len())?;
             match wrong {
                 Some(what) => return Err(machine.run_time(format!("{what} passed to sprintf"))),
                 None => Value::Text(text),
@@ -251,11 +256,14 @@ pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Opt
             continue;
         }
         let mut star = || left.next().map_or(0, Value::whole);
-        let Some((directive, after)) = Directive::read(rest, &mut star) else {
+        let Some((directive, after)) = Directive::read_up_to(MAX_PRINTED, rest, &mut star) else {
             out.push('%');
             return (out + rest, None);
         };
         rest = after;
+        if directive.refusal().is_some() || out.len() > MAX_PRINTED {
+            return (out, Some("[ottla] more columns than there is room for here"));
+        }
         let Some(value) = left.next() else { return (out, Some("not enough arguments")) };
         match (directive.letter, value) {
             ('c', Value::Number(number)) => {

@@ -29,7 +29,7 @@ pub fn program(text: &str, variables: &[String]) -> std::result::Result<Program,
     let mut parser = Parser::new(text, variables);
     let read = parser.whole();
     read.map(|main| Program { main, functions: parser.known, reads: parser.reads }).map_err(|(message, at)| {
-        let before = &text[..at.min(text.len())];
+        let before = &text[..text.floor_char_boundary(at)];
         let start = before.rfind('\n').map_or(0, |at| at + 1);
         let line = text[start..].lines().next().unwrap_or_default();
         let pad = " ".repeat(before.len() - start);

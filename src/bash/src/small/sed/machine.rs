@@ -62,11 +62,13 @@ pub struct Machine {
     code: Option<u8>,
 }
 
-fn join(first: &mut Vec<u8>, second: &[u8]) {
-    if first.len() + second.len() < MAX_HOLD {
-        first.push(b'\n');
-        first.extend_from_slice(second);
+fn join(first: &mut Vec<u8>, second: &[u8]) -> Result<(), String> {
+    if first.len() + second.len() >= MAX_HOLD {
+        return Err(crate::small::beyond(MAX_HOLD, "bytes held"));
     }
+    first.push(b'\n');
+    first.extend_from_slice(second);
+    Ok(())
 }
 
 fn first_line(line: &[u8]) -> &[u8] {
@@ -359,9 +361,9 @@ impl Machine {
             Action::Write(name) => self.write_file(io, name, line),
             Action::WriteFirst(name) => self.write_file(io, name, first_line(line)),
             Action::Hold { add: false } => self.hold.clone_from(line),
-            Action::Hold { add: true } => join(&mut self.hold, line),
+            Action::Hold { add: true } => join(&mut self.hold, line)?,
             Action::Get { add: false } => line.clone_from(&self.hold),
-            Action::Get { add: true } => join(line, &self.hold),
+            Action::Get { add: true } => join(line, &self.hold)?,
             Action::Exchange => std::mem::swap(line, &mut self.hold),
             Action::Empty => line.clear(),
             _ => {}

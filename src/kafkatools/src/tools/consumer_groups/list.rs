@@ -3,6 +3,7 @@
 use super::failure::Failure;
 use crate::java::Parsed;
 use ottla_client::{AdminRequest, GroupListing};
+use ottla_command::pad;
 use ottla_wire::KafkaVersion;
 
 const STATES: [&str; 7] =
@@ -58,7 +59,7 @@ pub fn rows(parsed: &Parsed, groups: &[GroupListing]) -> Vec<String> {
     let longest = groups.iter().map(|group| group.group_id.chars().count()).max().unwrap_or(0);
     let width = longest.max(15) + 10;
     let line = |group: &str, group_type: &str, state: &str| {
-        let mut line = format!("{group:<width$}");
+        let mut line = pad::left(group, width);
         for (shown, cell) in [(with_type, group_type), (with_state, state)] {
             if shown {
                 line.push_str(&format!(" {cell:<20}"));

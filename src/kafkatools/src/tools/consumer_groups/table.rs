@@ -1,6 +1,8 @@
 //! Columns of text. Serves the views of kafka-consumer-groups; invariant: a column is as wide as its widest cell, and at least as wide
 //! as the real tool makes it.
 
+use ottla_command::pad;
+
 /// A column: its header, and its width at least; 0 leaves it without padding.
 #[derive(Clone, Copy, Debug)]
 pub struct Column {
@@ -30,7 +32,7 @@ pub fn lines(columns: &[Column], rows: &[Vec<String>], tail: &str) -> Vec<String
     };
     let widths: Vec<usize> = columns.iter().enumerate().map(width).collect();
     let line = |cells: &mut dyn Iterator<Item = &str>| {
-        let cells: Vec<String> = cells.zip(&widths).map(|(cell, width)| format!("{cell:<width$}")).collect();
+        let cells: Vec<String> = cells.zip(&widths).map(|(cell, width)| pad::left(cell, *width)).collect();
         format!("{}{tail}", cells.join(" "))
     };
     let mut lines = vec![String::new(), line(&mut columns.iter().map(|column| column.header))];

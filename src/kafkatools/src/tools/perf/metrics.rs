@@ -2,6 +2,7 @@
 //! metrics that were really counted are there.
 
 use ottla_client::{ConsumerMetrics, ProducerMetrics};
+use ottla_command::pad;
 
 /// A metric: its group, its name, its value.
 pub type Metric = (&'static str, &'static str, f64);
@@ -12,8 +13,8 @@ pub fn lines(client_id: &str, metrics: &[Metric]) -> Vec<String> {
     let mut rows: Vec<(String, f64)> = metrics.iter().map(|metric| (name(metric), metric.2)).collect();
     rows.sort_by(|a, b| a.0.cmp(&b.0));
     let width = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
-    let mut lines = vec![String::new(), format!("{:<width$}   Value", "Metric Name")];
-    lines.extend(rows.iter().map(|(name, value)| format!("{name:<width$} : {value:.3}")));
+    let mut lines = vec![String::new(), pad::left("Metric Name", width) + "   Value"];
+    lines.extend(rows.iter().map(|(name, value)| format!("{} : {value:.3}", pad::left(name, width))));
     lines
 }
 
