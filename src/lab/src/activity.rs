@@ -151,6 +151,9 @@ pub struct Activity {
     acknowledged_records: u64,
     reads: Handed,
     read_records: u64,
+    /// How far a group has fetched a partition, and which of its members did.
+    furthest: BTreeMap<(String, Place), (i64, Pid)>,
+    fetched_again: u64,
     records_of: BTreeMap<Pid, u64>,
     positions: BTreeMap<Pid, BTreeMap<(String, i32), i64>>,
     kinds: BTreeMap<Pid, (bool, bool)>,
@@ -195,6 +198,11 @@ impl Activity {
     /// How many records were handed to consumers.
     pub fn read_records(&self) -> u64 {
         self.read_records
+    }
+
+    /// How many of them another member of the same group had fetched before.
+    pub fn fetched_again(&self) -> u64 {
+        self.fetched_again
     }
 
     /// Programs started on the laptop.

@@ -41,7 +41,7 @@ pub use ledger::{LedgerEntryKind, LedgerEntryRow, LedgerEventRow, LedgerPartitio
 pub use load::Load;
 pub use manual::{ManualExample, ManualOption, ManualPage, ManualSection};
 pub use meant::is_command;
-pub use run::{Bill, Comparison, Guess, LastReader, Moment, OtherRun, Question, Told, Variation, Visit};
+pub use run::{Bill, Comparison, Guess, LastReader, Moment, OtherRun, Question, Told, Unlike, Variation, Visit};
 pub use services::{BookCard, BookRow, DocumentRow, IndexRow, SearchCard};
 pub use terminal::{Editing, Offers, Running, TerminalChunk, TerminalStream};
 pub use why::{Cause, Trouble, Why};

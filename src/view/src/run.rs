@@ -63,15 +63,37 @@ pub struct OtherRun {
     pub from_us: u64,
     /// Its newest moment.
     pub to_us: u64,
-    /// What it did first that the run that goes on has not done.
+    /// The first deed in which it differs from the run that goes on.
     #[serde(with = "crate::deed::option")]
     pub did: Option<LabInput>,
+    /// How it differs.
+    #[serde(default)]
+    pub unlike: Unlike,
     /// Records its writers were told are written, and how many of these are lost.
     pub acknowledged: u64,
     /// See there.
     pub lost: u64,
     /// What happened since it parted.
     pub moments: Vec<Moment>,
+}
+
+/// How another run differs from the one that goes on.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Unlike {
+    /// It has a deed of its own, if there is any difference.
+    #[default]
+    Did,
+    /// It lacks the deed.
+    Without,
+    /// It has the deed so many milliseconds later; less than zero is earlier.
+    Moved(i64),
+    /// It has this setting, as `key=value`.
+    Setting(String),
+    /// It has the default of this setting.
+    Default(String),
+    /// It has another seed.
+    Chance,
 }
 
 /// What is different when a run is played once more.
@@ -87,6 +109,8 @@ pub enum Variation {
         /// What is done instead.
         instead: Option<LabInput>,
     },
+    /// Several deeds change together, as the members of a group have to: when each was done, what was done, and what is done instead.
+    Deeds(Vec<(u64, LabInput, LabInput)>),
     /// The same is done earlier or later.
     Moved {
         /// When it was done, in microseconds.
@@ -96,7 +120,7 @@ pub enum Variation {
         /// By so many milliseconds; less than zero is earlier.
         by_ms: i64,
     },
-    /// All nodes have another value of a setting.
+    /// All nodes have another value of a setting, and so have the topics that were given one of their own.
     Setting {
         /// Its name, such as `min.insync.replicas`.
         key: String,
@@ -115,7 +139,7 @@ pub enum Variation {
 pub struct Comparison {
     /// The one beside the run that goes on.
     pub run: u32,
-    /// When the two first say something else to their writers, in microseconds.
+    /// When the two first cost something else, in microseconds.
     pub differs_us: Option<u64>,
     /// What the run that goes on costs.
     pub this: Bill,
@@ -123,16 +147,24 @@ pub struct Comparison {
     pub other: Bill,
 }
 
-/// What a run costs its writers, to its end.
+/// What a run costs its writers and readers, to its end.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bill {
-    /// Records they were told are written.
+    /// Records that writers were told are written.
     pub acknowledged: u64,
     /// Of these, records that are lost.
     pub lost: u64,
     /// Records that stand in a log once more than they were sent.
     pub duplicated: u64,
-    /// The longest time that one of them waited for an answer, in milliseconds.
+    /// Records that stand behind what their writer sent later.
+    pub out_of_order: u64,
+    /// Records that brokers refused, and did not take at a later attempt.
+    pub refused: u64,
+    /// Records that a reader fetched after another one of its group had.
+    pub fetched_again: u64,
+    /// How often a reader gave up a partition, or lost it.
+    pub revoked: u64,
+    /// The longest time that a writer waited for an answer, in milliseconds.
     pub waited_ms: u64,
 }
 

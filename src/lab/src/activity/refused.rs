@@ -56,7 +56,7 @@ impl Refusals {
 }
 
 /// Whether an answer means that something is not wanted. A new leader, a batch that came before its predecessor: clients deal with that by themselves.
-fn is_refusal(error: ErrorCode) -> bool {
+pub(super) fn is_refusal(error: ErrorCode) -> bool {
     use ErrorCode::{
         DuplicateSequenceNumber, NotEnoughReplicas, NotEnoughReplicasAfterAppend, OutOfOrderSequenceNumber,
         RebalanceInProgress,

@@ -1,10 +1,10 @@
 //! One connection's requests and answers. Serves the activity; invariant: an answer is understood by the request it
 //! belongs to, and what can't be decoded is passed over, never trusted.
 
-use super::{Acknowledged, Activity, Refusal, coordination::Committing};
+use super::{Acknowledged, Activity, Refusal, coordination::Committing, refused::is_refusal};
 use crate::{ledger::Talked, protocol::Happened};
 use bytes::Bytes;
-use ottla_records::{Batches, Limits};
+use ottla_records::{Batch, Batches, Limits};
 use ottla_wire::{
     ApiKey, ErrorCode, RequestKind, ResponseKind, TopicName, Uuid,
     messages::{FetchRequest, FetchResponse},
@@ -53,6 +53,14 @@ struct Asked {
     times: BTreeMap<(String, i32), i64>,
     /// Commits: group and offsets.
     committing: Option<Committing>,
+}
+
+impl Asked {
+    /// What was to be written to a partition.
+    fn batches(&self, place: (&str, i32)) -> impl Iterator<Item = Batch> {
+        let written = self.written.iter().filter(move |(topic, partition, _)| (topic.as_str(), *partition) == place);
+        written.flat_map(|(_, _, bytes)| Batches::new(bytes.clone()).map_while(Result::ok))
+    }
 }
 
 /// So many requests may wait on one connection; older ones are forgotten.
@@ -258,6 +266,9 @@ impl Activity {
                         if partition.error_code == 0 {
                             let by = Talked { at, pid: client, node: talk.node, acks: asked.acks };
                             self.acknowledge(by, &asked, (&name, partition.index), partition.base_offset);
+                        } else if is_refusal(ErrorCode::from_code(partition.error_code)) {
+                            let place = (name.as_str(), partition.index);
+                            asked.batches(place).for_each(|batch| self.ledger.refused(place, &batch.header));
                         }
                     }
                 }
@@ -345,20 +356,17 @@ impl Activity {
     fn acknowledge(&mut self, by: Talked, asked: &Asked, place: (&str, i32), base_offset: i64) {
         let Talked { at, pid, .. } = by;
         let mut base_offset = base_offset;
-        let batches = asked.written.iter().filter(|(t, p, _)| (t.as_str(), *p) == place);
-        for (_, _, bytes) in batches {
-            for batch in Batches::new(bytes.clone()).map_while(Result::ok) {
-                self.story.wrote((at, pid), place, base_offset, &batch);
-                self.ledger.acknowledged(by, place, base_offset, &batch.header);
-                let records = batch.header.records_count.max(0) as u32;
-                self.acknowledged_records += u64::from(records);
-                *self.records_of.entry(pid).or_default() += u64::from(records);
-                let (acks, crc, asked_at) = (asked.acks, batch.header.crc, asked.at);
-                let (bytes, codec) = (batch.header.size_in_bytes(), batch.header.compression().name());
-                let told = Acknowledged { asked_at, at, pid, base_offset, records, crc, acks, bytes, codec };
-                self.acknowledged.push(place, told);
-                base_offset += i64::from(batch.header.last_offset_delta) + 1;
-            }
+        for batch in asked.batches(place) {
+            self.story.wrote((at, pid), place, base_offset, &batch);
+            self.ledger.acknowledged(by, place, base_offset, &batch.header);
+            let records = batch.header.records_count.max(0) as u32;
+            self.acknowledged_records += u64::from(records);
+            *self.records_of.entry(pid).or_default() += u64::from(records);
+            let (acks, crc, asked_at) = (asked.acks, batch.header.crc, asked.at);
+            let (bytes, codec) = (batch.header.size_in_bytes(), batch.header.compression().name());
+            let told = Acknowledged { asked_at, at, pid, base_offset, records, crc, acks, bytes, codec };
+            self.acknowledged.push(place, told);
+            base_offset += i64::from(batch.header.last_offset_delta) + 1;
         }
     }
 
@@ -373,6 +381,9 @@ impl Activity {
     ) {
         self.story.begin(pid, &place, wanted);
         let mut next = wanted;
+        let group = self.groups.get(&pid).map(|group| (group.clone(), place.clone()));
+        let furthest = group.as_ref().and_then(|group| self.furthest.get(group)).copied();
+        let had_another = furthest.filter(|(_, by)| *by != pid).map_or(0, |(end, _)| end);
         for batch in Batches::new(records).map_while(Result::ok) {
             next = next.max(batch.header.next_offset());
             let (last_offset, producer) = (batch.header.last_offset(), batch.header.producer_id);
@@ -388,12 +399,16 @@ impl Activity {
             let Ok(records) = batch.records(&Limits::default()) else { continue };
             for record in records.iter().filter(|r| r.offset >= wanted) {
                 self.read_records += 1;
+                self.fetched_again += u64::from(record.offset < had_another);
                 self.ledger.handed(1);
                 *self.records_of.entry(pid).or_default() += 1;
                 if self.reads.insert(pid, &place, record.offset) {
                     self.story.was_handed((at, pid), &place, &batch, record);
                 }
             }
+        }
+        if let Some(group) = group.filter(|_| furthest.is_none_or(|(end, _)| end <= next)) {
+            self.furthest.insert(group, (next, pid));
         }
         self.positions.entry(pid).or_default().insert(place, next);
     }

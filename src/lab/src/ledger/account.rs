@@ -36,6 +36,8 @@ pub(super) struct Counts {
     pub(super) by_all: u64,
     /// Sent with `acks=0`.
     pub(super) unconfirmed: u64,
+    /// Refused, and not taken at a later attempt.
+    pub(super) refused: u64,
     pub(super) lost: u64,
     pub(super) out_of_order: u64,
     pub(super) duplicated: u64,
@@ -113,6 +115,8 @@ pub(super) struct Sent {
     /// Its place in the order of first arrivals.
     pub(super) order: u64,
     pub(super) acknowledged: bool,
+    /// It counts as refused.
+    pub(super) is_refused: bool,
     /// When and where it arrived again.
     pub(super) again: Vec<(Time, Option<i32>)>,
 }
@@ -168,7 +172,7 @@ impl Account {
                 }
             } else {
                 sent.meant += 1;
-                (sent.pid, sent.order, sent.acknowledged) = (by.pid, order, false);
+                (sent.pid, sent.order, sent.acknowledged, sent.is_refused) = (by.pid, order, false, false);
                 (sent.asked, sent.first_node, sent.came_again, sent.again) = (by.at, by.node, false, Vec::new());
             }
             return;
@@ -186,6 +190,7 @@ impl Account {
             came_again: false,
             order,
             acknowledged: false,
+            is_refused: false,
             again: Vec::new(),
         };
         self.sent.insert((order, header.crc), Arc::new(sent));
@@ -195,6 +200,13 @@ impl Account {
     pub(super) fn sent_mut(&mut self, crc: u32) -> Option<&mut Sent> {
         let (key, _) = find(&self.sent, crc)?;
         self.sent.get_mut(&key).map(Arc::make_mut)
+    }
+
+    /// A producer was told that its batch is not wanted; it counts once, however often it is tried.
+    pub(super) fn refused(&mut self, header: &BatchHeader) {
+        if self.sent_mut(header.crc).is_some_and(|sent| !std::mem::replace(&mut sent.is_refused, true)) {
+            self.counts.refused += records_of(header);
+        }
     }
 
     /// A producer was told that its batch stands at `base_offset`.
@@ -225,6 +237,9 @@ impl Account {
         if let Some(sent) = sent {
             sent.acknowledged = true;
             let order = sent.order;
+            if std::mem::take(&mut sent.is_refused) {
+                self.counts.refused = self.counts.refused.saturating_sub(records);
+            }
             self.check_order(order, base_offset, &promise);
         }
         self.promises.insert((base_offset, self.next_number), Arc::new(promise));

@@ -9,6 +9,7 @@
 //! - **readable**: acknowledged and below the leader's high watermark.
 //! - **lost**: acknowledged, and the log of a later leader has not got it: it ends before, or has another record there. Records
 //!   below the log start offset were deleted as asked and are not lost. If a leader has the record again, it is not lost.
+//! - **refused**: a broker said no to the batch, for another reason than that it does not lead, and has not taken it since.
 //! - **duplicated**: a batch that a producer sent (again) stands in the log more often than it was meant.
 //! - **out of order**: a batch was sent to the partition before another of the same producer and stands behind it.
 //!
@@ -95,6 +96,11 @@ impl Ledger {
         self.accounts_of(topic).map(|account| account.counts.lost).sum()
     }
 
+    /// Records of all topics that are refused.
+    pub fn refused_records(&self) -> u64 {
+        self.accounts.values().map(|account| account.counts.refused).sum()
+    }
+
     /// Records of a topic that stand in their log once more than they were sent.
     pub fn duplicated_in(&self, topic: &str) -> u64 {
         self.accounts_of(topic).map(|account| account.counts.duplicated).sum()
@@ -163,6 +169,13 @@ impl Ledger {
         let place = (place.0.to_owned(), place.1);
         Arc::make_mut(self.accounts.entry(place.clone()).or_default()).acknowledged(by, base_offset, header);
         self.grown.insert(place);
+    }
+
+    /// A producer was told that a batch is not wanted.
+    pub(crate) fn refused(&mut self, place: (&str, i32), header: &BatchHeader) {
+        if let Some(account) = self.accounts.get_mut(&(place.0.to_owned(), place.1)) {
+            Arc::make_mut(account).refused(header);
+        }
     }
 
     /// Records were handed to a consumer.

@@ -13,8 +13,8 @@ pub struct Offer {
 
 /// Settings that one would like to see with another value, as they stand in a command: the word before the value, its name in short, and the values.
 const SETTINGS: [(&str, &str, &[&str]); 9] = [
-    ("--request-required-acks ", "acks", &["0", "1", "all"]),
-    ("acks=", "acks", &["0", "1", "all"]),
+    (ACKS[0], "acks", &["0", "1", "all"]),
+    (ACKS[1], "acks", &["0", "1", "all"]),
     ("--replication-factor ", "copies", &["1", "2", "3"]),
     ("--partitions ", "partitions", &["1", "3", "6"]),
     ("min.insync.replicas=", "min.insync.replicas", &["1", "2", "3"]),
@@ -23,7 +23,10 @@ const SETTINGS: [(&str, &str, &[&str]); 9] = [
     ("isolation.level=", "isolation.level", &["read_uncommitted", "read_committed"]),
     ("unclean.leader.election.enable=", "unclean.leader.election.enable", &["false", "true"]),
 ];
-/// How the members of a group share out partitions: the classes of `org.apache.kafka.clients.consumer`.
+/// The words before a value of `acks`, and before an assignor.
+const ACKS: [&str; 2] = ["--request-required-acks ", "acks="];
+const STRATEGY: &str = "partition.assignment.strategy=";
+/// How the members of a group share out partitions: the classes of `org.apache.kafka.clients.consumer`, the default first.
 const ASSIGNORS: [&str; 4] = ["RangeAssignor", "RoundRobinAssignor", "StickyAssignor", "CooperativeStickyAssignor"];
 /// So much earlier or later, in milliseconds.
 const MOVED_MS: i64 = 5_000;
@@ -31,7 +34,7 @@ const MOVED_MS: i64 = 5_000;
 /// What could have been different about something that was done.
 pub fn of(at_us: u64, did: &LabInput) -> Vec<Offer> {
     let LabInput::Type { terminal, text } = did else { return fault(at_us, did) };
-    if text.starts_with("fault ") {
+    if ["fault ", "kill ", "pkill "].iter().any(|word| text.starts_with(word)) {
         return fault(at_us, did);
     }
     let mut offers = Vec::new();
@@ -46,15 +49,58 @@ pub fn of(at_us: u64, did: &LabInput) -> Vec<Offer> {
             offer([name, "=", other].concat(), [&text[..from], other, &text[to..]].concat());
         }
     }
-    for used in ASSIGNORS {
-        // `StickyAssignor` is the end of another name.
-        let dotted = [".", used].concat();
-        let Some(at) = text.find(&dotted) else { continue };
-        for other in ASSIGNORS.iter().filter(|other| **other != used) {
-            offer((*other).to_owned(), [&text[..=at], other, &text[at + dotted.len()..]].concat());
+    offers
+}
+
+/// The same with what the command left to a default, and with what its whole group has to change. `is_old`: the cluster has a ZooKeeper.
+pub fn among(done: &[(u64, &LabInput)], at_us: u64, did: &LabInput, is_old: bool) -> Vec<Offer> {
+    let mut offers = of(at_us, did);
+    let LabInput::Type { terminal, text } = did else { return offers };
+    if ACKS.iter().all(|before| value(text, before).is_none()) {
+        // Before Kafka 3.0 the default was 1.
+        for acks in ["0", "1", "all"].into_iter().filter(|acks| is_old || *acks != "all") {
+            let Some(text) = added(text, "kafka-console-producer", &[ACKS[0], acks].concat()) else { break };
+            let instead = Some(LabInput::Type { terminal: *terminal, text });
+            let variation = Variation::Deed { at_us, did: did.clone(), instead };
+            offers.push(Offer { words: ["acks=", acks].concat(), variation });
         }
     }
+    for assignor in ASSIGNORS.into_iter().filter(|assignor| assigned(text, assignor, is_old).is_some()) {
+        let member = |(at_us, other): &(u64, &LabInput)| {
+            let LabInput::Type { terminal, text: line } = other else { return None };
+            let text = assigned(line, assignor, is_old).filter(|_| group(line) == group(text))?;
+            Some((*at_us, (*other).clone(), LabInput::Type { terminal: *terminal, text }))
+        };
+        let variation = Variation::Deeds(done.iter().filter_map(member).collect());
+        offers.push(Offer { words: assignor.to_owned(), variation });
+    }
     offers
+}
+
+/// A member's command with this assignor; `None` if it has it, or can have none.
+fn assigned(text: &str, assignor: &str, is_old: bool) -> Option<String> {
+    let class = ["org.apache.kafka.clients.consumer.", assignor].concat();
+    if let Some((from, to)) = value(text, STRATEGY) {
+        return (text[from..to] != class).then(|| [&text[..from], &class, &text[to..]].concat());
+    }
+    if assignor == ASSIGNORS[0] || group(text).is_none() || text.contains("group.protocol=") {
+        return None;
+    }
+    // The tool refuses both spellings in one command.
+    let option =
+        if is_old || text.contains("--consumer-property") { "--consumer-property " } else { "--command-property " };
+    added(text, "kafka-console-consumer", &[option, STRATEGY, &class].concat())
+}
+
+fn group(text: &str) -> Option<&str> {
+    value(text, "--group ").map(|(from, to)| &text[from..to])
+}
+
+/// A line with more words for a tool, right behind its name: pipes and other commands may follow.
+fn added(text: &str, tool: &str, words: &str) -> Option<String> {
+    let name = text.find(tool)?;
+    let end = name + text[name..].find(" --")?;
+    Some([&text[..end], " ", words, &text[end..]].concat())
 }
 
 /// Where the value stands that follows these words.
@@ -107,9 +153,13 @@ pub fn with<'d>(
     done: impl DoubleEndedIterator<Item = (u64, &'d LabInput)>,
     about: &str,
     setting: &str,
+    is_old: bool,
 ) -> Option<Offer> {
     let is_about = |input: &LabInput| matches!(input, LabInput::Type { text, .. } if text.contains(about));
-    let typed = done.rev().filter(|(_, input)| is_about(input)).flat_map(|(at_us, input)| of(at_us, input));
+    let typed = done
+        .rev()
+        .filter(|(_, input)| is_about(input))
+        .flat_map(|(at_us, input)| among(&[(at_us, input)], at_us, input, is_old));
     typed.chain(of_all(0)).find(|offer| offer.words == setting)
 }
 
@@ -120,7 +170,7 @@ mod tests {
 
     #[test]
     fn a_command_keeps_all_but_one_of_its_words() {
-        let table: [(&str, &[(&str, &str)]); 7] = [
+        let table: [(&str, &[(&str, &str)]); 6] = [
             (
                 "kafka-console-producer.sh --topic tips --request-required-acks 1 --sync",
                 &[
@@ -142,14 +192,6 @@ mod tests {
             ),
             ("echo packs=1 ", &[]),
             ("a record", &[]),
-            (
-                "x p=org.apache.kafka.clients.consumer.StickyAssignor",
-                &[
-                    ("RangeAssignor", "x p=org.apache.kafka.clients.consumer.RangeAssignor"),
-                    ("RoundRobinAssignor", "x p=org.apache.kafka.clients.consumer.RoundRobinAssignor"),
-                    ("CooperativeStickyAssignor", "x p=org.apache.kafka.clients.consumer.CooperativeStickyAssignor"),
-                ],
-            ),
         ];
         for (line, expected) in table {
             let offers = of(7, &LabInput::Type { terminal: 1, text: line.to_owned() });
@@ -170,12 +212,46 @@ mod tests {
     fn the_setting_that_would_have_helped_belongs_to_the_last_command_about_it() {
         let typed = |text: &str| LabInput::Type { terminal: 0, text: text.to_owned() };
         let done = ["w --topic tips acks=1", "w --topic tips acks=0", "w --topic other acks=0", "ls"].map(typed);
-        let find =
-            |setting: &str| with([1, 2, 3, 4].into_iter().zip(&done), "tips", setting).map(|offer| offer.variation);
+        let find = |setting: &str| {
+            with([1, 2, 3, 4].into_iter().zip(&done), "tips", setting, false).map(|offer| offer.variation)
+        };
         let instead = Some(typed("w --topic tips acks=all"));
         assert_eq!(find("acks=all"), Some(Variation::Deed { at_us: 2, did: done[1].clone(), instead }));
         assert!(matches!(find("min.insync.replicas=2"), Some(Variation::Setting { .. })));
         assert_eq!(find("copies=3"), None);
+    }
+
+    #[test]
+    fn defaults_can_be_changed_and_a_group_changes_its_assignor_together() {
+        let strategy = |name: &str| format!("{STRATEGY}org.apache.kafka.clients.consumer.{name}Assignor");
+        let lines = [
+            "seq 3 | kafka-console-producer.sh --topic t; ls".to_owned(),
+            "kafka-console-consumer.sh --group a &".to_owned(),
+            format!("kafka-console-consumer.sh --group a --command-property {}", strategy("Sticky")),
+            "kafka-console-consumer.sh --group b".to_owned(),
+            "kafka-console-consumer.sh --group c --command-property group.protocol=consumer".to_owned(),
+            "kafka-consumer-groups.sh --describe --group a".to_owned(),
+        ];
+        let typed = |text: String| LabInput::Type { terminal: 0, text };
+        let lines = lines.map(typed);
+        let done: Vec<_> = (0..).zip(&lines).collect();
+        let offers = |at: usize, is_old| among(&done, done[at].0, done[at].1, is_old);
+        let words = |at, is_old| offers(at, is_old).into_iter().map(|offer| offer.words).collect::<Vec<_>>().join(" ");
+        assert_eq!([words(0, false), words(0, true)], ["acks=0 acks=1", "acks=0 acks=1 acks=all"]);
+        assert_eq!(words(2, false), "RangeAssignor RoundRobinAssignor CooperativeStickyAssignor");
+        assert_eq!([words(4, false), words(5, false)], ["", ""]);
+        let instead = Some(typed("seq 3 | kafka-console-producer.sh --request-required-acks 1 --topic t; ls".into()));
+        assert_eq!(offers(0, false)[1].variation, Variation::Deed { at_us: 0, did: lines[0].clone(), instead });
+        let by_turns = strategy("RoundRobin");
+        let both = vec![
+            (
+                1,
+                lines[1].clone(),
+                typed(format!("kafka-console-consumer.sh --command-property {by_turns} --group a &")),
+            ),
+            (2, lines[2].clone(), typed(format!("kafka-console-consumer.sh --group a --command-property {by_turns}"))),
+        ];
+        assert_eq!(offers(1, false)[0].variation, Variation::Deeds(both));
     }
 
     #[test]

@@ -122,6 +122,7 @@ fn the_lesson_goes_back_and_its_progress_only_when_something_is_done() {
         from_us: 3_500_000,
         to_us: 4_500_000,
         did: None,
+        unlike: ottla_view::Unlike::Did,
         acknowledged: 0,
         lost: 0,
         moments: Vec::new(),
@@ -142,7 +143,16 @@ fn what_is_shown_leaves_the_learners_run_as_it_is() {
     state.apply(Action::Typed { terminal: 0 });
     assert_eq!((deeds(&state), state.notices.all()), (1, &[Notice::Shown][..]));
     let (from_us, to_us) = (4 * SECOND, 4 * SECOND);
-    let own = OtherRun { id: 1, from_us, to_us, did: None, acknowledged: 0, lost: 0, moments: Vec::new() };
+    let own = OtherRun {
+        id: 1,
+        from_us,
+        to_us,
+        did: None,
+        unlike: ottla_view::Unlike::Did,
+        acknowledged: 0,
+        lost: 0,
+        moments: Vec::new(),
+    };
     state.apply(heard(FromEngine::OtherRuns(vec![own])));
     assert_eq!(travel(&mut state, Way::Left), [ToEngine::GoOnWith { run: 1 }]);
     state.apply(heard(FromEngine::GoesOnWith { terminals: 2 }));

@@ -99,7 +99,16 @@ mod tests {
 
     #[test]
     fn a_run_that_could_not_be_played_leaves_nobody_waiting() {
-        let run = |id| OtherRun { id, from_us: 0, to_us: 0, did: None, acknowledged: 0, lost: 0, moments: Vec::new() };
+        let run = |id| OtherRun {
+            id,
+            from_us: 0,
+            to_us: 0,
+            did: None,
+            unlike: ottla_view::Unlike::Did,
+            acknowledged: 0,
+            lost: 0,
+            moments: Vec::new(),
+        };
         let mut state = State::new(None, Kept::default());
         state.hear_runs(vec![run(1)]);
         let with = || Differ::With(Box::new(Variation::Chance { seed: 1 }));

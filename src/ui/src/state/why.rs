@@ -38,7 +38,8 @@ impl State {
         let instead = instead.filter(|_| chain.iter().all(|cause| is_told(&cause.event)));
         let until_us = until(&chain);
         let done = self.line.deeds().filter(|(at_us, _)| *at_us <= until_us);
-        let instead = instead.and_then(|setting| otherwise::with(done, topic(trouble, &chain), &setting));
+        let instead = instead
+            .and_then(|setting| otherwise::with(done, topic(trouble, &chain), &setting, self.picture.znodes.is_some()));
         for cause in chain.iter_mut().filter(|cause| !is_told(&cause.event)) {
             (cause.place, cause.event.node) = (None, None);
             (cause.event.what, cause.event.text) = (Happened::Other, YOURS.to_owned());

@@ -5,7 +5,7 @@ use crate::model::{
     density::is_internal,
     moments::{Kind, Mark, Row, add},
 };
-use ottla_view::{Change, EventLine, Fault, FaultKind, Happened, LabInput, Moment, OtherRun, QuorumRole, Told};
+use ottla_view::{Change, EventLine, Fault, FaultKind, Happened, LabInput, Moment, OtherRun, QuorumRole, Told, Unlike};
 
 /// The line of time.
 pub const MOMENT: &str = "Moment";
@@ -66,21 +66,43 @@ pub fn runs(count: usize) -> String {
     format!("{count} runs \u{25b4}")
 }
 
-/// A run's name: what it did first that the one that goes on has not done. Of a command that differs in a setting alone that is the setting.
+/// A run's name: what is different about it.
 pub fn run(run: &OtherRun, marks: &[Mark]) -> String {
-    let Some(input) = &run.did else { return "as this one, so far".to_owned() };
-    let name = did(input).1;
+    match (&run.unlike, run.did.as_ref().map(|input| did(input).1)) {
+        (Unlike::Setting(setting), _) => setting.clone(),
+        (Unlike::Default(key), _) => format!("{key} as it was"),
+        (Unlike::Chance, _) => "another chance".to_owned(),
+        (_, None) => "as this one, so far".to_owned(),
+        (Unlike::Without, Some(name)) => format!("without {name}"),
+        (Unlike::Moved(by_ms), Some(name)) => {
+            let way = if *by_ms < 0 { "earlier" } else { "later" };
+            match (by_ms.unsigned_abs() + 500) / 1000 {
+                0 => format!("{name}, a moment {way}"),
+                seconds => format!("{name}, {seconds} s {way}"),
+            }
+        }
+        (Unlike::Did, Some(name)) => own_deed(name, run, marks),
+    }
+}
+
+/// Of a command that differs in a setting alone the name is that setting.
+fn own_deed(name: String, run: &OtherRun, marks: &[Mark]) -> String {
     let here = marks.iter().filter(|mark| mark.at_us >= run.from_us).find_map(|mark| mark.deed.as_deref());
     let here = here.filter(|here| here.split(' ').next() == name.split(' ').next()).unwrap_or_default();
     if here.is_empty() {
         return name;
     }
+    let is_option = |word: &str| word.starts_with("--");
     let known: Vec<&str> = here.split(' ').collect();
     let words: Vec<&str> = name.split(' ').collect();
     let new = (0..words.len()).find(|at| !known.contains(&words[*at]));
+    // Of an option that was added, its value says more.
+    let new =
+        new.map(|at| at + usize::from(is_option(words[at]) && words.get(at + 1).is_some_and(|next| !is_option(next))));
     match new.map(|at| {
         (at.checked_sub(1).and_then(|before| words[before].strip_prefix("--")), words[at].trim_end_matches(';'))
     }) {
+        Some((_, word)) if word.ends_with("Assignor") => word.rsplit('.').next().unwrap_or(word).to_owned(),
         Some((_, word)) if word.contains('=') => word.to_owned(),
         Some((Some("request-required-acks"), word)) => ["acks=", word].concat(),
         Some((Some(option), word)) => [option, "=", word].concat(),

@@ -31,38 +31,64 @@ pub const PLAYS: &str = "The run is played once more…";
 /// Before both differ.
 pub const SAME: &str = "No difference yet.";
 /// To their end.
-pub const ALWAYS_SAME: &str = "Both told their writers the same.";
+pub const ALWAYS_SAME: &str = "In the end both cost their writers and readers the same.";
 /// Longer waits are told, in milliseconds.
 const LONG_MS: u64 = 1_000;
 
-/// What a run costs: confirmed, lost or twice, waited.
-pub fn costs(bill: &Bill) -> [(&'static str, String); 3] {
-    let lost = match (bill.lost, bill.duplicated) {
-        (0, 0) => ("", "none lost".to_owned()),
-        (0, twice) => ("is-bad", format!("{twice} twice")),
-        (lost, _) => ("is-bad", format!("{lost} lost")),
-    };
-    let waited = if bill.waited_ms < LONG_MS { String::new() } else { format!("waited {} s", bill.waited_ms / 1000) };
-    [("is-good", format!("\u{2713} {} confirmed", bill.acknowledged)), lost, ("is-waiting", waited)]
+/// What stands on a bill beside losses: how many, in short, and in a sentence of one and of several (`#`).
+type Item = (fn(&Bill) -> u64, &'static str, [&'static str; 2]);
+const ITEMS: [Item; 4] = [
+    (|bill| bill.refused, "refused", ["refused a write", "refused # writes"]),
+    (|bill| bill.duplicated, "twice", ["has a record twice", "has # records twice"]),
+    (|bill| bill.out_of_order, "out of order", ["has a record out of order", "has # records out of order"]),
+    (
+        |bill| bill.fetched_again,
+        "fetched again",
+        ["gave its readers a record again", "gave its readers # records again"],
+    ),
+];
+
+/// What a run costs, each with its class: confirmed, lost, whatever else there is, waited.
+pub fn costs(bill: &Bill) -> Vec<(&'static str, String)> {
+    let mut all = vec![
+        ("is-good", format!("\u{2713} {} confirmed", bill.acknowledged)),
+        (if bill.lost > 0 { "is-bad" } else { "" }, super::moments::lost(bill.lost)),
+    ];
+    for (count, words, _) in ITEMS.iter().filter(|(count, ..)| count(bill) > 0) {
+        all.push(("is-waiting", format!("{} {words}", count(bill))));
+    }
+    if bill.waited_ms >= LONG_MS {
+        all.push(("is-waiting", format!("waited {} s", bill.waited_ms / 1000)));
+    }
+    all
 }
 
-/// The bill of both.
+/// The bill of both: what they differ in.
 pub fn verdict(both: &Comparison) -> String {
-    if both.differs_us.is_none() {
-        return ALWAYS_SAME.to_owned();
+    let (left, right) = (against(&both.this, &both.other), against(&both.other, &both.this));
+    if left == right { ALWAYS_SAME.to_owned() } else { format!("Left {left}; right {right}.") }
+}
+
+/// What is said of one run beside the other.
+fn against(bill: &Bill, other: &Bill) -> String {
+    let counted = |count: u64, words: [&str; 2]| words[usize::from(count != 1)].replace('#', &count.to_string());
+    let mut said = Vec::new();
+    match (bill.lost, other.lost) {
+        (0, 0) if bill.acknowledged == other.acknowledged => {}
+        (0, 0) => said.push(counted(bill.acknowledged, ["confirmed one record", "confirmed # records"])),
+        (0, _) => said.push("lost none".to_owned()),
+        (lost, _) => said.push(counted(lost, ["lost a confirmed record", "lost # confirmed records"])),
     }
-    let one = |which: &str, bill: &Bill| {
-        let lost = match (bill.lost, bill.duplicated) {
-            (0, 0) => format!("{which} lost none"),
-            (0, 1) => format!("{which} has a record twice"),
-            (0, twice) => format!("{which} has {twice} records twice"),
-            (1, _) => format!("{which} lost a confirmed record"),
-            (lost, _) => format!("{which} lost {lost} confirmed records"),
-        };
-        let waited = bill.waited_ms / 1000;
-        if bill.waited_ms < LONG_MS { lost } else { format!("{lost}, and a writer waited {waited} s") }
-    };
-    format!("{}; {}.", one("Left", &both.this), one("right", &both.other))
+    for (count, _, words) in ITEMS.iter().filter(|(count, ..)| ![0, count(other)].contains(&count(bill))) {
+        said.push(counted(count(bill), *words));
+    }
+    if ![0, other.revoked].contains(&bill.revoked) {
+        said.push(counted(bill.revoked, ["took a partition from its reader", "took # partitions from their readers"]));
+    }
+    if bill.waited_ms >= LONG_MS && bill.waited_ms.abs_diff(other.waited_ms) >= LONG_MS {
+        said.push(format!("let a writer wait {} s", bill.waited_ms / 1000));
+    }
+    if said.is_empty() { "cost less".to_owned() } else { said.join(" and ") }
 }
 
 #[cfg(test)]
@@ -70,12 +96,30 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_bill_is_one_sentence() {
-        let this = Bill { acknowledged: 2, lost: 1, duplicated: 0, waited_ms: 900 };
-        let other = Bill { acknowledged: 2, lost: 0, duplicated: 0, waited_ms: 12_345 };
-        let both = Comparison { run: 1, differs_us: Some(3), this, other };
-        assert_eq!(verdict(&both), "Left lost a confirmed record; right lost none, and a writer waited 12 s.");
-        assert_eq!(verdict(&Comparison { differs_us: None, ..both }), ALWAYS_SAME);
-        assert_eq!(costs(&other).map(|(_, words)| words), ["\u{2713} 2 confirmed", "none lost", "waited 12 s"]);
+    fn the_bill_is_one_sentence_about_what_differs() {
+        let well = Bill { acknowledged: 4, waited_ms: 900, ..Bill::default() };
+        let refuses = Bill { acknowledged: 1, refused: 3, ..well };
+        let table = [
+            (well, Bill { waited_ms: 1_100, ..well }, ALWAYS_SAME),
+            (
+                Bill { lost: 1, ..well },
+                Bill { waited_ms: 12_345, ..well },
+                "Left lost a confirmed record; right lost none and let a writer wait 12 s.",
+            ),
+            (Bill { lost: 3, ..well }, refuses, "Left lost 3 confirmed records; right lost none and refused 3 writes."),
+            (refuses, well, "Left confirmed one record and refused 3 writes; right confirmed 4 records."),
+            (Bill { duplicated: 2, ..well }, well, "Left has 2 records twice; right cost less."),
+            (well, Bill { fetched_again: 1, ..well }, "Left cost less; right gave its readers a record again."),
+            (
+                Bill { revoked: 6, ..well },
+                Bill { revoked: 1, ..well },
+                "Left took 6 partitions from their readers; right took a partition from its reader.",
+            ),
+        ];
+        for (this, other, sentence) in table {
+            assert_eq!(verdict(&Comparison { run: 1, differs_us: Some(3), this, other }), sentence);
+        }
+        let words: Vec<_> = costs(&Bill { waited_ms: 12_345, ..refuses }).into_iter().map(|(_, words)| words).collect();
+        assert_eq!(words, ["\u{2713} 1 confirmed", "none lost", "3 refused", "waited 12 s"]);
     }
 }

@@ -122,7 +122,10 @@ fn choice(state: &State, act: &Callback<Action>) -> Html {
     if state.twin.plays {
         return html! { <section class="half choose"><p role="status">{ words::PLAYS }</p></section> };
     }
-    let did = state.line.deeds().map(|(at_us, input)| (at_us, moments::did(input).1, otherwise::of(at_us, input)));
+    let (done, is_old) = (state.line.deeds().collect::<Vec<_>>(), state.picture.znodes.is_some());
+    let did = done
+        .iter()
+        .map(|&(at_us, input)| (at_us, moments::did(input).1, otherwise::among(&done, at_us, input, is_old)));
     html! {
         <section class="half choose" aria-label={words::CHOOSE}>
             <header><small>{ words::ONCE_MORE }</small><h2>{ words::CHOOSE }</h2></header>

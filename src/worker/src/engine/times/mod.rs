@@ -8,6 +8,7 @@ mod guess;
 mod kept;
 mod line;
 mod others;
+mod parting;
 mod player;
 mod twin;
 
@@ -317,3 +318,5 @@ fn deeds(entries: &[JournalEntry<LabInput>]) -> impl Iterator<Item = &JournalEnt
 
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod twin_tests;

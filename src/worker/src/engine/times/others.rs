@@ -2,15 +2,15 @@
 
 use super::{
     checkpoints::Checkpoints,
-    deeds,
     line::{Line, is_deed},
+    parting::Parting,
     player::Player,
     until_deed,
 };
 use crate::engine::snapshot::Snapshot;
-use ottla_lab::{Lab, LabJournal, protocol::LabInput};
+use ottla_lab::{Lab, LabJournal};
 use ottla_view::{Moment, OtherRun, Told};
-use ottla_world::{JournalEntry, Time};
+use ottla_world::Time;
 
 /// The most that are kept.
 const MOST: usize = 6;
@@ -145,24 +145,35 @@ impl Others {
 impl Asleep {
     fn row(&self, newest: &Lab) -> OtherRun {
         let entries = &self.journal.entries;
-        let (from_us, did) = parts(entries, end(&self.journal), newest);
+        let config = self.journal.header.lab.get("config").and_then(|json| serde_json::from_value(json.clone()).ok());
+        let config = config.as_ref().unwrap_or(newest.config());
+        let Parting { from_us, did, unlike } = Parting::of(config, entries, end(&self.journal), newest);
         let since = entries.iter().filter(|entry| is_deed(&entry.input) && entry.at.as_micros() >= from_us);
         let moments = since.map(|entry| Moment {
             at_us: entry.at.as_micros(),
             what: Told::Did { input: entry.input.clone(), reads: false },
         });
         let (to_us, moments) = (end(&self.journal).as_micros(), moments.collect());
-        OtherRun { id: self.id, from_us, to_us, did, acknowledged: self.acknowledged, lost: self.lost, moments }
+        OtherRun { id: self.id, from_us, to_us, did, unlike, acknowledged: self.acknowledged, lost: self.lost, moments }
     }
 }
 
 impl Other {
     fn row(&self, newest: &Lab) -> OtherRun {
         let lab = &self.newest.lab;
-        let (from_us, did) = parts(lab.entries(), lab.now(), newest);
+        let Parting { from_us, did, unlike } = Parting::of(lab.config(), lab.entries(), lab.now(), newest);
         let ledger = lab.view().ledger;
         let (to_us, moments) = (lab.now().as_micros(), self.line.since(from_us));
-        OtherRun { id: self.id, from_us, to_us, did, acknowledged: ledger.acknowledged, lost: ledger.lost, moments }
+        OtherRun {
+            id: self.id,
+            from_us,
+            to_us,
+            did,
+            unlike,
+            acknowledged: ledger.acknowledged,
+            lost: ledger.lost,
+            moments,
+        }
     }
 
     fn moment(&mut self, at: Time, inputs: usize) -> Option<Snapshot> {
@@ -172,12 +183,4 @@ impl Other {
 
 fn end(journal: &LabJournal) -> Time {
     journal.entries.last().map_or(Time::ZERO, |last| last.at)
-}
-
-/// Where a run with these inputs parts from the one that goes on, and what it did first that the other has not done.
-fn parts(entries: &[JournalEntry<LabInput>], end: Time, newest: &Lab) -> (u64, Option<LabInput>) {
-    let same = deeds(entries).zip(deeds(newest.entries())).take_while(|(mine, theirs)| mine == theirs).count();
-    let (mine, theirs) = (deeds(entries).nth(same), deeds(newest.entries()).nth(same));
-    let parted = mine.into_iter().chain(theirs).map(|entry| entry.at).min();
-    (parted.unwrap_or_else(|| end.min(newest.now())).as_micros(), mine.map(|entry| entry.input.clone()))
 }

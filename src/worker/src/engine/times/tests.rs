@@ -5,13 +5,13 @@ use crate::store::memory::MemoryStore;
 use ottla_lab::protocol::NodeAction;
 use ottla_view::{Guess, Question, Told, Variation, messages::ToEngine};
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+pub(super) const SERVER: &str = "--bootstrap-server localhost:9092";
 
-fn typed(terminal: u32, text: &str) -> ToEngine {
+pub(super) fn typed(terminal: u32, text: &str) -> ToEngine {
     ToEngine::Input(LabInput::Type { terminal, text: text.to_owned() })
 }
 
-fn pass(engine: &mut Engine, ms: u64) -> Vec<FromEngine> {
+pub(super) fn pass(engine: &mut Engine, ms: u64) -> Vec<FromEngine> {
     (0..ms / 100).flat_map(|_| engine.tick(100_000)).collect()
 }
 

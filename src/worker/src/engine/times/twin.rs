@@ -4,7 +4,7 @@
 use super::{Engine, line::is_deed, player::Player, until_deed};
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, protocol::LabInput};
-use ottla_view::{Bill, Comparison, LabView, Variation, messages::FromEngine};
+use ottla_view::{Bill, Comparison, Variation, messages::FromEngine};
 use ottla_world::{JournalEntry, Time};
 
 /// Two runs are compared at most so often, each to its own end, and at least so far apart, in microseconds.
@@ -33,7 +33,7 @@ impl Engine {
         let newest = self.newest();
         let mut entries = newest.entries().to_vec();
         let place = |at_us: u64, did: &LabInput| {
-            entries.iter().position(|entry| entry.at.as_micros() == at_us && entry.input == *did)
+            newest.entries().iter().position(|entry| entry.at.as_micros() == at_us && entry.input == *did)
         };
         let from = match change {
             Variation::Deed { at_us, did, instead } => {
@@ -43,6 +43,15 @@ impl Engine {
                     None => drop(entries.remove(place)),
                 }
                 place
+            }
+            Variation::Deeds(all) => {
+                let mut first = entries.len();
+                for (at_us, did, instead) in all {
+                    let place = place(*at_us, did)?;
+                    entries[place].input = instead.clone();
+                    first = first.min(place);
+                }
+                first
             }
             Variation::Moved { at_us, did, by_ms } => {
                 let place = place(*at_us, did)?;
@@ -57,6 +66,7 @@ impl Engine {
             }
             Variation::Setting { key, value } => {
                 let lab = newest.again(|config| drop(config.settings.insert(key.clone(), value.clone())));
+                entries.iter_mut().for_each(|entry| set_in(&mut entry.input, key, value));
                 return self.anew_with(lab.ok()?, &entries);
             }
             Variation::Chance { seed } => {
@@ -139,10 +149,10 @@ impl Engine {
         loop {
             for ((moment, account), end_us) in both.iter_mut().zip(&mut accounts).zip(ends_us) {
                 moment.pass(Time::from_micros(at_us.min(end_us)));
-                account.look(&moment.lab.view());
+                account.look(&moment.lab);
             }
             let are_both = at_us <= ends_us[0].min(ends_us[1]);
-            if differs_us.is_none() && are_both && accounts[0].told() != accounts[1].told() {
+            if differs_us.is_none() && are_both && accounts[0].counts() != accounts[1].counts() {
                 differs_us = Some(at_us);
             }
             if at_us >= end_us {
@@ -155,6 +165,22 @@ impl Engine {
     }
 }
 
+/// Gives a setting this value where a command sets it: a topic's own would hide that of the nodes.
+fn set_in(input: &mut LabInput, key: &str, value: &str) {
+    let (LabInput::Type { text, .. } | LabInput::Run { script: text, .. }) = input else { return };
+    if !["kafka-topics", "kafka-configs"].iter().any(|tool| text.contains(tool)) {
+        return;
+    }
+    let before = format!("{key}=");
+    let mut parts = text.split(&before);
+    let mut changed = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let rest = part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || "-_$".contains(letter));
+        changed.extend([&before, value, rest]);
+    }
+    *text = changed;
+}
+
 /// What a run has cost so far.
 #[derive(Clone, Copy, Debug, Default)]
 struct Account {
@@ -163,10 +189,18 @@ struct Account {
 }
 
 impl Account {
-    fn look(&mut self, view: &LabView) {
-        let ledger = &view.ledger;
-        (self.bill.acknowledged, self.bill.lost) = (ledger.acknowledged, ledger.lost);
-        self.bill.duplicated = ledger.duplicated;
+    fn look(&mut self, lab: &Lab) {
+        let (view, activity) = (lab.view(), lab.activity());
+        self.bill = Bill {
+            acknowledged: view.ledger.acknowledged,
+            lost: view.ledger.lost,
+            duplicated: view.ledger.duplicated,
+            out_of_order: view.ledger.out_of_order,
+            refused: lab.ledger().refused_records(),
+            fetched_again: activity.fetched_again(),
+            revoked: activity.members().holds().iter().filter(|hold| hold.to.is_some()).count() as u64,
+            waited_ms: self.bill.waited_ms,
+        };
         let mut writing =
             view.clients.iter().filter_map(|client| client.producer.as_ref()).flat_map(|row| &row.partitions);
         let waits = writing.any(|row| row.in_flight + row.waiting > 0);
@@ -175,8 +209,8 @@ impl Account {
         self.bill.waited_ms = self.bill.waited_ms.max(waited_us / 1000);
     }
 
-    /// What its writers were told.
-    fn told(&self) -> (u64, u64) {
-        (self.bill.acknowledged, self.bill.lost)
+    /// All but time, which differs with each chance.
+    fn counts(&self) -> Bill {
+        Bill { waited_ms: 0, ..self.bill }
     }
 }
