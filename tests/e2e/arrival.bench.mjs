@@ -23,10 +23,12 @@ async function visit(network) {
   if (network) await (await context.newCDPSession(page)).send('Network.emulateNetworkConditions', network);
   const now = () => page.evaluate(() => performance.now() / 1000);
   await page.goto(site.url, { waitUntil: 'commit' });
+  // Looked for in each frame: a locator that has waited a while looks only twice a second.
+  await page.waitForFunction((input) => document.querySelector(input), INPUT);
   await page.locator(INPUT).fill(COMMAND);
   const terminal = await now();
   await page.locator(INPUT).press('Enter');
-  await page.getByText('Created topic first.').waitFor();
+  await page.waitForFunction(() => document.querySelector('[role=log]').textContent.includes('Created topic first.'));
   const answer = await now();
   const sent = new Map(site.sent); // what is fetched for later does not count
   const text = await page.evaluate(() => new Promise((done) => {
