@@ -1,0 +1,71 @@
+// The whole story with the real engine, by mouse and by keyboard: a record is lost with acks=1, one asks why, goes back, does it with acks=all in a
+// second run, sees the record kept, and sends that to somebody.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { SERVER, hasBrokers, sees } from './terminal.mjs';
+
+useSite();
+
+/// Goes from field to field until it has the focus: backwards, since in a terminal Tab completes.
+async function tabTo(page, target) {
+  await target.waitFor();
+  for (let presses = 0; presses < 200; presses += 1) {
+    if (await target.evaluate((element) => element === document.activeElement)) return;
+    await page.keyboard.press('Shift+Tab');
+  }
+  assert.fail(`no key leads to ${target}`);
+}
+
+const HANDS = {
+  mouse: { enter: (page, field) => field.click(), press: (page, button) => button.click() },
+  keyboard: { enter: tabTo, press: (page, button) => tabTo(page, button).then(() => page.keyboard.press('Enter')) },
+};
+
+const writes = (acks) => `echo two euros | kafka-console-producer.sh ${SERVER} --topic tips --request-required-acks ${acks} --message-send-max-retries 100; echo told`;
+
+for (const [by, hand] of looks(HANDS, 'keyboard')) {
+  test(`a record is lost, kept in a second run, and shared, by ${by}`, async (t) => {
+    const { page, errors } = await open(t, { path: '#/sandbox' });
+    const press = (name, within = page) => hand.press(page, within.getByRole('button', { name }).first());
+    const type = async (terminal, line) => {
+      await hand.enter(page, page.getByRole('textbox', { name: `Terminal ${terminal} input` }));
+      await page.keyboard.insertText(line);
+      await page.keyboard.press('Enter');
+    };
+    const [cast, past] = [page.locator('.cast'), page.getByRole('region', { name: 'The past' })];
+    await hasBrokers(page);
+    await type(1, `kafka-topics.sh ${SERVER} --create --topic tips --replica-assignment 1:2:3 --config min.insync.replicas=2`);
+    await sees(page, 1, 'Created topic tips.');
+    await type(1, 'fault link 1 2 cut; fault link 1 3 cut; echo cut off');
+    await sees(page, 1, /^cut off$/);
+    await type(1, writes(1));
+    await sees(page, 1, /^told$/);
+    await type(1, 'fault kill 1');
+    await cast.getByText('1 lost').waitFor();
+
+    await press('Why?', cast);
+    const first = page.getByRole('complementary', { name: 'Why is record 0 of tips-0 lost?' }).getByRole('listitem').last();
+    await first.getByText('It began here').waitFor();
+    await press(/./, first);
+    await past.waitFor();
+
+    await type(1, `(sleep 2; fault kill 1) & ${writes('all')}`);
+    await page.getByText('What you did began a second run.').waitFor();
+    await sees(page, 1, /^told$/);
+    await type(1, 'kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic tips --partition 0 --offset 0');
+    await sees(page, 1, /^two euros$/);
+    await press('2 runs');
+    await settles(page, async () => (await page.locator('.run-does small').allInnerTexts()).join(), 'none lost,1 lost');
+    await shot(page, `story-kept-${by}`);
+    assert.deepEqual(await violations(page), []);
+
+    await press('Share');
+    const link = await page.locator('.share-link').getByText('#/run/').innerText();
+    const { page: other, errors: others } = await open(t, { path: link.slice(link.indexOf('#')) });
+    await other.getByText('Somebody sent you a moment').waitFor();
+    await sees(other, 1, /^two euros$/);
+    assert.equal(await other.locator('.cast').getByText('1 lost').count(), 0);
+    assert.deepEqual([...errors, ...others], []);
+  });
+}
