@@ -29,10 +29,5 @@ fi
 left_out=$(sed -n -E 's/^([^# ]+) .*/^\1$/p' "$here/not-run.txt" | paste -s -d '|')
 cd "$home/source"
 # Its tests of connections as such need no broker, and more time than all others.
-{ KAFKA_VERSION=4.3.0 KAFKA_SKIP_NETTEST=1 ../tests -test.v -test.timeout 20m -test.run "${TESTS:-.}" -test.skip "$left_out" < /dev/null 2>&1 || true; } |
-  tee "$home/run.log" | awk '
-    / [a-z_]+_test\.go:[0-9]+: / { said = $0; sub(/^ +/, "", said) }
-    /^=== RUN / && $3 !~ "/" { said = "see run.log" }
-    /^--- PASS: / { print "ok " $3; fflush() }
-    /^--- FAIL: / { print "FAIL " $3 ": " said; fflush() }
-    /^panic: / { print "FAIL all: " $0; fflush() }'
+KAFKA_VERSION=4.3.0 KAFKA_SKIP_NETTEST=1 ../tests -test.v -test.timeout 20m -test.run "${TESTS:-.}" -test.skip "$left_out" < /dev/null 2>&1 |
+  tee "$home/run.log" | awk -f "$here/../go/verdicts.awk"

@@ -25,6 +25,6 @@ cp "$here/service.py" "$home/source/test/service.py"
 export COLUMNS=300 KAFKA_URI=kafka://$1 KAFKA_VERSION=4.3.0 KAFKA_ROOT=$home
 mapfile -t left_out < <(sed -n -E 's/^([^# ]+) .*/--deselect=test\/integration\/\1/p' "$here/not-run.txt")
 cd "$home/source"
-{ "$home/python/bin/python" -m pytest -v -rfE --tb=short -p no:cacheprovider -o log_level=ERROR -o addopts= --timeout=120 \
-  -k "${TESTS:-test}" "${left_out[@]}" test/integration < /dev/null 2>&1 || true; } | tee "$home/run.log" |
+"$home/python/bin/python" -m pytest -v -rfE --tb=short -p no:cacheprovider -o log_level=ERROR -o addopts= --timeout=120 \
+  -k "${TESTS:-test}" "${left_out[@]}" test/integration < /dev/null 2>&1 | tee "$home/run.log" |
   sed -u -n -E 's/^test\/.*::([^ ]+) PASSED.*/ok \1/p; s/^(FAILED|ERROR) test\/[^:]*::([^ ]+)( - )?(.*)$/FAIL \2: \4/p'

@@ -33,5 +33,7 @@ printf '%s\n' "metadata.broker.list=$1" test.timeout.multiplier=2 test.topic.ran
 TESTS_SKIP=$(grep -v '^#' "$here/not-run.txt" | cut -d ' ' -f 1 | paste -s -d ,)
 export TESTS_SKIP
 cd "$source/tests"
-./test-runner -L -E -p8 -V 4.3.0 < /dev/null 2>&1 | sed -u 's/\x1b\[[0-9;]*m//g' | tee "$home/run.log" |
+# The runner aborts in `free` after its last line, so that line counts and not its exit code.
+{ ./test-runner -L -E -p8 -V 4.3.0 < /dev/null 2>&1 || true; } | sed -u 's/\x1b\[[0-9;]*m//g' | tee "$home/run.log" |
   sed -u -n -E 's/.*=+ Test ([0-9a-zA-Z_]+) PASSED =+$/ok \1/p; s/^### Test "([^" ]+)[^"]*" failed at (.*) at [A-Z].*$/FAIL \1: \2/p'
+grep -q '= ALL TESTS PASSED =' "$home/run.log"

@@ -9,7 +9,7 @@ use std::{
 
 use super::{build_server, install, server::Server, suite};
 use crate::{
-    process::{Result, timed},
+    process::{Result, target_dir, timed},
     setup,
 };
 
@@ -32,6 +32,7 @@ const MAKERS: &[Makers] = &[
             "group.share.min.record.lock.duration.ms=1000",
         ],
     },
+    Makers { name: "franz-go", port: 24_692, brokers: 3, settings: &[] },
     Makers {
         name: "kafka-python",
         port: 24_292,
@@ -49,7 +50,7 @@ const MAKERS: &[Makers] = &[
 impl Makers {
     /// Runs them and prints their verdicts: how many passed, how many failed.
     fn run(&self) -> Result<(usize, usize)> {
-        let server = Server::start("4.3", self.port, self.brokers, self.settings)?;
+        let server = Server::start(&target_dir().join("quick/ottla"), "4.3", self.port, self.brokers, self.settings)?;
         let mut suite = Command::new(suite(self.name).join("suite.sh"));
         suite.arg(server.address()).stdin(Stdio::null()).stdout(Stdio::piped());
         let mut child = suite.spawn()?;
@@ -60,7 +61,11 @@ impl Makers {
             passed += usize::from(line.starts_with("ok "));
             failed += usize::from(line.starts_with("FAIL "));
         }
-        child.wait()?;
+        let status = child.wait()?;
+        if failed == 0 && !status.success() {
+            println!("FAIL all: the suite ended with {status}");
+            failed = 1;
+        }
         println!("{}: {passed} tests passed, {failed} failed", self.name);
         Ok((passed, failed))
     }
@@ -76,7 +81,8 @@ pub fn suites() -> Result<()> {
     if !Path::new("/usr/include/zstd.h").exists() {
         setup::debian_packages(&["g++", "make", "libzstd-dev"])?;
     }
-    build_server()?;
+    // These tests move millions of records, and look at the clock.
+    build_server("quick")?;
     let wanted = std::env::var("SUITE").ok();
     let (mut run, mut failed) = (0, 0);
     for makers in MAKERS.iter().filter(|makers| wanted.as_ref().is_none_or(|name| name == makers.name)) {

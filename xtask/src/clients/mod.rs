@@ -27,6 +27,9 @@ const CAPABILITIES: &[&str] =
 /// What a client of ZooKeeper's servers is asked to do.
 const BESIDE: &[&str] = &["znodes", "watches", "brokers", "words", "locks", "sessions"];
 
+/// What is not asked of a client that speaks as it did to brokers of 0.9.
+const NOT_OF_OLD: &[&str] = &["idempotent", "transactional", "group", "admin", "broker dies"];
+
 /// After so many seconds a suite has got stuck.
 const LIMIT_S: &str = "900";
 
@@ -60,13 +63,10 @@ const CLIENTS: &[Client] = &[
     Client::new("python", "4.3", || python("python/suite.py")),
     Client::new("go 3.9", "3.9", || vec![installed("go-suite").into()]),
     Client::new("go 2.8", "2.8", || vec![installed("go-suite").into()]),
-    Client::new("old 2.8", "2.8", || python("old/suite.py")).lacking(&[
-        "idempotent",
-        "transactional",
-        "group",
-        "admin",
-        "broker dies",
-    ]),
+    Client::new("kcat 3.9", "3.9", || vec![suite("kcat/suite.sh").into()]).lacking(&["group", "admin"]),
+    Client::new("kcat 2.8", "2.8", || vec![suite("kcat/suite.sh").into()]).lacking(&["group", "admin"]),
+    Client::new("old 3.9", "3.9", || python("old/suite.py")).lacking(NOT_OF_OLD),
+    Client::new("old 2.8", "2.8", || python("old/suite.py")).lacking(NOT_OF_OLD),
     Client { asked: BESIDE, ..Client::new("kazoo", "3.9", || python("zookeeper/suite.py")) },
 ];
 
@@ -93,12 +93,13 @@ pub fn suite(name: &str) -> PathBuf {
 /// Something can't be installed or built, or a capability fails.
 pub fn test() -> Result<()> {
     install()?;
-    build_server()?;
+    build_server("dev")?;
     run_suites()
 }
 
-fn build_server() -> Result<()> {
-    run("the server", &mut cargo(&["build", "--quiet", "--locked", "--package", "ottla-native", "--bin", "ottla"]))
+fn build_server(profile: &str) -> Result<()> {
+    let mut build = cargo(&["build", "--quiet", "--locked", "--profile", profile]);
+    run("the server", build.args(["--package", "ottla-native", "--bin", "ottla"]))
 }
 
 /// Runs all suites, side by side, and prints who can do what; then takes a lab to a real broker.
@@ -130,7 +131,7 @@ fn path_with_tools() -> Result<OsString> {
 }
 
 fn verdicts(client: &Client, number: u16) -> Result<Verdicts> {
-    let mut server = Server::start(client.kafka, 21_092 + 200 * number, 3, &[])?;
+    let mut server = Server::start(&target_dir().join("debug/ottla"), client.kafka, 21_092 + 200 * number, 3, &[])?;
     let mut command = Command::new("timeout");
     command.arg(LIMIT_S).args((client.command)()).arg(server.address()).arg(server.zookeeper());
     command.env("PATH", path_with_tools()?);
@@ -156,7 +157,7 @@ fn verdicts(client: &Client, number: u16) -> Result<Verdicts> {
 }
 
 fn report(all: &[Verdicts]) -> Result<()> {
-    let names: String = CLIENTS.iter().map(|client| format!("{:<8}", client.name)).collect();
+    let names: String = CLIENTS.iter().map(|client| format!("{:<10}", client.name)).collect();
     println!("{:<15}{names}", "");
     for capability in CAPABILITIES.iter().chain(BESIDE) {
         let cell = |verdicts: &Verdicts| match verdicts.get(*capability) {
@@ -164,7 +165,10 @@ fn report(all: &[Verdicts]) -> Result<()> {
             Some(None) => "ok",
             Some(Some(_)) => "FAIL",
         };
-        println!("{capability:<15}{}", all.iter().map(|verdicts| format!("{:<8}", cell(verdicts))).collect::<String>());
+        println!(
+            "{capability:<15}{}",
+            all.iter().map(|verdicts| format!("{:<10}", cell(verdicts))).collect::<String>()
+        );
     }
     for (client, verdicts) in CLIENTS.iter().zip(all) {
         for (capability, why) in verdicts {

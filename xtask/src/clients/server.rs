@@ -1,11 +1,12 @@
 //! A server for one suite. Invariant: it ends with the suite, whatever happens.
 use std::{
     io::{BufRead as _, BufReader, Write as _},
+    path::Path,
     process::{Child, Command, Stdio},
     thread,
 };
 
-use crate::process::{Result, target_dir};
+use crate::process::Result;
 
 /// A cluster on ports of its own.
 pub struct Server {
@@ -18,8 +19,8 @@ impl Server {
     ///
     /// # Errors
     /// It ends at once, such as when its ports are taken.
-    pub fn start(kafka: &str, port: u16, brokers: u32, settings: &[&str]) -> Result<Server> {
-        let mut command = Command::new(target_dir().join("debug/ottla"));
+    pub fn start(program: &Path, kafka: &str, port: u16, brokers: u32, settings: &[&str]) -> Result<Server> {
+        let mut command = Command::new(program);
         command.args(["serve", "--controllers", "1", "--base-port", &port.to_string()]);
         command.args(["--version", kafka, "--brokers", &brokers.to_string()]);
         command.args(["--config", &format!("default.replication.factor={brokers}")]);
