@@ -37,6 +37,10 @@ const NATIVE: &[Step] = &[
         subject: "src/native/src/simulate/mod.rs",
         check: || {
             ottla(&["simulate", "--runs", "20"])?;
+            // A ZooKeeper server that stood still takes the controller's session, while a broker loses power and comes back.
+            ottla(&["simulate", "--version", "3.9", "--runs", "1", "--seed", "2006984"])?;
+            // A group's leader waits for metadata until the group has given it up.
+            ottla(&["simulate", "--version", "3.9", "--runs", "1", "--seed", "12174"])?;
             ottla(&["simulate", "--version", "2.8", "--plain", "--runs", "10"])
         },
     },
@@ -123,14 +127,17 @@ fn all(steps: &[Step]) -> Result<()> {
 }
 
 /// The crates in which virtual time is spent. Optimized a little, lessons, recordings and simulated runs take a third of the time, which
-/// is more than building them takes longer.
+/// is more than building them takes longer. For size and in one unit that is done soonest.
 const ENGINE: [&str; 6] = ["broker", "controller", "fact", "log", "records", "world"];
 
 /// Everything native is built first, what is only linted too.
 fn native_tests() -> Result<()> {
     let tests = |args: &[&str]| {
         let mut command = cargo(&["test", "--quiet", "--locked", "--workspace", "--exclude", "tools"]);
-        let optimized = ENGINE.map(|name| format!("--config=profile.dev.package.ottla-{name}.opt-level=1"));
+        let optimized = ENGINE.iter().flat_map(|name| {
+            ["opt-level='s'", "codegen-units=1"]
+                .map(|choice| format!("--config=profile.dev.package.ottla-{name}.{choice}"))
+        });
         lint::on_the_way(command.args(optimized)).args(args);
         command
     };
@@ -157,11 +164,12 @@ fn packing_tests() -> Result<()> {
 /// The same with what is slow and seldom breaks.
 pub fn all_of_it() -> Result<()> {
     to_the(Extent::Whole)?;
-    let mut simulate = cargo(&["run", "--quiet", "--locked", "--profile", "quick", "--package", "ottla-native"]);
-    run("long simulation", simulate.args(["--bin", "ottla", "--", "simulate", "--runs", "1000"]))?;
     let mut node = Command::new("node");
     node.args(["--test", "tests/install"]).env("OTTLA_SITE", root().join("dist")).current_dir(root());
-    run("installs", &mut node)
+    run("installs", &mut node)?;
+    // The program that `cargo install` has just built.
+    let mut installed = Command::new(root().join("target/install/release/ottla"));
+    run("long simulation", installed.args(["simulate", "--runs", "1000"]))
 }
 
 /// The native host, on the course and the recordings. It is the program that the native tests are given: cargo would build the whole
