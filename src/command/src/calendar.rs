@@ -92,7 +92,7 @@ impl DateTime {
             let Some(letter) = rest[1 + flags + digits..].chars().next() else { break };
             let end = 1 + flags + digits + letter.len_utf8();
             let width = rest[1 + flags..1 + flags + digits].parse::<usize>().ok();
-            match self.letter(letter, &rest[1..1 + flags], width.map(|width| width.min(100))) {
+            match self.letter(letter, &rest[1..1 + flags], width.map(|width| width.min(MAX_WIDTH))) {
                 Some(text) => out += &text,
                 None => out.push_str(&rest[..end]),
             }
@@ -169,6 +169,18 @@ impl DateTime {
         let text = if flags.contains('^') || flags.contains('#') && letter != 'p' { text.to_uppercase() } else { text };
         Some(format!("{text:>least$}", least = width.unwrap_or(0)))
     }
+}
+
+/// The columns that one field of a format can be made to fill.
+pub const MAX_WIDTH: usize = 1000;
+
+/// Whether a format asks for more than that.
+pub fn is_too_wide(format: &str) -> bool {
+    format.replace("%%", "").split('%').skip(1).any(|rest| {
+        let rest = rest.trim_start_matches(['-', '_', '0', '^', '#', ':']);
+        let digits = &rest[..rest.bytes().take_while(u8::is_ascii_digit).count()];
+        !digits.is_empty() && !digits.parse().is_ok_and(|width: usize| width <= MAX_WIDTH)
+    })
 }
 
 /// The days of the week, from Sunday on; their first three letters are their short names.

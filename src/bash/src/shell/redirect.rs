@@ -8,6 +8,7 @@ use super::{
     streams::{End, Stdin, Streams},
 };
 use crate::lang::{Descriptor, Part, Redirect, RedirectKind, Word};
+use crate::small::device;
 use ottla_command::{
     files::{Files, has_place, is_directory, resolve},
     sink::{is_stdin, sink_of},
@@ -180,10 +181,11 @@ impl Shell {
             let terminal = self.terminal.map(Stdin::Terminal);
             return terminal.ok_or_else(|| Stop::Command(format!("{name}: No such device or address")));
         }
-        if matches!(name.as_str(), "/dev/zero" | "/dev/urandom" | "/dev/random") {
-            return Err(Stop::Command(format!(
-                "[ottla] < {name}: not part of this shell; a program can be told to read it"
-            )));
+        if device::is_endless(&name) || name == device::UUID {
+            // Somebody has to go on reading it while the command runs.
+            let reader =
+                crate::lang::parse(&format!("cat {name}")).map_err(|error| Stop::Command(error.to_string()))?;
+            return results.pipe(&reader.into(), false).map(Stdin::Pipe);
         }
         let path = resolve(&self.cwd, &name);
         let data = Files::of(cx).read_all(&path);

@@ -40,11 +40,28 @@ pub fn base64(args: &[String]) -> Parsed<Base64> {
     Ok((Base64 { decode: args.has('d'), ignore: args.has('i'), wrap, data: Vec::new() }, args.operands))
 }
 
+impl Base64 {
+    fn encode(&self, io: &mut Io<'_, '_>, data: &[u8]) {
+        let text = STANDARD.encode(data);
+        match self.wrap {
+            0 => io.write(text.as_bytes()),
+            wrap => text.as_bytes().chunks(wrap).for_each(|line| io.line(line)),
+        }
+    }
+}
+
 impl Filter for Base64 {
     const RAW: bool = true;
 
-    fn take(&mut self, _: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
+    fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
         self.data.extend_from_slice(data);
+        if !self.decode {
+            // Three bytes for each column make four whole lines.
+            let lines_bytes = self.wrap.max(1).saturating_mul(3);
+            let rest = self.data.split_off(self.data.len() / lines_bytes * lines_bytes);
+            let whole = std::mem::replace(&mut self.data, rest);
+            self.encode(io, &whole);
+        }
         None
     }
 
@@ -68,11 +85,7 @@ impl Filter for Base64 {
             io.error("invalid input");
             return 1;
         }
-        let text = STANDARD.encode(data);
-        match self.wrap {
-            0 => io.write(text.as_bytes()),
-            wrap => text.as_bytes().chunks(wrap).for_each(|line| io.line(line)),
-        }
+        self.encode(io, &data);
         0
     }
 }

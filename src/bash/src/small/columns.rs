@@ -75,6 +75,8 @@ pub struct Fold {
     width: usize,
     /// `-s`: at blanks.
     blanks: bool,
+    /// What has come of a line and was not printed.
+    line: Vec<u8>,
 }
 
 /// Reads the arguments of `fold`.
@@ -84,25 +86,37 @@ pub fn fold(args: &[String]) -> Parsed<Fold> {
     let width = usize::try_from(width).ok().filter(|width| *width > 0);
     let wrong =
         || Failure::new(1, format!("invalid number of columns: {}", marked(args.value('w').unwrap_or_default())));
-    Ok((Fold { width: width.ok_or_else(wrong)?, blanks: args.has('s') }, args.operands))
+    Ok((Fold { width: width.ok_or_else(wrong)?, blanks: args.has('s'), line: Vec::new() }, args.operands))
 }
 
+/// A line is broken while it comes: it need not have an end.
 impl Filter for Fold {
-    fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
-        let text = String::from_utf8_lossy(line);
-        let chars: Vec<char> = text.chars().collect();
-        let mut rest = chars.as_slice();
-        while rest.len() > self.width {
-            let blank = rest[..self.width].iter().rposition(|c| c.is_whitespace()).filter(|_| self.blanks);
-            let (now, later) = rest.split_at(blank.map_or(self.width, |at| at + 1));
-            io.line(now.iter().collect::<String>());
-            rest = later;
+    const RAW: bool = true;
+
+    fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
+        let begins_letter = |byte: &u8| byte & 0xc0 != 0x80;
+        let letters = |line: &[u8]| line.iter().filter(|byte| begins_letter(byte)).count();
+        let mut column = letters(&self.line);
+        for byte in data {
+            if *byte == b'\n' {
+                io.line(std::mem::take(&mut self.line));
+                column = 0;
+                continue;
+            }
+            if begins_letter(byte) && column == self.width {
+                let blank = self.line.iter().rposition(u8::is_ascii_whitespace).filter(|_| self.blanks);
+                let later = self.line.split_off(blank.map_or(self.line.len(), |at| at + 1));
+                io.line(std::mem::replace(&mut self.line, later));
+                column = letters(&self.line);
+            }
+            column += usize::from(begins_letter(byte));
+            self.line.push(*byte);
         }
-        io.line(rest.iter().collect::<String>());
         None
     }
 
-    fn end(&mut self, _: &mut Io<'_, '_>) -> u8 {
+    fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
+        io.write(&std::mem::take(&mut self.line));
         0
     }
 }

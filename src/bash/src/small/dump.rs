@@ -4,7 +4,7 @@
 use super::{
     args::{self, Args, marked},
     filter::{Failure, Filter, Parsed},
-    format::Directive,
+    format::{Directive, refusal_of},
     io::Io,
 };
 use ottla_command::pad;
@@ -60,6 +60,9 @@ struct Format {
     size: usize,
     text: String,
 }
+
+/// How often a part of `-e` is repeated, at most.
+const MAX_TIMES: usize = 4096;
 
 const NAMES: [&str; 33] = [
     "nul", "soh", "stx", "etx", "eot", "enq", "ack", "bel", "bs", "ht", "nl", "vt", "ff", "cr", "so", "si", "dle",
@@ -233,7 +236,14 @@ fn formats(text: &str) -> Result<Vec<Format>, String> {
         let (times, size) = counts.trim().split_once('/').unwrap_or((counts.trim(), "1"));
         let number = |text: &str| if text.is_empty() { Ok(1) } else { text.parse().map_err(|_| bad()) };
         let text = String::from_utf8_lossy(&super::escape::plain(inner, super::escape::TR)).into_owned();
-        all.push(Format { times: number(times)?, size: number(size)?.clamp(1, 8), text });
+        let (times, size): (usize, usize) = (number(times)?, number(size)?);
+        if let Some(refusal) = refusal_of(&text).or((times > MAX_TIMES).then(|| super::beyond(MAX_TIMES, "times"))) {
+            return Err(refusal);
+        }
+        if !(1..=8).contains(&size) {
+            return Err(bad());
+        }
+        all.push(Format { times, size, text });
         rest = after.trim_start();
     }
     Ok(all)
@@ -319,36 +329,40 @@ impl Dump {
     /// `hexdump -e`
     fn print_formats(&self, io: &mut Io<'_, '_>) {
         let mut rest = self.data.as_slice();
-        while !rest.is_empty() {
+        // Formats without a directive read nothing.
+        let reads = self.formats.iter().any(|format| format.times > 0 && format.text.contains('%'));
+        while reads && !rest.is_empty() {
             for format in &self.formats {
-                for _ in 0..format.times {
-                    let Some((before, after)) = format.text.split_once('%') else {
-                        io.write(format.text.as_bytes());
+                for time in 1..=format.times {
+                    let is_last = time == format.times && time > 1;
+                    let text =
+                        format.text.strip_suffix(char::is_whitespace).filter(|_| is_last).unwrap_or(&format.text);
+                    let Some((before, after)) = text.split_once('%') else {
+                        io.write(text.as_bytes());
                         continue;
                     };
-                    if rest.is_empty() {
-                        return;
-                    }
                     let (bytes, left) = rest.split_at(format.size.min(rest.len()));
                     rest = left;
-                    let value = bytes.iter().rev().fold(0u64, |value, byte| value << 8 | u64::from(*byte));
-                    let text = match after.strip_prefix("_p") {
-                        Some(after) => format!("{}{after}", letters(bytes)),
-                        None => match Directive::read(after, &mut || 0) {
-                            Some((directive, after)) if directive.is_whole() => {
-                                format!("{}{after}", directive.whole(value.into()))
-                            }
-                            Some((directive, after)) => {
-                                format!("{}{after}", directive.text(&char::from(value as u8).to_string()))
-                            }
-                            None => String::new(),
-                        },
-                    };
-                    io.write(format!("{before}{text}").as_bytes());
+                    io.write(format!("{before}{}", converted(bytes, after)).as_bytes());
                 }
             }
         }
     }
+}
+
+/// Bytes by what follows a `%`; blanks where the input has ended.
+fn converted(bytes: &[u8], format: &str) -> String {
+    if let Some(after) = format.strip_prefix("_p") {
+        return format!("{}{after}", letters(bytes));
+    }
+    let Some((directive, after)) = Directive::read(format, &mut || 0) else { return String::new() };
+    let value = bytes.iter().rev().fold(0u64, |value, byte| value << 8 | u64::from(*byte));
+    let text = match bytes {
+        [] => directive.text(""),
+        _ if directive.is_whole() => directive.whole(value.into()),
+        _ => directive.text(&char::from(value as u8).to_string()),
+    };
+    text + after
 }
 
 impl Filter for Dump {

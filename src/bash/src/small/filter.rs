@@ -1,7 +1,7 @@
 //! Filters: tools that read files or standard input and print something for it. Serves `cat`, `grep`, `sed`, …; invariant: a
 //! filter sees each line once and in order, whatever pieces the input came in.
 
-use super::{io::Io, ready};
+use super::{device, io::Io, ready};
 use ottla_command::{
     files::{Files, resolve},
     program::{Invocation, Program},
@@ -169,9 +169,6 @@ impl Clone for Box<dyn Tool> {
 /// What a tool makes of its arguments: the filter and its files.
 pub type Parsed<F> = Result<(F, Vec<String>), Failure>;
 
-/// Blocks of 64 KiB that are read from `/dev/zero`, at most.
-const MAX_ZERO_BLOCKS: u32 = 512;
-
 /// Why a tool does not start.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
@@ -194,6 +191,7 @@ fn unreadable(tool: &str, name: &str, directory: bool) -> String {
     match (tool, directory) {
         ("head" | "tail", false) => format!("cannot open '{name}' for reading: {why}"),
         ("head" | "tail", true) => format!("error reading '{name}': {why}"),
+        ("dd", false) => format!("failed to open '{name}': {why}"),
         ("tac", false) => format!("failed to open '{name}' for reading: {why}"),
         ("rev", _) => format!("cannot open {name}: {why}"),
         ("sort", false) => format!("cannot read: {name}: {why}"),
@@ -237,8 +235,8 @@ struct FilterProcess {
     /// Whether one of the files that failed is a directory.
     directory: bool,
     followed: Vec<Followed>,
-    /// Blocks that were read from `/dev/zero`.
-    zero_blocks: u32,
+    /// The file without an end that is being read, and how many blocks of it were.
+    endless: Option<(String, u32)>,
     wake: Option<Time>,
 }
 
@@ -281,7 +279,7 @@ fn process(
         failed: false,
         directory: false,
         followed: Vec::new(),
-        zero_blocks: 0,
+        endless: None,
         wake: None,
     };
     ready(process, true)
@@ -340,8 +338,9 @@ impl FilterProcess {
                 self.from_pipe = Some(pipe);
                 return None;
             }
-            if self.filter.as_ref().is_ok_and(|filter| filter.is_raw()) && name == "/dev/zero" {
-                return self.feed_zeros(io);
+            if device::is_endless(&name) {
+                self.endless = Some((name, 0));
+                return self.feed_endless(io);
             }
             if let Some(code) = self.read(io, &name) {
                 return Some(code);
@@ -366,10 +365,14 @@ impl FilterProcess {
 
     fn read(&mut self, io: &mut Io<'_, '_>, name: &str) -> Option<u8> {
         let path = resolve(&self.cwd, name);
+        let made_up = match name {
+            "/dev/null" => Some(bytes::Bytes::new()),
+            device::UUID => Some(device::uuid(io.cx.rng()).into()),
+            _ => None,
+        };
         let files = Files::of(io.cx);
         let filter = self.filter.as_mut().ok()?;
-        let data = if name == "/dev/null" { Some(bytes::Bytes::new()) } else { files.read_all(&path) };
-        let Some(data) = data else {
+        let Some(data) = made_up.or_else(|| files.read_all(&path)) else {
             if files.is_directory(&path) && filter.tool_wants("").is_some() {
                 let inside = files.all_below(&path);
                 let inside = inside.into_iter().filter(|file| filter.tool_wants(file) == Some(true));
@@ -385,7 +388,7 @@ impl FilterProcess {
             }
             self.failed = true;
             // These show files side by side, or not at all.
-            return ["cmp", "comm", "join", "paste"].contains(&self.name).then_some(1);
+            return ["cmp", "comm", "dd", "join", "paste"].contains(&self.name).then_some(1);
         };
         filter.tool_file(io, name);
         let seen = data.len() as u64;
@@ -393,16 +396,20 @@ impl FilterProcess {
         self.feed(io, &data).or_else(|| self.flush(io))
     }
 
-    /// An endless file of zeros, a block at a time: in between the filter can be ended, or lose its reader.
-    fn feed_zeros(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
-        if self.zero_blocks == MAX_ZERO_BLOCKS {
-            io.error(super::beyond(MAX_ZERO_BLOCKS as usize / 16, "MiB of /dev/zero"));
+    /// A file without an end, a block at a time: in between the filter can be ended, or lose its reader.
+    fn feed_endless(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
+        let (name, blocks) = self.endless.as_mut()?;
+        // Zeros are one line without an end.
+        let waits_for_ever = name == "/dev/zero" && !self.filter.as_ref().ok()?.is_raw();
+        if *blocks == device::MAX_BLOCKS || waits_for_ever {
+            io.error(device::too_much(name));
             self.failed = true;
             return self.end(io);
         }
-        self.zero_blocks += 1;
+        *blocks += 1;
         self.wake = Some(io.cx.now().plus_millis(1));
-        self.feed(io, &[0; 65_536])
+        let block = device::block(name, io.cx.rng());
+        self.feed(io, &block)
     }
 
     fn look_again(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
@@ -507,7 +514,7 @@ impl Process for FilterProcess {
                 self.from_pipe = None;
                 self.flush(&mut io).or_else(|| self.proceed(&mut io))
             }
-            Input::Wake if self.zero_blocks > 0 => self.feed_zeros(&mut io),
+            Input::Wake if self.endless.is_some() => self.feed_endless(&mut io),
             Input::Wake => self.look_again(&mut io),
             Input::Signal(Signal::Interrupt) => Some(130),
             Input::Signal(signal) => Some(128 + signal.number()),

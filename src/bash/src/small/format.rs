@@ -2,7 +2,10 @@
 //! can't fill the memory.
 
 use super::real;
-use ottla_command::pad;
+use ottla_command::{
+    calendar::{self, DateTime},
+    pad,
+};
 
 /// Decimals of a number, at most, and the columns that it may be made to fill where nobody counts what is printed.
 pub const MAX_WIDTH: usize = 1000;
@@ -155,6 +158,22 @@ impl Directive {
         let (sign, digits) = text.split_at(signs);
         [sign, &pad::zeros(digits, width.saturating_sub(signs))].concat()
     }
+}
+
+/// A time in a format that somebody gave.
+///
+/// # Errors
+/// What is said if there is no room for it.
+pub fn dated(ms: i64, format: &str) -> Result<String, String> {
+    match calendar::is_too_wide(format) {
+        true => Err(super::beyond(calendar::MAX_WIDTH, "columns")),
+        false => Ok(DateTime::from_millis(ms).format(format)),
+    }
+}
+
+/// What is said of a format whose first directive asks for more than there is room for.
+pub fn refusal_of(format: &str) -> Option<String> {
+    Directive::read(format.split_once('%')?.1, &mut || 0)?.0.refusal()
 }
 
 fn size(rest: &mut &str, star: &mut dyn FnMut() -> i64) -> i64 {

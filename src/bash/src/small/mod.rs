@@ -12,6 +12,8 @@ mod big;
 mod columns;
 mod curves;
 mod cut;
+mod dd;
+pub mod device;
 mod diff;
 mod dump;
 mod edit;
@@ -102,6 +104,7 @@ const TOOLS: &[Tool] = &[
     tool("cp", "copy files", |name, call| once::start(name, manage::cp, call)),
     tool("cut", "print chosen columns of each line", |name, call| filter::start(name, cut::cut, call)),
     tool("date", "print the date of the lab", |name, call| once::start(name, show::date, call)),
+    tool("dd", "copy so many blocks: dd if=/dev/urandom bs=1k count=4", |name, call| filter::start(name, dd::dd, call)),
     tool("diff", "show where two files differ", |name, call| filter::start(name, diff::diff, call)),
     tool("dirname", "print a path without its last part", |name, call| once::start(name, show::dirname, call)),
     tool("du", "show how much stands in directories", |name, call| once::start(name, look::du, call)),
@@ -177,6 +180,7 @@ const TOOLS: &[Tool] = &[
     tool("truncate", "cut a file to a length, or fill it up", |name, call| once::start(name, make::truncate, call)),
     tool("uname", "print the name of the system", |name, call| once::start(name, show::uname, call)),
     tool("uniq", "drop repeated lines", |name, call| filter::start(name, uniq::uniq, call)),
+    tool("uuidgen", "print a random UUID", |name, call| once::start(name, device::uuidgen, call)),
     tool("vi", "edit a file, as nano", |_, call| edit::start(call)),
     tool("watch", "run a command every two seconds", |_, call| watch::start(call)),
     tool("wc", "count lines, words and bytes", |name, call| filter::start(name, wc::wc, call)),

@@ -7,7 +7,7 @@ use super::{
     io::Io,
     real,
 };
-use ottla_command::{calendar::DateTime, program::Invocation};
+use ottla_command::program::Invocation;
 
 /// `echo` as a program of its own.
 pub fn echo_program(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
@@ -159,7 +159,10 @@ fn push_format(
         if let Some((format, after)) = rest.strip_prefix('(').and_then(|inner| inner.split_once(")T")) {
             let seconds = args.next().map_or(-1, |arg| whole(arg, errors));
             let ms = if seconds < 0 { now_ms } else { seconds.saturating_mul(1000) };
-            out.extend_from_slice(DateTime::from_millis(ms).format(format).as_bytes());
+            match super::format::dated(ms, format) {
+                Ok(text) => out.extend_from_slice(text.as_bytes()),
+                Err(refusal) => errors.push(refusal),
+            }
             rest = after;
             continue;
         }

@@ -4,7 +4,7 @@
 use super::{
     args::{marked, try_help},
     big::Big,
-    format::{Directive, MAX_PRINTED},
+    format::{Directive, MAX_PRINTED, dated},
     io::Io,
     moment::moment,
     once::args,
@@ -12,9 +12,9 @@ use super::{
 };
 use crate::shell;
 use ottla_command::{
-    calendar::DateTime,
     catalogue::path_of,
     files::{Files, resolve},
+    pad,
     program::Invocation,
 };
 
@@ -63,8 +63,17 @@ pub fn date(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         io.error(format!("invalid date {}", marked(args.value('d').unwrap_or_default())));
         return 1;
     };
-    io.line(DateTime::from_millis(millis).format(format));
-    0
+    let zone = invocation.env.variables.get("TZ").filter(|zone| !args.has('u') && !is_utc(zone));
+    let shown = match zone {
+        Some(zone) => Err(format!("[ottla] TZ={zone}: there is no other zone than UTC here; unset TZ, or use -u")),
+        None => dated(millis, format),
+    };
+    shown.map(|text| io.line(text)).map_err(|text| io.error(text)).map_or(1, |()| 0)
+}
+
+fn is_utc(zone: &str) -> bool {
+    let name = zone.trim_start_matches(':').trim_start_matches("Etc/").trim_end_matches(['0', '+', '-']);
+    ["", "UTC", "GMT", "UCT", "Universal", "Zulu"].contains(&name)
 }
 
 /// Numbers that `seq` prints after the first, and bytes, at most.
@@ -151,7 +160,13 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let up = step.order(&Big::default()).is_gt();
     let within = |n: &Big| if up { n.order(&last).is_le() } else { n.order(&last).is_ge() };
     let all = std::iter::successors(Some(first.clone()), |n| n.plus(&step)).take_while(within);
-    let width = if args.has('w') { fixed(&first, places).len().max(fixed(&last, places).len()) } else { 0 };
+    // Zeros that were typed in front count.
+    let width_of = |word: Option<&String>, number: &Big| {
+        let whole = word.and_then(|word| word.split('.').next()).filter(|whole| !whole.contains(['e', 'E', 'x', '+']));
+        let typed = whole.map_or(0, |whole| whole.len() + places + usize::from(places > 0));
+        fixed(number, places).len().max(typed)
+    };
+    let width = if args.has('w') { width_of(words.first(), &first).max(width_of(words.last(), &last)) } else { 0 };
     let shown = |number: Big| match &format {
         Some((before, directive, after)) => {
             let number = fixed(&number, number.scale).parse().unwrap_or_default();
@@ -160,7 +175,7 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         None => {
             let text = fixed(&number, places);
             let (sign, digits) = text.strip_prefix('-').map_or(("", text.as_str()), |digits| ("-", digits));
-            format!("{sign}{digits:0>least$}", least = width.saturating_sub(sign.len()))
+            [sign, &pad::zeros(digits, width.saturating_sub(sign.len()))].concat()
         }
     };
     print_numbers(io, all.map(shown), args.value('s').unwrap_or("\n"))

@@ -27,6 +27,8 @@ pub fn size(text: &str) -> Option<usize> {
     text[..digits].parse::<usize>().ok()?.checked_mul(unit)
 }
 
+const MAX_NAME: usize = 255;
+
 /// How the input is cut.
 #[derive(Clone, Copy, Debug)]
 enum By {
@@ -41,6 +43,8 @@ pub struct Split {
     args: Args,
     by: By,
     prefix: String,
+    /// Letters behind the prefix.
+    length: usize,
     cwd: String,
     data: Vec<u8>,
 }
@@ -62,24 +66,27 @@ pub fn split(args: &[String]) -> Parsed<Split> {
         (None, None, Some(parts)) => By::Parts(parts),
         _ => return Err(Failure::new(1, args::try_help("cannot split in more than one way", "split"))),
     };
+    let length = args.value('a').and_then(|a| a.parse().ok()).filter(|length| *length > 0).unwrap_or(2);
+    if length > MAX_NAME {
+        return Err(Failure::new(1, super::beyond(MAX_NAME, "letters in a name")));
+    }
     let mut operands = std::mem::take(&mut args.operands).into_iter();
     let file = operands.next().into_iter().collect();
     let prefix = operands.next().unwrap_or_else(|| "x".to_owned());
-    Ok((Split { args, by, prefix, cwd: String::new(), data: Vec::new() }, file))
+    Ok((Split { args, by, prefix, length, cwd: String::new(), data: Vec::new() }, file))
 }
 
 impl Split {
-    /// The name of a piece: letters, or with `-d` digits.
-    fn name(&self, mut number: usize) -> String {
-        let length = self.args.value('a').and_then(|a| a.parse().ok()).unwrap_or(2usize).clamp(1, 20);
+    /// The name of a piece: letters, or with `-d` digits; `None` once all are taken.
+    fn name(&self, mut number: usize) -> Option<String> {
         let (base, first) = if self.args.has('d') { (10, b'0') } else { (26, b'a') };
-        let mut letters = vec![first; length];
+        let mut letters = vec![first; self.length];
         for letter in letters.iter_mut().rev() {
             *letter += (number % base) as u8;
             number /= base;
         }
         let letters: String = letters.into_iter().map(char::from).collect();
-        format!("{}{letters}{}", self.prefix, self.args.value('S').unwrap_or_default())
+        (number == 0).then(|| format!("{}{letters}{}", self.prefix, self.args.value('S').unwrap_or_default()))
     }
 }
 
@@ -114,7 +121,13 @@ impl Filter for Split {
             return 1;
         }
         for (at, piece) in pieces.into_iter().enumerate() {
-            let name = self.name(at);
+            let Some(name) = self.name(at) else {
+                io.error(match self.args.has('a') {
+                    true => "output file suffixes exhausted".to_owned(),
+                    false => super::beyond(at, "files without -a"),
+                });
+                return 1;
+            };
             if let Err(error) = io.cx.disk().replace(&resolve(&self.cwd, &name), &piece) {
                 io.error(format!("{name}: {error}"));
                 return 1;

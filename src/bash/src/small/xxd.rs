@@ -6,6 +6,9 @@ use super::{
     io::Io,
 };
 
+/// Bytes in a row that has their letters behind it, at most.
+const MAX_COLUMNS: usize = 256;
+
 /// `xxd`.
 #[derive(Clone, Debug)]
 pub struct Xxd {
@@ -50,6 +53,9 @@ pub fn xxd(args: &[String]) -> Parsed<Xxd> {
         () => 16,
     };
     let (skip, columns) = (number('s', 0)?, number('c', columns)?);
+    if columns > MAX_COLUMNS && !plain && !source {
+        return Err(Failure::new(1, format!("invalid number of columns (max. {MAX_COLUMNS}).")));
+    }
     let xxd = Xxd {
         skip,
         left: number('l', usize::MAX)?,
@@ -83,7 +89,7 @@ impl Xxd {
         }
         let group = if self.group == 0 { self.columns } else { self.group };
         let cells: Vec<String> = bytes.chunks(group).map(<[String]>::concat).collect();
-        let columns = self.columns.min(256);
+        let columns = self.columns.min(MAX_COLUMNS);
         let full = columns * if self.bits { 8 } else { 2 } + columns.div_ceil(group) - 1;
         let text: String =
             row.iter().map(|byte| if (b' '..=b'~').contains(byte) { char::from(*byte) } else { '.' }).collect();

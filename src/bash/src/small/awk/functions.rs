@@ -160,7 +160,7 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
         "strftime" => {
             let ms = values.get(1).map_or(machine.now_ms, |seconds| seconds.whole().saturating_mul(1000));
             let format = if values.is_empty() { "%c".to_owned() } else { text };
-            Value::Text(DateTime::from_millis(ms).format(&format))
+            Value::Text(crate::small::format::dated(ms, &format).map_err(|text| machine.run_time(text))?)
         }
         "mktime" => {
             let parts: Vec<i64> = text.split_whitespace().filter_map(|part| part.parse().ok()).collect();

@@ -133,6 +133,7 @@ impl Machine {
             self.record.clone() + &self.setting("ORS")
         } else {
             let format = self.setting("OFMT");
+            wrong = crate::small::format::refusal_of(&format).map(|text| self.run_time(text));
             let texts: Vec<String> = values.iter().map(|value| value.shown(&format)).collect();
             texts.join(&self.setting("OFS")) + &self.setting("ORS")
         };

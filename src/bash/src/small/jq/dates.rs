@@ -48,7 +48,7 @@ pub fn shown(value: &Json, format: &Json, name: &str) -> Result<Json> {
         _ => return Err(format!("{name}/1 requires parsed datetime inputs").into()),
     };
     let Json::Text(format) = format else { return Err(format!("{name}/1 requires a string format").into()) };
-    Ok(Json::Text(DateTime::from_millis(seconds.saturating_mul(1000)).format(format)))
+    Ok(Json::Text(crate::small::format::dated(seconds.saturating_mul(1000), format)?))
 }
 
 /// What `strptime` has read so far.

@@ -150,7 +150,13 @@ pub const PAGES: &[Page] = &[
             long('3', "rfc-3339", "SPEC", "date, seconds or ns"),
             long('I', "iso-8601", "[SPEC]", "year, month, day; with =seconds the time, too"),
         ],
-        &["Shows the lab's time, not that of your computer."],
+        &["Shows the lab's time, not that of your computer. There is no other zone than UTC."],
+    ),
+    page(
+        "dd",
+        "[if=FILE] [of=FILE] [bs=SIZE] [count=N] [skip=N] [status=none]",
+        &[],
+        &["Copies N blocks of SIZE bytes each. It tells no speed."],
     ),
     page(
         "diff",

@@ -380,6 +380,7 @@ pub const PAGES: &[Page] = &[
         ],
         &["Lines must be sorted to find all repeats."],
     ),
+    page("uuidgen", "", &[flag('r', "random", "no difference: they always are")], &[]),
     page(
         "watch",
         "[OPTION]... COMMAND",
