@@ -151,8 +151,6 @@ pub struct Activity {
     acknowledged_records: u64,
     reads: Handed,
     read_records: u64,
-    /// How far a group has fetched a partition, and which of its members did.
-    furthest: BTreeMap<(String, Place), (i64, Pid)>,
     fetched_again: u64,
     records_of: BTreeMap<Pid, u64>,
     positions: BTreeMap<Pid, BTreeMap<(String, i32), i64>>,

@@ -172,3 +172,22 @@ fn retries_with_several_requests_in_flight_change_the_order() {
     let entry = &entries(&lab, LedgerEntryKind::OutOfOrder)[0];
     assert!(entry.events.last().unwrap().text.contains("stands before it"), "{entry:?}");
 }
+
+#[test]
+fn records_of_a_topic_that_was_made_anew_are_not_fetched_again() {
+    let mut lab = lab("--partitions 1");
+    let read = format!("kafka-console-consumer.sh {SERVER} --topic t --group g --from-beginning --max-messages 3");
+    let topics = format!("kafka-topics.sh {SERVER} --topic t");
+    produce(&mut lab, "seq 3", "");
+    run(&mut lab, &read);
+    run(&mut lab, &format!("{topics} --delete; sleep 2; {topics} --create --partitions 1"));
+    produce(&mut lab, "seq 4 6", "");
+    assert!(run(&mut lab, &read).starts_with("4\n5\n6\n"));
+    assert_eq!(lab.activity().fetched_again(), 0);
+    run(
+        &mut lab,
+        &format!("kafka-consumer-groups.sh {SERVER} --group g --topic t --reset-offsets --shift-by -3 --execute"),
+    );
+    run(&mut lab, &read);
+    assert_eq!(lab.activity().fetched_again(), 3);
+}

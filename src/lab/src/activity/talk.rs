@@ -381,8 +381,7 @@ impl Activity {
     ) {
         self.story.begin(pid, &place, wanted);
         let mut next = wanted;
-        let group = self.groups.get(&pid).map(|group| (group.clone(), place.clone()));
-        let furthest = group.as_ref().and_then(|group| self.furthest.get(group)).copied();
+        let furthest = self.groups.get(&pid).and_then(|group| self.ledger.furthest(group, &place));
         let had_another = furthest.filter(|(_, by)| *by != pid).map_or(0, |(end, _)| end);
         for batch in Batches::new(records).map_while(Result::ok) {
             next = next.max(batch.header.next_offset());
@@ -407,8 +406,10 @@ impl Activity {
                 }
             }
         }
-        if let Some(group) = group.filter(|_| furthest.is_none_or(|(end, _)| end <= next)) {
-            self.furthest.insert(group, (next, pid));
+        if let Some(group) =
+            self.groups.get(&pid).filter(|_| next > wanted && furthest.is_none_or(|(end, _)| end <= next))
+        {
+            self.ledger.fetched(group, &place, (next, pid));
         }
         self.positions.entry(pid).or_default().insert(place, next);
     }

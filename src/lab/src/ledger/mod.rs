@@ -38,12 +38,17 @@ use std::{
 /// Lines of the event log that are kept to explain what happens next.
 const LINES: usize = 128;
 
+/// How far each group has fetched a partition, and which of its members did.
+type Furthest = BTreeMap<String, (i64, Pid)>;
+
 /// Promises and what became of them.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     /// Shared with checkpoints of the lab until one of them goes on.
     accounts: BTreeMap<Place, Arc<Account>>,
     read: u64,
+    /// Shared in the same way.
+    furthest: BTreeMap<Place, Arc<Furthest>>,
     /// Where a leader's log has grown, as far as is known.
     grown: BTreeSet<Place>,
     /// Who leads: partitions whose new leader's log has to be compared with what was promised.
@@ -183,6 +188,16 @@ impl Ledger {
         self.read += records;
     }
 
+    /// How far a group has fetched a partition, and which of its members did.
+    pub(crate) fn furthest(&self, group: &str, place: &Place) -> Option<(i64, Pid)> {
+        self.furthest.get(place)?.get(group).copied()
+    }
+
+    /// A member has fetched up to an offset, and none of its group further.
+    pub(crate) fn fetched(&mut self, group: &str, place: &Place, furthest: (i64, Pid)) {
+        Arc::make_mut(self.furthest.entry(place.clone()).or_default()).insert(group.to_owned(), furthest);
+    }
+
     /// Takes in a line of the event log.
     pub(crate) fn heard(&mut self, line: &EventLine) {
         match &line.what {
@@ -202,6 +217,7 @@ impl Ledger {
                 for change in changes {
                     if let Change::TopicCreated(name) = change {
                         self.accounts.retain(|(topic, _), _| topic != name);
+                        self.furthest.retain(|(topic, _), _| topic != name);
                     }
                 }
             }
