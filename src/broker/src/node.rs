@@ -29,7 +29,7 @@ use ottla_fact::{BrokerFact, Fact};
 use ottla_log::CLEAN_SHUTDOWN_FILE;
 use ottla_wire::{
     ApiKey, KafkaVersion, Request, ResponseKind, Uuid, WireError, api,
-    config::server_absences,
+    config::server_absences_in,
     java,
     messages::{ApiVersionsRequest, ApiVersionsResponse},
 };
@@ -220,7 +220,7 @@ impl Process for BrokerNode {
 impl Broker {
     fn start(cx: &mut Context<'_>, config: &BrokerConfig) -> Broker {
         // Refused where it is newly set; a kept cluster goes on without it.
-        server_absences(&config.settings).for_each(|notice| cx.note(notice));
+        server_absences_in(config.version, &config.settings).for_each(|notice| cx.note(notice));
         let dir = &config.log_dir;
         let directory_id = directory_id(cx, config);
         let clean = format!("{dir}/{CLEAN_SHUTDOWN_FILE}");
@@ -253,7 +253,7 @@ impl Broker {
             uplink: Uplink::new(config.node_id),
             connections: Connections::new(config),
             quotas: ClientQuotas::new(config),
-            replicas: ReplicaManager::new(config.node_id, dir, cx.disk(), &config.settings, kept.is_some()),
+            replicas: ReplicaManager::new(config, cx.disk(), kept.is_some()),
             fetchers: Fetchers::new(config.node_id, settings),
             purgatory: Purgatory::default(),
             sessions: FetchSessions::new(config.number("max.incremental.fetch.session.cache.slots")),

@@ -198,3 +198,71 @@ fn what_an_old_server_can_not_be_it_says() {
         assert!(found == Some(code) && out.contains(why), "{command}: {found:?} {out}");
     }
 }
+
+/// A lab of 2.8 with ZooKeeper and broker 0.
+fn with_one_broker() -> Lab {
+    let mut lab = bare_beside_zookeeper();
+    assert_eq!(run(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties").0, Some(0));
+    start(&mut lab, "config/server.properties");
+    lab
+}
+
+const SECOND: &str = "config/server.properties --override broker.id=1 --override log.dirs=/tmp/one";
+
+#[test]
+fn hosts_and_ports_of_old_files_make_listeners() {
+    for (settings, told) in [
+        ("port=9093", "localhost:9093"),
+        ("host.name=localhost --override port=9094", "localhost:9094"),
+        ("port=9093 --override advertised.host.name=localhost --override advertised.port=9099", "localhost:9099"),
+        ("port=9093 --override listeners=PLAINTEXT://:9095", "localhost:9095"),
+    ] {
+        let mut lab = with_one_broker();
+        start(&mut lab, &format!("{SECOND} --override {settings}"));
+        let (_, node, _) = run(&mut lab, "zookeeper-shell.sh localhost:2181 get /brokers/ids/1");
+        assert!(node.contains(&format!("PLAINTEXT://{told}")), "{settings}: {node}");
+    }
+}
+
+#[test]
+fn an_old_broker_waits_as_long_as_its_file_says() {
+    let seconds = |lab: &mut Lab, script: &str| {
+        let before = lab.now();
+        run(lab, script);
+        (lab.now().as_micros() - before.as_micros()) / 1_000_000
+    };
+    let alone = "kafka-server-start.sh config/server.properties --override zookeeper.connection.timeout.ms=3000";
+    assert!((3..6).contains(&seconds(&mut bare_beside_zookeeper(), alone)));
+    // The controller stands still, so leave to stop is asked for as often as allowed.
+    let stop = |retries: u32, backoff_ms: u32| {
+        let mut lab = with_one_broker();
+        let patience = format!(
+            "--override controlled.shutdown.max.retries={retries} --override controlled.shutdown.retry.backoff.ms={backoff_ms}"
+        );
+        start(&mut lab, &format!("{SECOND} --override port=9093 {patience}"));
+        for (node, action) in [(0, NodeAction::Pause), (1, NodeAction::Stop)] {
+            lab.apply(&LabInput::Node { node, action });
+        }
+        let has_ended = |_: &u32| {
+            lab.run_for_ms(500);
+            lab.cluster().broker(lab.world(), 1).is_none()
+        };
+        (0..60).find(has_ended).unwrap()
+    };
+    let (short, more_often, slower) = (stop(1, 2000), stop(3, 2000), stop(1, 6000));
+    assert!(short < more_often && short < slower, "{short} {more_often} {slower}");
+}
+
+#[test]
+fn old_brokers_refuse_records_of_another_time_only_if_told_to() {
+    let mut lab = with_one_broker();
+    let servers = "--bootstrap-server localhost:9092";
+    run(&mut lab, &format!("kafka-topics.sh {servers} --create --topic t"));
+    let write = format!(
+        "kafka-verifiable-producer.sh {servers} --topic t --max-messages 1 --message-create-time 4000000000000"
+    );
+    assert!(run(&mut lab, &write).1.contains("producer_send_success"));
+    let change = "--alter --broker 0 --add-config log.message.timestamp.difference.max.ms=1000";
+    assert_eq!(run(&mut lab, &format!("kafka-configs.sh {servers} {change}; sleep 1")).0, Some(0));
+    assert!(run(&mut lab, &write).1.contains("InvalidTimestampException"));
+}

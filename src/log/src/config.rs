@@ -117,6 +117,12 @@ impl LogConfig {
         if let Some(bytes) = configs.get("internal.segment.bytes").and_then(|value| value.trim().parse().ok()) {
             config.segment_bytes = bytes;
         }
+        // Before Kafka 4 one setting was for both ways.
+        if let Some(ms) = configs.get("message.timestamp.difference.max.ms").and_then(|value| value.trim().parse().ok())
+        {
+            let both = [&mut config.message_timestamp_before_max_ms, &mut config.message_timestamp_after_max_ms];
+            both.into_iter().filter(|most_ms| **most_ms == i64::MAX).for_each(|most_ms| *most_ms = ms);
+        }
         Ok(config)
     }
 

@@ -6,6 +6,8 @@
 
 #[path = "settings/life.rs"]
 mod life;
+#[path = "settings/versions.rs"]
+mod versions;
 
 use life::{CALM, Story, TROUBLES};
 use ottla_client::{Admin, Consumer, JavaError, Producer};

@@ -51,6 +51,8 @@ pub(crate) struct Asked<'a> {
     pub(crate) rng: &'a mut Rng,
     pub(crate) client_id: &'a str,
     pub(crate) version: i16,
+    /// By whose rules it is answered.
+    pub(crate) kafka: ottla_wire::KafkaVersion,
     pub(crate) topics: &'a dyn TopicLookup,
 }
 

@@ -135,6 +135,10 @@ impl GroupCoordinator {
             rows.sort_by_key(|row| !is_missing(row.error_code));
             topics.push(OffsetDeleteResponseTopic::default().with_name(topic.name.clone()).with_partitions(rows));
         }
+        // Before Kafka 4 a group without members goes with its last offset.
+        if asked.kafka.has_zookeeper() && records.len() == offsets.len() && group.check_delete().is_ok() {
+            records.extend(group.tombstones());
+        }
         topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetDelete(OffsetDeleteResponse::default().with_topics(topics));
         vec![Decision { partition, records, replies: vec![(asked.id, response)], ticket: None }]

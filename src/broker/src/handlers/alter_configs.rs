@@ -7,7 +7,7 @@
 use crate::{connections::RequestId, node::Broker, refusal::Refusal};
 use ottla_controller::{answers::Change, image::ConfigResource};
 use ottla_wire::{
-    ErrorCode, Request, RequestKind, ResponseKind, StrBytes,
+    ErrorCode, KafkaVersion, Request, RequestKind, ResponseKind, StrBytes,
     config::{ConfigKind, ConfigType, config_key},
     messages::{
         AlterConfigsResponse, IncrementalAlterConfigsResponse, alter_configs_response as legacy,
@@ -144,7 +144,12 @@ impl Broker {
                 operation => check_list(name, operation)?,
             }
         }
-        self.check_dynamic(&all, &target).map_err(invalid)
+        self.check_dynamic(&all, &target).map_err(|text| match self.config.version {
+            KafkaVersion::V2_8 => {
+                invalid(format!("Invalid config value for resource ConfigResource(type=BROKER, name='{name}'): {text}"))
+            }
+            _ => invalid(text),
+        })
     }
 }
 

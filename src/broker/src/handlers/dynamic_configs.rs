@@ -4,7 +4,8 @@
 use crate::{BrokerConfig, node::Broker};
 use ottla_controller::image::ConfigResource;
 use ottla_wire::{
-    config::{ConfigKind, ConfigType, UpdateMode, config_key, validate},
+    KafkaVersion,
+    config::{ConfigKind, ConfigType, UpdateMode, config_key_in, validate},
     java::hash_map_order,
 };
 use std::collections::BTreeMap;
@@ -25,7 +26,7 @@ const CLEANER_BUFFER: &str = "log.cleaner.dedupe.buffer.size";
 impl Broker {
     /// Checks all settings that this broker, or all of them, will have been given while running.
     pub(super) fn check_dynamic(&self, all: &Settings, target: &ConfigResource) -> Result<(), String> {
-        check_each(all, *target != ConfigResource::DefaultBroker)?;
+        check_each(self.config.version, all, *target != ConfigResource::DefaultBroker)?;
         let after = |name: &str| self.after(all, target, name).and_then(|value| value.trim().parse::<i64>().ok());
         let (threads, buffer) = (after(CLEANER_THREADS).unwrap_or(1), after(CLEANER_BUFFER).unwrap_or(i64::MAX));
         if buffer.checked_div(threads).ok_or("/ by zero")? <= 1 << 20 {
@@ -87,18 +88,21 @@ impl Broker {
     }
 }
 
-fn check_each(all: &Settings, per_broker: bool) -> Result<(), String> {
-    let mode = |name: &str| config_key(ConfigKind::Broker, name).map(|key| key.update);
+fn check_each(version: KafkaVersion, all: &Settings, per_broker: bool) -> Result<(), String> {
+    let mode = |name: &str| config_key_in(version, ConfigKind::Broker, name).map(|key| key.update);
     let refuse = |why: &str, wrong: &dyn Fn(&str) -> bool| {
         let names = hash_map_order(all.keys().map(String::as_str).filter(|name| wrong(name)));
-        if names.is_empty() { Ok(()) } else { Err(format!("{why}: [{}]", names.join(", "))) }
+        // The sets were Scala's.
+        let (open, close) = if version.has_zookeeper() { ("Set(", ")") } else { ("[", "]") };
+        if names.is_empty() { Ok(()) } else { Err(format!("{why}: {open}{}{close}", names.join(", "))) }
     };
     refuse("Cannot update these configs dynamically", &|name| mode(name) == Some(UpdateMode::ReadOnly))?;
     refuse("These security configs can be dynamically updated only per-listener using the listener prefix", &|name| {
         is_store(name) && mode(name).is_some()
     })?;
     for (name, value) in all {
-        if let Some(key) = config_key(ConfigKind::Broker, name).filter(|key| key.ty != ConfigType::Password) {
+        if let Some(key) = config_key_in(version, ConfigKind::Broker, name).filter(|key| key.ty != ConfigType::Password)
+        {
             validate(key, value).map_err(|error| error.to_string())?;
         }
     }

@@ -66,7 +66,16 @@ impl Broker {
         let client_id = request.client_id.unwrap_or_default();
         let (now, wall_ms, version) = (cx.now(), cx.wall_ms(), request.version);
         let topics = self.image.as_ref();
-        let asked = Asked { id, now, wall_ms, rng: cx.rng(), client_id: &client_id, version, topics };
+        let asked = Asked {
+            id,
+            now,
+            wall_ms,
+            rng: cx.rng(),
+            client_id: &client_id,
+            version,
+            kafka: self.config.version,
+            topics,
+        };
         match self.groups.handle(asked, &request.body) {
             Some(decisions) => {
                 let awaited = self.unwritten(&request.body);

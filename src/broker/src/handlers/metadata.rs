@@ -65,6 +65,13 @@ fn refused(version: i16, request: &MetadataRequest, error: ErrorCode) -> Respons
 /// The first version whose answer has an error of its own.
 const ERROR_CODE: i16 = 13;
 
+/// Where Scala's `LongMap` has an id while it has eight places: brokers 2, 3, 1.
+fn place_in_long_map(id: i32) -> u32 {
+    let id = id.cast_unsigned();
+    let mixed = (id ^ (id >> 16)).wrapping_mul(0x85eb_ca6b);
+    (mixed ^ (mixed >> 13)) & 7
+}
+
 impl Broker {
     pub(crate) fn metadata(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: &MetadataRequest) {
         let broker = |b: &ottla_controller::image::BrokerRegistration| {
@@ -72,7 +79,10 @@ impl Broker {
             let row = MetadataResponseBroker::default().with_node_id(BrokerId(b.id)).with_host(str_bytes(host));
             Some(row.with_port(i32::from(port)).with_rack(b.rack.as_deref().map(str_bytes)))
         };
-        let brokers: Vec<MetadataResponseBroker> = self.image.alive_brokers().filter_map(broker).collect();
+        let mut brokers: Vec<MetadataResponseBroker> = self.image.alive_brokers().filter_map(broker).collect();
+        if self.config.version.has_zookeeper() && brokers.len() <= 3 {
+            brokers.sort_by_key(|broker| place_in_long_map(broker.node_id.0));
+        }
         let everything =
             request.topics.is_none() || (version == 0 && request.topics.as_ref().is_some_and(Vec::is_empty));
         if version == 0 && request.topics.is_none() {

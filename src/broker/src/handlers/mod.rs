@@ -100,7 +100,8 @@ impl Broker {
 
     fn describe_configs(&mut self, cx: &mut Context<'_>, id: RequestId, request: &DescribeConfigsRequest) {
         let (node_id, given) = (self.config.node_id, self.config.given());
-        let response = NodeConfigs { node_id, given, image: &self.image, loggers: &self.loggers }.describe(request);
+        let told = NodeConfigs { node_id, given, image: &self.image, loggers: &self.loggers };
+        let response = told.describe_in(self.config.version, request);
         self.respond(cx, id, response.into());
     }
 

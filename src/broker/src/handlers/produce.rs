@@ -173,8 +173,8 @@ impl Broker {
             Role::Follower => return Err(Box::new(refusal(ErrorCode::NotLeaderOrFollower))),
             Role::Offline => return Err(Box::new(refusal(ErrorCode::KafkaStorageError))),
         }
-        if acks == -1 && partition.state.isr.len() < partition.min_isr() {
-            let (isr, needed) = (partition.state.isr.clone(), partition.min_isr());
+        if acks == -1 && partition.state.isr.len() < partition.min_isr(self.config.version) {
+            let (isr, needed) = (partition.state.isr.clone(), partition.min_isr(self.config.version));
             cx.note(Fact::Log(partition.name(), LogFact::TooFewInSync { isr, needed }));
             let start = partition.log.log_start_offset();
             return Err(Box::new(refusal(ErrorCode::NotEnoughReplicas).with_log_start_offset(start)));
@@ -212,7 +212,7 @@ impl Broker {
             let error = match self.replicas.partitions.get(place) {
                 Some(p) if !p.is_leader() => ErrorCode::NotLeaderOrFollower,
                 Some(p) if p.log.high_watermark() >= *required => {
-                    if p.state.isr.len() >= p.min_isr() {
+                    if p.state.isr.len() >= p.min_isr(self.config.version) {
                         return false;
                     }
                     ErrorCode::NotEnoughReplicasAfterAppend

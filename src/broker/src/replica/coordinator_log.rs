@@ -34,7 +34,7 @@ impl ReplicaManager {
         let wall_ms = cx.wall_ms();
         let leading = self.partitions.get_mut(&place).filter(|p| p.is_leader());
         let partition = leading.ok_or(ErrorCode::NotLeaderOrFollower)?;
-        if partition.state.isr.len() < partition.min_isr() {
+        if partition.state.isr.len() < partition.min_isr(self.eligible.version) {
             return Err(ErrorCode::NotEnoughReplicas);
         }
         let at = (partition.state.leader_epoch, wall_ms);

@@ -15,6 +15,7 @@ pub(crate) use coordinator_log::coordinator_error;
 pub(crate) use follower::{FollowerFetch, FollowerState};
 pub(crate) use partition::{Eligible, Partition, Proposal, Role};
 
+use crate::BrokerConfig;
 use checkpoints::Checkpoints;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_fact::{Fact, LogFact};
@@ -22,7 +23,7 @@ use ottla_log::{LogConfig, LogError};
 pub(crate) use ottla_wire::TopicIdPartition;
 use ottla_wire::{
     Uuid,
-    config::{ConfigKind, number_of},
+    config::{ConfigKind, config_keys_in, defaults_in, number_of},
 };
 use ottla_world::{Context, Disk, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -53,15 +54,12 @@ pub(crate) struct ReplicaManager {
 }
 
 impl ReplicaManager {
-    pub(crate) fn new(
-        me: i32,
-        log_dir: &str,
-        disk: &mut Disk,
-        settings: &BTreeMap<String, String>,
-        clean: bool,
-    ) -> Self {
+    pub(crate) fn new(config: &BrokerConfig, disk: &mut Disk, clean: bool) -> Self {
+        let BrokerConfig { version, node_id: me, log_dir, settings, .. } = config;
         let mut broker_defaults = BTreeMap::new();
-        for key in ottla_wire::config::topic_configs() {
+        broker_defaults
+            .extend(defaults_in(*version, ConfigKind::Topic).map(|(name, value)| (name.into(), value.into())));
+        for key in config_keys_in(*version, ConfigKind::Topic) {
             let mut set = key.synonyms.iter().filter_map(|s| settings.get(s.name).map(|value| s.convert(value)));
             if let Some(value) = set.next() {
                 broker_defaults.insert(key.name.to_owned(), value);
@@ -69,7 +67,7 @@ impl ReplicaManager {
         }
         let lag_ms = u64::try_from(number_of(ConfigKind::Broker, settings, "replica.lag.time.max.ms")).unwrap_or(0);
         ReplicaManager {
-            me,
+            me: *me,
             log_dir: log_dir.to_owned(),
             partitions: BTreeMap::new(),
             checkpoints: Checkpoints::load(disk, log_dir),
@@ -77,7 +75,7 @@ impl ReplicaManager {
             clean,
             moved: BTreeSet::new(),
             broker_defaults,
-            eligible: Eligible { epochs: BTreeMap::new(), lag_ms },
+            eligible: Eligible { epochs: BTreeMap::new(), lag_ms, version: *version },
             throttles: Throttles::new(settings),
             reconfigured: true,
             started: false,
@@ -106,7 +104,7 @@ impl ReplicaManager {
     /// The settings of a topic's logs.
     pub(crate) fn log_config(&self, image: &MetadataImage, topic: &str) -> LogConfig {
         let mut all = self.broker_defaults.clone();
-        for key in ottla_wire::config::topic_configs() {
+        for key in config_keys_in(self.eligible.version, ConfigKind::Topic) {
             // A broker setting in the metadata, in the unit of the topic setting.
             for synonym in key.synonyms.iter().rev() {
                 if let Some((value, _)) = image.broker_config(self.me, synonym.name) {

@@ -5,7 +5,7 @@ use super::{FollowerFetch, FollowerState};
 use ottla_controller::image::PartitionState;
 use ottla_fact::PartitionName;
 use ottla_log::PartitionLog;
-use ottla_wire::Uuid;
+use ottla_wire::{KafkaVersion, Uuid};
 use ottla_world::Time;
 use ottla_world::mutation::{self, Mutation};
 use std::collections::BTreeMap;
@@ -195,10 +195,11 @@ impl Partition {
     }
 
     /// Moves the high watermark to what all in-sync replicas have, and those about to join them; true if it moved. It
-    /// stands while the ISR is smaller than the partition needs (`maybeIncrementLeaderHW`).
+    /// stands while the ISR is smaller than the partition needs (`maybeIncrementLeaderHW`), but not in 2.8.
     pub(crate) fn advance_high_watermark(&mut self, now: Time, eligible: &Eligible) -> bool {
         let Role::Leader(leading) = &self.role else { return false };
-        if self.state.isr.len() < self.min_isr() && !mutation::is(Mutation::HighWatermarkIgnoresMinIsr) {
+        let waits = eligible.version > KafkaVersion::V2_8 && !mutation::is(Mutation::HighWatermarkIgnoresMinIsr);
+        if waits && self.state.isr.len() < self.min_isr(eligible.version) {
             return false;
         }
         let maximal = self.maximal_isr();
@@ -222,19 +223,29 @@ impl Partition {
         lowest > before && self.log.set_high_watermark(lowest) > before
     }
 
-    /// In-sync replicas it needs before it takes acks=all and moves its high watermark (`effectiveMinIsr`).
-    pub(crate) fn min_isr(&self) -> usize {
+    /// In-sync replicas it needs before it takes acks=all and moves its high watermark (`effectiveMinIsr`). In 2.8 that
+    /// may be more than it has.
+    pub(crate) fn min_isr(&self, version: KafkaVersion) -> usize {
         let wanted = self.log.config().min_insync_replicas.max(1) as usize;
-        wanted.min(self.state.replicas.len())
+        if version == KafkaVersion::V2_8 { wanted } else { wanted.min(self.state.replicas.len()) }
     }
 }
 
 /// The brokers whose replicas may be in sync, with their epochs: unfenced and not shutting down.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Eligible {
     pub(crate) epochs: BTreeMap<i32, i64>,
     /// `replica.lag.time.max.ms`.
     pub(crate) lag_ms: u64,
+    /// By whose rules.
+    pub(crate) version: KafkaVersion,
+}
+
+/// Without the version, which the broker's configuration tells: digests of runs are made of these texts.
+impl std::fmt::Debug for Eligible {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Eligible").field("epochs", &self.epochs).field("lag_ms", &self.lag_ms).finish()
+    }
 }
 
 impl Eligible {

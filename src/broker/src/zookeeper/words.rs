@@ -2,7 +2,15 @@
 //! change, never what is decided.
 
 use ottla_controller::MetadataImage;
-use ottla_wire::{ErrorCode, KafkaVersion, RequestKind, ResponseKind, messages::ElectLeadersResponse, str_bytes};
+use ottla_wire::{
+    ErrorCode, KafkaVersion, RequestKind, ResponseKind,
+    messages::{ElectLeadersResponse, incremental_alter_configs_response::AlterConfigsResourceResponse},
+    str_bytes,
+};
+
+/// The type of topics among the things that have settings.
+const TOPIC: i8 = 2;
+const COLLIDES: &str = "collides with existing topic:";
 
 /// Puts them into an answer. `default_factor` is `default.replication.factor`.
 pub(super) fn put(
@@ -25,7 +33,10 @@ pub(super) fn put(
                     let text = format!("Replication factor: {factor} larger than available brokers: {living}.");
                     row.error_message = Some(str_bytes(&text));
                 }
-                if version == KafkaVersion::V2_8 && row.error_code == ErrorCode::InvalidTopicException.code() {
+                let text = row.error_message.as_deref().unwrap_or_default();
+                if text.contains(COLLIDES) {
+                    row.error_message = Some(str_bytes(&text.replace(COLLIDES, "collides with existing topics:")));
+                } else if version == KafkaVersion::V2_8 && row.error_code == ErrorCode::InvalidTopicException.code() {
                     row.error_message = Some(str_bytes(&illegal_name(&row.name)));
                 }
             }
@@ -46,15 +57,41 @@ pub(super) fn put(
                 row.error_message = Some(str_bytes(&text));
             }
         }
+        (_, ResponseKind::IncrementalAlterConfigs(answer)) => {
+            answer.responses.iter_mut().for_each(|row| of_resource(version, row));
+        }
         _ => {}
     }
 }
 
-/// The answer about elections: one text for all partitions that are not there.
+/// A value that can't be is told with whose it was to be; 2.8 blames the request.
+fn of_resource(version: KafkaVersion, row: &mut AlterConfigsResourceResponse) {
+    let Some(text) = row.error_message.as_deref().filter(|text| text.starts_with("Invalid value ")) else { return };
+    let kind = if row.resource_type == TOPIC { "TOPIC" } else { "BROKER" };
+    let text =
+        format!("Invalid config value for resource ConfigResource(type={kind}, name='{}'): {text}", row.resource_name);
+    row.error_message = Some(str_bytes(&text));
+    if version == KafkaVersion::V2_8 {
+        row.error_code = ErrorCode::InvalidRequest.code();
+    }
+}
+
+/// The answer about elections.
 pub(super) fn elected(mut answer: ElectLeadersResponse) -> ResponseKind {
-    for row in answer.replica_election_results.iter_mut().flat_map(|topic| &mut topic.partition_result) {
-        if row.error_code == ErrorCode::UnknownTopicOrPartition.code() {
-            row.error_message = Some(str_bytes("The partition does not exist."));
+    for topic in &mut answer.replica_election_results {
+        for row in &mut topic.partition_result {
+            let strategy = match ErrorCode::from_code(row.error_code) {
+                ErrorCode::PreferredLeaderNotAvailable => "PreferredReplicaPartitionLeaderElectionStrategy",
+                ErrorCode::EligibleLeadersNotAvailable => "OfflinePartitionLeaderElectionStrategy(true)",
+                ErrorCode::UnknownTopicOrPartition => {
+                    row.error_message = Some(str_bytes("The partition does not exist."));
+                    continue;
+                }
+                _ => continue,
+            };
+            let place = format!("{}-{}", topic.topic.as_str(), row.partition_id);
+            let text = format!("Failed to elect leader for partition {place} under strategy {strategy}");
+            row.error_message = Some(str_bytes(&text));
         }
     }
     answer.into()

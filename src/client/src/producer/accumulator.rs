@@ -100,6 +100,13 @@ impl Accumulator {
         Ok(batch.size_bytes() - before)
     }
 
+    /// Whether a record goes into a batch that is begun already.
+    pub(crate) fn has_room(&self, partition: &TopicPartition, record: &Appendable) -> bool {
+        let tail = self.queues.get(partition).and_then(|queue| self.batches.get(queue.back()?));
+        let (key, value) = (record.key.as_deref(), record.value.as_deref());
+        tail.is_some_and(|batch| batch.has_room(record.sent.timestamp_ms, key, value, &record.headers))
+    }
+
     fn open_batch(
         &mut self,
         config: &ProducerConfig,

@@ -14,6 +14,8 @@ const PACKAGE: &str = "org.apache.kafka.clients.producer";
 pub(crate) enum PartitionerKind {
     /// The built-in one: by key, else sticky.
     BuiltIn,
+    /// `DefaultPartitioner`, up to Kafka 3.2: by key, else each batch to another partition.
+    ByBatch,
     /// `RoundRobinPartitioner`.
     RoundRobin,
 }

@@ -113,6 +113,15 @@ impl Producer {
         self
     }
 
+    /// The same with the partitioner that was built in up to Kafka 3.2, unless it was given a class.
+    #[must_use]
+    pub fn with_older_partitioner(mut self) -> Producer {
+        if self.config.partitioner == config::PartitionerKind::BuiltIn {
+            self.config.partitioner = config::PartitionerKind::ByBatch;
+        }
+        self
+    }
+
     /// Takes a record; it is answered by one [`ProducerEvent`] sooner or later. Sends queue up while blocked.
     pub fn send(&mut self, cx: &mut Context<'_>, record: ProducerRecord) -> SendId {
         let id = SendId(self.next_send);

@@ -51,6 +51,16 @@ impl StickyPartitioner {
         }
     }
 
+    /// A batch is to be begun: it goes to another partition, if another has a leader (KIP-480, `StickyPartitionCache`).
+    pub(crate) fn move_on(&mut self, topic: &TopicInfo, rng: &mut Rng) -> i32 {
+        let mut others = available(topic);
+        others.retain(|partition| Some(*partition) != self.current);
+        if !others.is_empty() {
+            self.current = others.get(usize::try_from(rng.below(others.len() as u64)).unwrap_or(0)).copied();
+        }
+        self.current(topic, rng)
+    }
+
     /// Takes the lengths of the queues of partitions with a leader: longer ones are drawn less.
     pub(crate) fn set_queues(&mut self, queues: &[(i32, u64)]) {
         let longest = queues.iter().map(|(_, length)| *length).max().unwrap_or(0);

@@ -112,15 +112,10 @@ impl Producer {
         if let Some(error) = self.too_large(size) {
             return Step::Fail(error);
         }
-        let is_sticky = record.partition.is_none()
-            && self.config.partitioner == PartitionerKind::BuiltIn
-            && (key.is_none() || self.config.ignore_keys);
-        let partition = TopicPartition::new(record.topic.as_str(), self.choose_partition(cx, record, count));
-        if let (Some(transaction), Some(identity)) = (&self.transaction, &self.identity)
-            && let Err(error) = transaction.check_send(&partition, identity)
-        {
-            return Step::Fail(error);
-        }
+        let is_free = record.partition.is_none() && (key.is_none() || self.config.ignore_keys);
+        let sticks = |kind: PartitionerKind| is_free && self.config.partitioner == kind;
+        let (is_sticky, is_by_batch) = (sticks(PartitionerKind::BuiltIn), sticks(PartitionerKind::ByBatch));
+        let mut partition = TopicPartition::new(record.topic.as_str(), self.choose_partition(cx, record, count));
         let sent = SentRecord {
             send: head.id,
             timestamp_ms: record.timestamp_ms.unwrap_or(cx.wall_ms()),
@@ -128,6 +123,17 @@ impl Producer {
             value_bytes: value.as_ref().map(|v| v.len() as u64),
         };
         let appendable = Appendable { sent, key, value, headers };
+        if is_by_batch
+            && !self.accumulator.has_room(&partition, &appendable)
+            && let Some(info) = self.network.metadata.topics.get(&record.topic)
+        {
+            partition.partition = self.accumulator.sticky_of(&record.topic).move_on(info, cx.rng());
+        }
+        if let (Some(transaction), Some(identity)) = (&self.transaction, &self.identity)
+            && let Err(error) = transaction.check_send(&partition, identity)
+        {
+            return Step::Fail(error);
+        }
         match self.accumulator.append(&self.config, cx.now(), &partition, appendable) {
             Ok(bytes) => {
                 self.metrics.buffer_wait_ms += head.needs_memory_since.map_or(0, |since| cx.now().millis_since(since));

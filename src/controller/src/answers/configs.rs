@@ -4,10 +4,10 @@
 use super::Loggers;
 use crate::image::{ConfigResource, MetadataImage};
 use ottla_wire::{
-    ErrorCode, StrBytes,
+    ErrorCode, KafkaVersion, StrBytes,
     config::{
         ConfigKey, ConfigKind, ConfigType, GroupConfigKey, UpdateMode, broker_synonyms, client_metrics_configs,
-        config_key, config_keys, group_configs, parse, topic_configs,
+        config_key_in, config_keys_in, group_configs, parse,
     },
     java::{order_by_hash, string_hash},
     messages::{
@@ -61,6 +61,22 @@ pub struct NodeConfigs<'a> {
 impl NodeConfigs<'_> {
     /// The answer to `DescribeConfigs`.
     pub fn describe(&self, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
+        self.describe_in(KafkaVersion::default(), request)
+    }
+
+    /// The same with the settings of a version.
+    pub fn describe_in(&self, version: KafkaVersion, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
+        Describing { node: self, version }.answer(request)
+    }
+}
+
+struct Describing<'a> {
+    node: &'a NodeConfigs<'a>,
+    version: KafkaVersion,
+}
+
+impl Describing<'_> {
+    fn answer(&self, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
         // One resource of a kind that nobody knows spoils them all.
         if request.resources.iter().any(|r| !KNOWN_TYPES.contains(&r.resource_type)) {
             return refused(request, ErrorCode::InvalidRequest);
@@ -100,21 +116,24 @@ impl NodeConfigs<'_> {
                 Err((ErrorCode::InvalidTopicException, topic_name_fault(&name).unwrap_or_default()))
             }
             // Kafka's broker says no more than the code.
-            ConfigResource::Topic(name) if self.image.topic(&name).is_none() => {
+            ConfigResource::Topic(name) if self.node.image.topic(&name).is_none() => {
                 Err((ErrorCode::UnknownTopicOrPartition, String::new()))
             }
             ConfigResource::Topic(name) => {
-                let mut keys: Vec<&ConfigKey> = topic_configs().iter().collect();
+                let mut keys: Vec<&ConfigKey> = config_keys_in(self.version, ConfigKind::Topic).collect();
                 keys.sort_by_key(|key| DEFINED_FIRST.iter().position(|name| *name == key.name).unwrap_or(usize::MAX));
                 let configs = keys.into_iter().map(|key| self.topic_config(&name, key));
                 // The one without a default is internal.
-                Ok(hashed(Some(ConfigKind::Topic), configs.filter(|config| config.value.is_some()).collect()))
+                Ok(hashed(
+                    Some((self.version, ConfigKind::Topic)),
+                    configs.filter(|config| config.value.is_some()).collect(),
+                ))
             }
-            ConfigResource::Broker(id) if id != self.node_id => {
-                let me = self.node_id;
+            ConfigResource::Broker(id) if id != self.node.node_id => {
+                let me = self.node.node_id;
                 refused(&format!("Unexpected broker id, expected {me} or empty string, but received {id}"))
             }
-            ConfigResource::Broker(_) => Ok(hashed(Some(ConfigKind::Broker), self.broker_configs())),
+            ConfigResource::Broker(_) => Ok(hashed(Some((self.version, ConfigKind::Broker)), self.broker_configs())),
             ConfigResource::DefaultBroker => Ok(hashed(None, self.default_configs())),
             ConfigResource::Other(32, name) if name.is_empty() => refused("Group name must not be empty"),
             ConfigResource::Other(32, name) => {
@@ -128,9 +147,9 @@ impl NodeConfigs<'_> {
             }
             ConfigResource::Other(4, name) => refused(&format!("Broker id must be an integer, but it is: {name}")),
             ConfigResource::Other(8, name) => match name.parse::<i32>() {
-                Ok(id) if id == self.node_id => Ok(self.loggers.levels().map(logger).collect()),
+                Ok(id) if id == self.node.node_id => Ok(self.node.loggers.levels().map(logger).collect()),
                 Ok(_) => {
-                    let me = self.node_id;
+                    let me = self.node.node_id;
                     refused(&format!("Unexpected broker id, expected {me} but received {name}"))
                 }
                 Err(_) if name.is_empty() => refused("Broker id must not be empty"),
@@ -148,13 +167,13 @@ impl NodeConfigs<'_> {
 
     /// All layers of some names: changed at this broker, changed for all, given at the start, built in.
     fn layers_of(&self, names: &[&str]) -> Vec<Layer> {
-        let own = ConfigResource::Broker(self.node_id);
-        let changed = |resource: &ConfigResource, name: &str| self.image.config(resource, name).map(str::to_owned);
-        let default = |name: &str| config_key(ConfigKind::Broker, name)?.default.map(str::to_owned);
+        let own = ConfigResource::Broker(self.node.node_id);
+        let changed = |resource: &ConfigResource, name: &str| self.node.image.config(resource, name).map(str::to_owned);
+        let default = |name: &str| config_key_in(self.version, ConfigKind::Broker, name)?.default.map(str::to_owned);
         let value = |name: &str, source: i8| match source {
             DYNAMIC_BROKER => changed(&own, name),
             DYNAMIC_DEFAULT_BROKER => changed(&ConfigResource::DefaultBroker, name),
-            STATIC_BROKER => self.given.get(name).cloned(),
+            STATIC_BROKER => self.node.given.get(name).cloned(),
             _ => default(name),
         };
         let sources = [DYNAMIC_BROKER, DYNAMIC_DEFAULT_BROKER, STATIC_BROKER, DEFAULT];
@@ -174,7 +193,7 @@ impl NodeConfigs<'_> {
 
     fn topic_config(&self, topic: &str, key: &ConfigKey) -> DescribeConfigsResourceResult {
         let mut layers = key.synonym().map(|name| self.synonyms(name)).unwrap_or_default();
-        let own = self.image.config(&ConfigResource::Topic(topic.to_owned()), key.name).map(|own| read(key, own));
+        let own = self.node.image.config(&ConfigResource::Topic(topic.to_owned()), key.name).map(|own| read(key, own));
         let of_broker = || {
             let set = key.synonyms.iter().find_map(|s| self.effective(s.name).map(|value| s.convert(&value)));
             set.map(|value| read(key, &value)).or_else(|| key.default.map(str::to_owned))
@@ -188,7 +207,8 @@ impl NodeConfigs<'_> {
 
     fn group_config(&self, group: &str, config: &GroupConfigKey) -> DescribeConfigsResourceResult {
         let GroupConfigKey { key, broker, .. } = config;
-        let own = self.image.config(&ConfigResource::Other(32, group.to_owned()), key.name).map(|own| read(key, own));
+        let own =
+            self.node.image.config(&ConfigResource::Other(32, group.to_owned()), key.name).map(|own| read(key, own));
         let built_in = || key.default.map(|value| (key.name.to_owned(), value.to_owned(), DEFAULT));
         let mut layers = match broker {
             Some(name) => self.synonyms(name),
@@ -204,41 +224,55 @@ impl NodeConfigs<'_> {
     /// A setting of a subscription to clients' metrics.
     fn client_metrics_config(&self, resource: &ConfigResource, key: &ConfigKey) -> DescribeConfigsResourceResult {
         let layer = |source| move |value: &str| (key.name.to_owned(), value.to_owned(), source);
-        let layers: Vec<Layer> = self.image.config(resource, key.name).map(layer(CLIENT_METRICS)).into_iter().collect();
+        let layers: Vec<Layer> =
+            self.node.image.config(resource, key.name).map(layer(CLIENT_METRICS)).into_iter().collect();
         let value = layers.first().map(|(_, value, _)| value.clone());
         described(key, value.or_else(|| key.default.map(str::to_owned)), layers)
     }
 
     /// What was changed for all brokers.
     fn default_configs(&self) -> Vec<DescribeConfigsResourceResult> {
-        let changed = self.image.configs(&ConfigResource::DefaultBroker).into_iter().flatten();
+        let changed = self.node.image.configs(&ConfigResource::DefaultBroker).into_iter().flatten();
         let config = |(name, value): (&String, &String)| {
-            broker_config(name, Some(value.clone()), vec![(name.clone(), value.clone(), DYNAMIC_DEFAULT_BROKER)])
+            broker_config(
+                self.version,
+                name,
+                Some(value.clone()),
+                vec![(name.clone(), value.clone(), DYNAMIC_DEFAULT_BROKER)],
+            )
         };
         changed.map(config).collect()
     }
 
     /// All settings of this broker: those that are known, and what else was given.
     fn broker_configs(&self) -> Vec<DescribeConfigsResourceResult> {
-        let shown = config_keys(ConfigKind::Broker).iter().filter(|key| !key.is_internal).map(|key| key.name);
+        let shown = config_keys_in(self.version, ConfigKind::Broker).filter(|key| !key.is_internal).map(|key| key.name);
         let mut names: BTreeSet<&str> = shown.collect();
-        names.extend(self.given.keys().map(String::as_str));
-        for resource in [ConfigResource::Broker(self.node_id), ConfigResource::DefaultBroker] {
-            names.extend(self.image.configs(&resource).into_iter().flatten().map(|(name, _)| name.as_str()));
+        names.extend(self.node.given.keys().map(String::as_str));
+        for resource in [ConfigResource::Broker(self.node.node_id), ConfigResource::DefaultBroker] {
+            names.extend(self.node.image.configs(&resource).into_iter().flatten().map(|(name, _)| name.as_str()));
         }
         let value = |name: &str| {
             let value = self.effective(name)?;
-            Some(config_key(ConfigKind::Broker, name).map_or_else(|| value.clone(), |key| read(key, &value)))
+            Some(
+                config_key_in(self.version, ConfigKind::Broker, name)
+                    .map_or_else(|| value.clone(), |key| read(key, &value)),
+            )
         };
-        let config = |name| broker_config(name, value(name), self.synonyms(name));
+        let config = |name| broker_config(self.version, name, value(name), self.synonyms(name));
         names.into_iter().map(config).collect()
     }
 }
 
 /// What was given and is internal, or not known at all, and then all else: each in the order of Java's hash table of settings.
-fn hashed(kind: Option<ConfigKind>, configs: Vec<DescribeConfigsResourceResult>) -> Vec<DescribeConfigsResourceResult> {
+fn hashed(
+    kind: Option<(KafkaVersion, ConfigKind)>,
+    configs: Vec<DescribeConfigsResourceResult>,
+) -> Vec<DescribeConfigsResourceResult> {
     let is_known = |config: &DescribeConfigsResourceResult| {
-        kind.is_none_or(|kind| config_key(kind, &config.name).is_some_and(|key| !key.is_internal))
+        kind.is_none_or(|(version, kind)| {
+            config_key_in(version, kind, &config.name).is_some_and(|key| !key.is_internal)
+        })
     };
     let (mut known, mut others): (Vec<_>, Vec<_>) = configs.into_iter().partition(is_known);
     for configs in [&mut known, &mut others] {
@@ -278,8 +312,13 @@ const THROTTLES: [&str; 3] = [
 ];
 
 /// One of a broker's settings. What is not known might be a secret (`KafkaConfig.maybeSensitive`).
-fn broker_config(name: &str, value: Option<String>, layers: Vec<Layer>) -> DescribeConfigsResourceResult {
-    match config_key(ConfigKind::Broker, name) {
+fn broker_config(
+    version: KafkaVersion,
+    name: &str,
+    value: Option<String>,
+    layers: Vec<Layer>,
+) -> DescribeConfigsResourceResult {
+    match config_key_in(version, ConfigKind::Broker, name) {
         Some(key) => described(key, value, layers).with_read_only(key.update == UpdateMode::ReadOnly),
         None if THROTTLES.contains(&name) => {
             with_layers(row(name, value, DEFAULT), layers).with_config_type(type_id(ConfigType::Long))

@@ -6,8 +6,9 @@ use super::heartbeat::BrokerHeartbeats;
 use crate::config::ControllerConfig;
 use crate::image::MetadataImage;
 use crate::record::MetadataRecord;
+use ottla_wire::KafkaVersion;
 use ottla_world::Time;
-use std::sync::Arc;
+use std::{fmt, sync::Arc};
 
 /// The settings that decisions depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,11 +30,24 @@ pub struct DecisionSettings {
 }
 
 /// The active controller's state.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Controller {
     pub(super) image: Arc<MetadataImage>,
     pub(super) heartbeats: BrokerHeartbeats,
     pub(super) settings: DecisionSettings,
+    pub(super) version: KafkaVersion,
+}
+
+/// Without the version, which its broker's configuration tells: digests of runs are made of these texts.
+impl fmt::Debug for Controller {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Controller { image, heartbeats, settings, version: _ } = self;
+        f.debug_struct("Controller")
+            .field("image", image)
+            .field("heartbeats", heartbeats)
+            .field("settings", settings)
+            .finish()
+    }
 }
 
 impl Controller {
@@ -52,7 +66,12 @@ impl Controller {
             unclean_leader_election: config.flag("unclean.leader.election.enable"),
             properties: config.settings.clone(),
         };
-        Controller { image, heartbeats, settings }
+        Controller { image, heartbeats, settings, version: KafkaVersion::default() }
+    }
+
+    /// The same controller with the settings and rules of a version.
+    pub fn of(self, version: KafkaVersion) -> Controller {
+        Controller { version, ..self }
     }
 
     /// The metadata, uncommitted records included.

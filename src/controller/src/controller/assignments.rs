@@ -73,7 +73,8 @@ impl Controller {
         let mut sorted = replicas.to_vec();
         sorted.sort_unstable();
         for (at, id) in sorted.iter().enumerate() {
-            if self.image.broker(*id).is_none() {
+            // ZooKeeper does not know a broker that is down from one that never was.
+            if self.image.broker(*id).is_none() && !self.version.has_zookeeper() {
                 return fail(format!(
                     "The manual partition assignment includes broker {id}, but no such broker is registered."
                 ));

@@ -8,8 +8,8 @@ use super::result::{ApiError, ControllerResult};
 use crate::image::ConfigResource;
 use crate::record::{Config, MetadataRecord};
 use ottla_wire::config::{
-    ClientMetricsError, ConfigKey, ConfigKind, ConfigType, absence, config_key, group_absence, topic_config,
-    validate_client_metrics, validate_topic_configs,
+    ClientMetricsError, ConfigKey, ConfigKind, ConfigType, absence_in, config_key, config_key_in, group_absence,
+    topic_config, validate_client_metrics, validate_topic_configs_in,
 };
 use ottla_wire::messages::alter_configs_request::AlterableConfig as AlterableLegacy;
 use ottla_wire::messages::alter_configs_response as legacy_response;
@@ -110,7 +110,9 @@ impl Controller {
         let absent = |(name, value): (&String, &Option<String>)| {
             let value = value.as_deref().filter(|value| self.image.config(resource, name) != Some(*value))?;
             match resource {
-                ConfigResource::Broker(_) | ConfigResource::DefaultBroker => absence(ConfigKind::Broker, name, value),
+                ConfigResource::Broker(_) | ConfigResource::DefaultBroker => {
+                    absence_in(self.version, ConfigKind::Broker, name, value)
+                }
                 ConfigResource::Other(GROUP, _) => group_absence(name, value),
                 _ => None,
             }
@@ -186,7 +188,12 @@ impl Controller {
     /// Checks all settings that a topic will have (`LogConfig.validate` in a controller).
     pub(super) fn check_topic_configs(&self, all: &BTreeMap<String, String>) -> Result<(), ApiError> {
         let invalid = |message: String| ApiError::new(ErrorCode::InvalidConfig, message);
-        validate_topic_configs(all).map_err(|error| invalid(error.to_string()))?;
+        validate_topic_configs_in(self.version, all).map_err(|error| invalid(error.to_string()))?;
+        if let Some(text) =
+            all.iter().find_map(|(name, value)| absence_in(self.version, ConfigKind::Topic, name, value))
+        {
+            return Err(invalid(text));
+        }
         // No cluster has tiers here.
         if all.get("remote.storage.enable").is_some_and(|text| text.trim().eq_ignore_ascii_case("true")) {
             return Err(invalid(
@@ -198,11 +205,8 @@ impl Controller {
         Ok(())
     }
 
-    fn check_alteration(
-        &self,
-        resource: &ConfigResource,
-        changes: &BTreeMap<String, Option<String>>,
-    ) -> Result<(), ApiError> {
+    /// The settings that a resource will have.
+    fn after(&self, resource: &ConfigResource, changes: &BTreeMap<String, Option<String>>) -> BTreeMap<String, String> {
         let mut all = self.image.configs(resource).cloned().unwrap_or_default();
         for (key, value) in changes {
             match value {
@@ -210,6 +214,15 @@ impl Controller {
                 None => all.remove(key),
             };
         }
+        all
+    }
+
+    fn check_alteration(
+        &self,
+        resource: &ConfigResource,
+        changes: &BTreeMap<String, Option<String>>,
+    ) -> Result<(), ApiError> {
+        let mut all = self.after(resource, changes);
         let min_isr = changes.get(MIN_ISR).filter(|_| self.image.elr_enabled());
         let invalid = |message: String| Err(ApiError::new(ErrorCode::InvalidConfig, message));
         match (resource, min_isr) {
@@ -230,6 +243,10 @@ impl Controller {
                 if let Some(fault) = topic_name_fault(name) {
                     return Err(ApiError::new(ErrorCode::InvalidTopicException, fault));
                 }
+                // What a topic has from earlier does not stand in the way of other changes.
+                all.retain(|key, _| {
+                    changes.contains_key(key) || config_key_in(self.version, ConfigKind::Topic, key).is_some()
+                });
                 self.check_topic_configs(&all)?;
                 match self.image.topic(name) {
                     Some(_) => Ok(()),

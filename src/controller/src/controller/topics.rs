@@ -9,7 +9,7 @@ use super::result::{ApiError, ControllerResult};
 use crate::image::ConfigResource;
 use crate::record::{Config, MetadataRecord, Topic};
 use crate::rpc::METADATA_TOPIC;
-use ottla_wire::config::topic_configs;
+use ottla_wire::config::{ConfigKind, config_keys_in};
 use ottla_wire::java::hash_map_order;
 use ottla_wire::messages::create_topics_request::CreatableTopic;
 use ottla_wire::messages::create_topics_response::{CreatableTopicConfigs, CreatableTopicResult};
@@ -224,7 +224,7 @@ impl Controller {
             let config = CreatableTopicConfigs::default().with_name(str_bytes(key.name)).with_config_source(source);
             Some(config.with_value(Some(str_bytes(&value))))
         };
-        topic_configs().iter().filter_map(effective).collect()
+        config_keys_in(self.version, ConfigKind::Topic).filter_map(effective).collect()
     }
 }
 

@@ -9,18 +9,21 @@ use super::{
 const TOTAL: usize = 80;
 const GAP: usize = 2;
 
-/// How wide the help of Kafka's tools is where their longest line is longer than ours.
-const WIDTHS: [(&str, usize); 11] = [
+/// How wide the help of Kafka's tools is where their longest line is longer than ours; a version may stand behind a name.
+const WIDTHS: &[(&str, usize)] = &[
     ("kafka-acls", 80),
     ("kafka-broker-api-versions", 76),
     ("kafka-client-metrics", 78),
     ("kafka-console-consumer", 80),
+    ("kafka-console-producer 2.8", 80),
+    ("kafka-console-producer 3.9", 80),
     ("kafka-consumer-groups", 79),
     ("kafka-delete-records", 77),
     ("kafka-groups", 77),
     ("kafka-log-dirs", 78),
     ("kafka-reassign-partitions", 79),
     ("kafka-reassign-partitions 2.8", 78),
+    ("kafka-reassign-partitions 3.9", 78),
     ("kafka-topics", 80),
 ];
 
@@ -41,7 +44,8 @@ pub fn help(tool: &str, table: &[OptionSpec]) -> String {
     // What is left after breaking lines decides how wide the columns are (`Rows.fitToWidth`).
     let left = lines.iter().map(|line| line.0.chars().count()).max().unwrap_or(0);
     let right = lines.iter().map(|line| line.1.chars().count()).max().unwrap_or(0);
-    let theirs = WIDTHS.iter().find(|(known, _)| *known == tool).map_or(0, |(_, width)| width - left - GAP);
+    let of = |name: &str| WIDTHS.iter().find(|(known, _)| *known == name);
+    let theirs = of(tool).or_else(|| of(tool.split_once(' ')?.0)).map_or(0, |(_, width)| width - left - GAP);
     let right = right.max(theirs);
     lines.iter().map(|(option, description)| format!("{option:<left$}  {description:<right$}\n")).collect()
 }

@@ -259,6 +259,11 @@ impl Parsed {
         }
     }
 
+    /// Gives an option another default.
+    pub(crate) fn set_default(&mut self, name: &'static str, value: &'static str) {
+        self.defaults.insert(name, value);
+    }
+
     /// Whether the option was given.
     pub fn has(&self, name: &str) -> bool {
         self.found.contains_key(name)

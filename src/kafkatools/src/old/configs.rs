@@ -7,13 +7,23 @@ use super::znodes::{Answers, Round, ZnodeCommand, json};
 use crate::java::Parsed;
 use crate::tools::Tool;
 use crate::tools::configs::{Refusal, added, deleted};
-use ottla_wire::{KafkaVersion, config::validate_topic_configs};
-use ottla_zookeeper::{CreateMode, Request};
+use ottla_client::{JavaError, Level, LogLine};
+use ottla_wire::{
+    KafkaVersion,
+    config::validate_topic_configs_in,
+    java::{order_by_hash, string_hash},
+};
+use ottla_zookeeper::{Answer, CreateMode, Request, ZkError};
 use std::collections::BTreeMap;
 
 const DEPRECATED: &str = "Warning: --zookeeper is deprecated and will be removed in a future version of Kafka.\nUse --bootstrap-server instead to specify a broker to connect to.";
+const NEEDED: &str = "requirement failed: --bootstrap-server option must be specified to";
+const SCRAM: &str = "SCRAM-SHA-";
 const RUNS: &str =
     "Broker configuration operations using ZooKeeper are only supported if the affected broker(s) are not running.";
+
+/// The name of the node that stands for all of a kind.
+const DEFAULT: &str = "<default>";
 
 /// What can have settings: its name on the command line, and in what is printed.
 const KINDS: [(&str, &str); 4] =
@@ -26,6 +36,8 @@ pub(super) struct Configs {
     version: KafkaVersion,
     kind: String,
     name: String,
+    /// Without a name: all that there are.
+    names: Vec<String>,
     step: u8,
 }
 
@@ -45,21 +57,19 @@ impl ZnodeCommand for Configs {
         match self.step {
             1 => {
                 tool.println(DEPRECATED);
-                Round::Ask(vec![
-                    Request::get(self.path(), false),
-                    Request::exists(format!("/brokers/ids/{}", self.name), false),
-                ])
+                let all = Request::children(format!("/config/{}", self.kind), false);
+                Round::Ask(vec![Request::get(self.path(), false), Request::children("/brokers/ids", false), all])
             }
-            2 => {
-                let found = json(answers.first());
-                let configs = found["config"].as_object().into_iter().flatten();
-                let configs =
-                    configs.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))).collect();
-                let runs = self.kind == "brokers" && answers.get(1).is_some_and(Result::is_ok);
-                self.act(tool, configs, runs, answers.first().is_some_and(Result::is_ok)).unwrap_or_else(|text| {
-                    tool.eprintln(text);
-                    Round::Exit(1)
-                })
+            2 => self.act(tool, &answers).unwrap_or_else(|text| {
+                tool.eprintln(text);
+                Round::Exit(1)
+            }),
+            _ if self.parsed.has("describe") => {
+                for (name, answer) in std::mem::take(&mut self.names).into_iter().zip(&answers) {
+                    self.name = name.replace(DEFAULT, "");
+                    self.describe(tool, &configs_of(Some(answer)));
+                }
+                Round::Exit(0)
             }
             _ => {
                 tool.println(format!("Completed updating config for entity: {}.", self.entity()));
@@ -105,7 +115,7 @@ impl Configs {
     }
 
     fn path(&self) -> String {
-        format!("/config/{}/{}", self.kind, if self.name.is_empty() { "<default>" } else { &self.name })
+        format!("/config/{}/{}", self.kind, if self.name.is_empty() { DEFAULT } else { &self.name })
     }
 
     fn entity(&self) -> String {
@@ -113,39 +123,71 @@ impl Configs {
         if self.name.is_empty() { format!("default {kind}") } else { format!("{kind} '{}'", self.name) }
     }
 
-    fn act(
-        &self,
-        tool: &mut Tool<'_, '_>,
-        mut configs: BTreeMap<String, String>,
-        runs: bool,
-        is_there: bool,
-    ) -> Result<Round, String> {
+    fn describe(&self, tool: &mut Tool<'_, '_>, configs: &BTreeMap<String, String>) {
+        let mut names: Vec<&str> = configs.keys().map(String::as_str).collect();
+        // They come out of `Properties`.
+        order_by_hash(&mut names, |name| string_hash(name), 16);
+        let list: Vec<String> = names.into_iter().map(|name| format!("{name}={}", configs[name])).collect();
+        tool.println(format!("Configs for {} are {}", self.entity(), list.join(",")));
+    }
+
+    /// Why 3.9 leaves it to brokers.
+    fn left_to_brokers(&self, running: usize, added: &BTreeMap<String, String>, deleted: &[String]) -> Option<String> {
+        let pairs: Vec<String> = added.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        let what = match self.parsed.has("describe") {
+            true => format!("describe {}", self.kind),
+            false => format!(
+                "update {} configs: {{add: {{{}}}, delete: List({})}}",
+                self.kind,
+                pairs.join(", "),
+                deleted.join(", ")
+            ),
+        };
+        let is_quota = added.keys().chain(deleted).any(|name| !name.starts_with(SCRAM));
+        let why = match (self.kind.as_str(), self.name.as_str()) {
+            ("users", _) if is_quota => {
+                ". User configuration updates using ZooKeeper are only supported for SCRAM credential updates."
+                    .to_owned()
+            }
+            _ if running == 0 => return None,
+            (_, "") => format!(" - {running} brokers are running. {RUNS}"),
+            (_, name) => format!(" - broker {name} is running. {RUNS}"),
+        };
+        Some(format!("{NEEDED} {what}{why}"))
+    }
+
+    /// Goes on with the entity's node, the brokers that run, and all entities of its kind.
+    fn act(&mut self, tool: &mut Tool<'_, '_>, answers: &Answers) -> Result<Round, String> {
         let text = |refusal: Refusal| match refusal {
             Refusal::Usage(text) | Refusal::Line(text) => text,
         };
         let (added, deleted) = (added(&self.parsed).map_err(text)?, deleted(&self.parsed).map_err(text)?);
-        let named = |names: Vec<&str>| names.join(", ");
-        let needed = "requirement failed: --bootstrap-server option must be specified to";
-        if runs && self.version > KafkaVersion::V2_8 {
-            let added: Vec<String> = added.iter().map(|(name, value)| format!("{name}={value}")).collect();
-            let what = match self.parsed.has("describe") {
-                true => "describe brokers".to_owned(),
-                false => {
-                    let deleted = named(deleted.iter().map(String::as_str).collect());
-                    format!("update brokers configs: {{add: {{{}}}, delete: List({deleted})}}", added.join(", "))
-                }
-            };
-            return Err(format!("{needed} {what} - broker {} is running. {RUNS}", self.name));
+        let (mut configs, is_there) = (configs_of(answers.first()), answers.first().is_some_and(Result::is_ok));
+        let is_meant = |id: &&String| self.kind == "brokers" && (self.name.is_empty() || self.name == **id);
+        let running = children(answers.get(1)).iter().filter(is_meant).count();
+        if self.version > KafkaVersion::V2_8
+            && let Some(text) = self.left_to_brokers(running, &added, &deleted)
+        {
+            return Err(text);
+        }
+        let runs = running > 0 && !self.name.is_empty();
+        if self.parsed.has("describe") && self.name.is_empty() && !self.parsed.has("entity-default") {
+            self.names = children(answers.get(2)).to_vec();
+            let node = |name: &String| Request::get(format!("/config/{}/{name}", self.kind), false);
+            return Ok(if self.names.is_empty() {
+                Round::Exit(0)
+            } else {
+                Round::Ask(self.names.iter().map(node).collect())
+            });
         }
         if self.parsed.has("describe") {
-            let list: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
-            tool.println(format!("Configs for {} are {}", self.entity(), list.join(",")));
+            self.describe(tool, &configs);
             return Ok(Round::Exit(0));
         }
         if runs {
-            let names = named(added.keys().map(String::as_str).collect());
+            let names = added.keys().map(String::as_str).collect::<Vec<_>>().join(", ");
             return Err(format!(
-                "{needed} update broker configs Set({names}). when broker {} is running. Broker configuration updates using ZooKeeper are supported for bootstrapping before brokers are started to enable encrypted password configs to be stored in ZooKeeper.",
+                "{NEEDED} update broker configs Set({names}). when broker {} is running. Broker configuration updates using ZooKeeper are supported for bootstrapping before brokers are started to enable encrypted password configs to be stored in ZooKeeper.",
                 self.name
             ));
         }
@@ -154,10 +196,24 @@ impl Configs {
         if !unknown.is_empty() {
             return Err(format!("Invalid config(s): {}", unknown.join(",")));
         }
+        if added.keys().any(|name| name.starts_with(SCRAM)) {
+            return Err("[ottla] a password would stand in ZooKeeper for nothing: there is no SASL here.".to_owned());
+        }
+        if self.kind == "topics" && !children(answers.get(2)).contains(&self.name) {
+            let args = tool.invocation.args.join(" ");
+            let error =
+                JavaError::kafka("UnknownTopicOrPartitionException", format!("Topic '{}' does not exist.", self.name));
+            return Err(format!("Error while executing config command with args '{args}'\n{error}"));
+        }
+        tool.warn_of(&added);
         configs.extend(added);
         configs.retain(|name, _| !deleted.contains(name));
         if self.kind == "topics" {
-            validate_topic_configs(&configs).map_err(|error| error.to_string())?;
+            validate_topic_configs_in(self.version, &configs).map_err(|error| error.to_string())?;
+        }
+        if self.version > KafkaVersion::V2_8 {
+            let text = "Setting entity configs without any checks on the controller.".to_owned();
+            tool.log(&LogLine { level: Level::Warn, text, logger: "kafka.zk.KafkaZkClient" });
         }
         let data = config_json(&configs);
         let write = match is_there {
@@ -169,5 +225,19 @@ impl Configs {
         let tell =
             Request::create("/config/changes/config_change_", Some(news.into()), CreateMode::PersistentSequential);
         Ok(Round::Ask(vec![write, tell]))
+    }
+}
+
+/// The settings in an entity's node.
+fn configs_of(answer: Option<&Result<Answer, ZkError>>) -> BTreeMap<String, String> {
+    let found = json(answer);
+    let configs = found["config"].as_object().into_iter().flatten();
+    configs.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))).collect()
+}
+
+fn children(answer: Option<&Result<Answer, ZkError>>) -> &[String] {
+    match answer {
+        Some(Ok(Answer::Children { names, .. })) => names,
+        _ => &[],
     }
 }

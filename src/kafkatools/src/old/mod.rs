@@ -1,6 +1,7 @@
 //! Kafka's tools as they were beside ZooKeeper. Serves the terminals of labs of those versions; invariant: what a version did not do otherwise
 //! than today's tool is not here, and what differs between versions stands in tables by version.
 
+mod clients;
 mod configs;
 mod elections;
 mod options;
@@ -8,10 +9,15 @@ mod preferred;
 mod reassign;
 mod renamed;
 mod topics;
+mod words;
 mod znodes;
 mod zookeeper_shell;
 
-use crate::java::OptionSpec;
+pub(crate) use clients::{client_settings, producer};
+pub(crate) use options::forget_later;
+pub(crate) use renamed::{parse, table};
+pub(crate) use words::{logs, release, said, warning};
+
 use crate::tools::{self, AdminMain, JavaProcess, STARTUP_US, plain};
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
@@ -55,11 +61,6 @@ pub const TOOLS_3_9: Section = Section {
     ..TOOLS_2_8
 };
 
-/// The options of kafka-topics in Kafka 2.8.
-pub(crate) fn topics_2_8() -> &'static [OptionSpec] {
-    &options::TOPICS_2_8
-}
-
 fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
     let has = |option: &str| {
         let is_it =
@@ -91,7 +92,11 @@ fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option
         ("kafka-preferred-replica-election", KafkaVersion::V2_8) => {
             JavaProcess::boxed(ZnodeMain::<preferred::PreferredElection>::default(), invocation)
         }
-        _ => return renamed::tool(version, name, invocation),
+        ("kafka-producer-perf-test" | "kafka-verifiable-consumer" | "kafka-verifiable-producer", _) => {
+            let args = renamed::translated(&[], options::TEST_NAMES, &invocation.args);
+            return tools::program(name, &Invocation { args, ..invocation.clone() });
+        }
+        _ => return None,
     };
     Some(Program { process, reads_stdin: true, startup_us: STARTUP_US })
 }

@@ -2,19 +2,20 @@
 //! invariant: a table is today's but for what is said here.
 
 use crate::java::{Kind, OptionSpec, flag, required_arg};
-use crate::tools::{configs, console_consumer, console_producer, get_offsets, reassign, topics};
-use ottla_wire::KafkaVersion;
-use std::sync::LazyLock;
+use crate::tools::{
+    configs, console_consumer, console_producer, consumer_groups, dump_log, get_offsets, leader_election, perf,
+    reassign, topics,
+};
+use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
+use std::{collections::BTreeMap, sync::LazyLock};
 
 /// What a tool was like in a version.
 pub(super) struct Old {
     pub(super) version: KafkaVersion,
     pub(super) tool: &'static str,
     pub(super) table: LazyLock<Vec<OptionSpec>>,
-    /// Old names of options, and today's.
+    /// Old names of options, and today's: none for those that did nothing.
     pub(super) renamed: &'static [(&'static str, &'static str)],
-    /// What its help begins with.
-    pub(super) about: &'static str,
 }
 
 /// Today's table without some options and with others, in the order of their names.
@@ -28,11 +29,20 @@ fn changed(today: &[OptionSpec], without: &[&str], with: &[OptionSpec]) -> Vec<O
 const PRODUCER_SINCE: &[&str] = &["command-config", "command-property", "reader-property"];
 const PRODUCER_NAMES: &[(&str, &str)] = &[
     ("broker-list", "bootstrap-server"),
+    ("max-partition-memory-bytes", "batch-size"),
     ("producer-property", "command-property"),
     ("producer.config", "command-config"),
     ("property", "reader-property"),
 ];
-const PRODUCER_ABOUT: &str = "This tool helps to read data from standard input and publish it to Kafka.";
+/// There `--batch-size` counted records, and nothing went by it.
+const PRODUCER_NAMES_2_8: &[(&str, &str)] = &[
+    ("batch-size", ""),
+    ("broker-list", "bootstrap-server"),
+    ("max-partition-memory-bytes", "batch-size"),
+    ("producer-property", "command-property"),
+    ("producer.config", "command-config"),
+    ("property", "reader-property"),
+];
 const CONSUMER_SINCE: &[&str] = &["command-config", "command-property", "formatter-property"];
 const CONSUMER_NAMES: &[(&str, &str)] = &[
     ("consumer-property", "command-property"),
@@ -40,7 +50,20 @@ const CONSUMER_NAMES: &[(&str, &str)] = &[
     ("property", "formatter-property"),
     ("whitelist", "include"),
 ];
-const CONSUMER_ABOUT: &str = "This tool helps to read data from Kafka topics and outputs it to standard output.";
+const PERF_NAMES: &[(&str, &str)] = &[
+    ("broker-list", "bootstrap-server"),
+    ("consumer.config", "command-config"),
+    ("messages", "num-records"),
+    ("num-fetch-threads", ""),
+    ("threads", ""),
+];
+/// Of kafka-producer-perf-test and the verifiable clients.
+pub(super) const TEST_NAMES: &[(&str, &str)] = &[
+    ("broker-list", "bootstrap-server"),
+    ("consumer.config", "command-config"),
+    ("producer-props", "command-property"),
+    ("producer.config", "command-config"),
+];
 
 const BROKER_LIST: OptionSpec =
     required_arg("broker-list", Kind::String, "broker-list", "DEPRECATED: the old name of --bootstrap-server.");
@@ -78,7 +101,7 @@ pub(super) static PREFERRED: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
 const ZOOKEEPER_URLS: OptionSpec =
     required_arg("zookeeper", Kind::String, "urls", "DEPRECATED: ZooKeeper's servers, as host:port.");
 
-fn producer_names() -> [OptionSpec; 5] {
+fn producer_names() -> [OptionSpec; 6] {
     let once = |name, old| once(console_producer::TABLE, name, old);
     [
         BROKER_LIST,
@@ -86,6 +109,7 @@ fn producer_names() -> [OptionSpec; 5] {
         once("command-config", "producer.config"),
         once("reader-property", "property"),
         PARTITION_MEMORY,
+        once("line-reader", "line-reader").or("kafka.tools.ConsoleProducer$LineMessageReader"),
     ]
 }
 
@@ -130,64 +154,142 @@ pub(super) static CONFIGS: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
         ),
         required_arg("zookeeper", Kind::String, "urls", "DEPRECATED. ZooKeeper's servers, in place of a broker."),
     ];
-    changed(configs::TABLE, &["client-metrics", "group"], &with)
+    changed(configs::TABLE, &["client-metrics", "group"], &[&with[..], &[flag("force", "Nothing is asked.")]].concat())
 });
 
-/// Tools whose options had other names.
-pub(super) static OLD: [Old; 5] = [
-    Old {
-        version: KafkaVersion::V2_8,
-        tool: "kafka-console-producer",
-        table: LazyLock::new(|| {
-            let with = producer_names();
-            let without = [PRODUCER_SINCE, &["reader-config"]].concat();
-            changed(console_producer::TABLE, &without, &with)
-        }),
-        renamed: PRODUCER_NAMES,
-        about: PRODUCER_ABOUT,
-    },
-    Old {
-        version: KafkaVersion::V3_9,
-        tool: "kafka-console-producer",
-        table: LazyLock::new(|| {
-            let with = producer_names();
-            changed(console_producer::TABLE, PRODUCER_SINCE, &with)
-        }),
-        renamed: PRODUCER_NAMES,
-        about: PRODUCER_ABOUT,
-    },
-    Old {
-        version: KafkaVersion::V2_8,
-        tool: "kafka-console-consumer",
-        table: LazyLock::new(|| {
-            let formatter = required_arg("formatter", Kind::String, "class", "The class that prints records.");
-            let own = [
-                formatter.or("kafka.tools.DefaultMessageFormatter"),
-                required_arg("timeout-ms", Kind::Integer, "timeout_ms", "End when nothing has come for so long."),
-                required_arg("whitelist", Kind::String, "whitelist", "A regular expression of topics."),
-            ];
-            let without = [CONSUMER_SINCE, &["formatter-config", "include"]].concat();
-            changed(console_consumer::TABLE, &without, &[&consumer_names()[..], &own].concat())
-        }),
-        renamed: CONSUMER_NAMES,
-        about: CONSUMER_ABOUT,
-    },
-    Old {
-        version: KafkaVersion::V3_9,
-        tool: "kafka-console-consumer",
-        table: LazyLock::new(|| {
-            let whitelist = "DEPRECATED: the old name of --include.";
-            let own = [required_arg("whitelist", Kind::String, "Java regex (String)", whitelist)];
-            changed(console_consumer::TABLE, CONSUMER_SINCE, &[&consumer_names()[..], &own].concat())
-        }),
-        renamed: CONSUMER_NAMES,
-        about: CONSUMER_ABOUT,
-    },
-    Old {
-        version: KafkaVersion::V2_8,
-        tool: "kafka-get-offsets",
-        table: LazyLock::new(|| changed(get_offsets::TABLE, &["bootstrap-server"], &[BROKER_LIST])),
-        renamed: &[("broker-list", "bootstrap-server")],
-        about: "An interactive shell for getting topic-partition offsets.",
-    },
+fn producer_2_8() -> Vec<OptionSpec> {
+    let of = |name, kind| OptionSpec { kind, ..once(console_producer::TABLE, name, name) };
+    let own = [
+        required_arg("batch-size", Kind::Integer, "size", "Records in a batch; nothing goes by it.").or("200"),
+        OptionSpec { kind: Kind::Long, ..PARTITION_MEMORY },
+        of("request-required-acks", Kind::String).or("1"),
+        of("retry-backoff-ms", Kind::Integer),
+        of("timeout", Kind::Integer),
+    ];
+    changed(&changed(console_producer::TABLE, PRODUCER_SINCE, &producer_names()), &["reader-config"], &own)
+}
+
+fn consumer_2_8() -> Vec<OptionSpec> {
+    let formatter = required_arg("formatter", Kind::String, "class", "The class that prints records.");
+    let own = [
+        formatter.or("kafka.tools.DefaultMessageFormatter"),
+        required_arg("timeout-ms", Kind::Integer, "timeout_ms", "End when nothing has come for so long."),
+        required_arg("whitelist", Kind::String, "whitelist", "A regular expression of topics."),
+    ];
+    let without = [CONSUMER_SINCE, &["formatter-config", "include"]].concat();
+    changed(console_consumer::TABLE, &without, &[&consumer_names()[..], &own].concat())
+}
+
+fn consumer_3_9() -> Vec<OptionSpec> {
+    let whitelist = "DEPRECATED: the old name of --include.";
+    let own = [required_arg("whitelist", Kind::String, "Java regex (String)", whitelist)];
+    changed(console_consumer::TABLE, CONSUMER_SINCE, &[&consumer_names()[..], &own].concat())
+}
+
+fn groups(without: &[&str]) -> Vec<OptionSpec> {
+    let server =
+        required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster.");
+    changed(consumer_groups::TABLE, without, &[server, once(consumer_groups::TABLE, "timeout", "timeout").or("5000")])
+}
+
+fn consumer_perf() -> Vec<OptionSpec> {
+    let ignored = |name| required_arg(name, Kind::Integer, "count", "DEPRECATED: nothing goes by it.");
+    let with = [
+        BROKER_LIST,
+        once(perf::TABLE, "command-config", "consumer.config"),
+        once(perf::TABLE, "num-records", "messages"),
+        ignored("num-fetch-threads").or("1"),
+        ignored("threads").or("10"),
+        required_arg("topic", Kind::String, "topic", "REQUIRED: the topic to read."),
+    ];
+    changed(perf::TABLE, &["command-config", "command-property", "include", "num-records"], &with)
+}
+
+fn offsets_2_8() -> Vec<OptionSpec> {
+    let ignored = |name, shown| required_arg(name, Kind::Integer, shown, "DEPRECATED: nothing goes by it.");
+    vec![
+        required_arg(
+            "broker-list",
+            Kind::String,
+            "hostname:port,...,hostname:port",
+            "REQUIRED: brokers of the cluster.",
+        ),
+        ignored("max-wait-ms", "ms").or("1000"),
+        ignored("offsets", "count").or("1"),
+        required_arg(
+            "partitions",
+            Kind::String,
+            "partition ids",
+            "Numbers of partitions, parted by commas; all without it.",
+        ),
+        required_arg("time", Kind::Long, "timestamp/-1(latest)/-2(earliest)", "Which offset.").or("-1"),
+        required_arg("topic", Kind::String, "topic", "REQUIRED: the topic."),
+    ]
+}
+
+fn offsets_3_9() -> Vec<OptionSpec> {
+    let shown = "<timestamp> / -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered";
+    let time = OptionSpec { shown, ..once(get_offsets::TABLE, "time", "time") };
+    changed(get_offsets::TABLE, &[], &[OptionSpec { shown: "HOST1:PORT1,...,HOST3:PORT3", ..BROKER_LIST }, time])
+}
+
+fn reassign_3_9() -> Vec<OptionSpec> {
+    let server = once(&REASSIGN, "bootstrap-server", "bootstrap-server");
+    changed(&REASSIGN, &["zookeeper"], &[OptionSpec { description: "REQUIRED: brokers of the cluster.", ..server }])
+}
+
+fn topics_3_9() -> Vec<OptionSpec> {
+    let name = "partition-size-limit-per-response";
+    let limit =
+        OptionSpec { shown: "maximum number of partitions in one response.", ..once(topics::TABLE, name, name) };
+    changed(topics::TABLE, &[], &[limit])
+}
+
+fn election() -> Vec<OptionSpec> {
+    let file = required_arg("admin.config", Kind::String, "config file", "A file with settings of the admin client.");
+    changed(leader_election::TABLE, &["command-config"], &[file])
+}
+
+const fn old(
+    version: KafkaVersion,
+    tool: &'static str,
+    table: fn() -> Vec<OptionSpec>,
+    renamed: &'static [(&'static str, &'static str)],
+) -> Old {
+    Old { version, tool, table: LazyLock::new(table), renamed }
+}
+
+/// Tools that had other options.
+#[rustfmt::skip]
+pub(super) static OLD: [Old; 20] = [
+    old(V2_8, "kafka-console-producer", producer_2_8, PRODUCER_NAMES_2_8),
+    old(V3_9, "kafka-console-producer", || changed(console_producer::TABLE, PRODUCER_SINCE, &producer_names()), PRODUCER_NAMES),
+    old(V2_8, "kafka-console-consumer", consumer_2_8, CONSUMER_NAMES),
+    old(V3_9, "kafka-console-consumer", consumer_3_9, CONSUMER_NAMES),
+    old(V2_8, "kafka-configs", || changed(&CONFIGS, &["bootstrap-controller"], &[]), &[("force", "")]),
+    old(V3_9, "kafka-configs", || CONFIGS.clone(), &[("force", "")]),
+    old(V2_8, "kafka-consumer-groups", || groups(&["type", "validate-regex"]), &[]),
+    old(V3_9, "kafka-consumer-groups", || groups(&["validate-regex"]), &[]),
+    old(V2_8, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
+    old(V3_9, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
+    old(V2_8, "kafka-dump-log", || changed(dump_log::TABLE, &["max-bytes", "remote-log-metadata-decoder", "share-group-state-decoder"], &[]), &[]),
+    old(V3_9, "kafka-dump-log", || changed(dump_log::TABLE, &["share-group-state-decoder"], &[]), &[]),
+    old(V2_8, "kafka-get-offsets", offsets_2_8, &[("broker-list", "bootstrap-server"), ("max-wait-ms", ""), ("offsets", "")]),
+    old(V3_9, "kafka-get-offsets", offsets_3_9, &[("broker-list", "bootstrap-server")]),
+    old(V2_8, "kafka-leader-election", election, &[("admin.config", "command-config")]),
+    old(V3_9, "kafka-leader-election", election, &[("admin.config", "command-config")]),
+    old(V2_8, "kafka-reassign-partitions", || REASSIGN.clone(), &[]),
+    old(V3_9, "kafka-reassign-partitions", reassign_3_9, &[]),
+    old(V2_8, "kafka-topics", || TOPICS_2_8.clone(), &[("disable-rack-aware", ""), ("force", "")]),
+    old(V3_9, "kafka-topics", topics_3_9, &[]),
 ];
+
+/// Takes out the properties of the console tools' reader and formatter that a version does not know: it passes over them.
+pub(crate) fn forget_later(version: KafkaVersion, properties: &mut BTreeMap<String, String>) {
+    let later: &[&str] = match version {
+        KafkaVersion::V2_8 => &["null.marker", "parse.headers", "print.delivery", "print.epoch"],
+        KafkaVersion::V3_9 => &["print.delivery", "print.epoch"],
+        KafkaVersion::V4_3 => &[],
+    };
+    properties.retain(|name, _| !later.contains(&name.as_str()));
+}

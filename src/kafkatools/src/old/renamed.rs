@@ -1,60 +1,52 @@
 //! Command lines in the words of their time: they are checked by the old table, and what is right is said to today's tool in today's words.
 
 use super::options::{OLD, Old};
-use crate::java::{OptionSpec, Parsed};
-use crate::tools::{JavaProcess, Main, Tool, program};
-use ottla_command::program::{Invocation, Program};
-use ottla_wire::KafkaVersion;
-use ottla_world::{Input, Time};
+use crate::java::{Argument, OptionSpec, Parsed};
+use crate::tools::{command_of, version_of};
+use ottla_client::JavaError;
+use ottla_command::program::Invocation;
 
-/// The program of a tool whose options had other names; none if it is another one.
-pub(super) fn tool(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
-    let old = OLD.iter().find(|old| old.version == version && old.tool == name)?;
-    let message = match Parsed::parse(&old.table, &invocation.args) {
-        Ok(parsed) if parsed.is_empty || parsed.has("help") => old.about.to_owned(),
-        Ok(_) => return program(name, &Invocation { args: translated(old, &invocation.args), ..invocation.clone() }),
-        Err(error) => error.text().to_owned(),
-    };
-    let process = JavaProcess::boxed(Refused { message, table: &old.table }, invocation);
-    Some(Program { process, reads_stdin: false, startup_us: crate::tools::STARTUP_US })
+fn old_of(invocation: &Invocation) -> Option<&'static Old> {
+    let (version, tool) = (version_of(invocation), command_of(invocation));
+    OLD.iter().find(|old| old.version == version && old.tool == tool)
 }
 
-fn translated(old: &Old, args: &[String]) -> Vec<String> {
-    let mut is_value = false;
-    let mut translated = Vec::new();
-    for word in args {
-        let option = word.strip_prefix("--").filter(|_| !is_value);
-        let (name, value) =
-            option.map_or(("", None), |text| text.split_once('=').map_or((text, None), |(n, v)| (n, Some(v))));
-        let takes_value =
-            |option: &OptionSpec| option.name == name && option.argument == crate::java::Argument::Required;
-        is_value = option.is_some() && value.is_none() && old.table.iter().any(takes_value);
-        translated.push(match (old.renamed.iter().find(|(before, _)| *before == name), value) {
-            (Some((_, today)), None) => format!("--{today}"),
-            (Some((_, today)), Some(value)) => format!("--{today}={value}"),
-            (None, _) => word.clone(),
-        });
+/// The options of the tool that is called, if its version had others than today's.
+pub(crate) fn table(invocation: &Invocation) -> Option<&'static [OptionSpec]> {
+    old_of(invocation).map(|old| old.table.as_slice())
+}
+
+/// Reads a command line as its version did, for the tool with today's table.
+///
+/// # Errors
+/// As [`Parsed::parse`].
+pub(crate) fn parse(today: &'static [OptionSpec], invocation: &Invocation) -> Result<Parsed, JavaError> {
+    let Some(old) = old_of(invocation) else { return Parsed::parse(today, &invocation.args) };
+    Parsed::parse(&old.table, &invocation.args)?;
+    let mut parsed = Parsed::parse(today, &translated(&old.table, old.renamed, &invocation.args))?;
+    for option in old.table.iter().filter(|option| !option.default.is_empty()) {
+        let name = old.renamed.iter().find(|(before, _)| *before == option.name).map_or(option.name, |(_, name)| name);
+        parsed.set_default(name, option.default);
+    }
+    Ok(parsed)
+}
+
+/// The words with today's names of options; one whose name is empty there did nothing, and is left out.
+pub(super) fn translated(table: &[OptionSpec], renamed: &[(&str, &str)], args: &[String]) -> Vec<String> {
+    let (mut words, mut translated) = (args.iter(), Vec::new());
+    while let Some(word) = words.next() {
+        let text = word.strip_prefix("--").or(word.strip_prefix('-')).unwrap_or_default();
+        let (name, rest) = text.split_at(text.find('=').unwrap_or(text.len()));
+        let takes_value = table.iter().any(|option| option.name == name && option.argument == Argument::Required);
+        let value = (takes_value && rest.is_empty()).then(|| words.next()).flatten();
+        match renamed.iter().find(|(before, _)| *before == name) {
+            Some((_, "")) => continue,
+            Some((_, today)) => translated.push(format!("--{today}{rest}")),
+            None => translated.push(word.clone()),
+        }
+        translated.extend(value.cloned());
     }
     translated
-}
-
-/// A tool that does not understand its command line.
-#[derive(Clone, Debug)]
-struct Refused {
-    message: String,
-    table: &'static [OptionSpec],
-}
-
-impl Main for Refused {
-    const CLASS: &'static str = "ConsoleTool";
-
-    fn input(&mut self, tool: &mut Tool<'_, '_>, _: &Input) {
-        tool.usage(&self.message, self.table);
-    }
-
-    fn next_wakeup(&self) -> Option<Time> {
-        None
-    }
 }
 
 #[cfg(test)]
@@ -63,8 +55,8 @@ mod tests {
 
     #[test]
     fn old_names_become_new_ones_and_values_stay() {
-        let args = ["--broker-list", "a:1", "--topic", "--property", "--property=x=y"].map(str::to_owned);
-        let said = translated(&OLD[0], &args);
+        let args = ["--broker-list", "a:1", "--topic", "--property", "--batch-size", "1", "--property=x=y"];
+        let said = translated(&OLD[0].table, OLD[0].renamed, &args.map(str::to_owned));
         assert_eq!(said, ["--bootstrap-server", "a:1", "--topic", "--property", "--reader-property=x=y"]);
     }
 }

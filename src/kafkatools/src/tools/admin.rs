@@ -3,6 +3,7 @@
 
 use super::tool::{Clients, Main, Tool};
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError};
+use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Signal, Time};
 use std::{collections::BTreeMap, fmt::Debug};
 
@@ -50,7 +51,8 @@ impl AdminTool<'_, '_, '_> {
     /// # Errors
     /// What Kafka's `Admin.create` throws.
     pub fn open(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
-        let admin = Admin::new(config).inspect_err(|error| self.tool.log_of(error))?;
+        let config = crate::old::client_settings(self.tool, ConfigKind::Admin, config);
+        let admin = Admin::new(&config).inspect_err(|error| self.tool.log_of(error))?;
         *self.admin = Some(admin);
         Ok(())
     }

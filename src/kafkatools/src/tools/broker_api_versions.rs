@@ -2,9 +2,10 @@
 //! versions are those it told itself.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, Parsed, VERSION, flag, required_arg};
+use crate::java::{Kind, OptionSpec, Parsed, flag, required_arg};
 use ottla_client::{AdminRequest, AdminResponse, JavaError, Node};
 use ottla_wire::{
+    KafkaVersion,
     api::{Role, advertised, api_name},
     java::{order_by_hash, string_hash},
 };
@@ -26,6 +27,8 @@ pub const TABLE: &[OptionSpec] = &[
 /// The APIs for clients of Kafka 4.3 (Kafka: `ApiKeys.clientApis`), as ranges of their numbers.
 const CLIENT_APIS: [(i16, i16); 10] =
     [(0, 3), (8, 51), (55, 55), (57, 57), (60, 61), (64, 66), (68, 69), (71, 72), (74, 81), (83, 92)];
+/// Those of 3.9 that a broker beside ZooKeeper may lack.
+const CLIENT_APIS_3_9: [(i16, i16); 5] = [(55, 55), (64, 64), (71, 72), (74, 81), (83, 87)];
 
 /// kafka-broker-api-versions.
 #[derive(Clone, Debug, Default)]
@@ -56,7 +59,7 @@ impl AdminCommand for BrokerApiVersions {
     const CLASS: &'static str = "BrokerApiVersionsCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let parsed = match Parsed::parse(TABLE, &io.tool.invocation.args.clone()) {
+        let parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => {
                 io.tool.die(&error);
@@ -64,7 +67,7 @@ impl AdminCommand for BrokerApiVersions {
             }
         };
         if parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         let refused = match () {
@@ -83,17 +86,22 @@ impl AdminCommand for BrokerApiVersions {
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
+        let version = io.tool.version();
         match answer {
             Ok(AdminResponse::Cluster(cluster)) => {
                 self.nodes = cluster.nodes;
                 self.nodes.sort_by_key(|node| node.id);
-                order_by_hash(&mut self.nodes, node_hash, 16);
+                order_by_hash(&mut self.nodes, |node| node_hash(node, version), 16);
                 self.nodes.reverse();
                 self.next()
             }
             Ok(AdminResponse::ApiVersions(ranges)) => {
                 if let Some(node) = self.nodes.pop() {
-                    io.tool.println(format!("{} -> (\n\t{}\n)", shown(&node), versions(&ranges).join(",\n\t")));
+                    io.tool.println(format!(
+                        "{} -> (\n\t{}\n)",
+                        shown(&node),
+                        versions(&ranges, version).join(",\n\t")
+                    ));
                 }
                 self.next()
             }
@@ -113,11 +121,12 @@ impl AdminCommand for BrokerApiVersions {
 }
 
 /// `Node.hashCode`.
-fn node_hash(node: &Node) -> i32 {
+fn node_hash(node: &Node, version: KafkaVersion) -> i32 {
     let rack = node.rack.as_deref().map_or(0, string_hash);
     let fenced = if node.is_fenced { 1231 } else { 1237 };
     let parts = [string_hash(&node.host), node.id, i32::from(node.port), rack, fenced];
-    parts.into_iter().fold(1, |hash: i32, part| hash.wrapping_mul(31).wrapping_add(part))
+    let known = parts.len() - usize::from(version.has_zookeeper());
+    parts.into_iter().take(known).fold(1, |hash: i32, part| hash.wrapping_mul(31).wrapping_add(part))
 }
 
 fn shown(node: &Node) -> String {
@@ -126,15 +135,20 @@ fn shown(node: &Node) -> String {
 }
 
 /// One line an API, by number (Kafka: `NodeApiVersions.toString(true)`).
-fn versions(ranges: &[(i16, i16, i16)]) -> Vec<String> {
+fn versions(ranges: &[(i16, i16, i16)], version: KafkaVersion) -> Vec<String> {
     let mut all: BTreeMap<i16, String> = BTreeMap::new();
-    let ours: BTreeMap<i16, (i16, i16)> = advertised(Role::Broker).map(|(key, low, high)| (key, (low, high))).collect();
-    for key in CLIENT_APIS.into_iter().flat_map(|(first, last)| first..=last) {
+    let (ours, known): (Vec<_>, &[_]) = match version {
+        KafkaVersion::V4_3 => (advertised(Role::Broker).collect(), &CLIENT_APIS),
+        // A tool speaks what the brokers that it came with do.
+        KafkaVersion::V3_9 => (ranges.to_vec(), &CLIENT_APIS_3_9),
+        KafkaVersion::V2_8 => (ranges.to_vec(), &[]),
+    };
+    for key in known.iter().flat_map(|(first, last)| *first..=*last) {
         all.insert(key, format!("{}({key}): UNSUPPORTED", api_name(key)));
     }
     for (key, low, high) in ranges {
         let range = if low == high { low.to_string() } else { format!("{low} to {high}") };
-        let usable = ours.get(key).map(|(least, most)| (most.min(high), least.max(low)));
+        let usable = ours.iter().find(|(own, ..)| own == key).map(|(_, least, most)| (most.min(high), least.max(low)));
         let usable = match usable {
             Some((highest, lowest)) if highest >= lowest => format!("usable: {highest}"),
             Some(_) => "unusable: node too new".to_owned(),

@@ -2,7 +2,7 @@
 //! there as long as it has a setting.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, Parsed, VERSION, flag, invalid_with, required_arg, throwable};
+use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg, throwable};
 use ottla_client::{AdminRequest, AdminResponse, AlterConfigOp, ConfigResource, ConfigResourceType, JavaError};
 use std::collections::{BTreeMap, VecDeque};
 
@@ -201,7 +201,7 @@ impl AdminCommand for ClientMetrics {
     const CLASS: &'static str = "ClientMetricsCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        self.parsed = match Parsed::parse(TABLE, &io.tool.invocation.args.clone()) {
+        self.parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => {
                 io.tool.usage(error.text(), TABLE);
@@ -209,7 +209,7 @@ impl AdminCommand for ClientMetrics {
             }
         };
         if self.parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         let begun = match check(&self.parsed) {

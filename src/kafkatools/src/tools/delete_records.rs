@@ -2,9 +2,7 @@
 //! changes nothing for the others.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{
-    Kind, OptionSpec, Parsed, VERSION, flag, hash_set_order, json, partition_hash, required, required_arg,
-};
+use crate::java::{Kind, OptionSpec, flag, hash_set_order, json, partition_hash, required, required_arg};
 use ottla_client::{AdminRequest, AdminResponse, JavaError, TopicPartition};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -96,7 +94,7 @@ impl AdminCommand for DeleteRecords {
 }
 
 fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
-    let parsed = match Parsed::parse(TABLE, &io.tool.invocation.args.clone()) {
+    let parsed = match io.tool.parse(TABLE) {
         Ok(parsed) => parsed,
         Err(error) => {
             io.tool.die(&error);
@@ -108,7 +106,7 @@ fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
             Err("This tool helps to delete records of the given partitions down to the specified offset.".to_owned())
         }
         () if parsed.has("version") => {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Ok(Step::Exit(0));
         }
         () => required(&parsed, &["bootstrap-server", "offset-json-file"]),

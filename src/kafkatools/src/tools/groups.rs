@@ -1,7 +1,7 @@
 //! kafka-groups (Kafka's `GroupsCommand`): groups of every kind. Serves the shell; invariant: the order of the rows is the brokers'.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, Parsed, VERSION, flag, invalid_with, required_arg};
+use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg};
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use ottla_command::pad;
 use std::collections::BTreeMap;
@@ -88,7 +88,7 @@ impl AdminCommand for Groups {
     const CLASS: &'static str = "GroupsCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let checked = match Parsed::parse(TABLE, &io.tool.invocation.args.clone()) {
+        let checked = match io.tool.parse(TABLE) {
             Ok(parsed) => {
                 self.parsed = parsed;
                 self.check()
@@ -96,7 +96,7 @@ impl AdminCommand for Groups {
             Err(error) => Err(error.text().to_owned()),
         };
         if self.parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         if self.has_unknown_type() {

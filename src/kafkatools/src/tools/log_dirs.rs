@@ -2,9 +2,12 @@
 //! none.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, Parsed, VERSION, flag, hash_set_order, partition_hash, required, required_arg};
+use crate::java::{Kind, OptionSpec, flag, hash_set_order, partition_hash, required, required_arg};
 use ottla_client::{AdminRequest, AdminResponse, Each, JavaError, LogDir};
-use ottla_wire::java::{order_by_hash, string_hash};
+use ottla_wire::{
+    KafkaVersion,
+    java::{order_by_hash, string_hash},
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The options.
@@ -68,7 +71,7 @@ impl AdminCommand for LogDirs {
             }
             Ok(AdminResponse::LogDirs(each)) => {
                 io.tool.println(format!("Received log directory information from brokers {}", join(&self.asked)));
-                match self.json(each) {
+                match self.json(each, io.tool.version()) {
                     Ok(json) => {
                         io.tool.println(json);
                         Step::Exit(0)
@@ -90,7 +93,7 @@ impl AdminCommand for LogDirs {
 
 impl LogDirs {
     fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
-        let parsed = match Parsed::parse(TABLE, &io.tool.invocation.args.clone()) {
+        let parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => {
                 io.tool.die(&error);
@@ -102,7 +105,7 @@ impl LogDirs {
                 Err("This tool helps to query log directory usage on the specified brokers.".to_owned())
             }
             () if parsed.has("version") => {
-                io.tool.println(VERSION);
+                io.tool.print_version();
                 return Ok(Step::Exit(0));
             }
             () => required(&parsed, &["bootstrap-server", "describe"]),
@@ -132,19 +135,19 @@ impl LogDirs {
         Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }
 
-    fn json(&self, each: Each<i32, BTreeMap<String, LogDir>>) -> Result<String, JavaError> {
+    fn json(&self, each: Each<i32, BTreeMap<String, LogDir>>, version: KafkaVersion) -> Result<String, JavaError> {
         let mut brokers = Vec::new();
         for (broker, dirs) in each {
             let dirs = dirs?;
             let mut dirs: Vec<(&String, &LogDir)> = dirs.iter().collect();
             order_by_hash(&mut dirs, |(path, _)| string_hash(path), 1);
-            let dirs: Vec<String> = dirs.into_iter().map(|(path, dir)| self.directory(path, dir)).collect();
+            let dirs: Vec<String> = dirs.into_iter().map(|(path, dir)| self.directory(path, dir, version)).collect();
             brokers.push(format!("{{\"broker\":{broker},\"logDirs\":[{}]}}", dirs.join(",")));
         }
-        Ok(format!("{{\"brokers\":[{}],\"version\":1}}", brokers.join(",")))
+        Ok(object(version, [format!("\"brokers\":[{}]", brokers.join(",")), "\"version\":1".to_owned()].into()))
     }
 
-    fn directory(&self, path: &str, dir: &LogDir) -> String {
+    fn directory(&self, path: &str, dir: &LogDir, version: KafkaVersion) -> String {
         let wanted = dir.replicas.iter().filter(|(p, _)| self.topics.is_empty() || self.topics.contains(&p.topic));
         let rows: Vec<String> = hash_set_order(wanted.collect(), |(partition, _)| partition_hash(partition))
             .into_iter()
@@ -156,6 +159,15 @@ impl LogDirs {
             })
             .collect();
         let error = dir.error.as_ref().map_or("null".to_owned(), |error| format!("\"{}\"", error.class));
-        format!("{{\"partitions\":[{}],\"error\":{error},\"logDir\":\"{path}\"}}", rows.join(","))
+        let partitions = format!("\"partitions\":[{}]", rows.join(","));
+        object(version, vec![partitions, format!("\"error\":{error}"), format!("\"logDir\":\"{path}\"")])
     }
+}
+
+/// Members in braces; 2.8 has them the other way round.
+fn object(version: KafkaVersion, mut members: Vec<String>) -> String {
+    if version == KafkaVersion::V2_8 {
+        members.reverse();
+    }
+    format!("{{{}}}", members.join(","))
 }

@@ -11,9 +11,9 @@ pub mod configs;
 pub mod console_consumer;
 pub mod console_producer;
 mod console_share_consumer;
-mod consumer_groups;
+pub(crate) mod consumer_groups;
 mod delete_records;
-mod dump_log;
+pub(crate) mod dump_log;
 mod end_to_end;
 mod features;
 pub mod get_offsets;
@@ -23,7 +23,7 @@ pub mod leader_election;
 mod log_dirs;
 mod metadata_quorum;
 mod old_options;
-mod perf;
+pub(crate) mod perf;
 pub mod reassign;
 mod run_class;
 mod scram;
@@ -107,6 +107,11 @@ pub const SECTION: Section = Section {
 /// The name as it stands here: people type it with `.sh`, too.
 pub fn plain(name: &str) -> &str {
     name.strip_suffix(".sh").unwrap_or(name)
+}
+
+/// The name of the tool that is called, whatever path leads to it.
+pub(crate) fn command_of(invocation: &Invocation) -> &str {
+    plain(invocation.name.rsplit('/').next().unwrap_or_default())
 }
 
 /// What a tool's command line may hold.

@@ -22,6 +22,7 @@ const OLD: &[(&str, &str, &str)] = &[
 
 /// What there is to say of them beside ZooKeeper, where they were on their way out.
 const BESIDE_ZOOKEEPER: &[(&str, &str, &str)] = &[
+    ("kafka-acls", "authorizer-properties", "there is no authorizer here, so everybody can do everything."),
     ("kafka-", "zookeeper", "write --bootstrap-server localhost:9092 instead."),
     ("kafka-", "new-consumer", "leave this option out: there is no other consumer now."),
 ];
@@ -32,7 +33,7 @@ pub fn hint(invocation: &Invocation) -> Option<String> {
     if invocation.env.variables.get(SWITCH).is_some_and(|value| value == "off") {
         return None;
     }
-    let name = invocation.name.rsplit('/').next().unwrap_or_default();
+    let name = super::command_of(invocation);
     let given = |option: &str| {
         let written =
             |word: &String| word.trim_start_matches('-').split('=').next() == Some(option) && word.starts_with('-');

@@ -5,7 +5,7 @@
 //! is not one.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{self, Kind, OptionSpec, Parsed, VERSION, flag, invalid_with, optional, required, required_arg};
+use crate::java::{self, Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg};
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use std::collections::BTreeMap;
 
@@ -195,7 +195,7 @@ impl AdminCommand for StreamsGroups {
     const CLASS: &'static str = "StreamsGroupCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let checked = match Parsed::parse(TABLE, &io.tool.invocation.args.clone()) {
+        let checked = match io.tool.parse(TABLE) {
             Ok(parsed) => {
                 self.parsed = parsed;
                 match self.parsed.has("help") || self.parsed.is_empty {
@@ -211,7 +211,7 @@ impl AdminCommand for StreamsGroups {
             return Step::Exit(1);
         }
         if self.parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         self.begin(io).unwrap_or_else(|error| failed(io, &error))

@@ -1,22 +1,22 @@
 //! A Java program as a process: what it prints, how it ends. Serves Kafka's tools; invariant: output is gathered during one input
 //! and written at its end, and nothing is written after the exit.
 
-use super::old_options::hint;
-use crate::java::{self, OptionSpec};
+use super::{command_of, old_options::hint};
+use crate::{
+    java::{self, OptionSpec, Parsed},
+    old,
+};
 use ottla_client::{Admin, Consumer, JavaError, LogLine, Producer, ShareConsumer};
 use ottla_command::{
     files::{Files, resolve},
     program::Invocation,
 };
-use ottla_wire::KafkaVersion;
+use ottla_wire::{KafkaVersion, config::ConfigKind};
 use ottla_world::{Context, Fd, Input, Process, Signal, Sink, Source, Time};
-use std::{any::Any, collections::BTreeMap, fmt::Debug};
+use std::{any::Any, borrow::Cow, collections::BTreeMap, fmt::Debug};
 
 /// How long a Java program takes to come up, in microseconds.
 pub const STARTUP_US: u64 = 300_000;
-
-/// What 2.8 said in other words.
-const METADATA_TROUBLE: &str = "The metadata response from the cluster reported a recoverable issue with";
 
 /// A Java program.
 pub trait Main: Clone + Debug + 'static {
@@ -98,10 +98,52 @@ enum Ending {
 }
 
 impl Tool<'_, '_> {
-    /// Prints a line on standard output.
+    /// Prints a line on standard output, in the words of its version.
     pub fn println(&mut self, line: impl AsRef<str>) {
-        self.print(line.as_ref().as_bytes());
+        self.print(self.said(line.as_ref()).as_bytes());
         self.print(b"\n");
+    }
+
+    fn said<'t>(&self, text: &'t str) -> Cow<'t, str> {
+        old::said(self.version(), command_of(self.invocation), text)
+    }
+
+    /// What `--version` prints.
+    pub fn print_version(&mut self) {
+        self.println(old::release(self.version()));
+    }
+
+    /// Says what its version has to say to settings of a topic.
+    pub fn warn_of(&mut self, configs: &BTreeMap<String, String>) {
+        let version = self.version();
+        configs
+            .iter()
+            .filter_map(|(name, value)| old::warning(version, name, value))
+            .for_each(|text| self.println(text));
+    }
+
+    /// Reads the command line, by the options that its version has.
+    ///
+    /// # Errors
+    /// As [`Parsed::parse`].
+    pub fn parse(&self, table: &'static [OptionSpec]) -> Result<Parsed, JavaError> {
+        old::parse(table, self.invocation)
+    }
+
+    /// A producer with the defaults of its version.
+    ///
+    /// # Errors
+    /// As [`Producer::new`].
+    pub fn producer(&mut self, given: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
+        old::producer(self, given)
+    }
+
+    /// A consumer with the defaults of its version.
+    ///
+    /// # Errors
+    /// As [`Consumer::new`].
+    pub fn consumer(&mut self, given: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
+        Consumer::new(&old::client_settings(self, ConfigKind::Consumer, given))
     }
 
     /// Which Kafka it came with.
@@ -122,17 +164,14 @@ impl Tool<'_, '_> {
 
     /// Prints on standard error.
     pub fn eprint(&mut self, text: impl AsRef<str>) {
-        self.err.extend_from_slice(text.as_ref().as_bytes());
+        self.err.extend_from_slice(self.said(text.as_ref()).as_bytes());
     }
 
     /// Writes a log line.
     pub fn log(&mut self, line: &LogLine) {
-        let text = java::log_line(self.cx.wall_ms(), line);
-        let text = match self.version() {
-            KafkaVersion::V2_8 => text.replace(METADATA_TROUBLE, "Error while fetching metadata with"),
-            _ => text,
-        };
-        self.eprint(text);
+        if old::logs(self.version(), line.logger) {
+            self.eprint(java::log_line(self.cx.wall_ms(), line));
+        }
     }
 
     /// Writes an ERROR line of the tool itself.
@@ -146,8 +185,13 @@ impl Tool<'_, '_> {
         self.eprint(format!("[{time}] ERROR {} ({logger})\n", java::stack_trace(error)));
     }
 
-    /// Message, stack trace and an empty line on standard error, exit code 1: how many tools end on an exception.
+    /// Message, stack trace and an empty line on standard error, exit code 1: how many tools end on an exception. Those of
+    /// 2.8 do not catch it.
     pub fn die(&mut self, error: &JavaError) {
+        if self.version() == KafkaVersion::V2_8 {
+            self.eprint(format!("Exception in thread \"main\" {}", java::stack_trace(error)));
+            return self.exit(1);
+        }
         self.eprintln(error.message.as_deref().unwrap_or("null"));
         self.eprintln(java::stack_trace(error));
         self.exit(1);
@@ -166,8 +210,8 @@ impl Tool<'_, '_> {
     /// Message and help on standard error, exit code 1 (`CommandLineUtils.printUsageAndExit`).
     pub fn usage(&mut self, message: &str, table: &[OptionSpec]) {
         self.eprintln(message);
-        let name = self.invocation.name.rsplit('/').next().unwrap_or_default().trim_end_matches(".sh").to_owned();
-        self.eprint(java::help(&name, table));
+        let name = format!("{} {}", command_of(self.invocation), self.version());
+        self.eprint(java::help(&name, old::table(self.invocation).unwrap_or(table)));
         self.exit(1);
     }
 

@@ -10,13 +10,31 @@ use super::{
 };
 use ottla_client::JavaError;
 use ottla_shell::files::resolve;
-use ottla_wire::KafkaVersion;
+use ottla_wire::{
+    KafkaVersion,
+    config::{ConfigKind, config_key_in},
+};
 use ottla_world::{Context, Disk, Fd, Input, Process, Signal, Time};
 use ottla_zookeeper::{Member, Release, ServerConfig, ServerNode};
 use std::any::Any;
 
 /// ZooKeeper's servers call themselves 1, 2, 3…; as nodes of a lab they are 21, 22, 23….
 const FIRST_ZOOKEEPER: i32 = 20;
+
+/// Where a file of 2.8 names hosts and ports by themselves, the listeners that they mean.
+fn with_listeners(version: KafkaVersion, mut properties: Properties) -> Properties {
+    for [listeners, host, port] in
+        [["listeners", "host.name", "port"], ["advertised.listeners", "advertised.host.name", "advertised.port"]]
+    {
+        let get = |key: &str| properties.get(key).filter(|_| config_key_in(version, ConfigKind::Broker, key).is_some());
+        if get(listeners).is_none() && get(host).or(get(port)).is_some() {
+            let port = get(port).or(get("port")).map_or("9092", |port| port.trim());
+            let one = format!("PLAINTEXT://{}:{port}", get(host).map_or("", |host| host.trim()));
+            properties.insert(listeners.to_owned(), one);
+        }
+    }
+    properties
+}
 
 /// A broker's plan. Its directory need not be formatted; `cluster_id` is for a cluster that is new.
 ///
@@ -29,6 +47,7 @@ pub(super) fn broker(
     properties: Properties,
     disk: &Disk,
 ) -> Result<ServerPlan, JavaError> {
+    let properties = with_listeners(version, properties);
     let get = |key: &str| properties.get(key).map(|value| value.trim()).filter(|value| !value.is_empty());
     get("zookeeper.connect").ok_or_else(|| required("zookeeper.connect"))?;
     let unset = "a broker of this lab has the id that its file says: set broker.id";

@@ -4,7 +4,7 @@
 use super::{ServerNode, ServerPlan, ZooKeeperServer, said};
 use crate::{Lab, NodeKind, cluster::ZOOKEEPER_MAIN};
 use ottla_client::JavaError;
-use ottla_wire::{KafkaVersion, config::server_absences};
+use ottla_wire::{KafkaVersion, config::server_absences_in};
 use ottla_world::{HostId, Pid, World};
 use std::collections::BTreeMap;
 
@@ -47,7 +47,7 @@ impl Lab {
             let line = said::line(wall_ms, "ERROR", &text, "kafka.Kafka$");
             format!("{line}{}", ottla_shell::stack_trace(error))
         };
-        let absent = server_absences(&properties).next();
+        let absent = server_absences_in(self.cluster.version(), &properties).next();
         let of = (self.cluster.version(), self.cluster.cluster_id());
         let plan = ServerPlan::read(of, file, properties, self.world.disk(host)).map_err(|error| fatal("", &error))?;
         if let Some(text) = absent {

@@ -17,7 +17,7 @@ pub use options::Options;
 
 use data::DataDir;
 use ottla_lab::Lab;
-use ottla_wire::config::server_absences;
+use ottla_wire::config::server_absences_in;
 use server::Server;
 use std::{path::Path, process::ExitCode};
 
@@ -60,7 +60,7 @@ fn run(options: &Options) -> Result<(), String> {
     if !options.verbose {
         lab.be_quiet();
     }
-    for notice in server_absences(&lab.config().settings) {
+    for notice in server_absences_in(lab.config().version, &lab.config().settings) {
         eprintln!("{notice}");
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(|e| e.to_string())?;

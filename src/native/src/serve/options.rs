@@ -3,7 +3,7 @@
 use ottla_lab::LabConfig;
 use ottla_wire::{
     KafkaVersion,
-    config::{ConfigKind, absence, config_key, validate},
+    config::{ConfigKind, absence_in, config_key, config_key_in, validate},
 };
 use std::path::PathBuf;
 
@@ -13,18 +13,23 @@ Lines on standard input break things: `kill 2`, `start 2`, `stop 2`, `pause 2`, 
 `fault` command knows. Ctrl-C ends the cluster; with --data the next start goes on from there.";
 
 /// What makes a server what it is, which is no setting here.
-const OWN: [&str; 11] = [
+const OWN: &[&str] = &[
+    "advertised.host.name",
+    "advertised.port",
     "broker.id",
     "controller.listener.names",
     "controller.quorum.bootstrap.servers",
     "controller.quorum.voters",
+    "host.name",
     "inter.broker.listener.name",
     "listener.security.protocol.map",
     "listeners",
     "log.dir",
     "log.dirs",
     "node.id",
+    "port",
     "process.roles",
+    "zookeeper.connect",
 ];
 
 /// What was asked for; what was not keeps the value of an earlier run, or the lab's default.
@@ -84,25 +89,33 @@ impl Options {
         config.brokers = self.brokers.unwrap_or(config.brokers);
         config.controllers = self.controllers.unwrap_or(config.controllers);
         config.base_port = self.base_port.unwrap_or(config.base_port);
+        self.settings.iter().try_for_each(|(key, value)| check(config.version, key, value))?;
         config.settings.extend(self.settings.iter().cloned());
         config.check().map_err(|e| e.to_string())?;
         Ok(config)
     }
 }
 
+/// A setting that one of the versions takes: which one it is for may stand in `--data`.
 fn setting(text: &str) -> Result<(String, String), String> {
     let (key, value) = text.split_once('=').ok_or_else(|| format!("{text} is not of the form KEY=VALUE"))?;
-    let known = config_key(ConfigKind::Broker, key).ok_or_else(|| format!("Kafka has no setting {key}"))?;
-    validate(known, value).map_err(|e| e.to_string())?;
+    let mut having = KafkaVersion::ALL.into_iter().filter(|v| config_key_in(*v, ConfigKind::Broker, key).is_some());
+    let newest = having.next_back().unwrap_or_default();
+    if having.all(|older| check(older, key, value).is_err()) {
+        check(newest, key, value)?;
+    }
+    Ok((key.to_owned(), value.to_owned()))
+}
+
+fn check(version: KafkaVersion, key: &str, value: &str) -> Result<(), String> {
+    let known = config_key_in(version, ConfigKind::Broker, key).or_else(|| config_key(ConfigKind::Broker, key));
+    validate(known.ok_or_else(|| format!("Kafka has no setting {key}"))?, value).map_err(|e| e.to_string())?;
     if OWN.contains(&key) {
         return Err(format!(
             "[ottla] {key}: this program sees to it; --brokers, --controllers, --base-port and --data say how."
         ));
     }
-    if let Some(text) = absence(ConfigKind::Broker, key, value) {
-        return Err(text);
-    }
-    Ok((key.to_owned(), value.to_owned()))
+    absence_in(version, ConfigKind::Broker, key, value).map_or(Ok(()), Err)
 }
 
 #[cfg(test)]
@@ -142,6 +155,22 @@ mod tests {
         ] {
             let error = parse(args).unwrap_err();
             assert!(error.contains(word), "{error}");
+        }
+    }
+
+    #[test]
+    fn settings_are_those_of_the_version() {
+        for (setting, takers) in [
+            ("zookeeper.session.timeout.ms=6000", &["2.8", "3.9"][..]),
+            ("log.segment.bytes=1000", &["2.8", "3.9"]),
+            ("inter.broker.protocol.version=2.8", &["2.8"]),
+            ("zookeeper.set.acl=true", &[]),
+            ("port=9999", &[]),
+        ] {
+            let takes = |version: &&str| {
+                parse(&["--version", version, "--config", setting]).and_then(|options| options.fresh(7, 0)).is_ok()
+            };
+            assert_eq!(["2.8", "3.9", "4.3"].into_iter().filter(takes).collect::<Vec<_>>(), takers, "{setting}");
         }
     }
 

@@ -4,7 +4,8 @@
 //! Invariants: what is refused here would otherwise be accepted and do nothing, which is worse; a default is never refused. What is kept
 //! from earlier is opened all the same, with the sentence as a notice.
 
-use super::{ConfigKey, ConfigKind, config_key, group_config, parse};
+use super::{ConfigKey, ConfigKind, config_key, config_key_in, group_config, parse};
+use crate::KafkaVersion;
 use std::collections::BTreeMap;
 
 /// A reason, with the settings it is for: whole names, or beginnings that end with a dot.
@@ -82,6 +83,30 @@ const CLIENT: &[Reason] = &[
     ),
 ];
 
+/// Of brokers and topics beside ZooKeeper.
+const FORMER: &[Reason] = &[
+    (
+        "connections to ZooKeeper are plain here, and everybody may change its nodes.",
+        &["zookeeper.clientCnxnSocket", "zookeeper.set.acl", "zookeeper.ssl."],
+    ),
+    ("a cluster stays with ZooKeeper here.", &["zookeeper.metadata.migration.enable"]),
+    ("brokers speak their own version here.", &["inter.broker.protocol.version"]),
+    ("logs have the format of Kafka 0.11 and later here.", FORMATS),
+    ("quotas are set with kafka-configs.sh here.", &["quota.consumer.default", "quota.producer.default"]),
+    (
+        "the servers here do not go by it.",
+        &[
+            "control.plane.listener.name",
+            "leader.imbalance.per.broker.percentage",
+            "log.message.downconversion.enable",
+            "message.downconversion.enable",
+            "offsets.commit.required.acks",
+            "password.encoder.",
+        ],
+    ),
+];
+const FORMATS: &[&str] = &["log.message.format.version", "message.format.version"];
+
 const GROUP: &[Reason] = &[("there are no streams groups here.", &["streams."])];
 
 fn sentence(reasons: &[Reason], key: &ConfigKey, value: &str) -> Option<String> {
@@ -96,6 +121,18 @@ fn sentence(reasons: &[Reason], key: &ConfigKey, value: &str) -> Option<String> 
 
 /// What is said of a setting that asks for something that is not here; `None` if it can be taken over.
 pub fn absence(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
+    absence_in(KafkaVersion::V4_3, kind, name, value)
+}
+
+/// The same in a cluster of a version.
+pub fn absence_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &str) -> Option<String> {
+    // Values that mean the default in other words: all formats since 0.11 are one.
+    let is_any_of = |beginnings: &[&str]| beginnings.iter().any(|beginning| value.trim().starts_with(beginning));
+    if (FORMATS.contains(&name) && is_any_of(&["0.11", "1.", "2.", "3."]))
+        || (name == "inter.broker.protocol.version" && is_any_of(&[version.as_str()]))
+    {
+        return None;
+    }
     let reasons = match kind {
         ConfigKind::Broker => BROKER,
         // Topics are told by the controller, in Kafka's words.
@@ -105,7 +142,11 @@ pub fn absence(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
     // A listener's own settings have its name before theirs.
     let general = name.strip_prefix("listener.name.").and_then(|rest| rest.split_once('.')).map(|(_, rest)| rest);
     let general = general.filter(|_| kind == ConfigKind::Broker);
-    sentence(reasons, config_key(kind, general.unwrap_or(name))?, value)
+    let name = general.unwrap_or(name);
+    let (then, today) = (config_key_in(version, kind, name), config_key(kind, name));
+    let of = |key| sentence(reasons, key, value).or_else(|| sentence(FORMER, key, value));
+    // Neither default is refused.
+    of(then.or(today)?).and(of(today.or(then)?))
 }
 
 /// The same for a setting of a group.
@@ -115,7 +156,12 @@ pub fn group_absence(name: &str, value: &str) -> Option<String> {
 
 /// What is said of all that a server is given, in the order of the names.
 pub fn server_absences(given: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
-    let settings = given.iter().filter_map(|(name, value)| absence(ConfigKind::Broker, name, value));
+    server_absences_in(KafkaVersion::V4_3, given)
+}
+
+/// The same for a server of a version.
+pub fn server_absences_in(version: KafkaVersion, given: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
+    let settings = given.iter().filter_map(move |(name, value)| absence_in(version, ConfigKind::Broker, name, value));
     settings.chain(secured_listener(given))
 }
 

@@ -5,8 +5,10 @@
 
 mod absent;
 mod broker;
+mod by_version;
 mod client;
 mod client_metrics;
+mod former;
 mod group;
 mod registry;
 mod synonym;
@@ -14,13 +16,14 @@ mod topic;
 mod validator;
 mod value;
 
-pub use absent::{absence, group_absence, server_absences};
+pub use absent::{absence, absence_in, group_absence, server_absences, server_absences_in};
 pub use broker::broker_synonyms;
+pub use by_version::{config_key_in, config_keys_in, defaults_in, described_place};
 pub use client_metrics::{ClientMetricsError, client_metrics_configs, validate_client_metrics};
 pub use group::{GroupConfigKey, group_config, group_configs};
 pub use registry::{ConfigKind, config_key, config_keys, number_of, value_of};
 pub use synonym::{Synonym, SynonymUnit};
-pub use topic::{DESCRIBE_ORDER, topic_config, topic_configs, validate_topic_configs};
+pub use topic::{DESCRIBE_ORDER, topic_config, topic_configs, validate_topic_configs, validate_topic_configs_in};
 pub use validator::Validator;
 pub use value::ConfigValue;
 

@@ -4,7 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use super::{ConfigError, ConfigKey, ConfigType, Synonym, Validator, parse_valid};
+use super::{
+    ConfigError, ConfigKey, ConfigKind, ConfigType, Synonym, Validator, config_key_in, config_keys_in, parse_valid,
+};
+use crate::KafkaVersion;
 use ConfigType::{Boolean, Double, Int, List, Long, String as Text};
 use Validator::{Any, AtLeast, Between, GzipLevel, ListOf, OneOf, ThrottledReplicas};
 
@@ -157,10 +160,18 @@ pub fn topic_config(name: &str) -> Option<&'static ConfigKey> {
 /// # Errors
 /// The first complaint, in the order of the names.
 pub fn validate_topic_configs(configs: &BTreeMap<String, String>) -> Result<(), ConfigError> {
-    if let Some(name) = configs.keys().find(|name| topic_config(name).is_none()) {
+    validate_topic_configs_in(KafkaVersion::V4_3, configs)
+}
+
+/// The same by the settings of a version.
+///
+/// # Errors
+/// As [`validate_topic_configs`].
+pub fn validate_topic_configs_in(version: KafkaVersion, configs: &BTreeMap<String, String>) -> Result<(), ConfigError> {
+    if let Some(name) = configs.keys().find(|name| config_key_in(version, ConfigKind::Topic, name).is_none()) {
         return Err(ConfigError::UnknownTopicConfig { name: name.clone() });
     }
-    for key in TOPIC_CONFIGS {
+    for key in config_keys_in(version, ConfigKind::Topic) {
         if let Some(value) = configs.get(key.name) {
             parse_valid(key, value)?;
         }

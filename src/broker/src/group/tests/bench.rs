@@ -183,6 +183,7 @@ impl Bench {
             rng: &mut self.rng,
             client_id,
             version,
+            kafka: ottla_wire::KafkaVersion::default(),
             topics: &self.topics,
         };
         let decisions = self.coordinator.handle(asked, &request).expect("an API of the coordinator");

@@ -78,7 +78,8 @@ impl Broker {
             return self.respond(cx, id, refused(request, coordinator_error(*error), version).into());
         }
         let (now, wall_ms, topics) = (cx.now(), cx.wall_ms(), self.image.as_ref());
-        let asked = Asked { id, now, wall_ms, rng: cx.rng(), client_id: "", version, topics };
+        let asked =
+            Asked { id, now, wall_ms, rng: cx.rng(), client_id: "", version, kafka: self.config.version, topics };
         let (records, response) = self.groups.commit_in_transaction(&asked, request);
         if records.is_empty() {
             return self.respond(cx, id, ResponseKind::TxnOffsetCommit(response));

@@ -1,6 +1,7 @@
 //! A topic as ZooKeeper has it, and its rows in `--describe`.
 
 use crate::java::Parsed;
+use ottla_wire::{KafkaVersion, config::described_place};
 use ottla_zookeeper::{Answer, ZkError};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -58,7 +59,9 @@ impl Topic {
         let overridden = parsed.has("topics-with-overrides");
         let mut rows = Vec::new();
         if whole && !(overridden && self.configs.is_empty()) {
-            let configs: Vec<String> = self.configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
+            let mut configs: Vec<(&String, &String)> = self.configs.iter().collect();
+            configs.sort_by_key(|(name, _)| described_place(KafkaVersion::V2_8, name));
+            let configs: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
             let factor = self.partitions.values().next().map_or(0, Vec::len);
             rows.push(format!(
                 "Topic: {}\tTopicId: {}\tPartitionCount: {}\tReplicationFactor: {factor}\tConfigs: {}{}",

@@ -189,7 +189,7 @@ impl Topics {
 
     fn create(&mut self, tool: &mut Tool<'_, '_>, all: &[String]) -> Result<Round, JavaError> {
         let name = self.parsed.value("topic")?.unwrap_or_default().to_owned();
-        let configs = parse_configs(self.parsed.values("config"))?;
+        let configs = parse_configs(ottla_wire::KafkaVersion::V2_8, self.parsed.values("config"))?;
         if name.contains(['.', '_']) {
             tool.println("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.");
         }
@@ -232,8 +232,10 @@ impl Topics {
     }
 
     fn alter(&mut self, tool: &mut Tool<'_, '_>) -> Result<Round, JavaError> {
-        let (added, removed) =
-            (parse_configs(self.parsed.values("config"))?, self.parsed.values("delete-config").to_vec());
+        let (added, removed) = (
+            parse_configs(ottla_wire::KafkaVersion::V2_8, self.parsed.values("config"))?,
+            self.parsed.values("delete-config").to_vec(),
+        );
         let total = self.parsed.integer("partitions")?;
         let (mut requests, mut lines) = (Vec::new(), Vec::new());
         for topic in &mut self.topics {

@@ -4,7 +4,7 @@
 mod options;
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Parsed, VERSION, stack_trace};
+use crate::java::{Parsed, stack_trace};
 pub use options::TABLE;
 use options::{check, check_change};
 use ottla_client::{AclBinding, AdminRequest, JavaError};
@@ -247,7 +247,7 @@ impl AdminCommand for Acls {
     const CLASS: &'static str = "AclCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let parsed = match Parsed::parse(TABLE, &io.tool.invocation.args) {
+        let parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => return usage(io, error.text()),
         };
@@ -255,7 +255,7 @@ impl AdminCommand for Acls {
             return usage(io, "This tool helps to manage acls on kafka.");
         }
         if parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         if let Err(message) = check(&parsed) {

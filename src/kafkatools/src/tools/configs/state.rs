@@ -7,14 +7,14 @@ use super::{
     quotas::{self, QuotaCommand},
 };
 use crate::{
-    java::{Parsed, VERSION, stack_trace},
+    java::{Parsed, stack_trace},
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{
     AdminRequest, AdminResponse, AlterConfigOp, ConfigEntry, ConfigResource, ConfigResourceType, ConfigSource,
     JavaError,
 };
-use ottla_wire::{KafkaVersion, config::DESCRIBE_ORDER, java::unsized_hash_map_order};
+use ottla_wire::{KafkaVersion, config::described_place, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 
 /// kafka-configs.
@@ -88,8 +88,7 @@ fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
 impl Configs {
     /// Reads the options and asks the first question; the outer error is an exception, the inner one a message.
     fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Result<Step, Refusal>, JavaError> {
-        let args = io.tool.invocation.args.clone();
-        self.parsed = match Parsed::parse(TABLE, &args) {
+        self.parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => return Ok(Err(Refusal::Line(error.text().to_owned()))),
         };
@@ -98,7 +97,7 @@ impl Configs {
             return Ok(Err(Refusal::Usage(about.to_owned())));
         }
         if self.parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Ok(Ok(Step::Exit(0)));
         }
         self.entities = match check(&self.parsed) {
@@ -129,7 +128,7 @@ impl Configs {
         }
         match &self.quota {
             Some(quota) => Ok(Ok(quota.describe())),
-            None => Ok(Ok(self.find_names())),
+            None => Ok(Ok(self.find_names(io.tool.version()))),
         }
     }
 
@@ -155,6 +154,7 @@ impl Configs {
             self.state = State::CheckingQuotas(sets, deleted);
             return Ok(Ok(step));
         }
+        io.tool.warn_of(&sets);
         let mut ops: Vec<AlterConfigOp> =
             sets.into_iter().map(|(name, value)| AlterConfigOp::Set(name, value)).collect();
         ops.extend(deleted.into_iter().map(AlterConfigOp::Delete));
@@ -188,9 +188,9 @@ impl Configs {
         ConfigResource { resource_type, name }
     }
 
-    fn find_names(&mut self) -> Step {
-        // With all settings, nobody asks first whether the entity is there.
-        if let Some(name) = self.entities.name().filter(|_| self.parsed.has("all")) {
+    fn find_names(&mut self, version: KafkaVersion) -> Step {
+        // With all settings, and before Kafka 4, nobody asks first whether the entity is there.
+        if let Some(name) = self.entities.name().filter(|_| self.parsed.has("all") || version.has_zookeeper()) {
             let name = name.to_owned();
             return self.describe(vec![name]);
         }
@@ -339,8 +339,7 @@ impl Configs {
         entries.sort_by(|a, b| a.name.cmp(&b.name));
         if version == KafkaVersion::V2_8 {
             // 2.8 printed them as the broker gave them.
-            let place = |name: &str| DESCRIBE_ORDER.iter().position(|known| *known == name).unwrap_or(usize::MAX);
-            entries.sort_by_key(|entry| place(&entry.name));
+            entries.sort_by_key(|entry| described_place(version, &entry.name));
         }
         entries.iter().map(row).collect()
     }

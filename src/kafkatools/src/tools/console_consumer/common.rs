@@ -3,7 +3,7 @@
 
 use super::formatter::Formatter;
 use crate::{
-    java::{OptionSpec, Parsed, VERSION, at_most_one_way, hash_set_order, parse_key_values},
+    java::{OptionSpec, Parsed, at_most_one_way, hash_set_order, parse_key_values},
     tools::tool::Tool,
 };
 use ottla_client::JavaError;
@@ -46,12 +46,12 @@ impl Refusal {
 
 /// Reads the command line; help and version end it.
 pub fn parse(tool: &mut Tool<'_, '_>, table: &'static [OptionSpec], about: &str) -> Result<Parsed, Refusal> {
-    let parsed = Parsed::parse(table, &tool.invocation.args).map_err(|e| Refusal::Usage(e.text().to_owned()))?;
+    let parsed = tool.parse(table).map_err(|e| Refusal::Usage(e.text().to_owned()))?;
     if parsed.is_empty || parsed.has("help") {
         return Err(Refusal::Usage(about.to_owned()));
     }
     if parsed.has("version") {
-        tool.println(VERSION);
+        tool.print_version();
         return Err(Refusal::Done);
     }
     Ok(parsed)
@@ -125,5 +125,6 @@ pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, 
         }
     }
     properties.extend(parse_key_values(parsed.values(used[0])));
+    crate::old::forget_later(tool.version(), &mut properties);
     Formatter::new(tool, class, &properties).map_err(|error| Refusal::Usage(error.text().to_owned()))
 }

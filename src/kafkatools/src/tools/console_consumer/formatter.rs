@@ -5,10 +5,14 @@ use super::deserializer::Deserializer;
 use crate::tools::tool::Tool;
 use bytes::Bytes;
 use ottla_client::{ConsumerRecord, JavaError, RecordTimestampType};
-use ottla_wire::schema::{CoordinatorLog, coordinator_key, coordinator_value};
+use ottla_wire::{
+    KafkaVersion,
+    schema::{CoordinatorLog, coordinator_key, coordinator_value},
+};
 use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
+const COMMITS: &str = "kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter";
 
 /// What prints records.
 #[derive(Clone, Debug)]
@@ -17,6 +21,8 @@ pub enum Formatter {
     Fields(Box<Fields>),
     /// Records of a coordinator's topic as JSON, of these types of keys.
     Coordinator(CoordinatorLog, &'static [i16]),
+    /// Committed offsets, a line each, as before Kafka 4.
+    Commits,
     /// Nothing at all.
     Nothing,
 }
@@ -47,7 +53,8 @@ impl Formatter {
         class: &str,
         properties: &BTreeMap<String, String>,
     ) -> Result<Formatter, JavaError> {
-        match class {
+        match today(tool, class).as_str() {
+            COMMITS if tool.version().has_zookeeper() => Ok(Formatter::Commits),
             "org.apache.kafka.tools.consumer.DefaultMessageFormatter"
             | "org.apache.kafka.tools.consumer.LoggingMessageFormatter" => {
                 Ok(Formatter::Fields(Box::new(Fields::new(tool, properties))))
@@ -82,10 +89,44 @@ impl Formatter {
             Formatter::Coordinator(log, kinds) => {
                 out.extend(coordinator_text(*log, kinds, record).unwrap_or_default().into_bytes());
             }
+            Formatter::Commits => out.extend(commit_line(record).unwrap_or_default().into_bytes()),
             Formatter::Nothing => {}
         }
         Ok(())
     }
+}
+
+/// The name that a formatter has since it left the package `kafka.tools`.
+fn today(tool: &mut Tool<'_, '_>, class: &str) -> String {
+    let Some(name) = class.strip_prefix("kafka.tools.").filter(|_| tool.version().has_zookeeper()) else {
+        return class.to_owned();
+    };
+    let today = format!("org.apache.kafka.tools.consumer.{name}");
+    if tool.version() == KafkaVersion::V3_9 {
+        tool.eprintln(format!(
+            "WARNING: {class} is deprecated and will be removed in the next major release. Please use {today} instead"
+        ));
+    }
+    today
+}
+
+/// A commit as `GroupMetadataManager.OffsetsMessageFormatter` prints it; nothing for other records.
+fn commit_line(record: &ConsumerRecord) -> Option<String> {
+    let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).ok();
+    let (kind, key) = coordinator_key(CoordinatorLog::OpaqueGroups, record.key.as_deref()?).ok()?;
+    let key = json(&key.filter(|_| kind <= 1)?)?;
+    let place = format!("[{},{},{}]", key["group"].as_str()?, key["topic"].as_str()?, key["partition"]);
+    let Some(value) = &record.value else { return Some(format!("{place}::NULL\n")) };
+    let value = json(&coordinator_value(CoordinatorLog::OpaqueGroups, kind, value).ok()?.1)?;
+    let known = |name: &str| value[name].as_i64().filter(|number| *number >= 0);
+    Some(format!(
+        "{place}::OffsetAndMetadata(offset={}, leaderEpoch={}, metadata={}, commitTimestamp={}, expireTimestamp={})\n",
+        value["offset"],
+        known("leaderEpoch").map_or("Optional.empty".to_owned(), |epoch| format!("Optional[{epoch}]")),
+        value["metadata"].as_str()?,
+        value["commitTimestamp"],
+        known("expireTimestamp").map_or("None".to_owned(), |ms| format!("Some({ms})")),
+    ))
 }
 
 /// A coordinator's record as JSON, without an end of line as the real formatters leave it (Kafka:

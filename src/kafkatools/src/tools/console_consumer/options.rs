@@ -171,6 +171,13 @@ pub fn read(tool: &mut Tool<'_, '_>) -> Result<Settings, Refusal> {
     let about = "This tool helps to read data from Kafka topics and outputs it to standard output.";
     let parsed = parse(tool, TABLE, about)?;
     check(&parsed)?;
+    // Older tools read these before there is a consumer.
+    if tool.version().has_zookeeper() {
+        parsed.value("topic")?;
+    }
+    if tool.version() == KafkaVersion::V2_8 {
+        parsed.integer("max-messages")?;
+    }
     let consumer = consumer_settings(tool, &parsed)?;
     let from = offset(&parsed)?;
     let timeout_ms = parsed.long("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());

@@ -17,7 +17,7 @@ const NOTICE: &str = "The consumer rebalance protocol (KIP-848) is production-re
 pub type ConsoleConsumer = ConsoleReader<Consumer>;
 
 fn open(tool: &mut Tool<'_, '_>, settings: &Settings) -> Result<Consumer, JavaError> {
-    let mut consumer = Consumer::new(&settings.consumer)?;
+    let mut consumer = tool.consumer(&settings.consumer)?;
     let parsed = &settings.parsed;
     let new_protocol = settings.consumer.get("group.protocol").is_some_and(|p| p.eq_ignore_ascii_case("consumer"));
     if !new_protocol && !parsed.has("partition") && tool.version() == KafkaVersion::V4_3 {

@@ -6,10 +6,11 @@ use super::{
     reader::LineReader,
 };
 use crate::{
-    java::{Parsed, VERSION, stack_trace},
+    java::stack_trace,
     tools::tool::{Clients, Main, Tool},
 };
 use ottla_client::{JavaError, Producer, ProducerEvent, SendId};
+use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 
 const CALLBACK: &str = "org.apache.kafka.clients.producer.internals.ErrorLoggingCallback";
@@ -82,24 +83,30 @@ impl ConsoleProducer {
     }
 
     fn open(&mut self, tool: &mut Tool<'_, '_>) -> Result<(), Refusal> {
-        let args = tool.invocation.args.clone();
-        let parsed = Parsed::parse(TABLE, &args).map_err(|e| Refusal::Usage(e.text().to_owned()))?;
+        let parsed = tool.parse(TABLE).map_err(|e| Refusal::Usage(e.text().to_owned()))?;
+        if tool.version().has_zookeeper()
+            && !["bootstrap-server", "help", "version"].iter().any(|name| parsed.has(name))
+        {
+            return Err(Refusal::Usage("Missing required option(s) [bootstrap-server]".to_owned()));
+        }
         if parsed.is_empty || parsed.has("help") {
             let about = "This tool helps to read data from standard input and publish it to Kafka.";
             return Err(Refusal::Usage(about.to_owned()));
         }
         if parsed.has("version") {
-            tool.println(VERSION);
+            tool.print_version();
             tool.exit(0);
             return Ok(());
         }
         check(tool, &parsed)?;
         let class = parsed.value("line-reader")?.unwrap_or_default();
-        if class != "org.apache.kafka.tools.LineMessageReader" {
+        let is_old = tool.version().has_zookeeper() && class == "kafka.tools.ConsoleProducer$LineMessageReader";
+        if class != "org.apache.kafka.tools.LineMessageReader" && !is_old {
             return Err(Refusal::Thrown(JavaError::new("java.lang.ClassNotFoundException", class)));
         }
         let reader = LineReader::new(&reader_properties(tool, &parsed)?)?.of(tool.version());
-        let producer = Producer::new(&producer_properties(tool, &parsed)?)?;
+        let properties = producer_properties(tool, &parsed)?;
+        let producer = tool.producer(&properties)?;
         let (console, sync) = (tool.has_console(), parsed.has("sync"));
         let running = Running { producer, reader, console, sync, awaited: None, prompted: false, closing: None };
         self.running = Some(running);
@@ -179,7 +186,11 @@ impl Running {
         self.producer.take_log().iter().for_each(|line| tool.log(line));
         for event in self.producer.take_events() {
             let awaited = self.awaited.take_if(|id| *id == event.send()).is_some();
-            let ProducerEvent::Failed { topic, key_bytes, value_bytes, error, .. } = event else { continue };
+            let ProducerEvent::Failed { topic, key_bytes, value_bytes, mut error, .. } = event else { continue };
+            if tool.version() == KafkaVersion::V2_8 && error.is("InvalidRecordException") {
+                // Its producer does not read what is wrong with single records.
+                error.message = Some("One or more records have been rejected".to_owned());
+            }
             if error.class == "java.lang.IllegalStateException" {
                 // Java's producer throws it at the call.
                 tool.eprint(stack_trace(&error));

@@ -1,8 +1,13 @@
 //! What kafka-consumer-groups said otherwise in older versions. Serves its views; invariant: each difference stands here, with the version that had
 //! it.
 
-use super::plan::OffsetsByPartition;
-use super::reset::in_order;
+use super::{
+    describe::{by_topic, member_table},
+    plan::OffsetsByPartition,
+    reset::in_order,
+    table::{fixed, growing, lines},
+};
+use ottla_client::GroupDescription;
 use ottla_wire::KafkaVersion;
 use std::collections::BTreeMap;
 
@@ -34,4 +39,47 @@ pub fn new_offsets(version: KafkaVersion, done: &BTreeMap<String, OffsetsByParti
         .into_iter()
         .map(|(group, p, offset)| row(&group, &p.topic, &p.partition.to_string(), &offset.to_string()));
     format!("\n{}{}", row("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"), rows.collect::<String>())
+}
+
+/// The members view; 2.8 shows none without members.
+pub fn members(version: KafkaVersion, group: &GroupDescription, verbose: bool) -> Vec<String> {
+    let (mut columns, mut rows) = member_table(group);
+    if version == KafkaVersion::V2_8 && rows.is_empty() {
+        return Vec::new();
+    }
+    if !verbose {
+        return lines(&columns, &rows, " ");
+    }
+    columns.push(fixed("ASSIGNMENT", 0));
+    // 3.9 forgot the topics' names.
+    let text = |topic: &str, list: &str| format!("{}({list})", if version == KafkaVersion::V3_9 { "" } else { topic });
+    for (cells, member) in rows.iter_mut().zip(&group.members) {
+        cells.push(by_topic(&member.assignment, &text, ", "));
+    }
+    lines(&columns, &rows, "")
+}
+
+/// The state view.
+pub fn state(version: KafkaVersion, group: &GroupDescription) -> Vec<String> {
+    let (gap, state_width) = if version == KafkaVersion::V2_8 { (" ", 15) } else { ("  ", 20) };
+    let node = &group.coordinator;
+    let columns = [
+        growing("GROUP", 25),
+        growing("COORDINATOR (ID)", 25),
+        fixed("ASSIGNMENT-STRATEGY", 20),
+        fixed("STATE", state_width),
+        fixed("#MEMBERS", 0),
+    ];
+    let coordinator = format!("{}:{}{gap}({})", node.host, node.port, node.id);
+    let cells = [&group.group_id, &coordinator, &group.assignor, &group.state, &group.members.len().to_string()];
+    lines(&columns, &[cells.map(String::clone).into()], "")
+}
+
+/// What became of offsets that were to go: 3.9 forgot the lines' ends.
+pub fn deleted_offsets(version: KafkaVersion, rows: &[Vec<String>]) -> String {
+    let lines = lines(&[fixed("TOPIC", 30), fixed("PARTITION", 15), fixed("STATUS", 15)], rows, "");
+    match version {
+        KafkaVersion::V3_9 => format!("\n{}", lines.concat().replace(" Error: ", " Error: :")),
+        _ => lines.join("\n") + "\n",
+    }
 }

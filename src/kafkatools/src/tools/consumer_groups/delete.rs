@@ -1,6 +1,7 @@
 //! What `--delete` and `--delete-offsets` print. Serves kafka-consumer-groups; invariant: what failed is told beside what worked.
 
 use super::{
+    by_version,
     failure::print_error,
     table::{fixed, growing, lines},
 };
@@ -31,15 +32,25 @@ pub fn groups_deleted(io: &mut AdminTool<'_, '_, '_>, each: &BTreeMap<String, Re
 /// Tells what became of offsets; -1 is a topic whose partitions are not known.
 pub fn offsets_deleted(
     io: &mut AdminTool<'_, '_, '_>,
-    group: &str,
+    (group, topics): (&str, &[String]),
     refused: Option<&JavaError>,
     each: &BTreeMap<TopicPartition, Result<(), JavaError>>,
 ) {
+    let version = io.tool.version();
     match refused {
+        None if version.has_zookeeper() => {
+            io.tool.println(format!(
+                "Request succeed for deleting offsets with topic {} group {group}",
+                topics.join(", ")
+            ));
+        }
         None => io.tool.println(format!("Request succeeded for deleting offsets from group {group}.")),
         Some(error) => match error.simple_name() {
             "GroupSubscribedToTopicException" | "TopicAuthorizationException" | "UnknownTopicOrPartitionException" => {
                 print_error(io, "Encountered some partition-level error, see the follow-up details.");
+            }
+            "GroupIdNotFoundException" if version.has_zookeeper() => {
+                print_error(io, &format!("'{group}' does not exist."))
             }
             "InvalidGroupIdException"
             | "GroupIdNotFoundException"
@@ -52,15 +63,19 @@ pub fn offsets_deleted(
             }
         },
     }
+    let unknown = if version.has_zookeeper() { "Not Provided" } else { "-" };
     let mut rows: Vec<(String, Vec<String>)> = Vec::new();
     for (partition, result) in each {
-        let number = if partition.partition < 0 { "-".to_owned() } else { partition.partition.to_string() };
+        let number = if partition.partition < 0 { unknown.to_owned() } else { partition.partition.to_string() };
         let status = result.as_ref().map_or_else(|error| format!("Error: {error}"), |()| "Successful".to_owned());
         let key = format!("{}{}", partition.topic, partition.partition);
         rows.push((key, vec![partition.topic.clone(), number, status]));
     }
     rows.sort();
     let rows: Vec<Vec<String>> = rows.into_iter().map(|(_, row)| row).collect();
+    if version.has_zookeeper() {
+        return io.tool.print(by_version::deleted_offsets(version, &rows).as_bytes());
+    }
     let columns = [growing("TOPIC", 15), fixed("PARTITION", 10), fixed("STATUS", 15)];
     lines(&columns, &rows, "").iter().for_each(|line| io.tool.println(line));
 }

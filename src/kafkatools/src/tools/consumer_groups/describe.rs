@@ -85,6 +85,11 @@ pub fn offsets(group: &GroupDescription, offsets: &Offsets, verbose: bool) -> Ve
 }
 
 fn assignment_text(partitions: &BTreeSet<TopicPartition>) -> String {
+    by_topic(partitions, &|topic, list| format!("{topic}:{list}"), ";")
+}
+
+/// Partitions topic by topic: `text` is given the name and the numbers.
+pub fn by_topic(partitions: &BTreeSet<TopicPartition>, text: &dyn Fn(&str, &str) -> String, between: &str) -> String {
     if partitions.is_empty() {
         return NONE.to_owned();
     }
@@ -92,46 +97,47 @@ fn assignment_text(partitions: &BTreeSet<TopicPartition>) -> String {
     for partition in partitions {
         topics.entry(&partition.topic).or_default().push(partition.partition.to_string());
     }
-    let text = |(topic, list): (&str, Vec<String>)| format!("{topic}:{}", list.join(","));
-    topics.into_iter().map(text).collect::<Vec<_>>().join(";")
+    topics.into_iter().map(|(topic, list)| text(topic, &list.join(","))).collect::<Vec<_>>().join(between)
 }
 
-/// The members view.
-pub fn members(group: &GroupDescription, verbose: bool) -> Vec<String> {
+/// The columns that the members view always has, and the cells of each member.
+pub fn member_table(group: &GroupDescription) -> (Vec<Column>, Vec<Vec<String>>) {
     let members = &group.members;
     let instances = members.iter().any(|member| member.group_instance_id.as_ref().is_some_and(|id| !id.is_empty()));
-    let upgrading = members.iter().any(|member| member.upgraded == Some(false));
     let mut columns: Vec<Column> = vec![growing("GROUP", 15), growing("CONSUMER-ID", 15)];
     if instances {
         columns.push(growing("GROUP-INSTANCE-ID", 17));
     }
     columns.extend([growing("HOST", 15), growing("CLIENT-ID", 15), fixed("#PARTITIONS", 15)]);
-    if verbose {
-        columns.extend([fixed("CURRENT-EPOCH", 15), growing("CURRENT-ASSIGNMENT", 20)]);
-        columns.extend([fixed("TARGET-EPOCH", 15), growing("TARGET-ASSIGNMENT", 20)]);
-    }
-    if verbose && upgrading {
-        columns.push(fixed("UPGRADED", 0));
-    }
     let row = |member: &MemberDescription| {
         let mut cells = vec![group.group_id.clone(), member.member_id.clone()];
         if instances {
             cells.push(member.group_instance_id.clone().unwrap_or_default());
         }
         cells.extend([member.host.clone(), member.client_id.clone(), member.assignment.len().to_string()]);
-        if verbose {
-            cells.push(or_none(member.member_epoch));
-            cells.push(assignment_text(&member.assignment));
-            cells.push(or_none(group.target_assignment_epoch));
-            cells.push(member.target_assignment.as_ref().map_or(NONE.to_owned(), assignment_text));
-        }
-        if verbose && upgrading {
-            cells.push(or_none(member.upgraded));
-        }
         cells
     };
-    let rows: Vec<Vec<String>> = members.iter().map(row).collect();
-    lines(&columns, &rows, if verbose { "" } else { " " })
+    (columns, members.iter().map(row).collect())
+}
+
+/// The members view.
+pub fn members(group: &GroupDescription, verbose: bool) -> Vec<String> {
+    let (mut columns, mut rows) = member_table(group);
+    if !verbose {
+        return lines(&columns, &rows, " ");
+    }
+    let upgrading = group.members.iter().any(|member| member.upgraded == Some(false));
+    columns.extend([fixed("CURRENT-EPOCH", 15), growing("CURRENT-ASSIGNMENT", 20)]);
+    columns.extend([fixed("TARGET-EPOCH", 15), growing("TARGET-ASSIGNMENT", 20)]);
+    columns.extend(upgrading.then_some(fixed("UPGRADED", 0)));
+    for (cells, member) in rows.iter_mut().zip(&group.members) {
+        cells.push(or_none(member.member_epoch));
+        cells.push(assignment_text(&member.assignment));
+        cells.push(or_none(group.target_assignment_epoch));
+        cells.push(member.target_assignment.as_ref().map_or(NONE.to_owned(), assignment_text));
+        cells.extend(upgrading.then(|| or_none(member.upgraded)));
+    }
+    lines(&columns, &rows, "")
 }
 
 /// The state view.

@@ -51,18 +51,18 @@ pub fn request(parsed: &Parsed, version: KafkaVersion) -> Result<AdminRequest, F
 }
 
 /// The lines to print.
-pub fn rows(parsed: &Parsed, groups: &[GroupListing]) -> Vec<String> {
+pub fn rows(parsed: &Parsed, groups: &[GroupListing], version: KafkaVersion) -> Vec<String> {
     let (with_type, with_state) = (parsed.has("type"), parsed.has("state"));
     if !with_type && !with_state {
         return groups.iter().map(|group| group.group_id.clone()).collect();
     }
     let longest = groups.iter().map(|group| group.group_id.chars().count()).max().unwrap_or(0);
-    let width = longest.max(15) + 10;
+    let width = longest.max(15) + if version == KafkaVersion::V2_8 { 0 } else { 10 };
     let line = |group: &str, group_type: &str, state: &str| {
         let mut line = pad::left(group, width);
         for (shown, cell) in [(with_type, group_type), (with_state, state)] {
             if shown {
-                line.push_str(&format!(" {cell:<20}"));
+                line.push_str(&format!(" {}", pad::left(cell, if version == KafkaVersion::V2_8 { 0 } else { 20 })));
             }
         }
         line

@@ -168,7 +168,12 @@ impl Resetting {
     ) -> Result<Next, Failure> {
         // Topics and the change itself are asked for where the tool catches what comes of it.
         let is_caught = matches!(self.question, None | Some(Question::Topics(_)));
-        let thrown = |error| if is_caught { unwrapped(error) } else { runtime(execution(error)).into() };
+        let version = io.tool.version();
+        let thrown = |error| match version {
+            KafkaVersion::V2_8 => execution(error).into(),
+            KafkaVersion::V4_3 if is_caught => unwrapped(error),
+            _ => runtime(execution(error)).into(),
+        };
         match answer.map_err(thrown)? {
             AdminResponse::GroupOffsets(offsets) => {
                 self.facts.committed = Some(offsets.into_iter().filter_map(|(p, offset)| Some((p, offset?))).collect());
@@ -180,7 +185,7 @@ impl Resetting {
             }
             AdminResponse::TopicDescriptions(each) => {
                 let topics: Result<BTreeMap<_, _>, Failure> =
-                    each.into_iter().map(|(name, topic)| Ok((name, topic.map_err(unwrapped)?))).collect();
+                    each.into_iter().map(|(name, topic)| Ok((name, topic.map_err(thrown)?))).collect();
                 self.facts.topics = Some(topics?);
             }
             AdminResponse::Offsets(each) => {

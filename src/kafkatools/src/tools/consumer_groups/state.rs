@@ -13,7 +13,7 @@ use super::{
     reset::{Next, Resetting},
 };
 use crate::{
-    java::{Parsed, VERSION},
+    java::Parsed,
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, GroupDescription, JavaError, OffsetSpec, TopicPartition};
@@ -66,19 +66,24 @@ impl AdminCommand for ConsumerGroups {
     const CLASS: &'static str = "ConsumerGroupCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let args = io.tool.invocation.args.clone();
-        self.parsed = match Parsed::parse(TABLE, &args) {
+        self.parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => {
                 io.tool.uncaught(&error);
                 return Step::Exit(1);
             }
         };
+        if io.tool.version() == KafkaVersion::V2_8
+            && !self.parsed.has("bootstrap-server")
+            && !self.parsed.has("version")
+        {
+            return Failure::Usage("Missing required argument \"[bootstrap-server]\"".to_owned()).tell(io);
+        }
         if self.parsed.is_empty || self.parsed.has("help") {
             return Failure::Usage(USAGE.to_owned()).tell(io);
         }
         if self.parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         let mut notice = None;
@@ -170,7 +175,7 @@ impl ConsumerGroups {
                 let bare = !self.parsed.has("state") && !self.parsed.has("type");
                 let groups = groups_of(answer)
                     .map_err(|error| if bare { runtime(execution(error)) } else { execution(error) })?;
-                list::rows(&self.parsed, &groups).iter().for_each(|row| io.tool.println(row));
+                list::rows(&self.parsed, &groups, io.tool.version()).iter().for_each(|row| io.tool.println(row));
                 Ok(Step::Exit(0))
             }
             (State::FindingGroups, answer) => {
@@ -231,7 +236,7 @@ impl ConsumerGroups {
                 groups.insert(id, group.map_err(execution)?);
             }
         }
-        let verbose = self.parsed.has("verbose");
+        let (verbose, version) = (self.parsed.has("verbose"), io.tool.version());
         if !self.parsed.has("members") && !self.parsed.has("state") {
             let groups = groups.into_values().rev().collect();
             return self.read(io, Reading { groups, ..Reading::default() });
@@ -239,7 +244,9 @@ impl ConsumerGroups {
         for group in groups.values() {
             let shown = tell(io, group);
             let lines = match self.parsed.has("members") {
+                true if version.has_zookeeper() => by_version::members(version, group, verbose),
                 true => describe::members(group, verbose),
+                false if shown && version.has_zookeeper() => by_version::state(version, group),
                 false if shown => describe::state(group, verbose),
                 false => vec![],
             };
@@ -260,7 +267,8 @@ impl ConsumerGroups {
         }
         for (group, offsets) in &reading.done {
             if tell(io, group) {
-                let lines = describe::offsets(group, offsets, self.parsed.has("verbose"));
+                let lines =
+                    describe::offsets(group, offsets, self.parsed.has("verbose") && !io.tool.version().has_zookeeper());
                 match io.tool.version() {
                     // The last line has no end there.
                     KafkaVersion::V3_9 => io.tool.print(lines.join("\n").as_bytes()),
@@ -386,7 +394,7 @@ impl ConsumerGroups {
             }
         };
         let group = self.parsed.value("group")?.unwrap_or_default();
-        offsets_deleted(io, group, refused.as_ref(), &each);
+        offsets_deleted(io, (group, self.parsed.values("topic")), refused.as_ref(), &each);
         Ok(Step::Exit(0))
     }
 }

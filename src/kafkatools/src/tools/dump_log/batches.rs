@@ -4,13 +4,15 @@
 use super::{Dump, Named, read};
 use crate::tools::tool::Tool;
 use ottla_client::JavaError;
-use ottla_records::{Batch, Batches, Compression, ControlType, EndTransactionMarker, Limits, Record, TimestampType};
+use ottla_records::{Batch, Batches, ControlType, EndTransactionMarker, Limits, Record, TimestampType};
+use ottla_wire::KafkaVersion;
 use ottla_wire::schema::{Cursor, SNAPSHOT_FOOTER, SNAPSHOT_HEADER, Schema, to_json};
 
 impl Dump {
     pub(super) fn log(&mut self, tool: &mut Tool<'_, '_>, named: Named<'_>) -> Result<(), JavaError> {
         if named.last.ends_with(".log") {
-            tool.println(format!("Log starting offset: {}", named.base_offset()?));
+            let words = if tool.version() == KafkaVersion::V2_8 { "Starting" } else { "Log starting" };
+            tool.println(format!("{words} offset: {}", named.base_offset()?));
         } else if named.last == "bootstrap.checkpoint" {
             tool.println("KRaft bootstrap snapshot");
         } else {
@@ -26,7 +28,7 @@ impl Dump {
             let Some(Ok(batch)) = batches.next() else { break };
             batch_line(tool, &batch, position);
             if self.deep {
-                self.records(tool, named, &batch, &mut last)?;
+                self.records(tool, named, (&batch, position), &mut last)?;
             }
         }
         let rest = length - batches.position().min(length);
@@ -40,7 +42,7 @@ impl Dump {
         &mut self,
         tool: &mut Tool<'_, '_>,
         named: Named<'_>,
-        batch: &Batch,
+        (batch, position): (&Batch, u64),
         last: &mut Option<i64>,
     ) -> Result<(), JavaError> {
         let records = batch.records(&Limits::default());
@@ -55,7 +57,7 @@ impl Dump {
             }
             let mut parts = Vec::new();
             if !self.skip_metadata {
-                parts.push(metadata(batch, &record));
+                parts.push(metadata(tool.version(), (batch, position), &record));
             }
             if self.print_data && !batch.header.is_control() {
                 let (key, value) = self.decoder.parse(&record).inspect_err(|_| {
@@ -65,7 +67,8 @@ impl Dump {
                 parts.extend(key.map(|key| format!("key: {key}")));
                 parts.extend(value.map(|value| format!("payload: {value}")));
             }
-            tool.println(line(&parts));
+            // What records hold is not the tool's to word.
+            tool.print((line(&parts) + "\n").as_bytes());
         }
         Ok(())
     }
@@ -92,22 +95,23 @@ fn timestamp_type(batch: &Batch) -> &'static str {
     }
 }
 
+/// A batch's codec; 2.8 has it in capitals.
+fn codec(version: KafkaVersion, batch: &Batch) -> String {
+    let name = batch.header.compression().name();
+    if version == KafkaVersion::V2_8 { name.to_ascii_uppercase() } else { name.to_owned() }
+}
+
 fn batch_line(tool: &mut Tool<'_, '_>, batch: &Batch, position: u64) {
     let header = &batch.header;
     let horizon = match header.delete_horizon_ms() {
-        Some(ms) => format!("OptionalLong[{ms}]"),
-        None => "OptionalLong.empty".to_owned(),
+        _ if tool.version() == KafkaVersion::V2_8 => String::new(),
+        Some(ms) => format!("deleteHorizonMs: OptionalLong[{ms}] "),
+        None => "deleteHorizonMs: OptionalLong.empty ".to_owned(),
     };
-    let codec = match header.compression() {
-        Compression::None => "none",
-        Compression::Gzip => "gzip",
-        Compression::Snappy => "snappy",
-        Compression::Lz4 => "lz4",
-        Compression::Zstd => "zstd",
-    };
+    let codec = codec(tool.version(), batch);
     tool.println(format!(
         "baseOffset: {} lastOffset: {} count: {} baseSequence: {} lastSequence: {} producerId: {} producerEpoch: {} \
-         partitionLeaderEpoch: {} isTransactional: {} isControl: {} deleteHorizonMs: {horizon} position: {position} \
+         partitionLeaderEpoch: {} isTransactional: {} isControl: {} {horizon}position: {position} \
          {}: {} size: {} magic: {} compresscodec: {codec} crc: {} isvalid: {}",
         header.base_offset,
         header.last_offset(),
@@ -128,7 +132,7 @@ fn batch_line(tool: &mut Tool<'_, '_>, batch: &Batch, position: u64) {
     ));
 }
 
-fn metadata(batch: &Batch, record: &Record) -> String {
+fn metadata(version: KafkaVersion, (batch, position): (&Batch, u64), record: &Record) -> String {
     let size = |bytes: &Option<bytes::Bytes>| bytes.as_ref().map_or(-1, |bytes| bytes.len() as i64);
     let header = &batch.header;
     let delta = i32::try_from(record.offset - header.base_offset).unwrap_or(0);
@@ -137,15 +141,24 @@ fn metadata(batch: &Batch, record: &Record) -> String {
         sequence => ottla_records::increment_sequence(sequence, delta),
     };
     let keys: Vec<_> = record.headers.iter().map(|header| String::from_utf8_lossy(&header.key)).collect();
-    let text = format!(
-        "offset: {} {}: {} keySize: {} valueSize: {} sequence: {sequence} headerKeys: [{}]",
-        record.offset,
-        timestamp_type(batch),
-        record.timestamp,
-        size(&record.key),
-        size(&record.value),
-        keys.join(","),
-    );
+    let time = format!("{}: {}", timestamp_type(batch), record.timestamp);
+    let sizes = format!("keySize: {} valueSize: {}", size(&record.key), size(&record.value));
+    let middle = match version {
+        KafkaVersion::V2_8 => format!(
+            "isValid: true crc: null {sizes} {time} baseOffset: {} lastOffset: {} baseSequence: {} lastSequence: {} \
+             producerEpoch: {} partitionLeaderEpoch: {} batchSize: {} magic: 2 compressType: {} position: {position}",
+            header.base_offset,
+            header.last_offset(),
+            header.base_sequence,
+            header.last_sequence(),
+            header.producer_epoch,
+            header.partition_leader_epoch,
+            header.size_in_bytes(),
+            codec(version, batch),
+        ),
+        _ => format!("{time} {sizes}"),
+    };
+    let text = format!("offset: {} {middle} sequence: {sequence} headerKeys: [{}]", record.offset, keys.join(","));
     if header.is_control() { text + &control(record) } else { text }
 }
 

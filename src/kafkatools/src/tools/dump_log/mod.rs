@@ -9,7 +9,7 @@ mod options;
 pub use options::TABLE;
 
 use super::tool::{Main, Tool};
-use crate::java::{Parsed, VERSION, throwable};
+use crate::java::throwable;
 use bytes::Bytes;
 use decoder::Decoder;
 use ottla_client::JavaError;
@@ -58,13 +58,13 @@ struct Dump {
 }
 
 fn run(tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
-    let parsed = Parsed::parse(TABLE, &tool.invocation.args)?;
+    let parsed = tool.parse(TABLE)?;
     if let Some(reason) = options::complaint(&parsed) {
         tool.usage(reason, TABLE);
         return Ok(());
     }
     if parsed.has("version") {
-        tool.println(VERSION);
+        tool.print_version();
         return Ok(());
     }
     let files = parsed.value("files")?.unwrap_or_default();

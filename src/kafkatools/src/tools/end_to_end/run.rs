@@ -2,7 +2,7 @@
 
 use super::options::{Options, TABLE, options, with_names};
 use crate::{
-    java::{Parsed, Random, VERSION, throwable},
+    java::{Parsed, Random, throwable},
     tools::tool::{Clients, Main, Tool},
 };
 use bytes::Bytes;
@@ -105,7 +105,7 @@ impl EndToEnd {
         }
         let checked = match Parsed::parse(TABLE, &args) {
             Ok(parsed) if parsed.has("version") => {
-                tool.println(VERSION);
+                tool.print_version();
                 return tool.exit(0);
             }
             Ok(parsed) if parsed.has("help") => Err(ABOUT.to_owned()),

@@ -2,6 +2,7 @@
 
 use crate::java::{Kind, OptionSpec, flag, required_arg};
 use ottla_client::OffsetSpec;
+use ottla_wire::KafkaVersion;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
@@ -41,14 +42,14 @@ pub const TABLE: &[OptionSpec] = &[
 ///
 /// # Errors
 /// The message for what is neither a word nor a number.
-pub fn offset_spec(text: &str) -> Result<OffsetSpec, String> {
+pub fn offset_spec(text: &str, version: KafkaVersion) -> Result<OffsetSpec, String> {
     Ok(match text {
         "-1" | "latest" => OffsetSpec::Latest,
         "-2" | "earliest" => OffsetSpec::Earliest,
         "-3" | "max-timestamp" => OffsetSpec::MaxTimestamp,
         "-4" | "earliest-local" => OffsetSpec::EarliestLocal,
         "-5" | "latest-tiered" => OffsetSpec::LatestTiered,
-        "-6" | "earliest-pending-upload" => OffsetSpec::EarliestPendingUpload,
+        "-6" | "earliest-pending-upload" if !version.has_zookeeper() => OffsetSpec::EarliestPendingUpload,
         text => OffsetSpec::Timestamp(text.parse().map_err(|_| {
             format!(
                 "Malformed time argument {text}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or \

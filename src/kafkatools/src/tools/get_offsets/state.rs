@@ -6,7 +6,7 @@ use super::{
     options::{TABLE, offset_spec},
 };
 use crate::{
-    java::{Parsed, VERSION, required, stack_trace},
+    java::{Parsed, required, stack_trace},
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, OffsetSpec, TopicPartition};
@@ -46,16 +46,18 @@ impl AdminCommand for GetOffsets {
     const CLASS: &'static str = "GetOffsetShell";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let args = io.tool.invocation.args.clone();
-        let parsed = match Parsed::parse(TABLE, &args) {
+        let parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => return terse(io, error.text()),
         };
         let refusal = match () {
             () if parsed.is_empty || parsed.has("help") => Err(USAGE.to_owned()),
             () if parsed.has("version") => {
-                io.tool.println(VERSION);
+                io.tool.print_version();
                 return Step::Exit(0);
+            }
+            () if io.tool.version() == KafkaVersion::V3_9 && !parsed.has("bootstrap-server") => {
+                return terse(io, "Missing required option(s) [bootstrap-server]");
             }
             () => required(&parsed, &["bootstrap-server"]),
         };
@@ -125,8 +127,14 @@ impl GetOffsets {
             return Err(FilterError::Terse(message.to_owned()));
         }
         let time = parsed.value("time")?.unwrap_or_default();
+        if io.tool.version() == KafkaVersion::V2_8
+            && let Err(error) = parsed.long("time")
+        {
+            io.tool.uncaught(&error);
+            return Ok(Step::Exit(1));
+        }
         self.topic = parsed.value("topic")?.unwrap_or_default().to_owned();
-        self.spec = Some(offset_spec(time).map_err(FilterError::Terse)?);
+        self.spec = Some(offset_spec(time, io.tool.version()).map_err(FilterError::Terse)?);
         self.filter = match rules {
             Some(rules) => Filter::of_rules(rules)?,
             None => Filter::of_topic(parsed.value("topic")?, parsed.value("partitions")?)?,

@@ -44,7 +44,9 @@ pub fn lines(answer: &Answer, topic: Option<&str>) -> Vec<String> {
     for topic in &metadata.topics {
         let name = topic.name.as_ref().map_or("", |name| &***name);
         let error = if topic.error_code == 0 { String::new() } else { format!(" {}", broker_error(topic.error_code)) };
-        lines.push(format!("  topic \"{name}\" with {} partitions:{error}", topic.partitions.len()));
+        let again =
+            if topic.error_code == ottla_wire::ErrorCode::LeaderNotAvailable.code() { " (try again)" } else { "" };
+        lines.push(format!("  topic \"{name}\" with {} partitions:{error}{again}", topic.partitions.len()));
         lines.extend(topic.partitions.iter().map(partition_line));
     }
     lines

@@ -3,7 +3,7 @@
 
 use super::options::{TABLE, check, parse_partitions, runtime};
 use crate::{
-    java::{Parsed, VERSION, hash_set_order, partition_hash, stack_trace},
+    java::{hash_set_order, partition_hash, stack_trace},
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, ElectionType, JavaError, TopicPartition};
@@ -68,13 +68,13 @@ impl LeaderElection {
     }
 
     fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
-        let parsed = Parsed::parse(TABLE, &io.tool.invocation.args.clone())?;
+        let parsed = io.tool.parse(TABLE)?;
         if parsed.has("help") {
             io.tool.usage(USAGE, TABLE);
             return Ok(Step::Exit(1));
         }
         if parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Ok(Step::Exit(0));
         }
         check(&parsed)?;

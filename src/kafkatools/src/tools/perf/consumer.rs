@@ -4,8 +4,8 @@
 use super::metrics;
 use crate::{
     java::{
-        Argument, Kind, OptionSpec, Parsed, VERSION, flag, format_date, invalid_with, one_of, parse_key_values,
-        required, required_arg,
+        Argument, Kind, OptionSpec, Parsed, flag, format_date, invalid_with, one_of, parse_key_values, required,
+        required_arg,
     },
     tools::tool::{Clients, Main, Tool},
 };
@@ -130,12 +130,12 @@ fn check_rows(parsed: &Parsed) -> Result<(), JavaError> {
 
 impl ConsumerPerf {
     fn start(&mut self, tool: &mut Tool<'_, '_>) {
-        let parsed = match Parsed::parse(TABLE, &tool.invocation.args.clone()) {
+        let parsed = match tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => return tool.usage(error.text(), TABLE),
         };
         if parsed.has("version") {
-            tool.println(VERSION);
+            tool.print_version();
             return tool.exit(0);
         }
         if let Err(message) = check(&parsed) {
@@ -191,7 +191,7 @@ fn settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String,
 impl Running {
     fn new(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Running, JavaError> {
         let config = settings(tool, parsed)?;
-        let mut consumer = Consumer::new(&config)?;
+        let mut consumer = tool.consumer(&config)?;
         match (parsed.value("topic")?, parsed.value("include")?) {
             (Some(topic), _) => consumer.subscribe(&[topic.to_owned()])?,
             (None, pattern) => consumer.subscribe_pattern(pattern.unwrap_or_default())?,

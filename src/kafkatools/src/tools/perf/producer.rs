@@ -178,7 +178,7 @@ impl Running {
         let transactions = transactions(tool, arguments, &mut config);
         config.entry("client.id".to_owned()).or_insert_with(|| "perf-producer-client".to_owned());
         let metrics_of = config.get("client.id").filter(|_| arguments.has("print-metrics")).cloned();
-        let mut producer = Producer::new(&config)?;
+        let mut producer = tool.producer(&config)?;
         if transactions.is_some() {
             producer.init_transactions(tool.cx);
         }

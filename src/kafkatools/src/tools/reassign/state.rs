@@ -9,7 +9,7 @@ use super::{
     throttle,
 };
 use crate::{
-    java::{Parsed, VERSION, stack_trace},
+    java::{Parsed, stack_trace},
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, PartitionReassignment, TopicDescription, TopicPartition};
@@ -55,7 +55,7 @@ impl AdminCommand for Reassign {
     const CLASS: &'static str = "ReassignPartitionsCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        self.parsed = match Parsed::parse(TABLE, &io.tool.invocation.args.clone()) {
+        self.parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => {
                 io.tool.uncaught(&error);
@@ -63,7 +63,7 @@ impl AdminCommand for Reassign {
             }
         };
         if self.parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         let checked = match self.parsed.is_empty || self.parsed.has("help") {
@@ -228,6 +228,10 @@ impl Reassign {
 
     fn end_of_cancel(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         io.tool.print(b"None of the specified partition moves are active.");
+        // The line's end was lost later.
+        if io.tool.version() == KafkaVersion::V2_8 {
+            io.tool.println("");
+        }
         match self.parsed.has("preserve-throttles") {
             true => Step::Exit(0),
             false => Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }),
@@ -297,7 +301,6 @@ impl Reassign {
 
     fn verify(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         io.tool.println("Status of partition reassignment:");
-        let done = if io.tool.version() == KafkaVersion::V2_8 { "complete" } else { "completed" };
         for (partition, target) in &self.plan {
             let empty = Vec::new();
             let now = self.current.get(partition).unwrap_or(&empty);
@@ -305,7 +308,7 @@ impl Reassign {
                 () if self.moving.contains_key(partition) => {
                     format!("Reassignment of partition {partition} is still in progress.")
                 }
-                () if now == target => format!("Reassignment of partition {partition} is {done}."),
+                () if now == target => format!("Reassignment of partition {partition} is completed."),
                 () => format!(
                     "There is no active reassignment of partition {partition}, but replica set is {} rather than {}.",
                     ids(now),
@@ -335,7 +338,7 @@ impl Reassign {
         if self.action == Action::Verify {
             return Ok(self.verify(io));
         }
-        let says_dirs = io.tool.version() > KafkaVersion::V2_8;
+        let says_dirs = !io.tool.version().has_zookeeper();
         let dir = |partition: &TopicPartition, broker: i32| {
             let dir = self.dirs.get(&(broker, partition.clone())).filter(|_| says_dirs);
             dir.cloned().unwrap_or_else(|| "any".to_owned())

@@ -5,7 +5,7 @@ use super::{
     options::{TABLE, check},
 };
 use crate::{
-    java::{Parsed, VERSION},
+    java::Parsed,
     tools::{
         admin::{AdminCommand, AdminTool, Answer, Step},
         consumer_groups::{
@@ -65,8 +65,7 @@ impl AdminCommand for ShareGroups {
     const CLASS: &'static str = "ShareGroupCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let args = io.tool.invocation.args.clone();
-        self.parsed = match Parsed::parse(TABLE, &args) {
+        self.parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => {
                 io.tool.uncaught(&error);
@@ -74,7 +73,7 @@ impl AdminCommand for ShareGroups {
             }
         };
         if self.parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Step::Exit(0);
         }
         let started = match self.parsed.is_empty || self.parsed.has("help") {

@@ -4,23 +4,6 @@
 use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, required, required_arg};
 use ottla_wire::KafkaVersion;
 
-/// The options of a version.
-pub fn table(version: KafkaVersion) -> &'static [OptionSpec] {
-    if version == KafkaVersion::V2_8 { crate::old::topics_2_8() } else { TABLE }
-}
-
-/// A usage error as a version says it.
-pub fn in_words_of(version: KafkaVersion, message: String) -> String {
-    match version {
-        KafkaVersion::V2_8 => {
-            let pair = "[[config], [bootstrap-server]]\"";
-            let elsewhere = " (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)";
-            message.replace(pair, "[bootstrap-server],[config]\"").replace(TO_CONFIGS, elsewhere)
-        }
-        _ => message,
-    }
-}
-
 const TO_CONFIGS: &str = " (To alter topic configurations, the kafka-configs tool can be used.)";
 const ACTIONS: [&str; 5] = ["create", "list", "alter", "describe", "delete"];
 
@@ -85,7 +68,7 @@ pub const TABLE: &[OptionSpec] = &[
 ///
 /// # Errors
 /// The message of the usage error.
-pub fn check(parsed: &Parsed) -> Result<(), String> {
+pub fn check(parsed: &Parsed, version: KafkaVersion) -> Result<(), String> {
     if !parsed.has("list") && !parsed.has("describe") {
         required(parsed, &["topic"])?;
     }
@@ -101,6 +84,11 @@ pub fn check(parsed: &Parsed) -> Result<(), String> {
     }
     let without = |allowed: &[&str]| ACTIONS.into_iter().filter(|a| !allowed.contains(a)).collect::<Vec<_>>();
     invalid_with(parsed, "config", &without(&["alter", "create"]))?;
+    if version.has_zookeeper() {
+        let mut others = without(&["alter"]);
+        others.push("bootstrap-server");
+        invalid_with(parsed, "delete-config", &others)?;
+    }
     invalid_with(parsed, "partitions", &without(&["alter", "create"]))?;
     invalid_with(parsed, "replication-factor", &without(&["create"]))?;
     invalid_with(parsed, "replica-assignment", &without(&["alter", "create"]))?;

@@ -3,28 +3,21 @@
 use super::{
     describe::Facts,
     include::{IncludeList, is_internal},
-    options::{actions, check, in_words_of, table},
+    options::{TABLE, actions, check},
 };
 use crate::{
-    java::{Parsed, VERSION},
+    java::Parsed,
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, ConfigResource, JavaError, NewPartitions, NewTopic, TopicPartition};
 use ottla_wire::{
     KafkaVersion, Uuid,
-    config::{ConfigError, validate_topic_configs},
+    config::{ConfigError, validate_topic_configs_in},
     java::{hash_map_order, uuid_from_text},
 };
 use std::collections::BTreeMap;
 
-/// Who says what went wrong, as each version calls it.
-const fn logger(version: KafkaVersion) -> &'static str {
-    match version {
-        KafkaVersion::V2_8 => "kafka.admin.TopicCommand$",
-        _ => "org.apache.kafka.tools.TopicCommand",
-    }
-}
-
+const LOGGER: &str = "org.apache.kafka.tools.TopicCommand";
 const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
 
 /// kafka-topics.
@@ -86,9 +79,7 @@ impl AdminCommand for Topics {
     const CLASS: &'static str = "TopicCommand";
 
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let args = io.tool.invocation.args.clone();
-        let table = table(io.tool.version());
-        self.parsed = match Parsed::parse(table, &args) {
+        self.parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
             Err(error) => return die(io, &error),
         };
@@ -130,7 +121,7 @@ fn die(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
 /// What the tool prints for an exception while it works.
 fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     io.tool.println(format!("Error while executing topic command : {}", error.message.as_deref().unwrap_or("null")));
-    io.tool.log_trace(error, logger(io.tool.version()));
+    io.tool.log_trace(error, LOGGER);
     Step::Exit(1)
 }
 
@@ -140,7 +131,7 @@ impl Topics {
         let parsed = &self.parsed;
         let version = io.tool.version();
         let mut usage = |message: &str| {
-            io.tool.usage(message, table(version));
+            io.tool.usage(message, TABLE);
             Some(Step::Exit(1))
         };
         if parsed.is_empty {
@@ -150,13 +141,13 @@ impl Topics {
             return usage("This tool helps to create, delete, describe, or change a topic.");
         }
         if parsed.has("version") {
-            io.tool.println(VERSION);
+            io.tool.print_version();
             return Some(Step::Exit(0));
         }
         if actions(parsed) != 1 {
             return usage("Command must include exactly one action: --list, --describe, --create, --alter or --delete");
         }
-        if parsed.has("delete-config") {
+        if parsed.has("delete-config") && !version.has_zookeeper() {
             io.tool.eprintln("delete-config option is no longer supported and deprecated since version 4.0. The config will be fully removed in future releases.");
         }
         if !parsed.has("bootstrap-server") && version == KafkaVersion::V2_8 {
@@ -166,8 +157,8 @@ impl Topics {
         if !parsed.has("bootstrap-server") {
             return Some(die(io, &illegal("--bootstrap-server must be specified")));
         }
-        if let Err(message) = check(parsed) {
-            io.tool.usage(&in_words_of(version, message), table(version));
+        if let Err(message) = check(parsed, version) {
+            io.tool.usage(&message, TABLE);
             return Some(Step::Exit(1));
         }
         if parsed.has("describe") && parsed.has("if-exists") && parsed.has("topic") && parsed.has("topic-id") {
@@ -195,7 +186,7 @@ impl Topics {
             () if self.parsed.has("list") => Action::List,
             () if self.parsed.has("delete") => Action::Delete,
             () if self.parsed.has("alter") => {
-                let spec = self.topic_spec()?;
+                let spec = self.topic_spec(io.tool.version())?;
                 Action::Alter { total: spec.partitions.unwrap_or(0), assignment: spec.assignments }
             }
             () => match self.parsed.value("topic-id")? {
@@ -213,7 +204,7 @@ impl Topics {
     }
 
     /// What the options say of one topic (`CommandTopicPartition`).
-    fn topic_spec(&self) -> Result<NewTopic, JavaError> {
+    fn topic_spec(&self, version: KafkaVersion) -> Result<NewTopic, JavaError> {
         let name = self.parsed.value("topic")?.unwrap_or_default().to_owned();
         let partitions = self.parsed.integer("partitions")?;
         let replication_factor = self.parsed.integer("replication-factor")?;
@@ -221,7 +212,7 @@ impl Topics {
             Some(text) if !text.is_empty() => parse_assignment(text)?,
             _ => BTreeMap::new(),
         };
-        let configs = parse_configs(self.parsed.values("config"))?;
+        let configs = parse_configs(version, self.parsed.values("config"))?;
         let replication_factor = match replication_factor {
             Some(factor) => match i16::try_from(factor) {
                 Ok(factor) => Some(factor),
@@ -234,7 +225,8 @@ impl Topics {
     }
 
     fn create(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
-        let topic = self.topic_spec()?;
+        let topic = self.topic_spec(io.tool.version())?;
+        io.tool.warn_of(&topic.configs);
         if topic.name.contains(['.', '_']) {
             io.tool.println("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.");
         }
@@ -448,7 +440,7 @@ pub fn parse_assignment(text: &str) -> Result<BTreeMap<i32, Vec<i32>>, JavaError
 ///
 /// # Errors
 /// No setting, or one that can't be.
-pub fn parse_configs(words: &[String]) -> Result<BTreeMap<String, String>, JavaError> {
+pub fn parse_configs(version: KafkaVersion, words: &[String]) -> Result<BTreeMap<String, String>, JavaError> {
     let mut configs = BTreeMap::new();
     for word in words {
         let parts: Vec<&str> = word.split('=').map(str::trim).collect();
@@ -460,6 +452,6 @@ pub fn parse_configs(words: &[String]) -> Result<BTreeMap<String, String>, JavaE
         };
         configs.insert(name.to_owned(), value.to_owned());
     }
-    validate_topic_configs(&configs).map_err(|error| config_error(&error))?;
+    validate_topic_configs_in(version, &configs).map_err(|error| config_error(&error))?;
     Ok(configs)
 }

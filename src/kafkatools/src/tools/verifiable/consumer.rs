@@ -161,7 +161,7 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
             config.insert(setting.to_owned(), value.to_owned());
         }
     }
-    let mut consumer = Consumer::new(&config)?;
+    let mut consumer = tool.consumer(&config)?;
     consumer.subscribe(&[arguments.text("topic").unwrap_or_default().to_owned()])?;
     event(tool, "startup_complete", "");
     let left = arguments.number("max-messages");

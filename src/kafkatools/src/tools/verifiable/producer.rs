@@ -135,7 +135,7 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
         ("retries".to_owned(), "0".to_owned()),
     ]);
     config.extend(from_file);
-    let producer = Producer::new(&config)?;
+    let producer = tool.producer(&config)?;
     let number = |name: &str| arguments.number(name).unwrap_or(-1i64);
     let (wanted, throughput) = (number("max-messages"), number("throughput"));
     event(tool, "startup_complete", "");
@@ -232,7 +232,11 @@ impl Running {
                 ProducerEvent::Delivered { topic, partition, offset, .. } => {
                     self.acked += 1;
                     let topic = quoted(&topic);
-                    let more = format!("{pair},\"offset\":{offset},\"topic\":{topic},\"partition\":{partition}");
+                    let mut place = [format!("\"topic\":{topic}"), format!("\"partition\":{partition}")];
+                    if tool.version() == ottla_wire::KafkaVersion::V3_9 {
+                        place.reverse();
+                    }
+                    let more = format!("{pair},\"offset\":{offset},{}", place.join(","));
                     event(tool, "producer_send_success", &more);
                 }
                 ProducerEvent::Failed { topic, error, .. } => {

@@ -1,0 +1,77 @@
+//! The settings that a client of an older version goes by. Serves Kafka's tools; invariant: what somebody gave stays as it is, unless the
+//! version has no such setting.
+
+use crate::tools::Tool;
+use ottla_client::{JavaError, Level, LogLine, Producer};
+use ottla_wire::{
+    KafkaVersion,
+    config::{ConfigKind, config_key_in, defaults_in},
+    java::unsized_hash_map_order,
+};
+use std::collections::BTreeMap;
+
+/// What makes today's client do what that of the tool's version does with the given settings.
+pub(crate) fn client_settings(
+    tool: &mut Tool<'_, '_>,
+    kind: ConfigKind,
+    given: &BTreeMap<String, String>,
+) -> BTreeMap<String, String> {
+    let (version, mut settings) = (tool.version(), given.clone());
+    if version == KafkaVersion::V4_3 {
+        return settings;
+    }
+    for name in unsized_hash_map_order(given.keys().map(String::as_str)) {
+        if config_key_in(version, kind, name).is_none() {
+            settings.remove(name);
+            if version == KafkaVersion::V2_8 {
+                let text = format!("The configuration '{name}' was supplied but isn't a known config.");
+                tool.log(&LogLine { level: Level::Warn, text, logger: logger(kind) });
+            }
+        }
+    }
+    // Who asks for idempotence gets the acknowledgements that it needs.
+    let is_on = |text: &String| text.trim().eq_ignore_ascii_case("true");
+    let is_idempotent = given.contains_key("transactional.id") || given.get("enable.idempotence").is_some_and(is_on);
+    for (name, value) in defaults_in(version, kind).filter(|(_, value)| !value.is_empty()) {
+        if !(is_idempotent && ["acks", "enable.idempotence"].contains(&name)) {
+            settings.entry(name.to_owned()).or_insert_with(|| value.to_owned());
+        }
+    }
+    settings
+}
+
+/// A producer of the tool's version, which may have partitioners that are gone since.
+///
+/// # Errors
+/// As [`Producer::new`].
+pub(crate) fn producer(tool: &mut Tool<'_, '_>, given: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
+    const CLASS: &str = "partitioner.class";
+    let mut settings = client_settings(tool, ConfigKind::Producer, given);
+    let class = settings.get(CLASS).filter(|_| tool.version().has_zookeeper());
+    let name = class.and_then(|class| class.trim().strip_prefix("org.apache.kafka.clients.producer."));
+    let (name, ignores_keys, instead) = match name {
+        Some("internals.DefaultPartitioner") => ("DefaultPartitioner", false, "to get the default"),
+        Some(name @ "UniformStickyPartitioner") => {
+            (name, true, "and set partitioner.ignore.keys to 'true' to get the uniform sticky")
+        }
+        _ => return Producer::new(&settings),
+    };
+    if tool.version() == KafkaVersion::V3_9 {
+        let id = settings.get("client.id").map_or("producer-1", String::as_str);
+        let text = format!(
+            "[Producer clientId={id}] {name} is deprecated.  Please clear {CLASS} configuration setting {instead} partitioning behavior"
+        );
+        tool.log(&LogLine { level: Level::Warn, text, logger: "org.apache.kafka.clients.producer.KafkaProducer" });
+    }
+    settings.remove(CLASS);
+    settings.insert("partitioner.ignore.keys".to_owned(), ignores_keys.to_string());
+    Ok(Producer::new(&settings)?.with_older_partitioner())
+}
+
+const fn logger(kind: ConfigKind) -> &'static str {
+    match kind {
+        ConfigKind::Producer => "org.apache.kafka.clients.producer.ProducerConfig",
+        ConfigKind::Consumer => "org.apache.kafka.clients.consumer.ConsumerConfig",
+        _ => "org.apache.kafka.clients.admin.AdminClientConfig",
+    }
+}

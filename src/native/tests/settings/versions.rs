@@ -1,0 +1,62 @@
+//! The settings of Kafka 2.8 and 3.9: they are those of the real ones, and those that Kafka 4 has no more are of no fourth kind either.
+
+use super::{Sheet, another, root};
+use ottla_wire::{
+    KafkaVersion,
+    config::{ConfigKey, ConfigKind, absence_in, config_key, config_keys_in},
+};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+};
+
+const OLDER: [KafkaVersion; 2] = [KafkaVersion::V2_8, KafkaVersion::V3_9];
+const KINDS: [(&str, ConfigKind); 5] = [
+    ("admin", ConfigKind::Admin),
+    ("broker", ConfigKind::Broker),
+    ("consumer", ConfigKind::Consumer),
+    ("producer", ConfigKind::Producer),
+    ("topic", ConfigKind::Topic),
+];
+
+#[test]
+fn each_version_has_the_settings_and_defaults_of_the_real_one() {
+    let mut report = Vec::new();
+    for version in OLDER {
+        let text = fs::read_to_string(root().join(format!("tests/settings/kafka-{version}.txt"))).unwrap();
+        let real: BTreeMap<&str, &str> = text.lines().skip(1).filter_map(|line| line.split_once('=')).collect();
+        let mut ours = BTreeMap::new();
+        for (name, kind) in KINDS {
+            let shown = config_keys_in(version, kind).filter(|key| !key.is_internal);
+            ours.extend(
+                shown
+                    .map(|key| (format!("{name} {}", key.name), key.default.unwrap_or_default().replace("class ", ""))),
+            );
+        }
+        let names: BTreeSet<&str> = ours.keys().map(String::as_str).chain(real.keys().copied()).collect();
+        let differing = names.into_iter().filter(|name| ours.get(*name).map(String::as_str) != real.get(name).copied());
+        report
+            .extend(differing.map(|name| format!("{version} {name}: {:?}, not {:?}", ours.get(name), real.get(name))));
+    }
+    assert!(report.is_empty(), "{}", report.join("\n"));
+}
+
+#[test]
+fn every_setting_that_is_gone_is_in_the_table() {
+    let mut gone: Vec<(KafkaVersion, ConfigKind, &ConfigKey)> = Vec::new();
+    for (version, (_, kind)) in OLDER.into_iter().flat_map(|version| KINDS.map(|kind| (version, kind))) {
+        let keys = config_keys_in(version, kind).filter(|key| config_key(kind, key.name).is_none());
+        gone.extend(keys.map(|key| (version, kind, key)));
+    }
+    let sheet = Sheet::read("former");
+    let mut report = sheet.complaints(&gone.iter().map(|(.., key)| key.name.to_owned()).collect());
+    for (version, kind, key) in gone {
+        let said = absence_in(version, kind, key.name, &another(key));
+        let wanted = sheet.refused.iter().find(|(_, names)| names.iter().any(|name| name == key.name));
+        let wanted = wanted.map(|(sentence, _)| format!("[ottla] {}: {sentence}", key.name));
+        if said != wanted {
+            report.push(format!("{version} {}: {said:?}, not {wanted:?}", key.name));
+        }
+    }
+    assert!(report.is_empty(), "{}", report.join("\n"));
+}

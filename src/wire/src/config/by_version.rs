@@ -1,0 +1,183 @@
+//! The settings of Kafka 2.8 and 3.9: today's, but for what is said here. Serves brokers and tools of those versions; invariant: for
+//! the newest version each function gives what the registry gives.
+
+use super::{ConfigKey, ConfigKind, DESCRIBE_ORDER, Validator, config_keys, former};
+use crate::{KafkaVersion, java::string_hash};
+use ConfigKind::{Admin, Broker, Consumer, Producer, Topic};
+use std::sync::OnceLock;
+
+/// What 3.9 has not: whole names, or beginnings that end with a dot.
+const SINCE_4_3: &str = "add.partitions. config.providers controller.performance. controller.quorum.auto.join.enable \
+    controller.quorum.fetch.max.bytes controller.quorum.fetch.snapshot.max.bytes cordoned.log.dirs \
+    follower.fetch.last.tiered.offset.enable group.consumer.assignment.interval.ms group.consumer.max.assignment.interval.ms \
+    group.consumer.min.assignment.interval.ms group.consumer.regex.refresh.interval.ms group.coordinator.background.threads \
+    group.coordinator.cached.buffer.max.bytes group.share.assignment.interval.ms group.share.assignors \
+    group.share.initialize.retry.interval.ms group.share.max.assignment.interval.ms group.share.max.delivery.count.limit \
+    group.share.max.partition.max.record.locks group.share.max.share.sessions group.share.min.assignment.interval.ms \
+    group.share.min.delivery.count.limit group.share.min.partition.max.record.locks group.share.persister.class.name \
+    group.streams. internal.metadata. internal.segment.bytes metadata.recovery.rebootstrap.trigger.ms \
+    remote.list.offsets.request.timeout.ms remote.log.index.file.cache.ttl.ms remote.log.manager.follower.thread.pool.size \
+    sasl.oauthbearer.assertion. sasl.oauthbearer.client. sasl.oauthbearer.jwt. sasl.oauthbearer.scope share. \
+    transaction.two.phase.commit.enable";
+
+/// What 2.8 has not, either.
+const SINCE_3_9: &str = "bootstrap.controllers compression.gzip.level compression.lz4.level compression.zstd.level \
+    controller.quorum.bootstrap.servers early.start.listeners enable.metrics.push group.consumer. group.coordinator. \
+    group.protocol group.remote.assignor group.share. local.retention. log.dir.failure.timeout.ms log.initial.task.delay.ms \
+    log.local.retention. log.message.timestamp.after.max.ms log.message.timestamp.before.max.ms \
+    max.request.partition.size.limit message.timestamp.after.max.ms message.timestamp.before.max.ms \
+    metadata.log.max. metadata.log.segment. metadata.max.idle.interval.ms metadata.max.retention. metadata.recovery.strategy \
+    partitioner.adaptive.partitioning.enable partitioner.availability.timeout.ms partitioner.ignore.keys producer.id. remote. \
+    retry.backoff.max.ms sasl.login.connect.timeout.ms sasl.login.read.timeout.ms sasl.login.retry. sasl.oauthbearer. \
+    server.max.startup.time.ms socket.listen.backlog.size ssl.allow. telemetry.max.bytes \
+    transaction.partition.verification.enable unclean.leader.election.interval.ms unstable.";
+
+/// What was there and not shown yet: in 2.8 all of KRaft.
+const HIDDEN_2_8: &str = "broker.heartbeat.interval.ms broker.session.timeout.ms controller.listener.names controller.quorum. \
+    initial.broker.registration.timeout.ms metadata.log.dir node.id process.roles sasl.mechanism.controller.protocol";
+const HIDDEN_3_9: &str = "group.consumer.migration.policy";
+
+const LARGEST: &str = "9223372036854775807";
+
+/// Whose setting it is, its name, its default: empty for none.
+type Default = (ConfigKind, &'static str, &'static str);
+
+/// Other defaults than today's. Where a version has no such setting, it is the value by which today's code does what that version did.
+const DEFAULTS: &[Default] = &[
+    (Admin, "metadata.recovery.strategy", "none"),
+    (Admin, "metric.reporters", ""),
+    (Broker, "log.message.timestamp.after.max.ms", LARGEST),
+    (Broker, "metric.reporters", ""),
+    (Broker, "num.recovery.threads.per.data.dir", "1"),
+    (Consumer, "metadata.recovery.strategy", "none"),
+    (Consumer, "metric.reporters", ""),
+    (Producer, "linger.ms", "0"),
+    (Producer, "metadata.recovery.strategy", "none"),
+    (Producer, "metric.reporters", ""),
+    (Topic, "message.timestamp.after.max.ms", LARGEST),
+];
+
+const DEFAULTS_2_8: &[Default] = &[
+    (Broker, "inter.broker.protocol.version", "2.8-IV1"),
+    (
+        Broker,
+        "listener.security.protocol.map",
+        "PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL",
+    ),
+    (Broker, "listeners", ""),
+    (Broker, "log.message.format.version", "2.8-IV1"),
+    (Broker, "principal.builder.class", ""),
+    (Consumer, "partition.assignment.strategy", "org.apache.kafka.clients.consumer.RangeAssignor"),
+    (Consumer, "session.timeout.ms", "10000"),
+    (Producer, "acks", "1"),
+    (Producer, "enable.idempotence", "false"),
+    (Producer, "partitioner.class", "org.apache.kafka.clients.producer.internals.DefaultPartitioner"),
+    (Topic, "message.format.version", "2.8-IV1"),
+];
+
+const DEFAULTS_3_9: &[Default] = &[
+    (Admin, "enable.metrics.push", "true"),
+    (
+        Broker,
+        "group.consumer.assignors",
+        "org.apache.kafka.coordinator.group.assignor.UniformAssignor,org.apache.kafka.coordinator.group.assignor.RangeAssignor",
+    ),
+    (Broker, "group.coordinator.append.linger.ms", "10"),
+    (Broker, "group.coordinator.rebalance.protocols", "classic"),
+    (Broker, "group.coordinator.threads", "1"),
+    (Broker, "group.share.partition.max.record.locks", "200"),
+    (Broker, "inter.broker.protocol.version", "3.9-IV0"),
+    (Broker, "log.message.format.version", "3.0-IV1"),
+    (Broker, "node.id", "-1"),
+    (Broker, "remote.log.manager.copier.thread.pool.size", "-1"),
+    (Broker, "remote.log.manager.expiration.thread.pool.size", "-1"),
+    (Broker, "remote.log.manager.thread.pool.size", "10"),
+    (Topic, "message.format.version", "3.0-IV1"),
+];
+
+/// A segment could be as small as the header of one message.
+const SEGMENT_SIZES: [&str; 2] = ["log.segment.bytes", "segment.bytes"];
+const LEAST_SEGMENT_BYTES: i64 = 14;
+
+/// The defaults of a version that are not today's, by name.
+pub fn defaults_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let tables: &[&[Default]] = match version {
+        KafkaVersion::V2_8 => &[DEFAULTS, DEFAULTS_2_8],
+        KafkaVersion::V3_9 => &[DEFAULTS, DEFAULTS_3_9],
+        KafkaVersion::V4_3 => &[],
+    };
+    tables.iter().copied().flatten().filter(move |(of, ..)| *of == kind).map(|(_, name, value)| (*name, *value))
+}
+
+/// The settings of a version that Kafka 4 has no more.
+fn gone(version: KafkaVersion, kind: ConfigKind) -> &'static [&'static [ConfigKey]] {
+    match (kind, version) {
+        (Topic, _) => &[former::TOPIC],
+        (Broker, KafkaVersion::V2_8) => &[former::BROKER, former::BROKER_2_8],
+        (Broker, _) => &[former::BROKER, former::BROKER_3_9, former::JMX_3_9],
+        (_, KafkaVersion::V2_8) => &[],
+        _ => &[former::JMX_3_9],
+    }
+}
+
+fn is_among(names: &str, name: &str) -> bool {
+    names.split(' ').any(|one| name == one || (one.ends_with('.') && name.starts_with(one)))
+}
+
+fn table(version: KafkaVersion, kind: ConfigKind) -> Vec<ConfigKey> {
+    let (later, hidden) = if version == KafkaVersion::V2_8 { (SINCE_3_9, HIDDEN_2_8) } else { ("", HIDDEN_3_9) };
+    let kept =
+        config_keys(kind).iter().copied().filter(|key| !is_among(SINCE_4_3, key.name) && !is_among(later, key.name));
+    let mut keys: Vec<ConfigKey> = Vec::new();
+    for mut key in kept.chain(gone(version, kind).iter().copied().flatten()).copied() {
+        if let Some((_, default)) = defaults_in(version, kind).find(|(name, _)| *name == key.name) {
+            key.default = Some(default).filter(|default| !default.is_empty());
+        }
+        key.is_internal |= is_among(hidden, key.name);
+        if SEGMENT_SIZES.contains(&key.name) {
+            key.validator = Validator::AtLeast(LEAST_SEGMENT_BYTES);
+        }
+        keys.insert(keys.partition_point(|other| other.name < key.name), key);
+    }
+    keys
+}
+
+/// All settings of a kind that a version has, by name.
+pub fn config_keys_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Item = &'static ConfigKey> {
+    static TABLES: [[OnceLock<Vec<ConfigKey>>; 5]; 2] = [const { [const { OnceLock::new() }; 5] }; 2];
+    let (today, older): (&[&ConfigKey], &[ConfigKey]) = match TABLES.get(version as usize) {
+        Some(tables) => (&[], tables[kind as usize].get_or_init(|| table(version, kind))),
+        None => (config_keys(kind), &[]),
+    };
+    today.iter().copied().chain(older)
+}
+
+/// The setting of this name, if this kind has it in a version.
+pub fn config_key_in(version: KafkaVersion, kind: ConfigKind, name: &str) -> Option<&'static ConfigKey> {
+    match version {
+        KafkaVersion::V4_3 => super::config_key(kind, name),
+        older => config_keys_in(older, kind).find(|key| key.name == name),
+    }
+}
+
+/// Settings of topics that share a place in Java's hash table, in the order in which older tools list them.
+const LISTED_FIRST: [&str; 7] = [
+    "segment.bytes",
+    "flush.messages",
+    "message.format.version",
+    "max.compaction.lag.ms",
+    "min.cleanable.dirty.ratio",
+    "retention.bytes",
+    "message.timestamp.after.max.ms",
+];
+
+/// Where tools of a version list a setting of a topic among the others.
+pub fn described_place(version: KafkaVersion, name: &str) -> (u32, usize) {
+    let among = |names: &[&str]| names.iter().position(|other| *other == name).unwrap_or(usize::MAX);
+    if version == KafkaVersion::V4_3 {
+        return (0, among(DESCRIBE_ORDER));
+    }
+    // Their tables have 64 places.
+    let hash = string_hash(name).cast_unsigned();
+    ((hash ^ (hash >> 16)) % 64, among(&LISTED_FIRST))
+}

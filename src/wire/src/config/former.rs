@@ -1,0 +1,99 @@
+//! Settings that Kafka 4 has no more. Serves the tables by version; invariant: none of these names is one of today's.
+
+use super::{ConfigKey, ConfigType, Synonym, UpdateMode, Validator};
+use ConfigType::{Boolean, Int, List, Long, Password, Short, String as Text};
+use Validator::{Any, AtLeast};
+
+const LARGEST: Option<&str> = Some("9223372036854775807");
+
+const fn key(name: &'static str, ty: ConfigType, default: Option<&'static str>, doc: &'static str) -> ConfigKey {
+    ConfigKey::new(name, ty, default, Any, doc)
+}
+
+const fn of_logs(key: ConfigKey) -> ConfigKey {
+    ConfigKey { update: UpdateMode::ClusterWide, ..key }
+}
+
+const DOWN: &str = "Whether records are rewritten for consumers that know only an older format.";
+const FORMAT: &str = "The format in which records are stored.";
+const DIFFERENCE: ConfigKey = ConfigKey::new(
+    "message.timestamp.difference.max.ms",
+    Long,
+    LARGEST,
+    AtLeast(0),
+    "How far a record's timestamp may lie from the broker's clock, either way.",
+);
+const TLS: &str = "For TLS between broker and ZooKeeper.";
+const ENCODER: &str = "For passwords among the settings that stand in ZooKeeper.";
+
+#[rustfmt::skip]
+pub(super) const TOPIC: &[ConfigKey] = &[
+    ConfigKey { synonyms: &[Synonym::same("log.message.downconversion.enable")],
+        ..key("message.downconversion.enable", Boolean, Some("true"), DOWN) },
+    ConfigKey { synonyms: &[Synonym::same("log.message.format.version")], ..key("message.format.version", Text, None, FORMAT) },
+    ConfigKey { synonyms: &[Synonym::same("log.message.timestamp.difference.max.ms")], ..DIFFERENCE },
+];
+
+#[rustfmt::skip]
+pub(super) const BROKER: &[ConfigKey] = &[
+    key("broker.id.generation.enable", Boolean, Some("true"), "Whether a broker without an id gets one from ZooKeeper."),
+    key("control.plane.listener.name", Text, None, "A listener of its own for the controller's orders."),
+    key("controlled.shutdown.max.retries", Int, Some("3"), "How often a broker asks the controller for leave to stop."),
+    key("controlled.shutdown.retry.backoff.ms", Long, Some("5000"), "How long it waits before it asks again."),
+    key("delegation.token.master.key", Password, None, "The old name of delegation.token.secret.key."),
+    key("inter.broker.protocol.version", Text, None, "The version that brokers speak to each other."),
+    key("leader.imbalance.per.broker.percentage", Int, Some("10"),
+        "Which share of a broker's partitions others may lead before it gets them back."),
+    of_logs(key("log.message.downconversion.enable", Boolean, Some("true"), DOWN)),
+    key("log.message.format.version", Text, None, FORMAT),
+    of_logs(ConfigKey { name: "log.message.timestamp.difference.max.ms", ..DIFFERENCE }),
+    key("offsets.commit.required.acks", Short, Some("-1"), "How many replicas must have a commit before it counts."),
+    key("password.encoder.cipher.algorithm", Text, Some("AES/CBC/PKCS5Padding"), ENCODER),
+    key("password.encoder.iterations", Int, Some("4096"), ENCODER),
+    key("password.encoder.key.length", Int, Some("128"), ENCODER),
+    key("password.encoder.keyfactory.algorithm", Text, None, ENCODER),
+    key("password.encoder.old.secret", Password, None, ENCODER),
+    key("password.encoder.secret", Password, None, ENCODER),
+    key("reserved.broker.max.id", Int, Some("1000"), "Ids above this one are given by ZooKeeper."),
+    key("zookeeper.clientCnxnSocket", Text, None, TLS),
+    key("zookeeper.connect", Text, None, "ZooKeeper's servers, as host:port with commas between."),
+    key("zookeeper.connection.timeout.ms", Int, None, "How long a broker that starts looks for ZooKeeper."),
+    key("zookeeper.max.in.flight.requests", Int, Some("10"), "How many questions to ZooKeeper may be open."),
+    key("zookeeper.session.timeout.ms", Int, Some("18000"), "A broker that is silent for this long counts as dead."),
+    key("zookeeper.set.acl", Boolean, Some("false"), "Whether only brokers may change what they wrote to ZooKeeper."),
+    key("zookeeper.ssl.cipher.suites", List, None, TLS),
+    key("zookeeper.ssl.client.enable", Boolean, Some("false"), TLS),
+    key("zookeeper.ssl.crl.enable", Boolean, Some("false"), TLS),
+    key("zookeeper.ssl.enabled.protocols", List, None, TLS),
+    key("zookeeper.ssl.endpoint.identification.algorithm", Text, Some("HTTPS"), TLS),
+    key("zookeeper.ssl.keystore.location", Text, None, TLS),
+    key("zookeeper.ssl.keystore.password", Password, None, TLS),
+    key("zookeeper.ssl.keystore.type", Text, None, TLS),
+    key("zookeeper.ssl.ocsp.enable", Boolean, Some("false"), TLS),
+    key("zookeeper.ssl.protocol", Text, Some("TLSv1.2"), TLS),
+    key("zookeeper.ssl.truststore.location", Text, None, TLS),
+    key("zookeeper.ssl.truststore.password", Password, None, TLS),
+    key("zookeeper.ssl.truststore.type", Text, None, TLS),
+];
+
+#[rustfmt::skip]
+pub(super) const BROKER_2_8: &[ConfigKey] = &[
+    key("advertised.host.name", Text, None, "Without advertised.listeners: the host that clients are told."),
+    key("advertised.port", Int, None, "Without advertised.listeners: the port that clients are told."),
+    key("host.name", Text, Some(""), "Without listeners: the host to listen on."),
+    key("port", Int, Some("9092"), "Without listeners: the port to listen on."),
+    key("quota.consumer.default", Long, LARGEST, "Bytes a second for consumers without a quota of their own."),
+    key("quota.producer.default", Long, LARGEST, "Bytes a second for producers without a quota of their own."),
+    key("zookeeper.sync.time.ms", Int, Some("2000"), "How far a ZooKeeper server may be behind its leader."),
+];
+
+/// Of brokers and clients alike.
+pub(super) const JMX_3_9: &[ConfigKey] =
+    &[key("auto.include.jmx.reporter", Boolean, Some("true"), "Whether metrics are offered by JMX in any case.")];
+
+#[rustfmt::skip]
+pub(super) const BROKER_3_9: &[ConfigKey] = &[
+    key("eligible.leader.replicas.enable", Boolean, Some("false"), "Whether KRaft's controllers keep eligible leaders."),
+    key("group.share.max.groups", Short, Some("10"), "How many share groups there may be."),
+    key("zookeeper.metadata.migration.enable", Boolean, Some("false"), "Whether the cluster is on its way to KRaft."),
+];
