@@ -198,6 +198,10 @@ impl LabConfig {
             all.retain(|name, _| !name.starts_with("share."));
             all.insert("zookeeper.connect".to_owned(), zookeepers.join(","));
         }
+        // Later versions ask for no more replicas in sync than there are.
+        if self.version == KafkaVersion::V2_8 && self.brokers == 1 {
+            all.insert("transaction.state.log.min.isr".to_owned(), replicas);
+        }
         all.extend(self.settings.clone());
         all
     }

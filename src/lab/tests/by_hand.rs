@@ -266,3 +266,21 @@ fn old_brokers_refuse_records_of_another_time_only_if_told_to() {
     assert_eq!(run(&mut lab, &format!("kafka-configs.sh {servers} {change}; sleep 1")).0, Some(0));
     assert!(run(&mut lab, &write).1.contains("InvalidTimestampException"));
 }
+
+#[test]
+fn one_old_broker_is_enough_for_the_tools() {
+    let mut lab = Lab::new(LabConfig { brokers: 1, ..LabConfig::of(KafkaVersion::V2_8) }).unwrap();
+    lab.settle();
+    let create = "kafka-topics.sh --zookeeper localhost:2181 --create --topic t --partitions 1 --replication-factor 1";
+    let (code, out, _) = run(&mut lab, &format!("{create} --config message.format.version=0.10.0"));
+    assert!(code == Some(1) && out.contains("[ottla] message.format.version: logs have the format"), "{out}");
+    for line in [
+        create,
+        "sleep 1; kafka-producer-perf-test.sh --topic t --num-records 1 --record-size 5 --throughput -1 --transactional-id x \
+         --producer-props bootstrap.servers=localhost:9092",
+        "kafka-verifiable-consumer.sh --broker-list localhost:9092 --topic t --group-id g --max-messages 1",
+    ] {
+        let (code, _, err) = run(&mut lab, line);
+        assert_eq!((code, err.as_str()), (Some(0), ""), "{line}");
+    }
+}

@@ -189,11 +189,6 @@ impl Controller {
     pub(super) fn check_topic_configs(&self, all: &BTreeMap<String, String>) -> Result<(), ApiError> {
         let invalid = |message: String| ApiError::new(ErrorCode::InvalidConfig, message);
         validate_topic_configs_in(self.version, all).map_err(|error| invalid(error.to_string()))?;
-        if let Some(text) =
-            all.iter().find_map(|(name, value)| absence_in(self.version, ConfigKind::Topic, name, value))
-        {
-            return Err(invalid(text));
-        }
         // No cluster has tiers here.
         if all.get("remote.storage.enable").is_some_and(|text| text.trim().eq_ignore_ascii_case("true")) {
             return Err(invalid(

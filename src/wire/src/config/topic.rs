@@ -5,7 +5,8 @@
 use std::collections::BTreeMap;
 
 use super::{
-    ConfigError, ConfigKey, ConfigKind, ConfigType, Synonym, Validator, config_key_in, config_keys_in, parse_valid,
+    ConfigError, ConfigKey, ConfigKind, ConfigType, Synonym, Validator, absence_in, config_key_in, config_keys_in,
+    parse_valid,
 };
 use crate::KafkaVersion;
 use ConfigType::{Boolean, Double, Int, List, Long, String as Text};
@@ -163,7 +164,7 @@ pub fn validate_topic_configs(configs: &BTreeMap<String, String>) -> Result<(), 
     validate_topic_configs_in(KafkaVersion::V4_3, configs)
 }
 
-/// The same by the settings of a version.
+/// The same by the settings of a version; what asks for something that is not here is refused too.
 ///
 /// # Errors
 /// As [`validate_topic_configs`].
@@ -174,6 +175,9 @@ pub fn validate_topic_configs_in(version: KafkaVersion, configs: &BTreeMap<Strin
     for key in config_keys_in(version, ConfigKind::Topic) {
         if let Some(value) = configs.get(key.name) {
             parse_valid(key, value)?;
+            if let Some(message) = absence_in(version, ConfigKind::Topic, key.name, value) {
+                return Err(ConfigError::Conflict { message });
+            }
         }
     }
     let lag_ms = |name: &str| {

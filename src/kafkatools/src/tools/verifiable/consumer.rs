@@ -161,6 +161,10 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
             config.insert(setting.to_owned(), value.to_owned());
         }
     }
+    // The default needs no saying, and 2.8 would warn of it.
+    if !new_protocol && tool.version().has_zookeeper() {
+        config.remove("group.protocol");
+    }
     let mut consumer = tool.consumer(&config)?;
     consumer.subscribe(&[arguments.text("topic").unwrap_or_default().to_owned()])?;
     event(tool, "startup_complete", "");
