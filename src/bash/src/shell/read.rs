@@ -71,6 +71,10 @@ fn is_first_byte(byte: u8) -> bool {
 
 /// The record at the beginning of what can be read; `None` if more must come.
 fn record(data: &[u8], ended: bool, wanted: &Wanted) -> Option<Record> {
+    // A long line is looked at again with each piece that comes.
+    if !ended && wanted.most.is_none() && wanted.end.is_some_and(|end| !data.contains(&end)) {
+        return None;
+    }
     let (mut text, mut letters, mut at) = (Marked::new(), 0, 0);
     while let Some(byte) = data.get(at).copied() {
         if is_first_byte(byte) {

@@ -327,7 +327,7 @@ impl Dump {
     }
 
     /// `hexdump -e`
-    fn print_formats(&self, io: &mut Io<'_, '_>) {
+    fn print_formats(&self, io: &mut Io<'_, '_>) -> u8 {
         let mut rest = self.data.as_slice();
         // Formats without a directive read nothing.
         let reads = self.formats.iter().any(|format| format.times > 0 && format.text.contains('%'));
@@ -345,8 +345,12 @@ impl Dump {
                     rest = left;
                     io.write(format!("{before}{}", converted(bytes, after)).as_bytes());
                 }
+                if io.is_full() {
+                    return 1;
+                }
             }
         }
+        0
     }
 }
 
@@ -393,8 +397,7 @@ impl Filter for Dump {
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         if !self.formats.is_empty() {
-            self.print_formats(io);
-            return 0;
+            return self.print_formats(io);
         }
         let row = std::mem::take(&mut self.data);
         if !row.is_empty() {

@@ -3,6 +3,8 @@
 
 use ottla_world::{Context, Fd};
 
+const MAX_BYTES: usize = 32 << 20;
+
 /// The tool's streams and context during one input.
 #[derive(Debug)]
 pub struct Io<'a, 'w> {
@@ -49,6 +51,15 @@ impl<'a, 'w> Io<'a, 'w> {
             true => self.complain(format!("{message}\n")),
             false => self.error(message),
         }
+    }
+
+    /// Whether there is no room for more at once; that is said then. For tools that make much of little.
+    pub fn is_full(&mut self) -> bool {
+        let is_full = self.out.len() > MAX_BYTES;
+        if is_full {
+            self.error(super::beyond(MAX_BYTES, "bytes"));
+        }
+        is_full
     }
 
     /// What was written to standard output so far, which is then not handed on.

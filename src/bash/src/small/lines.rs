@@ -200,6 +200,9 @@ impl Filter for Column {
                 }
             };
             io.line(widths.iter().enumerate().map(cell).collect::<String>());
+            if io.is_full() {
+                return 1;
+            }
         }
         0
     }
