@@ -165,6 +165,11 @@ impl Filter for Sed {
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
+        // In a loop a file can double each time; it stays as it is.
+        if self.in_place.is_some() && io.is_full() {
+            io.take_out();
+            return Some(4);
+        }
         let (line, ahead) = match self.looks_ahead {
             true => (self.waiting.replace(line.to_vec())?, line),
             false => (line.to_vec(), &[][..]),
