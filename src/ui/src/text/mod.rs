@@ -595,10 +595,8 @@ pub mod lesson {
     /// The engine has not said them yet.
     pub const NO_GOALS_YET: &str = "They appear when the cluster runs.";
     /// The sandbox.
-    pub const SANDBOX: &[&str] = &[
-        "Three brokers and three controllers, and no task. Nothing here can do harm: a fresh lab is one button away, below.",
-        "For a start:",
-    ];
+    pub const SANDBOX: &[&str] =
+        &["A cluster, and no task. Nothing here can do harm: a fresh lab is one button away, below.", "For a start:"];
     /// Commands to begin with: terminal, command.
     pub const SANDBOX_COMMANDS: &[(u32, &str)] = &[
         (
