@@ -95,7 +95,7 @@ test('a lab that can\'t be opened is set aside; as a file it opens again', async
 
 /// Cuts the worker's connections to the database while `globalThis.cut` is true, as browsers do with tabs in the background; 'full' leaves no room.
 const CUT = `
-  new BroadcastChannel('cut').onmessage = (event) => { globalThis.cut = event.data; };
+  new BroadcastChannel('cut').onmessage = (event) => { Object.assign(globalThis, { cut: event.data, hasWritten: false }); };
   const { transaction } = IDBDatabase.prototype;
   IDBDatabase.prototype.transaction = function (...args) {
     if (globalThis.cut === true) throw new DOMException('The database connection is closing.', 'InvalidStateError');
@@ -104,6 +104,7 @@ const CUT = `
   const { put } = IDBObjectStore.prototype;
   IDBObjectStore.prototype.put = function (...args) {
     if (globalThis.cut === 'full') throw new DOMException('There is no room.', 'QuotaExceededError');
+    this.transaction.addEventListener('complete', () => { globalThis.hasWritten = true; });
     return put.apply(this, args);
   };
 `;
@@ -146,6 +147,8 @@ describe('a storage that fails', { concurrency: true }, () => {
     assert.equal(await page.getByText('Nothing is kept in this browser').count(), 0);
     await cut(false);
     await sees(page, 1, 'Created topic meanwhile.');
+    // The longer it was cut, the later the worker tries again.
+    while (!await page.workers()[0].evaluate(() => globalThis.cut === false && globalThis.hasWritten)) await page.waitForTimeout(100);
     await page.waitForTimeout(2500);
     await reopen(page, url);
     await topic(page, 'meanwhile').waitFor();
