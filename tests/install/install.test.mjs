@@ -1,5 +1,6 @@
 // Both ways to install Ottla, each in a folder with nothing else: `node --test tests/install` installs what is committed here.
 // OTTLA_SITE names a site that was built before; without it npm builds one, which takes a quarter of an hour.
+// OTTLA_RUNS says how many runs the installed program simulates.
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
@@ -70,7 +71,8 @@ test('cargo: the program runs anywhere', async (t) => {
   const ottla = join(folder, 'bin/ottla');
   assert.match(await run(ottla, ['--version'], folder), /^ottla \d/);
   // A panic inside a run is caught: the program unwinds.
-  assert.match(await run(ottla, ['simulate', '--runs', '3'], folder), /3 passed, 0 failed/);
+  const runs = process.env.OTTLA_RUNS ?? '3';
+  assert.match(await run(ottla, ['simulate', '--runs', runs], folder), new RegExp(`^${runs} passed, 0 failed`, 'm'));
   if (site) {
     await servesThePage(t, ottla, ['page', '--port', '0'], folder);
   } else {

@@ -166,10 +166,8 @@ pub fn all_of_it() -> Result<()> {
     to_the(Extent::Whole)?;
     let mut node = Command::new("node");
     node.args(["--test", "tests/install"]).env("OTTLA_SITE", root().join("dist")).current_dir(root());
-    run("installs", &mut node)?;
-    // The program that `cargo install` has just built.
-    let mut installed = Command::new(root().join("target/install/release/ottla"));
-    run("long simulation", installed.args(["simulate", "--runs", "1000"]))
+    // The long simulation wants an optimized program, and `cargo install` leaves none behind.
+    run("installs and the long simulation", node.env("OTTLA_RUNS", "1000"))
 }
 
 /// The native host, on the course and the recordings. It is the program that the native tests are given: cargo would build the whole
