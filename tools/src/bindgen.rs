@@ -11,6 +11,7 @@ fn main() -> anyhow::Result<()> {
         .web(true)?
         .typescript(false)
         .omit_default_module_path(false) // the command-line tool's default, not the library's
+        .demangle(has_names)
         .remove_name_section(!has_names) // nearly all that wasm-opt would save after fat LTO
         .remove_producers_section(true)
         .input_path(wasm)
