@@ -2,7 +2,7 @@
 // what travels for it. On this machine, then as on slow 4G: 1.6 Mbit/s and 150 ms for each answer, by Chromium's own brake, which holds
 // for the worker's requests, too. Prints figures and asserts none. `cargo xtask bench-page` runs it.
 import { after, before, test } from 'node:test';
-import { launch, DIST } from './site.mjs';
+import { BROWSER, DIST, launch } from './site.mjs';
 import { serve } from './server.mjs';
 
 const RUNS = Number(process.env.RUNS ?? 3);
@@ -11,8 +11,18 @@ const INPUT = '[aria-label="Terminal 1 input"]';
 const COMMAND = 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic first';
 
 let browser;
-before(async () => { browser = await launch(); });
+before(async () => { browser = await launch({ executablePath: BROWSER }); });
 after(() => browser?.close());
+
+/// Who follows a link has a window already. Chromium goes on making one for a second, with a page of its own for the address bar.
+async function windowIsOpen(page) {
+  const system = await browser.newBrowserCDPSession();
+  const spent_s = async () => (await system.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+  for (let before_s = -1, now_s = await spent_s(); now_s - before_s > 0.03; [before_s, now_s] = [now_s, await spent_s()]) {
+    await page.waitForTimeout(300);
+  }
+  await system.detach();
+}
 
 /// One visit by a browser that has never been here: seconds since the link was followed, and the bytes of each file.
 async function visit(network) {
@@ -21,6 +31,7 @@ async function visit(network) {
   const page = await context.newPage();
   page.setDefaultTimeout(network ? 600_000 : 60_000);
   if (network) await (await context.newCDPSession(page)).send('Network.emulateNetworkConditions', network);
+  await windowIsOpen(page);
   const now = () => page.evaluate(() => performance.now() / 1000);
   await page.goto(site.url, { waitUntil: 'commit' });
   // Looked for in each frame: a locator that has waited a while looks only twice a second.

@@ -1,5 +1,6 @@
 // What every end-to-end test needs: the built site, a browser, and a page that reports each error.
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { after, before } from 'node:test';
@@ -30,9 +31,15 @@ export const NARROW = { width: 360, height: 740 };
 export let site;
 let browser;
 
+/// Chromium as people have it. For each storage of its own it opens a window, unseen, and its address bar costs more than loading the page.
+export const BROWSER = process.env.CHROMIUM ?? '/usr/bin/chromium';
+/// The same without windows, where it is installed.
+const SHELL = '/usr/bin/chromium-headless-shell';
+const QUICKEST = WHOLE || process.env.CHROMIUM || !existsSync(SHELL) ? BROWSER : SHELL;
+
 /// A browser that makes no requests of its own; `host` is this machine.
-export const launch = (host = 'localhost') => chromium.launch({
-  executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+export const launch = ({ host = 'localhost', executablePath = QUICKEST } = {}) => chromium.launch({
+  executablePath,
   headless: true,
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
     '--disable-component-update', '--disable-sync', `--host-resolver-rules=MAP ${host} 127.0.0.1`],
@@ -43,7 +50,7 @@ export function useSite({ host, ...options } = {}) {
   before(async () => {
     site = await serve(DIST, options);
     if (host) site.url = site.url.replace('127.0.0.1', host);
-    browser = await launch(host);
+    browser = await launch({ host });
   });
   after(async () => {
     await browser?.close();

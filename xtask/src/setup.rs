@@ -45,9 +45,12 @@ pub fn node_packages_in(dir: &Path) -> Result<()> {
     run("npm ci", npm.args(["ci", "--no-audit", "--no-fund"]).current_dir(dir))
 }
 
-/// Chromium and its driver, where they are not on PATH.
+/// Chromium and its driver, where they are not on PATH; with them Chromium without its windows, in which most tests are quicker.
 pub fn browser() -> Result<()> {
-    if has("chromium") && has("chromedriver") { Ok(()) } else { debian_packages(&["chromium", "chromium-driver"]) }
+    if has("chromium") && has("chromedriver") {
+        return Ok(());
+    }
+    debian_packages(&["chromium", "chromium-driver", "chromium-headless-shell"])
 }
 
 /// Packages of Debian, by its package manager. One call at a time: it locks its files.
