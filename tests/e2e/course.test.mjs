@@ -6,8 +6,8 @@ import { WHOLE, open, shot, useSite, violations } from './site.mjs';
 
 useSite();
 
-/// One lesson out of so many is played by default: about a minute and a half on two cores.
-const SHARE = 10;
+/// One lesson out of so many is played by default: about a minute on two cores.
+const SHARE = 16;
 const { COURSE = '' } = process.env;
 /// So many of the first lessons are also played on a phone, and without a mouse.
 const FIRST = WHOLE ? 2 : 1;

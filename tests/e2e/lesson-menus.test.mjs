@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { learn } from './learner.mjs';
-import { open, shot, useSite } from './site.mjs';
+import { looks, open, shot, useSite } from './site.mjs';
 
 useSite();
 
@@ -21,7 +21,7 @@ const LESSONS = {
   },
 };
 
-for (const [lesson, menus] of Object.entries(LESSONS)) {
+for (const [lesson, menus] of looks(LESSONS, 'isr')) {
   test(`${lesson}, with faults from menus`, async (t) => {
     const { page, errors } = await open(t, { path: `#/lesson/${lesson}` });
     const left = new Set(Object.keys(menus));

@@ -22,7 +22,7 @@ cargo xtask serve [ADDR]   build the site quickly and serve it (127.0.0.1:8080);
                            and reload the page when a source changes
 cargo xtask build          build the site into dist/, to be published; --quick: as serve builds it, not compressed
 cargo xtask test           everything that must hold before a change is merged; --all: also what is slow and seldom breaks: each lesson
-                           played in Chromium, the installs and 1,000 simulated runs
+                           played in Chromium, the tests in wasm, a lab on a real broker, the installs and 1,000 simulated runs
 cargo xtask test --clients real Kafka clients against our brokers, over TCP; --suites: clients' own tests
 cargo xtask test-native    formatting, lints and the native tests
 cargo xtask test-wasm      the root package, in headless Chromium

@@ -11,7 +11,7 @@ use std::{
 
 use crate::{
     lint,
-    process::{Result, WASM, cargo, parallel, root, run, target_dir},
+    process::{Job, Result, WASM, cargo, parallel, root, run, target_dir},
     setup,
 };
 
@@ -91,16 +91,20 @@ fn texts() -> PathBuf {
     target_dir().join("texts")
 }
 
+/// The folder of the site.
+pub fn dist() -> PathBuf {
+    root().join("dist")
+}
+
 /// Makes the folder of the site of what [`wasm`] and [`tools`] have built.
 pub fn assemble(profile: Profile, effort: Effort) -> Result<PathBuf> {
-    let dist = root().join("dist");
+    let dist = dist();
     if dist.exists() {
         fs::remove_dir_all(&dist)?;
     }
     fs::create_dir_all(&dist)?;
-    for (_, bin) in PROGRAMS {
-        copy_tree(&bound(profile, bin)?, &dist)?;
-    }
+    let site = dist.as_path();
+    parallel(PROGRAMS.map(|(_, bin)| Box::new(move || copy_tree(&bound(profile, bin)?, site)) as Job).into())?;
     copy_tree(&texts(), &dist)?;
     fs::copy(root().join("index.html"), dist.join("index.html"))?;
     copy_tree(&root().join("www"), &dist)?;

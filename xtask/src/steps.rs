@@ -20,12 +20,29 @@ struct Step {
     check: fn() -> Result<()>,
 }
 
-/// Needs no browser.
-const NATIVE: &[Step] = &[
+/// Before anything native runs.
+const NATIVE_BUILD: &[Step] = &[
     Step { name: "formatting", subject: "", check: || run("cargo fmt", &mut cargo(&["fmt", "--all", "--check"])) },
     Step { name: "tidy", subject: "", check: || tidy::command(&root()) },
-    Step { name: "native tests", subject: "", check: native_tests },
+    Step {
+        name: "native build",
+        subject: "",
+        check: || run("native build, linted", &mut native_tests(&["--no-run", "--all-targets"])),
+    },
+];
+
+/// What cargo runs, one program after the other.
+const NATIVE_TESTS: &[Step] = &[
+    Step {
+        name: "native tests",
+        subject: "",
+        check: || run("native tests", &mut native_tests(&["--lib", "--bins", "--tests"])),
+    },
     Step { name: "packing", subject: "", check: packing_tests },
+];
+
+/// What the program itself checks, beside those: many of them keep one processor busy only.
+const RUNS: &[Step] = &[
     Step {
         name: "transcripts",
         subject: "src/native/src/transcript/mod.rs",
@@ -46,16 +63,23 @@ const NATIVE: &[Step] = &[
     },
 ];
 
-/// Beside those: the scripts' types, and what runs in headless Chromium without a page.
-const WASM_TESTS: &[Step] = &[
+/// The scripts' types, and the tests that run in wasm: they are read, not built.
+const PAGE_LINTS: &[Step] = &[
     Step { name: "types", subject: "tests/types", check: types },
-    Step { name: "wasm tests", subject: "tests/browser", check: wasm_tests },
+    Step { name: "lints of the wasm tests", subject: "tests/browser", check: wasm_lints },
 ];
 
-/// How much of what is slow and seldom breaks is tested.
+/// What is slow and seldom breaks, but for its part of the end-to-end tests.
+const SLOW: &[Step] = &[
+    Step { name: "wasm tests", subject: "tests/browser", check: || browser_tests(&[]) },
+    Step { name: "a lab on a real broker", subject: "", check: clients::exported },
+    Step { name: "installs", subject: "tests/install", check: installs },
+];
+
+/// How many of the end-to-end tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Extent {
-    /// A share of it.
+    /// Of what is slow and seldom breaks a share.
     Share,
     /// All of it.
     Whole,
@@ -63,26 +87,30 @@ enum Extent {
 
 /// All steps that run before a change is merged.
 pub fn everything() -> Result<()> {
-    to_the(Extent::Share)
+    timed("everything", || to_the(Extent::Share))
 }
 
-/// The site is built beside the native steps, in a second lane. What runs in wasm is tested there later: it is built in the profile of the native tests,
-/// which one cargo at a time can do. Real clients, for which one mostly waits, are installed meanwhile. They and the browser look at the clock, so
+/// The same with what is slow and seldom breaks.
+pub fn all_of_it() -> Result<()> {
+    timed("everything, the slow too", || to_the(Extent::Whole).and_then(|()| all(SLOW)))
+}
+
+/// The site is built beside the native steps, in a second lane. The tests in wasm are linted there last: in the profile of the native tests,
+/// which one cargo at a time can use. Real clients, for which one mostly waits, are installed meanwhile. They and the browser look at the clock, so
 /// they have the machine to themselves.
 fn to_the(extent: Extent) -> Result<()> {
-    timed("everything", || {
-        setup::wasm_target()?;
-        let builds = || {
-            setup::browser()?;
-            setup::node_packages()?;
-            site::tools(Profile::Release)?;
-            site::linted_wasm()?;
-            all(WASM_TESTS)
-        };
-        parallel(vec![Box::new(|| all(NATIVE)), Box::new(builds), Box::new(clients::install)])?;
-        clients::run_suites()?;
-        run_end_to_end(&site::assemble(Profile::Release, Effort::Little)?, extent, &[])
-    })
+    setup::wasm_target()?;
+    let page = || {
+        setup::browser()?;
+        setup::node_packages()?;
+        site::tools(Profile::Release)?;
+        site::linted_wasm()?;
+        site::assemble(Profile::Release, Effort::Little)?;
+        all(PAGE_LINTS)
+    };
+    parallel(vec![Box::new(native), Box::new(page), Box::new(clients::install)])?;
+    clients::run_suites()?;
+    run_end_to_end(&site::dist(), extent, &[])
 }
 
 /// The JavaScript outside tests is held to the types in its comments.
@@ -97,8 +125,8 @@ fn types() -> Result<()> {
 
 /// The steps that need no browser.
 pub fn native() -> Result<()> {
-    setup::wasm_target()?;
-    all(NATIVE)
+    all(NATIVE_BUILD)?;
+    parallel(vec![Box::new(|| all(NATIVE_TESTS)), Box::new(|| all(RUNS))])
 }
 
 /// The browser tests of the root package; `options` are for cargo.
@@ -130,19 +158,14 @@ fn all(steps: &[Step]) -> Result<()> {
 /// is more than building them takes longer. For size and in one unit that is done soonest.
 const ENGINE: [&str; 6] = ["broker", "controller", "fact", "log", "records", "world"];
 
-/// Everything native is built first, what is only linted too.
-fn native_tests() -> Result<()> {
-    let tests = |args: &[&str]| {
-        let mut command = cargo(&["test", "--quiet", "--locked", "--workspace", "--exclude", "tools"]);
-        let optimized = ENGINE.iter().flat_map(|name| {
-            ["opt-level='s'", "codegen-units=1"]
-                .map(|choice| format!("--config=profile.dev.package.ottla-{name}.{choice}"))
-        });
-        lint::on_the_way(command.args(optimized)).args(args);
-        command
-    };
-    run("native build, linted", &mut tests(&["--no-run", "--all-targets"]))?;
-    run("native tests", &mut tests(&["--lib", "--bins", "--tests"]))
+/// `cargo test` for all that is native, linted on the way.
+fn native_tests(args: &[&str]) -> Command {
+    let mut command = cargo(&["test", "--quiet", "--locked", "--workspace", "--exclude", "tools"]);
+    let optimized = ENGINE.iter().flat_map(|name| {
+        ["opt-level='s'", "codegen-units=1"].map(|choice| format!("--config=profile.dev.package.ottla-{name}.{choice}"))
+    });
+    lint::on_the_way(command.args(optimized)).args(args);
+    command
 }
 
 /// Has a visitor's first minutes played, and writes the lists of what the page's programs do without meanwhile.
@@ -161,11 +184,9 @@ fn packing_tests() -> Result<()> {
     run("packing tests", command.args(["--package", "tools", "--bin", "pack", "--bin", "split"]))
 }
 
-/// The same with what is slow and seldom breaks.
-pub fn all_of_it() -> Result<()> {
-    to_the(Extent::Whole)?;
+fn installs() -> Result<()> {
     let mut node = Command::new("node");
-    node.args(["--test", "tests/install"]).env("OTTLA_SITE", root().join("dist")).current_dir(root());
+    node.args(["--test", "tests/install"]).env("OTTLA_SITE", site::dist()).current_dir(root());
     // The long simulation wants an optimized program, and `cargo install` leaves none behind.
     run("installs and the long simulation", node.env("OTTLA_RUNS", "1000"))
 }
@@ -179,15 +200,18 @@ fn ottla(args: &[&str]) -> Result<()> {
     )
 }
 
-fn wasm_tests() -> Result<()> {
-    browser_tests(&[])
+/// The tests that run in wasm, for cargo.
+const IN_WASM: [&str; 7] = ["--locked", "--target", WASM, "--test", "browser_window", "--test", "browser_worker"];
+
+fn wasm_lints() -> Result<()> {
+    run("wasm tests, linted", cargo(&["clippy", "--quiet"]).args(IN_WASM).args(["--", "-D", "warnings"]))
 }
 
 fn browser_tests(options: &[&str]) -> Result<()> {
     let runner = setup::test_runner()?;
-    let mut command =
-        cargo(&["test", "--locked", "--target", WASM, "--test", "browser_window", "--test", "browser_worker"]);
+    let mut command = cargo(&["test"]);
     command
+        .args(IN_WASM)
         .args(options)
         // What tests print is seen only then: the figures of a bench.
         .args(if options.is_empty() { &[][..] } else { &["--", "--nocapture"] })

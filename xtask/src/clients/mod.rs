@@ -87,14 +87,15 @@ pub fn suite(name: &str) -> PathBuf {
     root().join("tests/clients").join(name)
 }
 
-/// Installs and builds what [`run_suites`] needs, and does that.
+/// Installs and builds what [`run_suites`] needs, does that, and takes a lab to a real broker.
 ///
 /// # Errors
 /// Something can't be installed or built, or a capability fails.
 pub fn test() -> Result<()> {
     install()?;
     build_server("dev")?;
-    run_suites()
+    run_suites()?;
+    exported()
 }
 
 fn build_server(profile: &str) -> Result<()> {
@@ -102,7 +103,7 @@ fn build_server(profile: &str) -> Result<()> {
     run("the server", build.args(["--package", "ottla-native", "--bin", "ottla"]))
 }
 
-/// Runs all suites, side by side, and prints who can do what; then takes a lab to a real broker.
+/// Runs all suites, side by side, and prints who can do what.
 ///
 /// # Errors
 /// Something can't be started, or a capability fails.
@@ -113,15 +114,17 @@ pub fn run_suites() -> Result<()> {
         let running: Vec<_> = (0..).zip(CLIENTS).map(start).collect();
         running.into_iter().map(|suite| suite.join().expect("a suite's thread panicked")).collect::<Result<_>>()
     })?;
-    report(&all)?;
-    timed("a lab on a real broker", exported)
+    report(&all)
 }
 
 /// Takes a lab to a real broker and compares.
-fn exported() -> Result<()> {
+///
+/// # Errors
+/// The broker can't be started, or it has something else than the lab.
+pub fn exported() -> Result<()> {
     let mut script = Command::new("timeout");
     script.arg(LIMIT_S).arg(suite("java/export.sh")).arg(target_dir().join("debug/ottla"));
-    run("export.sh", script.env("PATH", path_with_tools()?))
+    run("a lab on a real broker", script.env("PATH", path_with_tools()?))
 }
 
 /// PATH with Kafka's own tools before all else.
