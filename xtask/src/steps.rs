@@ -204,7 +204,7 @@ fn ottla(args: &[&str]) -> Result<()> {
 const IN_WASM: [&str; 7] = ["--locked", "--target", WASM, "--test", "browser_window", "--test", "browser_worker"];
 
 fn wasm_lints() -> Result<()> {
-    run("wasm tests, linted", cargo(&["clippy", "--quiet"]).args(IN_WASM).args(["--", "-D", "warnings"]))
+    run("wasm tests, linted", cargo(&["clippy", "--quiet"]).args(IN_WASM).args(["--no-deps", "--", "-D", "warnings"]))
 }
 
 fn browser_tests(options: &[&str]) -> Result<()> {
