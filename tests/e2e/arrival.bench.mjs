@@ -1,14 +1,14 @@
-// How soon the page is there: from the link to the lesson's text, to a terminal that takes a line, to the first command's answer; and
+// How soon the page is there: from the link to the lesson's text, to a terminal that takes a line, to the answer to the lesson's first command; and
 // what travels for it. On this machine, then as on slow 4G: 1.6 Mbit/s and 150 ms for each answer, by Chromium's own brake, which holds
 // for the worker's requests, too. Prints figures and asserts none. `cargo xtask bench-page` runs it.
 import { after, before, test } from 'node:test';
+import { FIRST_ANSWER, FIRST_LINE } from './first.mjs';
 import { BROWSER, DIST, launch } from './site.mjs';
 import { serve } from './server.mjs';
 
 const RUNS = Number(process.env.RUNS ?? 3);
 const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 };
 const INPUT = '[aria-label="Terminal 1 input"]';
-const COMMAND = 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic first';
 
 let browser;
 before(async () => { browser = await launch({ executablePath: BROWSER }); });
@@ -36,10 +36,10 @@ async function visit(network) {
   await page.goto(site.url, { waitUntil: 'commit' });
   // Looked for in each frame: a locator that has waited a while looks only twice a second.
   await page.waitForFunction((input) => document.querySelector(input), INPUT);
-  await page.locator(INPUT).fill(COMMAND);
+  await page.locator(INPUT).fill(FIRST_LINE);
   const terminal = await now();
   await page.locator(INPUT).press('Enter');
-  await page.waitForFunction(() => document.querySelector('[role=log]').textContent.includes('Created topic first.'));
+  await page.waitForFunction((answer) => document.querySelector('[role=log]').textContent.includes(answer), FIRST_ANSWER);
   const answer = await now();
   const sent = new Map(site.sent); // what is fetched for later does not count
   const text = await page.evaluate(() => new Promise((done) => {

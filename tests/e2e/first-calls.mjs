@@ -3,15 +3,41 @@
 import { writeFile } from 'node:fs/promises';
 import { built, DIST, launch, NARROW, WIDE } from './site.mjs';
 import { serve } from './server.mjs';
-import { sees, type } from './terminal.mjs';
+import { FIRST_ANSWER, FIRST_LINE, firstStep } from './first.mjs';
+import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
 
-/// What people begin with, and its answer.
-const LINE = 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic first --partitions 3';
-const ANSWER = 'Created topic first.';
-/// Where, and how long the engine takes to arrive: meanwhile the line waits.
-const VISITS = [['', 0], ['', 4_000], ['#/sandbox', 0], ['#/sandbox', 4_000]];
+/// So many topics are made in a visit: which functions run depends on where in a command's short life a picture is taken, or the lab is kept.
+const TOPICS = 8;
+
+async function typeFirstLine(page) {
+  await type(page, 1, FIRST_LINE);
+  await sees(page, 1, FIRST_ANSWER);
+}
+
+/// Makes topics as those do who know Kafka, each a little longer after the last.
+async function makeTopics(page) {
+  for (let nth = 0; nth < TOPICS; nth += 1) {
+    await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic topic${nth}${['', ' --partitions 3'][nth % 2]}`);
+    await sees(page, 1, `Created topic topic${nth}.`);
+    await page.waitForTimeout(nth * 130);
+  }
+}
+
+/// At a tenth of the speed a tool lives long enough to be in a picture; at the usual one that is chance.
+async function slowly(page) {
+  await hasBrokers(page);
+  await page.getByRole('combobox', { name: 'Speed of time' }).selectOption('100');
+  await typeFirstLine(page);
+}
+
+/// Where people come, how long the engine takes to arrive (meanwhile a line waits), how long they read, and what they begin with.
+const VISITS = [
+  ['', 0, 0, typeFirstLine], ['', 4_000, 0, typeFirstLine], ['', 0, 2_000, typeFirstLine], ['', 0, 0, firstStep], ['', 4_000, 0, firstStep],
+  ['', 0, 6_000, firstStep], ['', 0, 0, makeTopics], ['', 0, 0, slowly],
+  ['#/sandbox', 0, 2_000, makeTopics], ['#/sandbox', 4_000, 0, typeFirstLine],
+];
 /// A kept lab is written, and time goes on.
-const REST_MS = 10_000;
+const REST_MS = 6_000;
 
 const site = await serve(DIST);
 const browser = await launch();
@@ -31,7 +57,7 @@ async function note(page) {
 }
 
 try {
-  for (const [path, late_ms] of VISITS) {
+  for (const [path, late_ms, reading_ms, begin] of VISITS) {
     const page = await browser.newPage();
     page.setDefaultTimeout(120_000);
     await page.route(`**/${await built('engine_bg.wasm')}`, async (route) => {
@@ -39,8 +65,8 @@ try {
       await route.continue();
     });
     await page.goto(site.url + path);
-    await type(page, 1, LINE);
-    await sees(page, 1, ANSWER);
+    await page.waitForTimeout(reading_ms);
+    await begin(page);
     await page.setViewportSize(NARROW);
     await page.waitForTimeout(REST_MS);
     await page.setViewportSize(WIDE);

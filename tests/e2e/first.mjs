@@ -1,15 +1,28 @@
 // The first lesson by its buttons alone.
-import { hasBrokers, sees, topic } from './terminal.mjs';
+import { SERVER, hasBrokers, sees, topic } from './terminal.mjs';
+
+/// What the page asks a visitor to type first, and its answer.
+export const FIRST_LINE = `kafka-topics.sh ${SERVER} --create --topic greetings --partitions 1 --replication-factor 3`;
+export const FIRST_ANSWER = 'Created topic greetings.';
+
+const pane = (page) => page.getByRole('region', { name: 'Lesson', exact: true });
+
+/// Does its first step, and opens the second.
+export async function firstStep(page) {
+  const press = (name) => pane(page).getByRole('button', { name }).click();
+  await press(`Run in terminal 1: ${FIRST_LINE}`);
+  await sees(page, 1, FIRST_ANSWER);
+  await press('Next: Write into it');
+  await pane(page).getByRole('button', { name: /^Run in terminal 1: kafka-console-producer.sh/ }).waitFor();
+}
 
 /// Goes through it until every goal is reached; gives the lesson's pane. `look` is called where there is something to see.
 export async function firstLesson(page, look = async () => {}) {
-  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  const lesson = pane(page);
   const press = (name) => lesson.getByRole('button', { name }).click();
   await hasBrokers(page);
   await look('start');
-  await press(/^Run in terminal 1: kafka-topics.sh/);
-  await sees(page, 1, 'Created topic greetings.');
-  await press('Next: Write into it');
+  await firstStep(page);
   await press(/^Run in terminal 1: kafka-console-producer.sh/);
   for (const line of ['hello', 'how are you', 'goodbye']) await press(`Type in terminal 1: ${line}`);
   // What was typed is seen in the log, and then the lesson speaks of it.

@@ -1,6 +1,7 @@
 // The module of each program travels in two parts (`tools/src/split`): what wants the second before it has come waits for it, and then goes on.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { firstStep } from './first.mjs';
 import { WHOLE, built, open, useSite } from './site.mjs';
 import { SERVER, sees, type } from './terminal.mjs';
 
@@ -25,11 +26,10 @@ test('commands are answered while a part of the engine is late', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-// Any change can make the first minute call what the lists put off; on a slow line the first answer then takes twice as long.
-test('the first answer needs no second part, or else `cargo xtask first-calls` is due', { skip: !WHOLE }, async (t) => {
+// Any change can make it call what the lists put off; on a slow line the first answer then takes three times as long.
+test('the first step needs no second part, or else `cargo xtask first-calls` is due', { skip: !WHOLE }, async (t) => {
   const { page } = await open(t, { prepare: (page) => page.route('**/*_later-*.wasm', () => {}) });
-  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic first`);
-  await sees(page, 1, 'Created topic first.');
+  await firstStep(page);
 });
 
 test('a dialog opens while a part of the window is late', async (t) => {
