@@ -22,6 +22,8 @@ mod requests;
 mod rules;
 #[path = "sessions.rs"]
 mod sessions;
+#[path = "settings_in_zookeeper.rs"]
+mod settings_in_zookeeper;
 #[path = "throttle.rs"]
 mod throttle;
 #[path = "transactions.rs"]

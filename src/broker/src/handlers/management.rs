@@ -1,8 +1,8 @@
 //! Quotas, users' credentials, and names of what has settings. Serves admin clients; invariant: all is read from this broker's copy of the
-//! metadata.
+//! metadata; beside ZooKeeper, quotas from there.
 
 use crate::{connections::RequestId, node::Broker};
-use ottla_controller::image::{ConfigResource, quota_entity_hash};
+use ottla_controller::image::{ConfigResource, MetadataImage, quota_entity_hash};
 use ottla_wire::{
     ErrorCode, ResponseKind, StrBytes,
     java::{self, order_by_hash, string_hash},
@@ -29,6 +29,7 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
+        image: &MetadataImage,
         request: &DescribeClientQuotasRequest,
     ) {
         if let Err((error, text)) = check(&request.components) {
@@ -46,7 +47,7 @@ impl Broker {
         let value = |(key, bits): (&String, &u64)| {
             ValueData::default().with_key(str_bytes(key)).with_value(f64::from_bits(*bits))
         };
-        let mut found: Vec<_> = self.image.quotas().iter().collect();
+        let mut found: Vec<_> = image.quotas().iter().collect();
         order_by_hash(&mut found, |(entity, _)| quota_entity_hash(entity), 16);
         let entries = found.into_iter().filter(|(entity, _)| fits(entity)).map(|(entity, quotas)| {
             let entry = EntryData::default().with_entity(entity.iter().map(part).collect());

@@ -1,5 +1,5 @@
 //! What a broker answers (`KafkaApis`): one file a concern. Serves the node; invariant: an answer is decided from this broker's
-//! own state, its copy of the metadata, or by the controller it forwards to.
+//! own state, its copy of the metadata, what it reads in ZooKeeper, or by the controller it forwards to.
 
 mod alter_configs;
 mod cluster;
@@ -29,7 +29,10 @@ pub(crate) use share::{Said, ShareRequest};
 pub(crate) use transactions::{DelayedMarkers, Transactions};
 
 use crate::{connections::RequestId, node::Broker};
-use ottla_controller::answers::{NodeConfigs, has_unknown_kind, refusal};
+use ottla_controller::{
+    MetadataImage,
+    answers::{NodeConfigs, has_unknown_kind, refusal},
+};
 use ottla_wire::{Request, RequestKind, ResponseKind, messages::DescribeConfigsRequest};
 use ottla_world::Context;
 
@@ -56,7 +59,12 @@ impl Broker {
             RequestKind::DeleteRecords(body) => self.delete_records(cx, id, &body),
             RequestKind::DescribeLogDirs(body) => self.describe_log_dirs(cx, id, &body),
             RequestKind::AlterReplicaLogDirs(body) => self.alter_replica_log_dirs(cx, id, &body),
-            RequestKind::DescribeConfigs(body) => self.describe_configs(cx, id, &body),
+            RequestKind::DescribeConfigs(_) | RequestKind::DescribeClientQuotas(_)
+                if self.observer.zookeeper().is_some() =>
+            {
+                self.read_settings_for(cx, id, request.body);
+            }
+            RequestKind::DescribeConfigs(body) => self.describe_configs(cx, id, &self.image.clone(), &body),
             RequestKind::ListPartitionReassignments(_)
             | RequestKind::CreateTopics(_)
             | RequestKind::DeleteTopics(_)
@@ -75,7 +83,7 @@ impl Broker {
             // Only brokers beside ZooKeeper speak this version.
             RequestKind::OffsetCommit(body) if version == 0 => self.commit_in_zookeeper(cx, id, body),
             RequestKind::OffsetFetch(body) if version == 0 => self.fetch_from_zookeeper(cx, id, body),
-            RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, id, &body),
+            RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, id, &self.image.clone(), &body),
             RequestKind::DescribeUserScramCredentials(body) => self.describe_credentials(cx, id, &body),
             RequestKind::ListConfigResources(body) => self.list_config_resources(cx, id, version, &body),
             RequestKind::AddPartitionsToTxn(body) => self.add_partitions_to_txn(cx, id, version, body),
@@ -98,9 +106,15 @@ impl Broker {
         }
     }
 
-    fn describe_configs(&mut self, cx: &mut Context<'_>, id: RequestId, request: &DescribeConfigsRequest) {
+    pub(crate) fn describe_configs(
+        &mut self,
+        cx: &mut Context<'_>,
+        id: RequestId,
+        image: &MetadataImage,
+        request: &DescribeConfigsRequest,
+    ) {
         let (node_id, given) = (self.config.node_id, self.config.given());
-        let told = NodeConfigs { node_id, given, image: &self.image, loggers: &self.loggers };
+        let told = NodeConfigs { node_id, given, image, loggers: &self.loggers };
         let response = told.describe_in(self.config.version, request);
         self.respond(cx, id, response.into());
     }

@@ -1,12 +1,12 @@
-//! Clients that want topics or settings changed (`ZkAdminManager`): a broker decides by its own image and writes to ZooKeeper; the controller
-//! sees it there and does the rest.
+//! Clients that want topics or settings changed (`ZkAdminManager`): a broker decides by its own image, with settings as it has just read them, and writes to
+//! ZooKeeper; the controller sees it there and does the rest.
 //!
 //! Serves clients. Invariant: who asked for a topic is answered when this broker knows of its leaders, or when his patience is over.
 
 use super::{Errand, office::Wish, offsets, placement, upward::Upwards, words, written};
 use crate::{connections::RequestId, handlers::failure, node::Broker};
 use ottla_controller::{
-    ControllerConfig, MetadataRecord,
+    ControllerConfig, MetadataImage, MetadataRecord,
     controller::{ApiError, Controller, ControllerResult},
     error_response,
     image::ConfigResource,
@@ -15,6 +15,7 @@ use ottla_controller::{
 use ottla_wire::{ApiKey, ErrorCode, Request, RequestKind, ResponseKind, messages::AlterPartitionResponse};
 use ottla_world::{ConnectionId, Context, Time};
 use ottla_zookeeper::{Answer, CreateMode, Request as Question, ZkError, parent_of};
+use std::sync::Arc;
 
 /// Where the answer to a broker goes: connection, version and correlation id; and whether it wants to stop.
 pub(super) type To = ((ConnectionId, i16, i32), bool);
@@ -54,7 +55,10 @@ impl Broker {
             body,
             RequestKind::IncrementalAlterConfigs(_) | RequestKind::AlterConfigs(_) | RequestKind::AlterClientQuotas(_)
         );
-        if !is_settings && !self.is_controller() {
+        if is_settings {
+            return self.read_settings_for(cx, id, body);
+        }
+        if !self.is_controller() {
             let error = ApiError::from(ErrorCode::NotController);
             return match error_response(&body, &error) {
                 Some(response) => self.respond(cx, id, response),
@@ -68,14 +72,20 @@ impl Broker {
             | RequestKind::ListPartitionReassignments(_) => {
                 self.wish(Asker::Client(id), Wish::Kafka(Box::new(body)));
             }
-            body => self.change_cluster(cx, Some(id), body),
+            body => self.change_cluster(cx, Some(id), &self.image.clone(), body),
         }
     }
 
     /// Decides on topics or settings, and writes what comes of it.
-    pub(crate) fn change_cluster(&mut self, cx: &mut Context<'_>, asker: Option<RequestId>, mut body: RequestKind) {
+    pub(super) fn change_cluster(
+        &mut self,
+        cx: &mut Context<'_>,
+        asker: Option<RequestId>,
+        image: &Arc<MetadataImage>,
+        mut body: RequestKind,
+    ) {
         if let RequestKind::CreatePartitions(request) = &mut body {
-            placement::assign(&self.image, request);
+            placement::assign(image, request);
         }
         let config = ControllerConfig {
             node_id: self.config.node_id,
@@ -84,7 +94,7 @@ impl Broker {
             log_dir: self.config.log_dir.clone(),
             settings: self.config.settings.clone(),
         };
-        let controller = Controller::new(&config, self.image.clone(), cx.now()).of(self.config.version);
+        let controller = Controller::new(&config, image.clone(), cx.now()).of(self.config.version);
         let ControllerResult { records, mut response } = match &body {
             RequestKind::CreateTopics(r) => controller.create_topics(cx.rng(), r).map(ResponseKind::CreateTopics),
             RequestKind::DeleteTopics(r) => controller.delete_topics(r).map(ResponseKind::DeleteTopics),
@@ -102,14 +112,14 @@ impl Broker {
             }
         };
         let default_factor = self.config.int("default.replication.factor");
-        words::put(self.config.version, &self.image, default_factor, &body, &mut response);
+        words::put(self.config.version, image, default_factor, &body, &mut response);
         let is_topics = matches!(
             body,
             RequestKind::CreateTopics(_) | RequestKind::DeleteTopics(_) | RequestKind::CreatePartitions(_)
         );
         let writes = match is_topics {
-            true => administered(&self.image, &records),
-            false => config_writes(&self.image, &records, &altered(&body, &response)),
+            true => administered(image, &records),
+            false => config_writes(image, &records, &altered(&body, &response)),
         };
         let patience_ms = match &body {
             RequestKind::CreateTopics(r) => r.timeout_ms,

@@ -6,6 +6,7 @@
 //!
 //! * `register`: the broker's own node, and who is controller.
 //! * `news`: what the controller says, and settings, as records for the image.
+//! * `reading`: settings and quotas, as ZooKeeper has them when a client asks.
 //! * `office`: the controller; `plan` decides, `mirror` is what it read, `channels` are how it tells.
 //! * `admin`: clients that want topics or settings changed, with `placement` of more partitions and `words` for refusals; `offsets`: those of groups that keep them here; `upward`: what a broker asks of its controller.
 
@@ -17,11 +18,12 @@ mod office;
 mod offsets;
 mod placement;
 mod plan;
+mod reading;
 mod register;
 mod upward;
 mod words;
 
-use crate::{BrokerConfig, node::Broker, source::MetadataSource};
+use crate::{BrokerConfig, connections, node::Broker, source::MetadataSource};
 use admin::Task;
 use bytes::Bytes;
 use channels::Channels;
@@ -33,6 +35,7 @@ use ottla_world::{Context, Input, Time};
 use ottla_zookeeper::{
     Answer, ConnectString, CreateMode, Request, RequestId, Session, SessionEvent, WatchedEvent, ZkError,
 };
+use reading::Reading;
 use std::{
     collections::{BTreeMap, VecDeque},
     sync::Arc,
@@ -68,6 +71,8 @@ enum Errand {
     Decided,
     /// What a client's request writes.
     Administered(u64),
+    /// What a client's request reads first.
+    Read(connections::RequestId),
 }
 
 /// A broker's side towards ZooKeeper and the controller.
@@ -98,6 +103,7 @@ pub(crate) struct BesideZooKeeper {
     upward: Upward,
     tasks: BTreeMap<u64, Task>,
     next_task: u64,
+    readings: BTreeMap<connections::RequestId, Reading>,
     /// Topics that this broker makes because somebody wants to use them.
     wanted: Vec<RequestKind>,
 }
@@ -129,6 +135,7 @@ impl BesideZooKeeper {
             upward: Upward::new(config),
             tasks: BTreeMap::new(),
             next_task: 0,
+            readings: BTreeMap::new(),
             wanted: Vec::new(),
         };
         beside.begin(config);
@@ -225,7 +232,7 @@ impl Broker {
         self.tend_office(cx);
         self.tend_upward(cx);
         let wanted = self.beside().map(|beside| std::mem::take(&mut beside.wanted)).unwrap_or_default();
-        wanted.into_iter().for_each(|request| self.change_cluster(cx, None, request));
+        wanted.into_iter().for_each(|request| self.change_cluster(cx, None, &self.image.clone(), request));
         self.tend_tasks(cx);
         let Some(beside) = self.beside() else { return };
         let events = beside.session.poll(cx);
@@ -286,6 +293,7 @@ impl Broker {
                 self.office_answered(cx, errand, request, answer);
             }
             Errand::Administered(task) => self.task_answered(cx, task, request, answer),
+            Errand::Read(asker) => self.reading_answered(cx, asker, request, answer),
         }
     }
 

@@ -63,6 +63,7 @@ impl Broker {
         beside.begin(&self.config);
         self.register_beside(cx);
         self.fail_tasks(cx);
+        self.read_again(cx);
     }
 
     pub(super) fn registration_answered(
