@@ -42,6 +42,21 @@ func equal(found, wanted any) {
 	}
 }
 
+// soon repeats what fails: brokers hear of a change one after the other, and the client asks any of them.
+func soon(attempt func()) {
+	fails := func() (failed bool) {
+		defer func() { failed = recover() != nil }()
+		attempt()
+		return false
+	}
+	for end := time.Now().Add(limit); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
+		if !fails() {
+			return
+		}
+	}
+	attempt()
+}
+
 func within() context.Context {
 	ctx, cancel := context.WithTimeout(context.Background(), limit)
 	context.AfterFunc(ctx, cancel)
@@ -197,16 +212,22 @@ func (s *suite) commit() {
 
 func (s *suite) administer() {
 	topic := s.create("go-admin", 2)
-	details, err := s.admin.ListTopics(within(), topic)
-	must(err)
-	equal(details[topic].Partitions.NumReplicas(), 3)
+	soon(func() {
+		details, err := s.admin.ListTopics(within(), topic)
+		must(err)
+		equal(details[topic].Partitions.NumReplicas(), 3)
+	})
 	value := "1234"
-	changed, err := s.admin.AlterTopicConfigs(within(), []kadm.AlterConfig{{Name: "retention.ms", Value: &value}}, topic)
-	must(errors.Join(err, changed[0].Err))
-	configs, err := s.admin.DescribeTopicConfigs(within(), topic)
-	must(err)
-	found := slices.IndexFunc(configs[0].Configs, func(c kadm.Config) bool { return c.Key == "retention.ms" })
-	equal(configs[0].Configs[found].MaybeValue(), value)
+	soon(func() {
+		changed, err := s.admin.AlterTopicConfigs(within(), []kadm.AlterConfig{{Name: "retention.ms", Value: &value}}, topic)
+		must(errors.Join(err, changed[0].Err))
+	})
+	soon(func() {
+		configs, err := s.admin.DescribeTopicConfigs(within(), topic)
+		must(errors.Join(err, configs[0].Err))
+		found := slices.IndexFunc(configs[0].Configs, func(c kadm.Config) bool { return c.Key == "retention.ms" })
+		equal(configs[0].Configs[found].MaybeValue(), value)
+	})
 	deleted, err := s.admin.DeleteTopics(within(), topic)
 	must(errors.Join(err, deleted[topic].Err))
 }

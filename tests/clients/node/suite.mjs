@@ -12,7 +12,7 @@ const admin = kafka.admin();
 await admin.connect();
 
 async function create(topic, numPartitions = 1) {
-  await admin.createTopics({ topics: [{ topic, numPartitions, replicationFactor: 3 }], waitForLeaders: true });
+  await soon(() => admin.createTopics({ topics: [{ topic, numPartitions, replicationFactor: 3 }], waitForLeaders: true }));
   return topic;
 }
 
@@ -26,6 +26,17 @@ async function produce(topic, values, { partition = 0, compression, ...options }
 async function until(what, condition) {
   for (const end = Date.now() + LIMIT_MS; !condition(); await sleep(50)) {
     assert.ok(Date.now() < end, `not in time: ${what()}`);
+  }
+}
+
+/// Repeats what fails: brokers hear of a change one after the other, and the client asks any of them.
+async function soon(attempt) {
+  for (const end = Date.now() + LIMIT_MS; ; await sleep(50)) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (Date.now() > end) throw error;
+    }
   }
 }
 
@@ -115,14 +126,13 @@ const capabilities = {
   },
   async admin() {
     const topic = await create("js-admin", 2);
-    const { topics } = await admin.fetchTopicMetadata({ topics: [topic] });
+    const { topics } = await soon(() => admin.fetchTopicMetadata({ topics: [topic] }));
     assert.deepEqual(topics[0].partitions.map((partition) => partition.replicas.length), [3, 3]);
     const resource = { type: ConfigResourceTypes.TOPIC, name: topic };
-    const described = await admin.describeConfigs({ resources: [{ ...resource, configNames: ["retention.ms"] }] });
+    const described = await soon(() => admin.describeConfigs({ resources: [{ ...resource, configNames: ["retention.ms"] }] }));
     assert.equal(described.resources[0].configEntries[0].configValue, "604800000");
     await admin.deleteTopics({ topics: [topic] });
-    await sleep(500);
-    assert.ok(!(await admin.listTopics()).includes(topic));
+    await soon(async () => assert.ok(!(await admin.listTopics()).includes(topic)));
   },
   async "broker dies"() {
     const topic = await create("js-dies");

@@ -52,6 +52,18 @@ def check(found, wanted):
     assert found == wanted, f"{found!r} instead of {wanted!r}"
 
 
+def soon(ask, wanted):
+    """Asks until it is so: brokers hear of a change one after the other, and the client asks any of them."""
+    end = time.time() + LIMIT_S
+    while True:
+        try:
+            return check(ask(), wanted)
+        except (AssertionError, KafkaException):
+            if time.time() > end:
+                raise
+            time.sleep(0.05)
+
+
 def metadata():
     found = admin.list_topics(timeout=LIMIT_S)
     check(sorted(found.brokers), [1, 2, 3])
@@ -133,15 +145,13 @@ def configs_of(topic):
 
 def administer():
     topic = create("py-admin", 2)
-    described = admin.list_topics(topic, timeout=LIMIT_S).topics[topic]
-    check([len(p.replicas) for p in described.partitions.values()], [3, 3])
+    soon(lambda: [len(p.replicas) for p in admin.list_topics(topic, timeout=LIMIT_S).topics[topic].partitions.values()], [3, 3])
     entry = ConfigEntry("retention.ms", "1234", incremental_operation=AlterConfigOpType.SET)
     change = ConfigResource(ResourceType.TOPIC, topic, incremental_configs=[entry])
     admin.incremental_alter_configs([change])[change].result(LIMIT_S)
-    check(configs_of(topic)["retention.ms"].value, "1234")
+    soon(lambda: configs_of(topic)["retention.ms"].value, "1234")
     admin.delete_topics([topic])[topic].result(LIMIT_S)
-    time.sleep(0.5)
-    check(topic in admin.list_topics(timeout=LIMIT_S).topics, False)
+    soon(lambda: topic in admin.list_topics(timeout=LIMIT_S).topics, False)
 
 
 def broker_dies():
