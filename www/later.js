@@ -1,4 +1,4 @@
-// The second part of a program's module: all that the first minutes do without. It follows when the first part runs; what wants it earlier
+// The second part of a program's module: all that a visitor's first step does without. It follows when the first part runs; what wants it earlier
 // waits for it, since a call into the program can't be answered later.
 
 import { compile } from './program.js';

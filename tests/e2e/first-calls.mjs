@@ -1,4 +1,4 @@
-// Writes the lists of functions that the first minutes of a visit do without, one for each program of the page: `cargo xtask first-calls` lets it play
+// Writes the lists of functions that a visitor's first step does without, one for each program of the page: `cargo xtask first-calls` lets it play
 // a site whose programs note what is called. Its arguments are names of programs, each before its list's file.
 import { writeFile } from 'node:fs/promises';
 import { built, DIST, launch, NARROW, WIDE } from './site.mjs';
@@ -84,7 +84,7 @@ try {
 for (const [name, functions] of called) {
   const later = [...functions.keys()].filter((digits) => !functions.get(digits)).sort();
   if (later.length === 0) throw new Error(`the ${name} of this site notes no calls`);
-  const lines = [`# Functions of the ${name} that the first minutes of a visit do without, by the digits of \`tools/src/split/name.rs\`.`, '# `cargo xtask first-calls` writes this list.'];
+  const lines = [`# Functions of the ${name} that a visitor's first step does without, by the digits of \`tools/src/split/name.rs\`.`, '# `cargo xtask first-calls` writes this list.'];
   for (let at = 0; at < later.length; at += 16) lines.push(later.slice(at, at + 16).join(' '));
   await writeFile(lists.get(name), `${lines.join('\n')}\n`);
   console.log(`${name}: ${later.length} of ${functions.size} functions can come later`);

@@ -6,40 +6,39 @@ export const FIRST_LINE = `kafka-topics.sh ${SERVER} --create --topic greetings 
 export const FIRST_ANSWER = 'Created topic greetings.';
 
 const pane = (page) => page.getByRole('region', { name: 'Lesson', exact: true });
+const press = (page, name) => pane(page).getByRole('button', { name }).click();
 
 /// Does its first step, and opens the second.
 export async function firstStep(page) {
-  const press = (name) => pane(page).getByRole('button', { name }).click();
-  await press(`Run in terminal 1: ${FIRST_LINE}`);
+  await press(page, `Run in terminal 1: ${FIRST_LINE}`);
   await sees(page, 1, FIRST_ANSWER);
-  await press('Next: Write into it');
+  await press(page, 'Next: Write into it');
   await pane(page).getByRole('button', { name: /^Run in terminal 1: kafka-console-producer.sh/ }).waitFor();
 }
 
 /// Goes through it until every goal is reached; gives the lesson's pane. `look` is called where there is something to see.
 export async function firstLesson(page, look = async () => {}) {
   const lesson = pane(page);
-  const press = (name) => lesson.getByRole('button', { name }).click();
   await hasBrokers(page);
   await look('start');
   await firstStep(page);
-  await press(/^Run in terminal 1: kafka-console-producer.sh/);
-  for (const line of ['hello', 'how are you', 'goodbye']) await press(`Type in terminal 1: ${line}`);
+  await press(page, /^Run in terminal 1: kafka-console-producer.sh/);
+  for (const line of ['hello', 'how are you', 'goodbye']) await press(page, `Type in terminal 1: ${line}`);
   // What was typed is seen in the log, and then the lesson speaks of it.
   await topic(page, 'greetings').getByRole('button', { name: 'goodbye' }).waitFor();
   await lesson.getByText('Each line went to the end of the log').waitFor();
-  await press('Next: A question');
-  await press('Nothing, until something new is sent');
+  await press(page, 'Next: A question');
+  await press(page, 'Nothing, until something new is sent');
   await lesson.getByText('As you said.').waitFor();
-  await press('Next: Two readers');
-  await press(/^Run in terminal 2: kafka-console-consumer.sh/);
-  await press(/^Run in terminal 3: kafka-console-consumer.sh .*--from-beginning/);
+  await press(page, 'Next: Two readers');
+  await press(page, /^Run in terminal 2: kafka-console-consumer.sh/);
+  await press(page, /^Run in terminal 3: kafka-console-consumer.sh .*--from-beginning/);
   await sees(page, 3, /^goodbye$/m);
   await look('middle');
-  await press('Next: All at once');
-  await press('Type in terminal 1: still there?');
+  await press(page, 'Next: All at once');
+  await press(page, 'Type in terminal 1: still there?');
   await sees(page, 2, 'still there?');
-  await press('Finish');
+  await press(page, 'Finish');
   await lesson.getByText('All goals are reached.').waitFor();
   return lesson;
 }

@@ -28,7 +28,7 @@ cargo xtask test-native    formatting, lints and the native tests
 cargo xtask test-wasm      the root package, in headless Chromium
 cargo xtask bench-wasm     the same as optimized as the page, with figures of speed
 cargo xtask bench-page     how soon the page is there, here and on slow 4G, and what travels; --load: how it feels under load
-cargo xtask first-calls    note anew what the engine needs first: the rest of it travels later
+cargo xtask first-calls    note anew what the first step of a visit needs: the rest of the page travels later
 cargo xtask test-e2e       the built site, in headless Chromium, by Playwright; --quick: as serve builds it; FILES: those only
 cargo xtask tidy           the rules of the house: sizes, docs, directions between crates
 cargo xtask setup          only install what is missing

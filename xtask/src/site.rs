@@ -141,7 +141,7 @@ fn bound(profile: Profile, bin: &str) -> Result<PathBuf> {
     Ok(dir)
 }
 
-/// The functions of a program that the first minutes of a visit do without.
+/// The functions of a program that a visitor's first step does without.
 fn later_list(bin: &str) -> PathBuf {
     root().join(if bin == ENGINE { "src/worker/later.txt" } else { "src/window/later.txt" })
 }

@@ -168,7 +168,7 @@ fn native_tests(args: &[&str]) -> Command {
     command
 }
 
-/// Has a visitor's first minutes played, and writes the lists of what the page's programs do without meanwhile.
+/// Has a visitor's first step played, and writes the lists of what the page's programs do without meanwhile.
 pub fn first_calls() -> Result<()> {
     setup::browser()?;
     setup::node_packages()?;

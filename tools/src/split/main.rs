@@ -1,4 +1,4 @@
-//! `split FILE.wasm REST.wasm LATER.txt` divides a program's module: functions that the first minutes of a visit do without become a module of
+//! `split FILE.wasm REST.wasm LATER.txt` divides a program's module: functions that a visitor's first step does without become a module of
 //! their own, which follows while people read. `split --mark FILE.wasm` lets a module note what is called, for that list.
 //!
 //! Serves `cargo xtask build` and `cargo xtask first-calls`. A function that the list does not know stays in the first module.
