@@ -105,6 +105,10 @@ fn to_the(extent: Extent) -> Result<()> {
         setup::node_packages()?;
         site::tools(Profile::Release)?;
         site::linted_wasm()?;
+        if extent == Extent::Whole {
+            // Clippy optimizes otherwise than rustc, and the lists of what travels later are for the functions that are published.
+            site::wasm(Profile::Release)?;
+        }
         site::assemble(Profile::Release, Effort::Little)?;
         all(PAGE_LINTS)
     };
