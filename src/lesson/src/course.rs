@@ -55,4 +55,19 @@ mod tests {
             assert!(lesson.needs.iter().all(|n| lesson_text(n).is_some()), "{id} needs a lesson that is not there");
         }
     }
+
+    #[test]
+    fn a_path_has_each_lesson_after_the_lessons_it_needs() {
+        let paths = ottla_prose::paths();
+        for path in paths {
+            let earlier = paths.iter().filter(|other| Some(other.id) == path.after);
+            let mut taken: Vec<&str> = earlier.flat_map(ottla_prose::LearningPath::ids).collect();
+            for id in path.ids() {
+                for needed in Lesson::by_id(id).unwrap().needs {
+                    assert!(taken.contains(&needed.as_str()), "path {}: {id} needs {needed}", path.id);
+                }
+                taken.push(id);
+            }
+        }
+    }
 }

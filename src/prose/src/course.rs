@@ -1,95 +1,49 @@
-//! The course: which lessons there are, in which order. Serves the lesson picker and the check; invariant: every file under
-//! `lessons/` stands here (`cargo xtask tidy` compares).
+//! The chapters and learning paths of the course, compiled from `lessons/course.toml` by `build.rs`.
 
 /// A chapter and its lessons.
 #[derive(Clone, Debug)]
 pub struct Chapter {
-    /// Its number and title.
+    /// Its number and name, such as "3 Brokers".
     pub title: &'static str,
-    /// The ids of its lessons.
+    /// Its name, such as "Brokers".
+    pub name: &'static str,
     lessons: &'static [&'static str],
 }
 
-const COURSE: &[Chapter] = &[
-    Chapter { title: "1 Start", lessons: &["first-records", "log-between", "streams-of-life"] },
-    Chapter {
-        title: "2 Topics and logs",
-        lessons: &["partitions", "offsets", "order", "immutable", "segments", "retention", "compaction", "timestamps"],
-    },
-    Chapter {
-        title: "3 Brokers",
-        lessons: &[
-            "bootstrap",
-            "placement",
-            "replicas",
-            "high-watermark",
-            "isr",
-            "broker-dies",
-            "broker-returns",
-            "min-isr",
-            "unclean",
-            "controllers",
-            "reassign",
-            "start-by-hand",
-        ],
-    },
-    Chapter {
-        title: "4 Producers",
-        lessons: &[
-            "keys",
-            "more-partitions",
-            "acks",
-            "retries",
-            "idempotence",
-            "batching",
-            "compression",
-            "back-pressure",
-            "auto-create",
-        ],
-    },
-    Chapter {
-        title: "5 Consumers",
-        lessons: &[
-            "poll",
-            "groups",
-            "committed",
-            "reset-policy",
-            "lag",
-            "rebalance",
-            "assignors",
-            "heartbeats",
-            "slow-poll",
-            "static-members",
-            "new-protocol",
-            "replay",
-            "commits",
-        ],
-    },
-    Chapter {
-        title: "6 Delivery",
-        lessons: &[
-            "at-most-once",
-            "at-least-once",
-            "idempotent-consumer",
-            "transactions",
-            "isolation",
-            "fencing",
-            "queues",
-        ],
-    },
-    Chapter {
-        title: "7 Pipelines and operation",
-        lessons: &["tweets", "filter-stream", "dead-letters", "kcat", "on-call-1", "on-call-2", "on-call-3"],
-    },
-    Chapter { title: "8 Older clusters", lessons: &["zookeeper", "start-zookeeper-by-hand", "old-tutorials"] },
-];
+/// A selection of lessons in a recommended order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LearningPath {
+    /// Its id in `lessons/course.toml`.
+    pub id: &'static str,
+    /// Its title.
+    pub title: &'static str,
+    /// What it teaches.
+    pub description: &'static str,
+    /// The id of the path to take first.
+    pub after: Option<&'static str>,
+    lessons: &'static [&'static str],
+}
+
+include!(concat!(env!("OUT_DIR"), "/course.rs"));
 
 /// The chapters in order.
 pub fn course() -> &'static [Chapter] {
-    COURSE
+    CHAPTERS
+}
+
+/// The learning paths in order.
+pub fn paths() -> &'static [LearningPath] {
+    PATHS
 }
 
 impl Chapter {
+    /// The ids of its lessons, in order.
+    pub fn ids(&self) -> impl Iterator<Item = &'static str> {
+        self.lessons.iter().copied()
+    }
+}
+
+impl LearningPath {
     /// The ids of its lessons, in order.
     pub fn ids(&self) -> impl Iterator<Item = &'static str> {
         self.lessons.iter().copied()

@@ -12,7 +12,7 @@ mod scene;
 
 pub use block::{Block, Given, StepHead};
 pub use body::blocks;
-pub use course::{Chapter, course};
+pub use course::{Chapter, LearningPath, course, paths};
 pub use deed::{does, tool};
 pub use prose::{Prose, halves};
 pub use scene::{MARKS, Mark, PLACES, Place, PlaceError, Scene, Show};
