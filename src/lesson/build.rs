@@ -5,6 +5,7 @@ use ottla_prose::{Block, Chapter, blocks, course, halves};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
+    ottla_catalog::generate("lesson");
     let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo says where"));
     let lessons = folder("CARGO_MANIFEST_DIR").join("../../lessons");
     println!("cargo::rerun-if-changed=build.rs");

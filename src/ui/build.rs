@@ -5,6 +5,7 @@ use ottla_prose::{Chapter, Prose, course};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
+    ottla_catalog::generate("ui");
     let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo says where"));
     let (lessons, out) = (folder("CARGO_MANIFEST_DIR").join("../../lessons"), folder("OUT_DIR"));
     let site = env::var_os("OTTLA_TEXTS").map_or_else(|| out.join("site"), PathBuf::from);

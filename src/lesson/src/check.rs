@@ -2,7 +2,7 @@
 //! wrong ways lose, every hint can be had, and every command in its prose runs.
 //! Serves `ottla lesson check`; invariant: it does only what a learner could do.
 
-use crate::{Block, Lesson, Patience, Session, Step, WaitsFor, lint::lint, walk::Walker};
+use crate::{Block, Lesson, Patience, Session, Step, Term, WaitsFor, glossary, lint::lint, walk::Walker};
 use ottla_lab::{Lab, protocol::LabInput};
 use std::collections::BTreeSet;
 
@@ -57,7 +57,12 @@ fn run(lab: &mut Lab, script: &str) -> Option<u8> {
 
 /// Everything that is wrong with the lesson; nothing if it holds.
 pub fn check(lesson: &Lesson) -> Vec<Finding> {
-    let mut findings = lint(lesson);
+    glossary().map_or_else(|reason| vec![Finding(reason)], |terms| check_with_glossary(lesson, &terms))
+}
+
+/// As [`check`], with these terms instead of the built-in glossary.
+pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
+    let mut findings = lint(lesson, glossary);
     let lab = match open(lesson) {
         Ok(lab) => lab,
         Err(finding) => {

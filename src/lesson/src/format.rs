@@ -145,6 +145,7 @@ pub(crate) struct Head {
     minutes: u32,
     #[serde(default)]
     needs: Vec<String>,
+    #[serde(default)]
     covers: Vec<String>,
     lab: LessonLab,
     #[serde(default)]
@@ -173,7 +174,7 @@ pub struct Lesson {
     pub minutes: u32,
     /// Lessons to do before.
     pub needs: Vec<String>,
-    /// Topics of the source tutorial that it covers, `S1` to `S35`.
+    /// Unused tags that older lesson files have.
     pub covers: Vec<String>,
     /// Its lab.
     pub lab: LessonLab,
@@ -243,8 +244,8 @@ impl Lesson {
         if !self.blocks.iter().any(|b| matches!(b, Block::Predict { .. })) {
             return missing("a lesson asks for a prediction");
         }
-        if !self.blocks.iter().any(|b| matches!(b, Block::Remember(_))) {
-            return missing("a lesson has one line to remember");
+        if !self.blocks.iter().any(|b| matches!(b, Block::Remember(_) | Block::Summary(_))) {
+            return missing("a lesson needs a :::summary");
         }
         self.lab_config().check().map_err(|e| LessonError::Missing(format!("{}: {e}", self.id)))
     }

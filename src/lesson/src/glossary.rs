@@ -31,7 +31,16 @@ const TEXT: &str = include_str!("../../../lessons/glossary.toml");
 /// # Errors
 /// The file can't be read.
 pub fn glossary() -> Result<Vec<Term>, String> {
-    toml::from_str::<Glossary>(TEXT).map(|all| all.term).map_err(|e| format!("lessons/glossary.toml: {e}"))
+    parse_glossary(TEXT)
+}
+
+/// Parses the text of a `glossary.toml`.
+///
+/// # Errors
+/// It is not a list of terms.
+pub fn parse_glossary(text: &str) -> Result<Vec<Term>, String> {
+    let glossary = toml::from_str::<Glossary>(&ottla_text::plain(text));
+    glossary.map(|all| all.term).map_err(|error| format!("glossary.toml: {error}"))
 }
 
 impl Term {

@@ -9,17 +9,20 @@ mod facts;
 mod format;
 mod glossary;
 mod lint;
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
 mod patience;
 mod predicate;
 mod session;
 mod step;
 mod walk;
 
-pub use check::{Finding, check};
+pub use check::{Finding, check, check_with_glossary};
 pub use course::lesson_text;
 pub use facts::Facts;
 pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, Wrong};
-pub use glossary::{Term, glossary};
+pub use glossary::{Term, glossary, parse_glossary};
 pub use ottla_prose::{Block, Chapter, Given, StepHead, blocks, course};
 pub use ottla_view::messages::WaitsFor;
 pub use patience::Patience;
@@ -28,5 +31,5 @@ pub use predicate::{
     PresentPredicate, ReadingPredicate, RecordPredicate, ReplicationPredicate, Retention, SegmentPredicate,
     ToolPredicate, TopicPredicate, Verdict,
 };
-pub use session::{GoalState, Session};
+pub use session::{GoalState, SavedSession, Session};
 pub use step::{Step, StepError};

@@ -1,15 +1,13 @@
 //! What can be said of a lesson without running it: its place in the course, its words, its length. Serves the check;
 //! invariant: each finding names what is wrong and where.
 
-use crate::{Block, Finding, Given, Lesson, StepHead, Term, course, glossary};
+use crate::{Block, Finding, Given, Lesson, StepHead, Term, course};
 
 /// How long a lesson may be, in minutes.
 const MINUTES: std::ops::RangeInclusive<u32> = 3..=8;
-/// The topics of the source tutorial, `S1` to this.
-const SOURCE_TOPICS: u32 = 35;
 
 /// Everything that is wrong with a lesson as a text.
-pub(crate) fn lint(lesson: &Lesson) -> Vec<Finding> {
+pub(crate) fn lint(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     let mut all = place(lesson);
     if !MINUTES.contains(&lesson.minutes) {
         all.push(format!("it takes {} minutes, not {} to {}", lesson.minutes, MINUTES.start(), MINUTES.end()));
@@ -17,22 +15,8 @@ pub(crate) fn lint(lesson: &Lesson) -> Vec<Finding> {
     if lesson.wrong.is_empty() {
         all.push("it has no wrong way that must lose".to_owned());
     }
-    let is_topic = |text: &String| {
-        let number = text.strip_prefix('S').and_then(|n| n.parse::<u32>().ok());
-        number.is_some_and(|n| (1..=SOURCE_TOPICS).contains(&n))
-    };
-    if lesson.covers.is_empty() {
-        all.push("it covers no topic of the source tutorial".to_owned());
-    }
-    all.extend(
-        lesson
-            .covers
-            .iter()
-            .filter(|text| !is_topic(text))
-            .map(|text| format!("it covers {text}, not S1 to S{SOURCE_TOPICS}")),
-    );
     all.extend(steps(lesson));
-    all.extend(words(lesson));
+    all.extend(words(lesson, glossary));
     all.into_iter().map(Finding).collect()
 }
 
@@ -64,24 +48,21 @@ fn steps(lesson: &Lesson) -> Vec<String> {
     all.extend(ends.iter().filter(is_goal).map(|id| format!("a step ends with {id:?}, which is no goal")));
     let loose = lesson.goals.iter().filter(|goal| !ends.contains(&&goal.id));
     all.extend(loose.map(|goal| format!("no step ends with the goal {:?}", goal.id)));
-    if !matches!(lesson.blocks.first(), Some(Block::Step(_))) {
+    if !matches!(lesson.blocks.iter().find(|block| !matches!(block, Block::Objective(_))), Some(Block::Step(_))) {
         all.push("it has steps, and text before the first of them".to_owned());
     }
     all
 }
 
 /// Every emphasised word is in the glossary, nobody shouts, and Kafka's documentation is named.
-fn words(lesson: &Lesson) -> Vec<String> {
-    let glossary = match glossary() {
-        Ok(glossary) => glossary,
-        Err(reason) => return vec![reason],
-    };
+fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
     let mut all = Vec::new();
     let mut documented = false;
     for block in &lesson.blocks {
         match block {
-            Block::Prose(html) => {
-                all.extend(unknown_terms(html, &glossary));
+            Block::Reference(reference) => documented |= !reference.docs.is_empty(),
+            Block::Prose(html) | Block::Objective(html) | Block::Summary(html) => {
+                all.extend(unknown_terms(html, glossary));
                 all.extend(shouts(html));
             }
             Block::Production(html) => {
@@ -93,19 +74,21 @@ fn words(lesson: &Lesson) -> Vec<String> {
             }
             Block::Remember(text) => all.extend(shouts(text)),
             Block::Look { text, .. } => {
-                all.extend(unknown_terms(text, &glossary));
+                all.extend(unknown_terms(text, glossary));
                 all.extend(shouts(text));
             }
             Block::Step(step) => all
                 .extend([Some(&step.name), step.later.as_ref()].into_iter().flatten().filter_map(|text| shouts(text))),
-            Block::Find { given: Given::Words(words), .. } => all.extend(shouts(words)),
+            Block::Find { given: Given::Words(words) | Given::Blank { instruction: words, .. }, .. } => {
+                all.extend(shouts(words));
+            }
             Block::Run { .. } | Block::Type { .. } | Block::Find { .. } => {}
         }
     }
     let said = lesson.goals.iter().map(|goal| &goal.text).chain(lesson.answers.iter().map(|answer| &answer.say));
     all.extend(said.filter_map(|text| shouts(text)));
     if !documented {
-        all.push("its block on production does not name Kafka's documentation".to_owned());
+        all.push("its :::reference has no link to Kafka's documentation".to_owned());
     }
     all
 }
@@ -125,6 +108,7 @@ fn shouts(text: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::glossary;
 
     #[test]
     fn terms_and_shouts() {
@@ -139,7 +123,7 @@ mod tests {
     #[test]
     fn a_lesson_of_the_course_is_well() {
         for id in course().iter().flat_map(crate::Chapter::ids) {
-            assert_eq!(lint(&Lesson::by_id(id).unwrap()), [], "{id}");
+            assert_eq!(lint(&Lesson::by_id(id).unwrap(), &glossary().unwrap()), [], "{id}");
         }
     }
 
@@ -147,14 +131,12 @@ mod tests {
     fn what_is_wrong_is_found() {
         let mut lesson = Lesson::by_id("offsets").unwrap();
         (lesson.minutes, lesson.wrong) = (20, Vec::new());
-        lesson.covers = vec!["S36".into()];
         lesson.needs = vec!["order".into()];
-        let found: Vec<String> = lint(&lesson).into_iter().map(|f| f.0).collect();
+        let found: Vec<String> = lint(&lesson, &glossary().unwrap()).into_iter().map(|f| f.0).collect();
         let expected = [
             "it needs order, which does not come before it",
             "it takes 20 minutes, not 3 to 8",
             "it has no wrong way that must lose",
-            "it covers S36, not S1 to S35",
         ];
         assert_eq!(found, expected);
     }

@@ -1,8 +1,9 @@
 //! A learner in a lesson: goals reached, hints asked for. Serves the page; invariant: a goal that was reached stays
 //! reached.
 
-use crate::{Facts, Lesson, Verdict};
+use crate::{Facts, Lesson, Verdict, messages::msg};
 use ottla_lab::Lab;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A goal as it stands.
@@ -22,6 +23,15 @@ pub struct GoalState {
     pub more_hints: u32,
 }
 
+/// The part of a [`Session`] that is stored with a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SavedSession {
+    goals: BTreeSet<String>,
+    hints: BTreeMap<String, usize>,
+    feedback_given: BTreeSet<usize>,
+}
+
 /// Progress in one lesson.
 #[derive(Clone, Debug)]
 pub struct Session {
@@ -36,6 +46,16 @@ impl Session {
     /// A learner who has reached these goals already.
     pub fn new(lesson: Lesson, done: BTreeSet<String>) -> Session {
         Session { lesson, done, hints: BTreeMap::new(), said: BTreeSet::new(), missed: Vec::new() }
+    }
+
+    /// The progress, to be stored.
+    pub fn save(&self) -> SavedSession {
+        SavedSession { goals: self.done.clone(), hints: self.hints.clone(), feedback_given: self.said.clone() }
+    }
+
+    /// Continues from stored progress.
+    pub fn restore(&mut self, saved: SavedSession) {
+        (self.done, self.hints, self.said) = (saved.goals, saved.hints, saved.feedback_given);
     }
 
     /// The lesson.
@@ -103,7 +123,7 @@ impl Session {
 /// Words with what the lab has counted: `{time}`, virtual time since it began, and `{lost}`, acknowledged records that are gone.
 fn counted(say: &str, lab: &Lab) -> String {
     let seconds = lab.now().as_millis() / 1000;
-    let time = format!("{} min {} s", seconds / 60, seconds % 60);
+    let time = msg!(elapsed_time, minutes = seconds / 60, seconds = seconds % 60);
     let lost = if say.contains("{lost}") { lab.view().ledger.lost } else { 0 };
     say.replace("{time}", &time).replace("{lost}", &lost.to_string())
 }

@@ -2,7 +2,7 @@
 //! fails, with a sentence.
 
 use crate::files;
-use ottla_lesson::{Lesson, check};
+use ottla_lesson::{Lesson, check_with_glossary, glossary, parse_glossary};
 use std::{
     path::{Path, PathBuf},
     process::ExitCode,
@@ -42,8 +42,16 @@ fn findings(path: &Path) -> Vec<String> {
         Ok(text) => text,
         Err(error) => return vec![error.to_string()],
     };
-    match Lesson::parse(&text) {
-        Ok(lesson) => check(&lesson).into_iter().map(|f| f.0).collect(),
-        Err(error) => vec![error.to_string()],
+    // An author's glossary applies without a rebuild.
+    let beside = path.with_file_name("glossary.toml");
+    let terms = if beside.is_file() {
+        files::read(&beside).map_err(|error| error.to_string()).and_then(|text| parse_glossary(&text))
+    } else {
+        glossary()
+    };
+    match (Lesson::parse(&text), terms) {
+        (Ok(lesson), Ok(terms)) => check_with_glossary(&lesson, &terms).into_iter().map(|f| f.0).collect(),
+        (Err(error), _) => vec![error.to_string()],
+        (_, Err(reason)) => vec![reason],
     }
 }

@@ -57,6 +57,34 @@ pub enum Block {
         /// The sentence.
         text: String,
     },
+    /// What the learner will be able to do after the lesson, as HTML.
+    Objective(String),
+    /// The closing list of what was learned, as HTML.
+    Summary(String),
+    /// The settings, commands and documentation that the lesson refers to.
+    Reference(Reference),
+}
+
+/// The settings, commands and documentation that a lesson refers to.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Reference {
+    /// Kafka configuration keys, such as `linger.ms`.
+    pub settings: Vec<String>,
+    /// Command names, such as `kafka-topics.sh`.
+    pub commands: Vec<String>,
+    /// Sections of Kafka's documentation.
+    pub docs: Vec<DocLink>,
+}
+
+/// A link to a section of Kafka's documentation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DocLink {
+    /// The link text.
+    pub title: String,
+    /// An `https` address.
+    pub url: String,
 }
 
 /// What is told of a command that the learner finds.
@@ -66,6 +94,15 @@ pub enum Given {
     AllBut(String, String),
     /// What it has to do, in words.
     Words(String),
+    /// A command with a blank to fill in, and an instruction that says what is wanted.
+    Blank {
+        /// The instruction.
+        instruction: String,
+        /// The command up to the blank.
+        before: String,
+        /// The command after the blank.
+        after: String,
+    },
 }
 
 /// How a step is introduced.

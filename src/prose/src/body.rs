@@ -21,7 +21,7 @@
 //! `:::find 1` is a command with one gap, between `[[` and `]]`, that the learner fills in; `:::find 1 Read it from the beginning` says in words what
 //! the command does. `:::look record:tips-0@1` has a sentence about a place in the picture.
 
-use crate::{Block, Given, Place, Scene, StepHead};
+use crate::{Block, Given, Place, Reference, Scene, StepHead};
 use pulldown_cmark::{Event, Options, Parser, html};
 use serde::Deserialize;
 
@@ -128,15 +128,28 @@ fn step(name: &str, inner: &str) -> Result<StepHead, String> {
 fn find(name: &str, rest: &str, inner: &str) -> Result<Block, String> {
     let (number, words) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
     let terminal = terminal(name, number)?;
-    if !words.is_empty() {
-        return Ok(Block::Find { terminal, command: inner.to_owned(), given: Given::Words(words.trim().to_owned()) });
-    }
-    let gap = inner.split_once("[[").and_then(|(before, rest)| Some((before, rest.split_once("]]")?)));
-    let Some((before, (gap, behind))) = gap else {
-        return Err(format!(":::{name}: a gap between [[ and ]], or words that say what the command does"));
+    let instruction = words.trim().to_owned();
+    let blank = inner.split_once("[[").and_then(|(before, rest)| Some((before, rest.split_once("]]")?)));
+    // With an instruction the blank is optional, so `[[ -f file ]]` is bash's test.
+    let blank = blank.filter(|(_, (answer, _))| instruction.is_empty() || !answer.starts_with(' '));
+    let Some((before, (answer, after))) = blank else {
+        if instruction.is_empty() {
+            return Err(format!(":::{name}: add an instruction, or a blank between [[ and ]]"));
+        }
+        return Ok(Block::Find { terminal, command: inner.to_owned(), given: Given::Words(instruction) });
     };
-    let (command, given) = (format!("{before}{gap}{behind}"), Given::AllBut(before.to_owned(), behind.to_owned()));
+    let (command, before, after) = (format!("{before}{answer}{after}"), before.to_owned(), after.to_owned());
+    let given =
+        if instruction.is_empty() { Given::AllBut(before, after) } else { Given::Blank { instruction, before, after } };
     Ok(Block::Find { terminal, command, given })
+}
+
+fn reference(inner: &str) -> Result<Reference, String> {
+    let reference: Reference = toml::from_str(inner).map_err(|error| format!(":::reference: {error}"))?;
+    match reference.docs.iter().find(|link| !link.url.starts_with("https://")) {
+        Some(link) => Err(format!(":::reference: {} is not an https address", link.url)),
+        None => Ok(reference),
+    }
 }
 
 fn block(name: &str, inner: &str) -> Result<Block, String> {
@@ -150,6 +163,9 @@ fn block(name: &str, inner: &str) -> Result<Block, String> {
             Ok(Block::Predict { question, answers, correct, because, after })
         }
         "remember" => Ok(Block::Remember(inner.to_owned())),
+        "objective" => Ok(Block::Objective(to_html(inner))),
+        "summary" => Ok(Block::Summary(to_html(inner))),
+        "reference" => reference(inner).map(Block::Reference),
         "production" => Ok(Block::Production(to_html(inner))),
         _ => Err(format!("unknown block :::{name}")),
     }
@@ -182,6 +198,22 @@ mod tests {
         assert_eq!(blocks(":::run\nls\n:::"), Err(":::run: which terminal?".to_owned()));
         assert!(blocks(":::run 1\nls").is_err() && blocks(":::what\n:::").is_err() && blocks(":::run 0\n:::").is_err());
     }
+
+    #[test]
+    fn objective_summary_reference_and_blanks() {
+        let body = ":::objective\nLearn `acks`.\n:::\n:::find 1 Add the option\nls [[-l]] x\n:::\n\
+                    :::find 1 Test it\n[[ -f x ]]\n:::\n:::summary\n- One\n:::\n:::reference\nsettings = [\"acks\"]\n:::\n";
+        let all = blocks(body).unwrap();
+        assert_eq!(all[0], Block::Objective("<p>Learn <code>acks</code>.</p>\n".into()));
+        let given = Given::Blank { instruction: "Add the option".into(), before: "ls ".into(), after: " x".into() };
+        assert_eq!(all[1], Block::Find { terminal: 0, command: "ls -l x".into(), given });
+        let given = Given::Words("Test it".into());
+        assert_eq!(all[2], Block::Find { terminal: 0, command: "[[ -f x ]]".into(), given });
+        assert_eq!(all[3], Block::Summary("<ul>\n<li>One</li>\n</ul>\n".into()));
+        assert_eq!(all[4], Block::Reference(Reference { settings: vec!["acks".into()], ..Reference::default() }));
+        assert!(blocks(":::reference\ndocs = [{ title = \"a\", url = \"javascript:a()\" }]\n:::").is_err());
+    }
+
     #[test]
     fn steps_and_what_they_ask_for() {
         let body = ":::step Write into it\nscene = { show = \"copies\", topics = [\"tips\"] }\ngoals = [\"written\"]\n\

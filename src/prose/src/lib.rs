@@ -10,7 +10,7 @@ mod deed;
 mod prose;
 mod scene;
 
-pub use block::{Block, Given, StepHead};
+pub use block::{Block, DocLink, Given, Reference, StepHead};
 pub use body::blocks;
 pub use course::{Chapter, LearningPath, course, paths};
 pub use deed::{does, tool};

@@ -4,6 +4,9 @@
 mod course;
 mod dom;
 pub mod host;
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
 mod model;
 pub use ottla_view::messages as protocol;
 mod shared;

@@ -75,7 +75,9 @@ impl StepRow {
         for block in blocks {
             match block {
                 Block::Step(head) => row.steps.push(Step { head: head.clone(), pieces: Vec::new() }),
-                Block::Remember(_) | Block::Production(_) => row.end.push(block.clone()),
+                Block::Remember(_) | Block::Summary(_) | Block::Reference(_) | Block::Production(_) => {
+                    row.end.push(block.clone())
+                }
                 _ => {
                     let Some(step) = row.steps.last_mut() else { continue };
                     let mut piece = Piece { number: 0, block: block.clone() };

@@ -102,7 +102,7 @@ fn Find(props: &FindProps) -> Html {
         })
     };
     let (before, behind) = match &props.given {
-        Given::AllBut(before, behind) => (before.clone(), behind.clone()),
+        Given::AllBut(before, behind) | Given::Blank { before, after: behind, .. } => (before.clone(), behind.clone()),
         Given::Words(words) => {
             return html! {
                 <div class="command is-find" data-terminal={props.terminal.to_string()}>

@@ -161,7 +161,9 @@ fn lesson_html(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<
 fn block_html(key: String, block: &Block) -> Html {
     match block {
         // Our own markdown writer escapes what a lesson holds of HTML.
-        Block::Prose(prose) => html! { <div {key} class="prose">{ raw(prose) }</div> },
+        Block::Prose(prose) | Block::Objective(prose) | Block::Summary(prose) => {
+            html! { <div {key} class="prose">{ raw(prose) }</div> }
+        }
         Block::Run { terminal, command } => {
             html! { <RunCommand {key} terminal={*terminal} command={command.clone()} /> }
         }
@@ -171,9 +173,12 @@ fn block_html(key: String, block: &Block) -> Html {
         Block::Production(prose) => html! {
             <details {key} class="production"><summary>{ words::PRODUCTION }</summary><div class="prose">{ raw(prose) }</div></details>
         },
-        Block::Predict { .. } | Block::Step(_) | Block::Type { .. } | Block::Find { .. } | Block::Look { .. } => {
-            Html::default()
-        }
+        Block::Reference(_)
+        | Block::Predict { .. }
+        | Block::Step(_)
+        | Block::Type { .. }
+        | Block::Find { .. }
+        | Block::Look { .. } => Html::default(),
     }
 }
 

@@ -72,7 +72,7 @@ pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
             <ol class="steps" aria-label={words::STEPS}>{ for props.steps.steps.iter().enumerate().map(item) }</ol>
             if finished || props.all {
                 <section class="step-end" id={finished.then_some(OPEN_STEP)} tabindex="-1">
-                    { for props.steps.end.iter().filter(|block| matches!(block, Block::Remember(_))).map(|block| block_html(String::new(), block)) }
+                    { for props.steps.end.iter().filter(|block| matches!(block, Block::Remember(_) | Block::Summary(_))).map(|block| block_html(String::new(), block)) }
                     if finished { { onward(props.lesson.id) } }
                     { for props.steps.end.iter().filter(|block| matches!(block, Block::Production(_))).map(|block| block_html(String::new(), block)) }
                 </section>

@@ -1,0 +1,1 @@
+elapsed-time = { $minutes } min { $seconds } s

@@ -1,0 +1,91 @@
+//! Compiles the message catalogues in `messages/` into Rust, so that no catalogue is parsed in the browser and a missing
+//! message or placeholder is a compile error.
+//!
+//! A crate calls [`generate`] from its `build.rs` and includes the result:
+//!
+//! ```text
+//! mod messages {
+//!     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+//! }
+//! ```
+//!
+//! After `use crate::messages::msg`, the Fluent message `play = Play` is `msg!(play)`, a `&'static str`, and
+//! `why-idle = Why is { $consumer } idle?` is `msg!(why_idle, consumer = name)`, a `String`. A placeholder takes any
+//! `Display` value, and `msg!(why_idle, consumer)` is short for `consumer = consumer`.
+//!
+//! The supported subset of Fluent is text, string literals, variables and selectors on a variable. `OTTLA_LANGUAGE` selects
+//! a folder of `messages/`; a message that it lacks stays English.
+
+mod code;
+
+use std::{
+    env, fs, io,
+    path::{Path, PathBuf},
+};
+use thiserror::Error;
+
+const ENGLISH: &str = "en";
+
+/// A catalogue that cannot be compiled.
+#[derive(Debug, Error)]
+pub enum CatalogError {
+    /// A file or folder cannot be read or written.
+    #[error("{0}: {1}")]
+    Io(PathBuf, io::Error),
+    /// A file is not valid Fluent.
+    #[error("{file}:{line}: {reason}")]
+    Syntax {
+        /// The file name.
+        file: String,
+        /// The line, counted from 1.
+        line: usize,
+        /// The parser's message.
+        reason: String,
+    },
+    /// A message is defined twice, uses unsupported syntax, or does not match its English original.
+    #[error("message {0}: {1}")]
+    Message(String, String),
+    /// There are no plural rules for the language.
+    #[error("unknown language {0}")]
+    Language(String),
+}
+
+/// The name and text of one `.ftl` file.
+type File = (String, String);
+
+/// Compiles `messages/<language>/<name>/*.ftl` into `messages.rs` in cargo's `OUT_DIR`.
+///
+/// # Panics
+/// If a catalogue cannot be compiled, which fails the build with the file and line.
+pub fn generate(name: &str) {
+    if let Err(error) = write(name) {
+        panic!("{error}");
+    }
+}
+
+fn write(name: &str) -> Result<(), CatalogError> {
+    let folder = |variable: &str| PathBuf::from(env::var_os(variable).expect("cargo sets it for build scripts"));
+    let messages = folder("CARGO_MANIFEST_DIR").join("../../messages");
+    println!("cargo::rerun-if-env-changed=OTTLA_LANGUAGE");
+    let language = env::var("OTTLA_LANGUAGE").unwrap_or_else(|_| ENGLISH.to_owned());
+    let english = read(&messages.join(ENGLISH).join(name))?;
+    let translated = messages.join(&language).join(name);
+    let translated = if language != ENGLISH && translated.is_dir() { read(&translated)? } else { Vec::new() };
+    let out = folder("OUT_DIR").join("messages.rs");
+    fs::write(&out, code::module(&english, &language, &translated)?).map_err(|error| CatalogError::Io(out, error))
+}
+
+fn read(folder: &Path) -> Result<Vec<File>, CatalogError> {
+    println!("cargo::rerun-if-changed={}", folder.display());
+    let failed = |path: &Path, error| CatalogError::Io(path.to_owned(), error);
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder).map_err(|error| failed(folder, error))? {
+        let path = entry.map_err(|error| failed(folder, error))?.path();
+        if path.extension().is_some_and(|extension| extension == "ftl") {
+            let text = fs::read_to_string(&path).map_err(|error| failed(&path, error))?;
+            files.push((path.display().to_string(), text.trim_start_matches('\u{feff}').replace("\r\n", "\n")));
+        }
+    }
+    files.sort();
+    Ok(files)
+}
