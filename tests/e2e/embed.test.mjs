@@ -53,7 +53,7 @@ test('a lesson in a blog tells its goals, and nothing that was typed', async (t)
     addEventListener('message', ({ data }) => globalThis.heard.push(JSON.stringify(data)));
   });
   await type(frame, 1, `echo secret; ${CREATE}`);
-  await page.getByText('1 of 3: Make the topic greetings').waitFor();
+  await page.getByText('1 of 3: Create the topic greetings').waitFor();
   await shot(page, 'embedded');
   const heard = await page.evaluate(() => globalThis.heard);
   assert.ok(heard.length > 0 && heard.every((message) => !message.includes('secret')));

@@ -12,7 +12,7 @@ const press = (page, name) => pane(page).getByRole('button', { name }).click();
 export async function firstStep(page) {
   await press(page, `Run in terminal 1: ${FIRST_LINE}`);
   await sees(page, 1, FIRST_ANSWER);
-  await press(page, 'Next: Write into it');
+  await press(page, 'Next: Produce three records');
   await pane(page).getByRole('button', { name: /^Run in terminal 1: kafka-console-producer.sh/ }).waitFor();
 }
 
@@ -26,16 +26,16 @@ export async function firstLesson(page, look = async () => {}) {
   for (const line of ['hello', 'how are you', 'goodbye']) await press(page, `Type in terminal 1: ${line}`);
   // What was typed is seen in the log, and then the lesson speaks of it.
   await topic(page, 'greetings').getByRole('button', { name: 'goodbye' }).waitFor();
-  await lesson.getByText('Each line went to the end of the log').waitFor();
-  await press(page, 'Next: A question');
-  await press(page, 'Nothing, until something new is sent');
+  await lesson.getByText('Each record was appended to the log').waitFor();
+  await press(page, 'Next: Predict the outcome');
+  await press(page, 'Nothing, until a new record is produced');
   await lesson.getByText('As you said.').waitFor();
-  await press(page, 'Next: Two readers');
+  await press(page, 'Next: Start two consumers');
   await press(page, /^Run in terminal 2: kafka-console-consumer.sh/);
   await press(page, /^Run in terminal 3: kafka-console-consumer.sh .*--from-beginning/);
   await sees(page, 3, /^goodbye$/m);
   await look('middle');
-  await press(page, 'Next: All at once');
+  await press(page, 'Next: Produce to both consumers');
   await press(page, 'Type in terminal 1: still there?');
   await sees(page, 2, 'still there?');
   await press(page, 'Finish');

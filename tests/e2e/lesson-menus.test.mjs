@@ -12,12 +12,12 @@ const LESSONS = {
     'fault pause 3': ['broker 3', 'Pause'],
     'fault … 3': ['broker 3', 'Resume'],
     'fault link 1 3 cut': ['broker 1', 'Cut: broker 1 to broker 3'],
-    'Mend the link between brokers 1 and 3': ['broker 1', 'Heal: broker 1 to broker 3'],
+    'Use the fault command to heal the link between brokers 1 and 3': ['broker 1', 'Heal: broker 1 to broker 3'],
   },
   unclean: {
-    'Kill broker 3': ['broker 3', 'Kill (kill -9)'],
-    'Kill broker 1': ['broker 1', 'Kill (kill -9)'],
-    'Start broker 3': ['broker 3', 'Start'],
+    'Use the fault command to kill broker 3': ['broker 3', 'Kill (kill -9)'],
+    'Use the fault command to kill broker 1': ['broker 1', 'Kill (kill -9)'],
+    'Use the fault command to start broker 3': ['broker 3', 'Start'],
   },
 };
 

@@ -12,11 +12,11 @@ const PHONE = { width: 390, height: 844 };
 test('the first lesson is reached by clicks alone', async (t) => {
   const { page, errors } = await open(t);
   const lesson = await firstLesson(page, (name) => shot(page, `lesson-${name}`));
-  await lesson.getByText('A topic is a log: writers add to its end').waitFor();
+  await lesson.getByText('A topic is a named, append-only log').waitFor();
   await shot(page, 'lesson-reached');
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: /lessons done/ }).click();
-  await page.getByRole('link', { name: /A cluster, now \(done\)/ }).waitFor();
+  await page.getByRole('link', { name: /Your first topic, producer and consumer \(done\)/ }).waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -31,7 +31,7 @@ test('a phone shows the step, what it speaks of, and the end of the terminal', a
     const box = await part.boundingBox();
     return box.y >= 0 && box.y < PHONE.height;
   };
-  for (const part of [answer, topic(page, 'greetings'), lesson.getByRole('button', { name: 'Next: Write into it' })]) {
+  for (const part of [answer, topic(page, 'greetings'), lesson.getByRole('button', { name: 'Next: Produce three records' })]) {
     assert.ok(await inside(part), String(part));
   }
   await shot(page, 'lesson-phone');

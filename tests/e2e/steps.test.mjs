@@ -21,8 +21,8 @@ async function toSecondStep(t, options) {
   const record = (name, value) => topic(page, name).getByRole('button', { name: value }).first();
   await record('tips', 'one euro').waitFor();
   await record('payments', 'table four').waitFor();
-  await press('Next: Cut the leader off');
-  await lesson.getByRole('heading', { name: 'open: Cut the leader off' }).waitFor();
+  await press('Next: Cut the leader\'s replication links');
+  await lesson.getByRole('heading', { name: 'open: Cut the leader\'s replication links' }).waitFor();
   return { page, errors, lesson, press, record };
 }
 
@@ -34,13 +34,13 @@ test('a step that was missed says why, and gives the lab back with its programs 
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).click();
   await lesson.getByRole('button', { name: 'Type in terminal 1: anna' }).click();
   await visitor('anna').waitFor();
-  await lesson.getByRole('button', { name: 'Next: Answers get lost' }).click();
+  await lesson.getByRole('button', { name: 'Next: Drop the broker\'s responses' }).click();
   // The visitors come before the answers are cut off.
   const cut = lesson.getByRole('button', { name: /^Run in terminal 2: fault link/ });
   await cut.waitFor();
   for (const name of ['ben', 'carla']) await type(page, 1, name);
   const missed = lesson.getByRole('alert');
-  await missed.getByText('The door has got its answers').waitFor();
+  await missed.getByText('The producer received its acknowledgements').waitFor();
   await shot(page, 'steps-missed');
   assert.deepEqual(await violations(page), []);
 
@@ -88,11 +88,11 @@ test('the open step and what was done in it are there again after a reload', asy
   await sees(page, 3, 'fault link');
   await page.waitForTimeout(2500); // the disks reach the browser's storage
   await page.reload();
-  await lesson.getByRole('heading', { name: 'open: Cut the leader off' }).waitFor();
+  await lesson.getByRole('heading', { name: 'open: Cut the leader\'s replication links' }).waitFor();
   await lesson.getByText('fault link 1 2 cut; fault link 1 3 cut').waitFor();
   await lesson.getByRole('button', { name: 'Type in terminal 1: two euros' }).waitFor();
   assert.equal(await lesson.getByRole('button', { name: /^Run in terminal 3/ }).count(), 0, 'that is done');
-  await lesson.getByRole('heading', { name: 'done: Two promises' }).waitFor();
+  await lesson.getByRole('heading', { name: 'done: Start two producers' }).waitFor();
   await record('tips', 'one euro').waitFor();
   await output(page, 1).getByText('What ran here has ended').waitFor();
   assert.deepEqual(errors, []);
@@ -107,10 +107,10 @@ for (const [name, options] of looks({
     await press('Type in terminal 1: two euros');
     await press('Type in terminal 2: table five');
     await record('tips', 'two euros').waitFor();
-    await lesson.getByText('The writer of the payment waits').waitFor();
+    await lesson.getByText('Its producer is still waiting').waitFor();
     await shot(page, `steps-middle-${name}`);
     assert.deepEqual(await violations(page), []);
-    await press('Next: A question');
+    await press('Next: Predict the outcome');
     await lesson.getByRole('region', { name: 'Predict' }).waitFor();
     await shot(page, `steps-question-${name}`);
     assert.deepEqual(await violations(page), []);

@@ -280,7 +280,7 @@ test('goals, hints and what was said stand in the step that is open', async (t) 
   const lesson = region('Lesson');
   await lesson.getByRole('button', { name: 'Go on from here' }).click();
   await lesson.getByText('You wrote to greeting, not').waitFor();
-  assert.equal(await lesson.getByText('Write three records to greetings').count(), 0, 'what there is to do comes first');
+  assert.equal(await lesson.getByText('Produce three records to greetings').count(), 0, 'what there is to do comes first');
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).click();
   for (const line of ['hello', 'how are you', 'goodbye']) {
     await lesson.getByRole('button', { name: `Type in terminal 1: ${line}` }).click();
@@ -289,7 +289,7 @@ test('goals, hints and what was said stand in the step that is open', async (t) 
   await lesson.getByText('there are 2 records in greetings').waitFor();
   await lesson.getByRole('button', { name: 'What does the command look like?' }).click();
   await told(page, sent, { hint: { goal: 'written' } });
-  assert.equal(await lesson.getByText('Read all three with one consumer').count(), 0, 'that is another step');
+  assert.equal(await lesson.getByText('Consume all three records with one consumer').count(), 0, 'that is another step');
   assert.deepEqual(await violations(page), []);
 });
 
@@ -328,7 +328,7 @@ test('a step that was missed says why, and begins again', async (t) => {
   // What was done in it is to be done again, and the step before it is done.
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).waitFor();
   assert.equal(await lesson.getByRole('button', { name: 'Type in terminal 1: hello' }).count(), 0);
-  await lesson.getByRole('heading', { name: 'done: Make a topic' }).waitFor();
+  await lesson.getByRole('heading', { name: 'done: Create a topic' }).waitFor();
 });
 
 test('the column of details opens and closes by keyboard, and covers nothing', async (t) => {

@@ -103,7 +103,7 @@ test('a low page scrolls as a whole, and paper gets the whole lesson', async (t)
   assert.ok(bottom <= 401, `the timeline can be reached: ${bottom}`);
   await page.emulateMedia({ media: 'print' });
   // All steps are printed, with what is to be remembered.
-  for (const words of ['Give it one more line', 'A topic is a log: writers add to its end']) await page.getByText(words).waitFor();
+  for (const words of ['Send one more record', 'A topic is a named, append-only log']) await page.getByText(words).waitFor();
   const cut = await page.locator('.lesson-scroll').evaluate((element) => element.scrollHeight - element.clientHeight);
   assert.equal(cut, 0);
 });
