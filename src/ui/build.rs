@@ -1,7 +1,7 @@
 //! Reads the lessons while the page is built: the window knows their names, and gets each text, as the page shows it, when the lesson is
 //! opened. `OTTLA_TEXTS` names the folder in which the site finds the texts and `lessons.js`, the list of them.
 
-use ottla_prose::{Chapter, Prose, course};
+use ottla_prose::{Chapter, Definitions, Prose, course};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
@@ -16,11 +16,16 @@ fn main() {
     drop(fs::remove_dir_all(&site));
     fs::create_dir_all(site.join("lessons")).expect("the site's folder can be written to");
     let (mut table, mut list) = (String::from("&[\n"), String::from("export const LESSONS = {\n"));
+    let glossary = lessons.join("glossary.toml");
+    println!("cargo::rerun-if-changed={}", glossary.display());
+    let definitions = Definitions::parse(&fs::read_to_string(&glossary).expect("the glossary can be read"))
+        .unwrap_or_else(|error| panic!("{}: {error}", glossary.display()));
     for id in course().iter().flat_map(Chapter::ids) {
         let file = lessons.join(format!("{id}.md"));
         println!("cargo::rerun-if-changed={}", file.display());
         let text = fs::read_to_string(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        let prose = Prose::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let mut prose = Prose::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        definitions.attach(&mut prose.blocks);
         let blocks = serde_json::to_string(&prose.blocks).expect("blocks are plain data");
         fs::write(site.join(format!("lessons/{id}.json")), blocks).expect("the site's folder can be written to");
         let Prose { title, minutes, .. } = prose;

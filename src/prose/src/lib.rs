@@ -7,6 +7,7 @@ mod block;
 mod body;
 mod course;
 mod deed;
+mod definitions;
 mod prose;
 mod scene;
 
@@ -14,5 +15,6 @@ pub use block::{Block, DocLink, Given, Reference, StepHead};
 pub use body::blocks;
 pub use course::{Chapter, LearningPath, course, paths};
 pub use deed::{does, tool};
+pub use definitions::Definitions;
 pub use prose::{Prose, halves};
 pub use scene::{MARKS, Mark, PLACES, Place, PlaceError, Scene, Show};
