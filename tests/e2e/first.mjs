@@ -39,6 +39,6 @@ export async function firstLesson(page, look = async () => {}) {
   await press(page, 'Type in terminal 1: still there?');
   await sees(page, 2, 'still there?');
   await press(page, 'Finish');
-  await lesson.getByText('All goals are reached.').waitFor();
+  await lesson.getByText('Lesson complete').waitFor();
   return lesson;
 }

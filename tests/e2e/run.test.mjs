@@ -40,7 +40,7 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   await past(page).waitFor({ state: 'detached' });
   await loseOne(page);
   await sees(page, 1, /WARN/);
-  await lost(page, 'none lost');
+  await lost(page, '0 lost');
 
   await page.getByRole('button', { name: '2 runs' }).click();
   await shot(page, 'run-runs');

@@ -25,7 +25,7 @@ test('a writer that is refused says so itself, also when it has ended of it', as
   await run(page);
   const refused = place(page, 'mark:refused');
   await refused.waitFor();
-  assert.equal(await refused.innerText(), 'refused: another program is shop now');
+  assert.equal(await refused.innerText(), 'Rejected: another program is shop now');
   assert.equal(await refused.count(), 1, 'one of the two');
   assert.match(await page.locator('.stage .program', { has: page.locator('[data-place~="mark:refused"]') }).innerText(), /Terminal 1|producer-perf-test/);
   await shot(page, 'stage-refused');
@@ -37,7 +37,7 @@ test('each job says who has it or did it', async (t) => {
   await hasBrokers(page);
   await learn(page, { until: 'Send some posters' });
   await run(page);
-  const jobs = page.locator('.stage .record em', { hasText: 'did it' });
+  const jobs = page.locator('.stage .record em', { hasText: 'acknowledged' });
   // Whoever asks first gets the next one: how many each has done by then is chance.
   for (const letter of ['A', 'B']) await jobs.locator('.flag', { hasText: letter }).first().waitFor();
   const letters = new Set(await jobs.locator('.flag').allInnerTexts());

@@ -176,7 +176,7 @@ test('faults are menus of buttons', async (t) => {
 
 test('what is broken stands in words, and the button that broke it mends it', async (t) => {
   const { page, sent } = await start(t);
-  for (const words of ['disk slow', 'paused', 'no link between 1 and 3']) await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
+  for (const words of ['disk slow', 'paused', 'Link between 1 and 3 cut']) await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
   await showEverything(page);
   for (const words of ['disk 200 ms slower', 'clock 5 s behind', 'loses 20 % to broker 1']) {
     await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
@@ -342,7 +342,7 @@ test('the column of details opens and closes by keyboard, and covers nothing', a
   assert.ok(boxes[0].x + boxes[0].width <= boxes[1].x + 1, JSON.stringify(boxes));
   await shot(page, 'ui-details');
   assert.deepEqual(await violations(page), []);
-  const close = details.getByRole('button', { name: 'Close the details' });
+  const close = details.getByRole('button', { name: 'Close details' });
   for (let tab = 0; tab < 60 && !await close.evaluate((element) => element === document.activeElement); tab += 1) await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await details.waitFor({ state: 'detached' });

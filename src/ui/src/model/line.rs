@@ -50,6 +50,19 @@ impl Line {
         errors.find(|(_, text)| is_it(text)).map(|(_, text)| text.as_str())
     }
 
+    /// Whether it was typed at the shell's prompt, and not as the input of a program.
+    pub fn is_command(&self) -> bool {
+        matches!(self.pieces.as_slice(), [.., (TerminalStream::Stdout, prompt), (TerminalStream::Typed, _)] if prompt.ends_with("$ "))
+    }
+
+    /// The text of a line that is a row of a table: output with at least four columns, separated by tabs or several spaces.
+    pub fn table_row(&self) -> Option<&str> {
+        let [(TerminalStream::Stdout, text)] = self.pieces.as_slice() else { return None };
+        let columns =
+            text.split('\t').flat_map(|part| part.split("  ")).filter(|column| !column.trim_ascii().is_empty());
+        (columns.count() >= 4).then_some(text)
+    }
+
     /// What was typed of it.
     pub fn typed(&self) -> String {
         let typed = self.pieces.iter().filter(|(stream, _)| *stream == TerminalStream::Typed);
@@ -153,6 +166,17 @@ mod tests {
             assert_eq!(steps(chunk), expected, "{chunk:?}");
         }
         assert_eq!(steps("\x1b[1;3"), []);
+    }
+
+    #[test]
+    fn rows_of_kafkas_tables_are_recognized() {
+        let is_row = |stream, text: &str| {
+            Line { pieces: vec![(stream, text.to_owned())], ..Line::default() }.table_row().is_some()
+        };
+        assert!(is_row(TerminalStream::Stdout, "billing         orders          0          5"));
+        assert!(is_row(TerminalStream::Stdout, "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2"));
+        assert!(!is_row(TerminalStream::Stdout, "    --alter        Alter the number of partitions.  "));
+        assert!(!is_row(TerminalStream::Typed, "a  b  c  d"));
     }
 
     #[test]

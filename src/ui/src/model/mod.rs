@@ -1,6 +1,7 @@
 //! What the page shows, worked out from views without a browser. Serves the components; invariant: pure functions of their
 //! arguments, tested natively.
 
+pub mod command;
 pub mod complete;
 pub mod decimal;
 pub mod density;

@@ -58,28 +58,31 @@ pub fn is_alone(group: Option<&str>) -> bool {
     group.is_none_or(|group| group.starts_with("console-consumer-") || group.starts_with("console-share-consumer"))
 }
 
-/// How wide a record is drawn, in CSS pixels: its letters all have one width.
-pub fn width(record: &RecordCell, word: &str, letter: f64) -> f64 {
+/// The width of a record in CSS pixels, with `word` below it. `letter` is the width of a character; a stacked record has its key
+/// above its value.
+pub fn width(record: &RecordCell, word: &str, letter: f64, is_stacked: bool) -> f64 {
     let value = record.value.as_deref().map_or(1, |value| says(value, record.key.as_deref()).chars().count());
-    let key_letters = record.key.as_deref().map_or(0, |text| key(text).chars().count() + 2);
-    let text = (value + key_letters) as f64 * letter;
-    // Large letters stand in a large box.
-    let edges = if letter > 9.0 { 34.0 } else { 22.0 };
-    (text.max(word.chars().count() as f64 * 7.5) + edges).max(42.0)
+    let letters = match record.key.as_deref().map(|text| key(text).chars().count()) {
+        Some(key) if is_stacked => key.max(value),
+        Some(key) => key + 2 + value,
+        None => value,
+    };
+    let padding = if letter > 9.0 { 34.0 } else { 22.0 };
+    (letters as f64 * letter + padding).max(word.chars().count() as f64 * 6.6 + 12.0).max(42.0)
 }
 
-/// How many of the newest columns fit into a width.
-pub fn fitting(widths: &[f64], room: f64) -> usize {
-    let mut left = room;
-    widths
-        .iter()
-        .rev()
-        .take_while(|width| {
-            left -= **width + 3.0;
-            left >= 0.0
-        })
-        .count()
-        .max(usize::from(!widths.is_empty()))
+/// Which columns are drawn in `room` CSS pixels. Each column is its width and whether it is pinned. Pinned columns are always
+/// drawn, and the newest ones fill the rest. At least one is drawn.
+pub fn visible(columns: &[(f64, bool)], room: f64) -> Vec<bool> {
+    const GAP: f64 = 3.0;
+    let pinned: f64 = columns.iter().filter(|(_, is_pinned)| *is_pinned).map(|(width, _)| width + GAP).sum();
+    let mut left = room - pinned;
+    let mut shown = vec![true; columns.len()];
+    for (at, (width, _)) in columns.iter().enumerate().rev().filter(|(_, (_, is_pinned))| !is_pinned) {
+        left -= width + GAP;
+        shown[at] = left >= 0.0 || (pinned == 0.0 && at + 1 == columns.len());
+    }
+    shown
 }
 
 /// How a copy stands with its leader.
@@ -146,9 +149,17 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_that_fit() {
-        assert_eq!(fitting(&[50.0; 10], 160.0), 3);
-        assert_eq!((fitting(&[500.0], 160.0), fitting(&[], 160.0)), (1, 0));
+    fn the_newest_columns_that_fit_are_visible() {
+        assert_eq!(visible(&[(50.0, false); 4], 160.0), [false, true, true, true]);
+        assert_eq!(visible(&[(500.0, false); 2], 160.0), [false, true]);
+        assert!(visible(&[], 160.0).is_empty());
+    }
+
+    #[test]
+    fn a_pinned_column_displaces_newer_ones() {
+        let columns = [(50.0, true), (50.0, false), (50.0, false), (50.0, false)];
+        assert_eq!(visible(&columns, 160.0), [true, false, true, true]);
+        assert_eq!(visible(&columns, 60.0), [true, false, false, false]);
     }
 
     #[test]

@@ -558,14 +558,10 @@ pub mod terminal {
 
 /// Lessons.
 pub mod lesson {
-    /// The line to remember.
-    pub const REMEMBER: &str = "Remember";
     /// What differs in production.
     pub const PRODUCTION: &str = "In production";
     /// What was said to mistakes.
     pub const SAID: &str = "About what you did";
-    /// All goals are reached.
-    pub const REACHED: &str = "All goals are reached.";
     /// Instead of a text that can't be had.
     pub const NO_TEXT: &str = "The text of this lesson did not arrive.";
     /// What may help then.
@@ -594,9 +590,6 @@ pub mod lesson {
     pub const HINTS: &str = "Hints";
     /// The engine has not said them yet.
     pub const NO_GOALS_YET: &str = "They appear when the cluster runs.";
-    /// The sandbox.
-    pub const SANDBOX: &[&str] =
-        &["A cluster, and no task. Nothing here can do harm: a fresh lab is one button away, below.", "For a start:"];
     /// Commands to begin with: terminal, command.
     pub const SANDBOX_COMMANDS: &[(u32, &str)] = &[
         (
@@ -624,11 +617,6 @@ pub mod lesson {
     pub const CONTROLLERS: &str = "Controllers";
     /// The seed of chance.
     pub const SEED: &str = "Seed";
-
-    /// On to a lesson.
-    pub fn onward(title: &str) -> String {
-        format!("Next: {title}")
-    }
 
     /// Runs a command; `terminal` counts from 0.
     pub fn run(command: &str, terminal: u32) -> String {

@@ -49,6 +49,14 @@ impl Buffer {
         &self.open
     }
 
+    /// Whether the last command has just printed a table that does not fit into a half-width terminal.
+    pub fn has_wide_table(&self) -> bool {
+        const HALF_WIDTH: usize = 64;
+        let recent = self.blocks.iter().rev().flat_map(|block| block.lines.iter().rev()).take(BLOCK);
+        let mut rows = recent.take_while(|line| !line.is_command()).filter_map(Line::table_row);
+        rows.any(|row| row.trim_ascii_end().len() > HALF_WIDTH)
+    }
+
     /// How many lines have ever ended, also those that are not kept any more.
     pub fn ended(&self) -> u64 {
         self.ended

@@ -3,17 +3,19 @@
 pub mod dialogs;
 mod help;
 pub mod labs;
+mod navigation;
 mod picker;
 mod run;
 mod settings;
 mod tool;
 
-use self::run::run_controls;
+use self::{
+    navigation::{brand, breadcrumb, neighbours},
+    run::run_controls,
+};
 use super::kit::{Button, Glyph};
 use crate::{
-    course,
-    shared::Shared,
-    state::{Dialog, Engine, State, action::Action, layout::Pane, progress::Progress},
+    state::{Dialog, Engine, State, action::Action, layout::Pane},
     text,
 };
 use yew::prelude::*;
@@ -23,13 +25,14 @@ pub fn top_bar(state: &State, act: &Callback<Action>) -> Html {
     let open = |dialog: Dialog| act.reform(move |_: MouseEvent| Action::Dialog(Some(dialog)));
     html! {
         <header class="bar">
-            <h1 class="bar-name">{ text::NAME }</h1>
-            { lesson_button(&state.lesson, &state.progress, &open(Dialog::Lessons)) }
+            { brand() }
+            { breadcrumb(state.lesson.as_deref(), &state.progress, open(Dialog::Lessons)) }
+            { for state.lesson.as_deref().map(neighbours) }
             { run_controls(state, act) }
             <div class="bar-end">
                 <Button label={text::share::SHARE} glyph={Glyph::Send} words={text::share::SHARE} class="bar-share" disabled={state.engine != Engine::Running} on={act.reform(|_| Action::Share(None, true))} />
-                <Button label={text::SETTINGS} glyph={Glyph::Gear} on={open(Dialog::Settings)} />
-                <Button label={text::HELP} key_name="?" words="?" on={open(Dialog::Help)} class="button-help" />
+                <Button label={text::SETTINGS} glyph={Glyph::Gear} words={text::SETTINGS} class="bar-settings" on={open(Dialog::Settings)} />
+                <Button label={text::HELP} key_name="?" on={open(Dialog::Help)} class="button-help" />
             </div>
             <nav class="bar-panes" aria-label={text::PANES}>
                 { for Pane::ALL.into_iter().map(|pane| html! {
@@ -38,22 +41,5 @@ pub fn top_bar(state: &State, act: &Callback<Action>) -> Html {
                 }) }
             </nav>
         </header>
-    }
-}
-
-/// Says which lesson is open and how far the course went; opens the list.
-fn lesson_button(lesson: &Option<String>, progress: &Shared<Progress>, on: &Callback<MouseEvent>) -> Html {
-    let title = course::title(lesson.as_deref().unwrap_or(course::SANDBOX));
-    let ids = course::ids();
-    let total = ids.len();
-    let done = progress.done_of(ids.into_iter());
-    html! {
-        <button type="button" class="button bar-lesson" onclick={on.clone()} aria-haspopup="dialog">
-            <span class="bar-lesson-title">{ title }</span>
-            <span class="bar-lesson-count">
-                <span class="sr">{ text::LESSONS_DONE }</span>{ text::of(done, total) }
-            </span>
-            { Glyph::Down }
-        </button>
     }
 }

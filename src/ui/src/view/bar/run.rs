@@ -23,13 +23,13 @@ pub fn run_controls(state: &State, act: &Callback<Action>) -> Html {
     let offered = SPEEDS.iter().copied();
     let other = (!SPEEDS.contains(&speed)).then_some(speed);
     html! {
-        <div class="run" role="group" aria-label={text::TIME}>
+        <div class="run joined" role="group" aria-label={text::TIME}>
             if state.can_guess() {
                 <Button label={text::guess::ASK} class="run-guess" on={act.reform(|_| Action::Guess(Guessing::Ask))} />
             }
-            <Button {label} {glyph} key_name="p" {disabled} on={act.reform(move |_| Action::Play(!playing))}
+            <Button {label} {glyph} words={label} key_name="p" {disabled} on={act.reform(move |_| Action::Play(!playing))}
                 class={classes!("run-play", playing.then_some("is-playing"))} />
-            <Button label={text::STEP} glyph={Glyph::Step} key_name="." {disabled}
+            <Button label={text::STEP} glyph={Glyph::Step} words={text::STEP} key_name="." {disabled}
                 on={act.reform(|_| Action::step(false))} />
             <Button label={text::NEXT} glyph={Glyph::Next} key_name="n" {disabled}
                 on={act.reform(|_| Action::step(true))} />

@@ -31,6 +31,7 @@ use super::{
 };
 use crate::model::order::distinct;
 use crate::{
+    messages::msg,
     model::density::{Density, shown},
     shared::Shared,
     state::{Clock, Inspected, action::Action, layout::Pane, picture::Picture},
@@ -57,6 +58,8 @@ pub struct ClusterPaneProps {
     pub scene: Option<Scene>,
     /// Places that are covered until a question has its answer.
     pub hidden: Vec<Place>,
+    /// Places that the open step mentions.
+    pub mentioned: Vec<Place>,
     /// Everything that is broken can be mended at once.
     pub mends: bool,
     /// What the column of details is about.
@@ -78,8 +81,27 @@ pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
     let act = use_act();
     let ledger = &props.picture.ledger;
     let on_stage = !props.tables && !props.everything;
+    let to_diagram = {
+        let (act, tables, everything) = (act.clone(), props.tables, props.everything);
+        Callback::from(move |_: MouseEvent| {
+            let switches = [tables.then_some(Action::Tables), everything.then_some(Action::Everything)];
+            switches.into_iter().flatten().for_each(|action| act.emit(action));
+        })
+    };
+    let to_everything = {
+        let (act, tables, everything) = (act.clone(), props.tables, props.everything);
+        Callback::from(move |_: MouseEvent| {
+            let switches = [tables.then_some(Action::Tables), (!tables || !everything).then_some(Action::Everything)];
+            switches.into_iter().flatten().for_each(|action| act.emit(action));
+        })
+    };
     let head = html! {
         <div class="cluster-head">
+            <div class="view-switch" role="group" aria-label={msg!(diagram_views)}>
+                <Button label={msg!(diagram_view)} pressed={on_stage} on={to_diagram} />
+                <Button label={words::EVERYTHING} pressed={props.everything && !props.tables} on={to_everything} />
+                <Button label={words::TABLE} key_name="t" pressed={props.tables} on={act.reform(|_| Action::Tables)} />
+            </div>
             if !on_stage {
                 <span class={classes!("ledger", (ledger.lost > 0).then_some("is-bad"))} title={words::LEDGER}>{ words::ledger(ledger) }</span>
                 if props.mends {
@@ -87,15 +109,13 @@ pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
                 }
                 <Button label={words::INTERNAL} pressed={props.internal} on={act.reform(|_| Action::Internal)} />
             }
-            <Button label={words::EVERYTHING} pressed={props.everything} on={act.reform(|_| Action::Everything)} />
-            <Button label={words::TABLE} key_name="t" pressed={props.tables} on={act.reform(|_| Action::Tables)} />
         </div>
     };
     html! {
         <PaneFrame pane={Pane::Cluster} full={props.full} {head}>
             if on_stage && !props.picture.is_empty() {
                 <div class="stage-and-details">
-                    <Stage picture={props.picture.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mends={props.mends} open={props.open_lane.clone()}
+                    <Stage picture={props.picture.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} mends={props.mends} open={props.open_lane.clone()}
                         travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
                     if let Some(what) = &props.inspected { <Details picture={props.picture.clone()} what={what.clone()} internal={props.internal} /> }
                 </div>

@@ -18,6 +18,9 @@ pub struct CopyButtonProps {
     /// The name is read beside the picture.
     #[prop_or_default]
     pub in_words: bool,
+    /// A shorter name to show beside the icon.
+    #[prop_or_default]
+    pub short: Option<&'static str>,
     /// There is nothing to copy yet.
     #[prop_or_default]
     pub disabled: bool,
@@ -50,6 +53,6 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
         Some(false) => (Glyph::Warn, words::REFUSED),
     };
     html! {
-        <Button {label} {glyph} words={props.in_words.then_some(label)} {on} disabled={props.disabled} class={props.class.clone()} />
+        <Button {label} {glyph} words={props.in_words.then_some(label).or(props.short)} {on} disabled={props.disabled} class={props.class.clone()} />
     }
 }

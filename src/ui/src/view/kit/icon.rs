@@ -40,6 +40,12 @@ pub enum Glyph {
     Half,
     /// Something opens below.
     Down,
+    /// Back, or the previous item.
+    Left,
+    /// The next item, or a separator in a breadcrumb.
+    Right,
+    /// A link that leads on.
+    Arrow,
     /// To be noticed.
     Warn,
     /// A follower that is in sync.
@@ -71,6 +77,9 @@ impl Glyph {
             Self::Ring => "M8 3a5 5 0 1 0 .01 0z",
             Self::Half => "M8 3a5 5 0 1 0 .01 0zM8 3v10M8 5.5h2.5M8 8h4.5M8 10.5h2.5",
             Self::Down => "M4 6l4 4 4-4",
+            Self::Left => "M10 3.5L5.5 8l4.5 4.5",
+            Self::Right => "M6 3.5L10.5 8 6 12.5",
+            Self::Arrow => "M3 8h10M9 4l4 4-4 4",
             Self::Warn => "M8 2L1.5 13.5h13zM8 6.5v3.5M8 11.5v.5",
             Self::Link => "M3 5h10M3 11h10",
             Self::Look => "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3l3.7 3.7",

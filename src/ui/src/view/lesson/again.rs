@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The button, in sight while the lesson scrolls.
 pub fn start_again(act: &Callback<Action>) -> Html {
-    html! { <Button label={words::AGAIN} class="start-again" on={act.reform(|_| Action::Again)} /> }
+    html! { <Button label={words::AGAIN} class="is-quiet start-again" on={act.reform(|_| Action::Again)} /> }
 }
 
 /// The question.

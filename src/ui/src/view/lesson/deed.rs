@@ -1,6 +1,6 @@
 //! A thing that a step asks for: a command to run, a line to type, a command to find. Serves steps; invariant: what runs is exactly what is read.
 
-use super::RunCommand;
+use super::run::{RunCommand, box_attributes, highlighted, highlighted_rest, run_button};
 use crate::{
     state::action::Action,
     text::{lesson as lesson_words, steps as words},
@@ -67,12 +67,12 @@ fn type_line(key: &str, terminal: u32, line: &str, act: &Callback<Action>) -> Ht
         act.reform(move |_: MouseEvent| Action::Feed { terminal, line: line.clone() })
     };
     html! {
-        <div key={key} class="command" data-terminal={terminal.to_string()}>
-            <button type="button" class="command-run is-type" onclick={feed} aria-label={words::type_line(line, terminal)}
-                title={words::type_line(line, terminal)}>
-                <span>{ words::TYPE }</span>{ " " }<span class="command-terminal">{ words::in_terminal(terminal) }</span>
-            </button>
+        <div key={key} class="command is-input" data-terminal={terminal.to_string()}>
             <pre tabindex="0" role="group" aria-label={lesson_words::COMMAND}><code>{ line }</code></pre>
+            <div class="command-foot">
+                <button type="button" class="command-run is-type" onclick={feed} aria-label={words::type_line(line, terminal)}>{ words::TYPE }</button>
+                <span class="command-terminal">{ words::in_terminal(terminal) }</span>
+            </div>
         </div>
     }
 }
@@ -120,17 +120,18 @@ fn Find(props: &FindProps) -> Html {
             Action::Run { terminal, command: format!("{before}{}{behind}", found.trim()) }
         })
     };
+    let (class, style) = box_attributes(&props.command);
     html! {
-        <form class="command is-gap" data-terminal={props.terminal.to_string()} {onsubmit}>
-            <button type="submit" class="command-run" title={lesson_words::run_title(props.terminal)}
-                aria-label={lesson_words::run_title(props.terminal)}>
-                { Glyph::Play }<span class="command-terminal">{ props.terminal + 1 }</span>
-            </button>
+        <form class={classes!(class, "is-gap")} ~style={style} data-terminal={props.terminal.to_string()} {onsubmit}>
+            if let Given::Blank { instruction, .. } = &props.given { <p>{ instruction }</p> }
             <div class="command-gap">
-                <code>{ before }</code>
+                <code>{ highlighted(&before) }</code>
                 <input ref={gap} type="text" class="mono" aria-label={words::GAP} placeholder={words::GAP} autocapitalize="off"
                     autocomplete="off" spellcheck="false" />
-                <code>{ behind }</code>
+                <code>{ highlighted_rest(&behind) }</code>
+            </div>
+            <div class="command-foot">
+                { run_button(props.terminal, lesson_words::run_title(props.terminal), None) }
                 <Button label={words::SHOW} class="is-quiet" on={show} />
             </div>
         </form>

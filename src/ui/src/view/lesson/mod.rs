@@ -1,4 +1,4 @@
-//! The lesson's pane. Serves the page; invariant: what the text says of the lab is shown once both are there.
+//! The lesson pane: the objective and the steps, or the summary once the lesson is complete.
 
 mod again;
 mod deed;
@@ -6,18 +6,22 @@ mod goals;
 mod look;
 mod predict;
 mod run;
+mod sandbox;
 mod steps;
+mod summary;
 
 pub use self::{
     again::again_dialog,
     look::Look,
     predict::{Question, predict},
-    run::RunCommand,
+    run::{RunCommand, highlighted},
 };
 use self::{
     again::start_again,
     goals::{goal_bar, goals},
+    sandbox::sandbox,
     steps::{Steps, steps},
+    summary::{closing_block, next_lesson},
 };
 use super::{
     kit::{Button, Glyph, use_act},
@@ -26,15 +30,17 @@ use super::{
 use crate::{
     course::{self, Stored},
     dom,
-    model::{route::Route, steps::StepRow},
-    protocol::GoalRow,
+    messages::msg,
+    model::{order::in_order, steps::StepRow},
+    protocol::{CommandName, GoalRow},
     shared::Shared,
-    state::{action::Action, layout::Pane, progress::Progress},
-    text::{self, lesson as words},
+    state::{OPEN_STEP, action::Action, layout::Pane, progress::Progress},
+    text::{self, lesson as words, steps as step_words},
 };
 use ottla_prose::Block;
 use ottla_view::messages::WaitsFor;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The pane's properties.
@@ -60,6 +66,8 @@ pub struct LessonPaneProps {
     pub said: Vec<String>,
     /// The course.
     pub progress: Shared<Progress>,
+    /// The commands that the terminals know.
+    pub commands: Shared<Vec<CommandName>>,
     /// For what time waits.
     pub waits: Option<WaitsFor>,
     /// The pane fills the screen.
@@ -79,50 +87,116 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     html! {
         <PaneFrame pane={Pane::Lesson} full={props.full}>
             <div class="lesson-scroll" tabindex="0" key={props.lesson.clone().unwrap_or_default()}>
-                <article class="lesson">{ content }</article>
+                <article class="lesson" onkeydown={dismiss_definition}>{ content }</article>
             </div>
             <div class="lesson-foot">
                 if props.lesson.is_some() && props.steps.steps.is_empty() { { goal_bar(&props.goals) } }
+                if !props.steps.steps.is_empty() { { step_controls(props, &act) } }
                 { start_again(&act) }
             </div>
         </PaneFrame>
     }
 }
 
+impl LessonPaneProps {
+    /// Whether the learner has passed the last step.
+    fn is_finished(&self) -> bool {
+        let progress = self.lesson.as_ref().and_then(|id| self.progress.lessons.get(id));
+        !self.steps.steps.is_empty()
+            && progress.is_some_and(|progress| progress.step as usize >= self.steps.steps.len())
+    }
+}
+
+/// Escape closes the definition of the focused glossary term by moving the focus to the pane.
+fn dismiss_definition(event: KeyboardEvent) {
+    let term = event.target_dyn_into::<Element>().filter(|target| target.class_list().contains("term"));
+    let pane = term.and_then(|term| term.closest(".lesson-scroll").ok()??.dyn_into::<HtmlElement>().ok());
+    if let Some(pane) = pane.filter(|_| event.key() == "Escape") {
+        event.stop_propagation();
+        drop(pane.focus());
+    }
+}
+
+fn step_controls(props: &LessonPaneProps, act: &Callback<Action>) -> Html {
+    let all = props.all_steps;
+    html! {
+        <>
+            <Button label={if all { step_words::ONE } else { step_words::ALL }} class="is-quiet" on={act.reform(move |_| Action::AllSteps(!all))} />
+            if !props.is_finished() && !all {
+                <Button label={step_words::TRY_AGAIN_QUIET} class="is-quiet" on={act.reform(|_| Action::TryAgain)} />
+            }
+        </>
+    }
+}
+
+/// The lesson's position in its chapter, its title and its objective.
+fn heading(props: &LessonPaneProps, lesson: &Stored) -> Html {
+    let objective = props.blocks.iter().find_map(|block| match block {
+        Block::Objective(html) => Some(html! { <div class="prose objective">{ raw(html) }</div> }),
+        _ => None,
+    });
+    let position = course::position(lesson.id)
+        .map(|at| msg!(pane_lesson_position, number = at.number, count = at.count, minutes = lesson.minutes));
+    let is_complete = props.is_finished() && !props.all_steps;
+    html! {
+        <>
+            <p class={classes!("lesson-about", is_complete.then_some("is-complete"))}>
+                if is_complete { { Glyph::Check }{ msg!(summary_complete) } } else { { position } }
+            </p>
+            <h2>{ lesson.title }</h2>
+            { objective.filter(|_| !is_complete) }
+        </>
+    }
+}
+
 fn lesson_html(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<Action>) -> Html {
-    if props.blocks.is_empty() {
-        return html! {
-            <>
-                <p class="lesson-about">{ text::minutes(lesson.minutes) }</p>
-                <h2>{ lesson.title }</h2>
-                if props.has_no_text {
-                    <p role="alert">{ words::NO_TEXT }</p>
-                    <Button label={words::LOAD_AGAIN} class="is-main" on={|_| dom::load_again()} />
-                }
-            </>
-        };
+    html! {
+        <>
+            { heading(props, lesson) }
+            if !props.steps.steps.is_empty() {
+                { stepped(props, lesson, act) }
+            } else if !props.blocks.is_empty() {
+                { continuous(props, lesson, act) }
+            } else if props.has_no_text {
+                <p role="alert">{ words::NO_TEXT }</p>
+                <Button label={words::LOAD_AGAIN} class="is-main" on={|_| dom::load_again()} />
+            }
+        </>
     }
-    if !props.steps.steps.is_empty() {
-        let progress = props.progress.lessons.get(lesson.id).cloned().unwrap_or_default();
-        let shown = Steps {
-            lesson,
-            steps: &props.steps,
-            progress: &progress,
-            all: props.all_steps,
-            missed: &props.missed,
-            goals: &props.goals,
-            said: &props.said,
-            waits: props.waits,
-            ended: &props.ended,
-        };
-        return html! {
-            <>
-                <p class="lesson-about">{ text::minutes(lesson.minutes) }</p>
-                <h2>{ lesson.title }</h2>
-                { steps(&shown, act) }
-            </>
-        };
+}
+
+/// A lesson with steps. Its summary replaces them when it is finished.
+fn stepped(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<Action>) -> Html {
+    let progress = props.progress.lessons.get(lesson.id).cloned().unwrap_or_default();
+    let shown = Steps {
+        lesson,
+        steps: &props.steps,
+        progress: &progress,
+        all: props.all_steps,
+        missed: &props.missed,
+        goals: &props.goals,
+        said: &props.said,
+        waits: props.waits,
+        ended: &props.ended,
+    };
+    let finished = props.is_finished();
+    let closing =
+        in_order(&props.steps.end, |a, b| matches!(a, Block::Production(_)) && !matches!(b, Block::Production(_)));
+    html! {
+        <>
+            if !finished || props.all_steps { { steps(&shown, act) } }
+            if finished || props.all_steps {
+                <section class="step-end" id={finished.then_some(OPEN_STEP)} tabindex="-1">
+                    { for closing.into_iter().map(|block| closing_block(block, &props.commands)) }
+                    if finished { { next_lesson(lesson.id, &props.progress) } }
+                </section>
+            }
+        </>
     }
+}
+
+/// A lesson without steps, shown as a whole with its goals below.
+fn continuous(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<Action>) -> Html {
     let mut question = 0;
     let blocks = props.blocks.iter().enumerate().map(|(index, block)| {
         let key = format!("{}-{index}", lesson.id);
@@ -141,19 +215,18 @@ fn lesson_html(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<
                     )
                 }
             }
-            other => block_html(key, other),
+            Block::Prose(_) | Block::Run { .. } => block_html(key, block),
+            other => html! { <div {key}>{ closing_block(other, &props.commands) }</div> },
         }
     });
     let blocks: Html = blocks.collect();
     let done = !props.goals.is_empty() && props.goals.iter().all(|goal| goal.done);
     html! {
         <>
-            <h2>{ lesson.title }</h2>
-            <p class="lesson-about">{ text::minutes(lesson.minutes) }</p>
             { blocks }
             { goals(&props.goals, act) }
             { said(&props.said) }
-            if done { { onward(lesson.id) } }
+            if done { { next_lesson(lesson.id, &props.progress) } }
         </>
     }
 }
@@ -161,24 +234,11 @@ fn lesson_html(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<
 fn block_html(key: String, block: &Block) -> Html {
     match block {
         // Our own markdown writer escapes what a lesson holds of HTML.
-        Block::Prose(prose) | Block::Objective(prose) | Block::Summary(prose) => {
-            html! { <div {key} class="prose">{ raw(prose) }</div> }
-        }
+        Block::Prose(prose) => html! { <div {key} class="prose">{ raw(prose) }</div> },
         Block::Run { terminal, command } => {
             html! { <RunCommand {key} terminal={*terminal} command={command.clone()} /> }
         }
-        Block::Remember(line) => html! {
-            <aside {key} class="remember" aria-label={words::REMEMBER}><b>{ words::REMEMBER }</b><p>{ line }</p></aside>
-        },
-        Block::Production(prose) => html! {
-            <details {key} class="production"><summary>{ words::PRODUCTION }</summary><div class="prose">{ raw(prose) }</div></details>
-        },
-        Block::Reference(_)
-        | Block::Predict { .. }
-        | Block::Step(_)
-        | Block::Type { .. }
-        | Block::Find { .. }
-        | Block::Look { .. } => Html::default(),
+        _ => Html::default(),
     }
 }
 
@@ -194,75 +254,5 @@ fn said(said: &[String]) -> Html {
                 <p>{ Glyph::Warn }<span>{ words }</span></p>
             }) }
         </div>
-    }
-}
-
-/// All goals are reached: on to the next lesson.
-fn onward(from: &str) -> Html {
-    let next = course::after(from);
-    let title = next.map(course::title);
-    html! {
-        <div class="onward">
-            <p>{ Glyph::Check }{ words::REACHED }</p>
-            <a class="button is-main" href={Route::hash(next)}>
-                { words::onward(title.as_deref().unwrap_or(text::SANDBOX)) }
-            </a>
-        </div>
-    }
-}
-
-/// Makes another cluster for the sandbox.
-#[component]
-fn Make() -> Html {
-    let act = use_act();
-    let (brokers, controllers, seed) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let version = use_state_eq(|| words::VERSIONS[0].0.to_owned());
-    let onchange = {
-        let version = version.clone();
-        Callback::from(move |event: Event| version.set(event.target_unchecked_into::<HtmlSelectElement>().value()))
-    };
-    let deciders = if *version == words::VERSIONS[0].0 { words::CONTROLLERS } else { text::stage::ZOOKEEPER };
-    let onsubmit = {
-        let version = version.clone();
-        let (brokers, controllers, seed) = (brokers.clone(), controllers.clone(), seed.clone());
-        act.reform(move |event: SubmitEvent| {
-            event.prevent_default();
-            let value = |field: &NodeRef| {
-                field.cast::<HtmlInputElement>().and_then(|input| input.value().trim().parse::<u64>().ok())
-            };
-            let count = |field: &NodeRef| value(field).and_then(|count| u32::try_from(count).ok()).unwrap_or(3);
-            Action::Make((*version).clone(), count(&brokers), count(&controllers), value(&seed).unwrap_or(1))
-        })
-    };
-    let field = |label: &'static str, field: NodeRef, value: &'static str, most: &'static str| {
-        html! { <label>{ label }<input ref={field} type="number" required={true} min="1" max={most} value={value} /></label> }
-    };
-    html! {
-        <form class="make" {onsubmit}>
-            <h3>{ words::MAKE }</h3>
-            <div class="row">
-                <label>{ words::VERSION }<select {onchange}>{ for words::VERSIONS.iter().map(|(offered, name)| html! { <option value={*offered} selected={*offered == *version}>{ *name }</option> }) }</select></label>
-                { field(words::BROKERS, brokers, "3", "9") }{ field(deciders, controllers, "3", "5") }
-                { field(words::SEED, seed, "1", "9007199254740991") }
-                <button type="submit" class="button">{ words::MAKE_IT }</button>
-            </div>
-            <p class="muted">{ words::MAKE_ABOUT }</p>
-        </form>
-    }
-}
-
-/// No lesson: what can be tried.
-fn sandbox(act: &Callback<Action>) -> Html {
-    let onclick = act.reform(|_: MouseEvent| Action::Dialog(Some(crate::state::Dialog::Lessons)));
-    html! {
-        <>
-            <h2>{ text::SANDBOX }</h2>
-            { for words::SANDBOX.iter().map(|words| html! { <p>{ *words }</p> }) }
-            { for words::SANDBOX_COMMANDS.iter().map(|(terminal, command)| html! {
-                <RunCommand terminal={*terminal} command={*command} />
-            }) }
-            <p><button type="button" class="button" {onclick}>{ text::LESSONS }</button></p>
-            <Make />
-        </>
     }
 }

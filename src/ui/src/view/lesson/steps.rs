@@ -6,7 +6,6 @@ use super::{
     deed::deed,
     goals::goal_rows,
     look::Look,
-    onward,
     predict::{Question, predict},
     said,
 };
@@ -54,7 +53,6 @@ pub struct Steps<'p> {
 /// The steps.
 pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
     let open = (props.progress.step as usize).min(props.steps.steps.len());
-    let finished = open == props.steps.steps.len();
     let item = |(at, step): (usize, &Step)| {
         if at == open || props.all {
             return html! { <li key={at} class="step is-open" id={(at == open).then_some(OPEN_STEP)} tabindex="-1">{ opened(props, at, step, act) }</li> };
@@ -67,25 +65,7 @@ pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
         let name = step.head.later.as_ref().filter(|_| at > open).unwrap_or(&step.head.name);
         html! { <li key={at} {class}><span class="tick">{ tick }</span><h3><span class="sr">{ spoken }</span>{ name }</h3></li> }
     };
-    html! {
-        <>
-            <ol class="steps" aria-label={words::STEPS}>{ for props.steps.steps.iter().enumerate().map(item) }</ol>
-            if finished || props.all {
-                <section class="step-end" id={finished.then_some(OPEN_STEP)} tabindex="-1">
-                    { for props.steps.end.iter().filter(|block| matches!(block, Block::Remember(_) | Block::Summary(_))).map(|block| block_html(String::new(), block)) }
-                    if finished { { onward(props.lesson.id) } }
-                    { for props.steps.end.iter().filter(|block| matches!(block, Block::Production(_))).map(|block| block_html(String::new(), block)) }
-                </section>
-            }
-            <p class="steps-foot">
-                <Button label={if props.all { words::ONE } else { words::ALL }} class="is-quiet"
-                    on={let all = props.all; act.reform(move |_| Action::AllSteps(!all))} />
-                if !finished && !props.all {
-                    <Button label={words::TRY_AGAIN_QUIET} class="is-quiet" on={act.reform(|_| Action::TryAgain)} />
-                }
-            </p>
-        </>
-    }
+    html! { <ol class="steps" aria-label={words::STEPS}>{ for props.steps.steps.iter().enumerate().map(item) }</ol> }
 }
 
 /// A step with its text, as far as it can be told.

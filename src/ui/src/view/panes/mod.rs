@@ -19,6 +19,7 @@ use crate::{
     },
     text,
 };
+use ottla_prose::{Block, Place};
 use yew::prelude::*;
 
 /// The id of the element that the separators measure.
@@ -29,6 +30,11 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
     let layout = &state.layout;
     let step = state.steps.steps.get(state.step()).filter(|_| !state.is_theirs());
     let hidden = step.map(|step| step.hidden(state.stand()).to_vec()).unwrap_or_default();
+    let looks = step.iter().flat_map(|step| &step.pieces).filter_map(|piece| match &piece.block {
+        Block::Look { place, .. } => Some(place.clone()),
+        _ => None,
+    });
+    let mentioned: Vec<Place> = looks.collect();
     let sizes = format!(
         "--lesson: {}%; --terminals: {}%",
         layout.percent(Separator::Lesson),
@@ -39,13 +45,13 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
             data-steps={(!state.steps.steps.is_empty() || state.linked.says.is_some()).then_some("")}
             data-full={layout.full.map(Pane::word)}>
             if let Some(says) = &state.linked.says { { arrival(state, act, says) } } else { <LessonPane lesson={state.lesson.clone()} ended={state.ended()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
-                progress={state.course_seen().clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
+                progress={state.course_seen().clone()} commands={state.commands.clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
             { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
             if state.engine == Engine::Stopped {
                 { safe_start(&state.crash, &state.labs, act) }
             } else {
                 <ClusterPane picture={state.picture.clone()} events={state.told()} clock={state.clock} tables={layout.tables} everything={layout.everything}
-                    scene={state.steps.scene(state.step()).cloned()} {hidden} mends={state.mends_everything()} inspected={state.inspected.clone()} open_lane={state.open_lane.clone()}
+                    scene={state.steps.scene(state.step()).cloned()} {hidden} {mentioned} mends={state.mends_everything()} inspected={state.inspected.clone()} open_lane={state.open_lane.clone()}
                     internal={layout.internal} full={layout.full == Some(Pane::Cluster)} />
             }
             { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), act) }

@@ -2,6 +2,7 @@
 
 use crate::model::order::distinct;
 use crate::{
+    messages::msg,
     model::stage::short,
     shared::Shared,
     state::{Inspected, action::Action},
@@ -50,7 +51,7 @@ pub fn Cast(props: &CastProps) -> Html {
     let unwell = controllers.clone().any(|node| !is_well(&node));
     let cuts: Vec<(i32, i32)> = props.links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
     let boss = props.znodes.iter().flatten().find(|znode| znode.path == "/controller").map(|znode| znode.value);
-    let deciders = if props.znodes.is_some() { words::ZOOKEEPER } else { words::CONTROLLERS };
+    let deciders = if props.znodes.is_some() { words::ZOOKEEPER } else { msg!(diagram_controllers) };
     let node = |kind: &'static str, (id, state, host): (i32, NodeState, HostFaults)| {
         let is_down = matches!(state, NodeState::Down | NodeState::NoPower);
         let place = format!("{kind}:{id}{}", if is_down { " mark:down" } else { "" });
@@ -59,7 +60,7 @@ pub fn Cast(props: &CastProps) -> Html {
         html! {
             <span key={id} class={classes!("cast-node", super::kit::state_class(state))} data-place={place}>
                 <Faults node={id} {state} {host} links={props.links.clone()} nodes={ids.clone()} token={true} />
-                if in_office { <small class="is-office">{ words::CONTROLLER }</small> }
+                if in_office { <small class="is-office">{ msg!(diagram_controller) }</small> }
                 if !says.is_empty() { <small>{ says }</small> }
             </span>
         }
@@ -68,13 +69,13 @@ pub fn Cast(props: &CastProps) -> Html {
     let lost = act.reform(|_: MouseEvent| Action::Inspect(Some(Inspected::Ledger)));
     html! {
         <header class="cast">
-            <div class="nodes"><span>{ words::BROKERS }</span>{ for brokers.map(|card| node("broker", card)) }</div>
+            <div class="nodes"><span>{ msg!(diagram_brokers) }</span>{ for brokers.map(|card| node("broker", card)) }</div>
             if props.all || unwell || props.quorum { <div class="nodes"><span>{ deciders }</span>{ for controllers.map(|card| node("controller", card)) }</div> }
             if !cuts.is_empty() { <span class="bad">{ words::cuts(&cuts) }</span> }
-            if is_broken && props.mends { <Button label={fault_words::HEAL_ALL} class="is-quiet" on={act.reform(|_| Action::Lab(LabInput::HealAll))} /> }
-            <button type="button" class="account" onclick={lost} data-place={(ledger.lost > 0).then_some("mark:lost")} title={words::ACCOUNT}>
-                <span class="told">{ words::confirmed(&short(ledger.acknowledged)) }<span class="aside">{ " " }{ words::IN_ALL }</span></span>
-                if ledger.lost > 0 { <strong class="bad">{ words::lost(ledger.lost) }</strong> } else { <span class="aside">{ words::NONE_LOST }</span> }
+            if is_broken && props.mends { <Button label={fault_words::HEAL_ALL} on={act.reform(|_| Action::Lab(LabInput::HealAll))} /> }
+            <button type="button" class="account" onclick={lost} data-place={(ledger.lost > 0).then_some("mark:lost")} title={msg!(diagram_totals)}>
+                <span class="told">{ msg!(diagram_total_acknowledged, count = short(ledger.acknowledged)) }</span>{ " \u{b7} " }
+                <span class={(ledger.lost > 0).then_some("bad")}>{ msg!(diagram_lost, count = ledger.lost) }</span>
             </button>
             if ledger.lost > 0 { { ask_lost(&act, ledger) } }
         </header>

@@ -3,11 +3,12 @@
 
 use super::{
     Scenery,
-    kit::{Look, cell, flag, inspect, name, program_places},
+    kit::{Look, cell, flag, inspect, name, partition_name, program_places},
     lanes::{board, lane},
     program::{reader, refusal, writers},
 };
 use crate::{
+    messages::msg,
     model::{marks::is_reader, stage::short},
     state::Inspected,
     text::stage as words,
@@ -16,9 +17,8 @@ use ottla_prose::{Mark, Scene};
 use ottla_view::{BookCard, ClientCard, PartitionRow, RecordCell, TopicRow};
 use yew::prelude::*;
 
-/// A program that stands between a log and something else.
-fn between(s: &Scenery<'_>, client: Option<&ClientCard>, from: &str, to: &str) -> Html {
-    let Some(client) = client else { return html! { <p class="nobody">{ words::nobody_between(from, to) }</p> } };
+/// An application that consumes a topic and writes elsewhere, as `flow` describes.
+fn between(s: &Scenery<'_>, client: &ClientCard, flow: String) -> Html {
     let state =
         client.producer.as_ref().and_then(|producer| producer.transaction.as_ref()).map(|(_, state)| state.as_str());
     let is_open = state == Some("IN_TRANSACTION");
@@ -26,7 +26,7 @@ fn between(s: &Scenery<'_>, client: Option<&ClientCard>, from: &str, to: &str) -
     html! {
         <button type="button" key={client.pid} class={classes!("program", "is-reader", "is-between", is_open.then_some("is-open"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
-            <strong>{ flag(s, client) }{ name(client) }<span>{ " " }{ words::between(from, to) }</span></strong>
+            <strong>{ flag(s, client) }{ name(client) }<span>{ " " }{ flow }</span></strong>
             if let Some(state) = state { <span class={is_open.then_some("waits")}>{ words::transaction(state) }</span> }
             { refusal(s, client) }
         </button>
@@ -50,7 +50,13 @@ pub fn transactions(s: &Scenery<'_>) -> Html {
         <div class="parts is-wide"><div class="part chain">
             { writers(s, &from.name, |client| !is_reader(client)) }
             { lanes_of(s, from) }
-            <div class="side">{ between(s, program, &from.name, &to.name) }</div>
+            <div class="side">
+                if let Some(client) = program {
+                    { between(s, client, msg!(diagram_processor, from = from.name, to = to.name)) }
+                } else {
+                    <p class="nobody">{ msg!(diagram_no_processor, from = from.name, to = to.name) }</p>
+                }
+            </div>
             { lanes_of(s, to) }
             <div class="side readers">{ for others.map(|client| reader(s, client, Some(&to.name))) }</div>
             { for topics.iter().skip(2).map(|topic| lanes_of(s, topic)) }
@@ -84,21 +90,21 @@ fn booked(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
         let times = bookings(book, &lane, record);
         let Some(times) = times.filter(|times| *times > 0) else {
             let is_passed = times.is_none();
-            return html! { <li class="column"><span class="nothing" data-place={is_passed.then_some("mark:missing")}>{ if is_passed { words::NEVER } else { "" } }</span><small>{ record.offset }</small></li> };
+            return html! { <li class="column"><span class="nothing" data-place={is_passed.then_some("mark:missing")}>{ if is_passed { msg!(diagram_skipped) } else { "" } }</span><small>{ record.offset }</small></li> };
         };
         let look = Look {
             class: classes!((times > 1).then_some("is-repeated")),
             by: None,
-            word: words::booked(times),
+            word: msg!(diagram_processed, times),
             places: if times > 1 { "mark:twice".into() } else { String::new() },
         };
         html! { <li class="column">{ cell(s, &lane, record, look) }<small>{ record.offset }</small></li> }
     };
     html! {
-        <section key={lane.clone()} class="lane"><p class="lane-name"><strong><span class="aside">{ words::PARTITION }{ " " }</span>{ row.partition }</strong></p>
+        <section key={lane.clone()} class="lane"><p class="lane-name"><strong>{ partition_name(row.partition) }</strong></p>
             <ol class="log is-whole">
                 if let Some(earlier) = u64::try_from(earlier).ok().filter(|earlier| *earlier > 0) {
-                    <li class="earlier"><span>{ words::earlier(&short(earlier)) }</span></li>
+                    <li class="earlier"><span>{ msg!(diagram_earlier, count = short(earlier)) }</span></li>
                 }
                 { for strip.cells.iter().map(one) }
             </ol>
@@ -117,11 +123,14 @@ pub fn outside(s: &Scenery<'_>) -> Html {
     let service = |count: String, body: Html, title: &'static str| {
         html! {
             <section class="topic is-outside" data-place="topic:outside" aria-label={title}>
-                <h3>{ title }<small>{ words::NOT_KAFKA }</small><small>{ count }</small></h3>{ body }
+                <h3>{ title }<small>{ msg!(diagram_external) }</small><small>{ count }</small></h3>{ body }
             </section>
         }
     };
-    let effects = if s.picture.search.is_some() { words::TO_SEARCH } else { words::TO_LEDGER };
+    let flow = |from: &str| match s.picture.search.is_some() {
+        true => msg!(diagram_processor_search, from),
+        false => msg!(diagram_processor_ledger, from),
+    };
     let part = |topic: &TopicRow| {
         let programs = s.readers(&topic.name);
         let book = s.picture.book.as_ref().map(|book| {
@@ -132,13 +141,13 @@ pub fn outside(s: &Scenery<'_>) -> Html {
                 cells.iter().filter(|record| bookings(book, &lane, record).is_none()).count()
             };
             let never = topic.partitions.iter().map(never).sum();
-            service(words::entries_of(&short(book.entry_count), book.repeated, never), rows, words::LEDGER)
+            service(words::ledger_totals(&short(book.entry_count), book.repeated, never), rows, msg!(diagram_ledger))
         });
         html! {
             <div class="part chain" key={topic.name.clone()}>
                 { writers(s, &topic.name, |client| !is_reader(client)) }
                 { lanes_of(s, topic) }
-                <div class="side">{ for programs.into_iter().map(|client| between(s, Some(client), &topic.name, effects)) }</div>
+                <div class="side">{ for programs.into_iter().map(|client| between(s, client, flow(&topic.name))) }</div>
                 { for book }
             </div>
         }
@@ -148,13 +157,13 @@ pub fn outside(s: &Scenery<'_>) -> Html {
             <div class="documents" key={index.name.clone()}><h4>{ &index.name }{ " " }<small>{ words::documents(index.documents, index.repeated) }</small></h4>
                 <ul>{ for index.newest.iter().take(MOST_DOCUMENTS).map(|document| html! {
                     <li class={(document.times > 1).then_some("is-repeated")} data-place={(document.times > 1).then_some("mark:twice")}>{ &document.text }
-                        if document.times > 1 { <em>{ words::times(document.times) }</em> }
+                        if document.times > 1 { <em>{ format!("{}\u{d7}", document.times) }</em> }
                     </li>
                 }) }</ul>
-                if index.newest.len() > MOST_DOCUMENTS { <small>{ words::earlier(&short((index.newest.len() - MOST_DOCUMENTS) as u64)) }</small> }
+                if index.newest.len() > MOST_DOCUMENTS { <small>{ msg!(diagram_earlier, count = index.newest.len() - MOST_DOCUMENTS) }</small> }
             </div>
         };
-        service(String::new(), search.indices.iter().map(index).collect(), words::SEARCH)
+        service(String::new(), search.indices.iter().map(index).collect(), msg!(diagram_search))
     });
     html! { <div class="parts is-wide">{ for s.topics().into_iter().map(part) }{ for found }</div> }
 }

@@ -1,44 +1,52 @@
-//! Everything at once: a partition is a tile with its number and how far its readers are behind. Serves the sandbox and topics with many partitions; invariant: what is
-//! well is quiet, and a click opens a tile as a lane.
+//! A topic with many partitions, each drawn as a tile with its lag and its replication state. A click on a tile shows its log.
 
 use super::{
     Scenery,
     kit::{flag, inspect, name},
-    lanes::lane,
+    lanes::{partition, topic_title},
 };
 use crate::{
-    model::stage::short,
+    messages::msg,
+    model::stage::{is_alone, short},
     state::{Inspected, action::Action},
-    text::stage as words,
 };
-use ottla_view::{ClientCard, NodeState, OffsetsAt, PartitionRow, TopicRow};
+use ottla_view::{ClientCard, GroupRow, OffsetsPast, PartitionRow, TopicRow};
 use yew::prelude::*;
 
-/// A topic with more partitions than that is drawn as tiles.
+/// A topic with more partitions than this is drawn as tiles.
 pub const MOST_LANES: usize = 6;
-/// Programs that are named on a line; the others are counted.
+/// The number of clients that a line names. The others are only counted.
 const NAMED: usize = 6;
 
-fn behind(s: &Scenery<'_>, topic: &str, partition: i32) -> i64 {
-    let of = |at: &OffsetsAt| at.end - at.committed.or(at.position).unwrap_or(at.end);
-    let pasts =
-        s.groups().flat_map(|group| &group.past).filter(|past| past.topic == topic && past.partition == partition);
-    pasts.filter_map(|past| past.points.last()).map(|(_, at)| of(at)).max().unwrap_or(0).max(0)
+fn lag(past: &OffsetsPast) -> u64 {
+    let lag = past.points.last().map_or(0, |(_, at)| at.end - at.committed.or(at.position).unwrap_or(at.end));
+    u64::try_from(lag).unwrap_or(0)
 }
 
-/// A copy that is missing because its broker does not run is no alarm of its own: the broker has one for all.
-fn is_short(s: &Scenery<'_>, row: &PartitionRow) -> bool {
-    row.replicas.iter().any(|id| !row.isr.contains(id) && s.state(*id) == NodeState::Running)
+/// The largest lag of any group in a partition.
+fn partition_lag(s: &Scenery<'_>, topic: &str, partition: i32) -> u64 {
+    let pasts = s.groups().flat_map(|group| &group.past);
+    pasts.filter(|past| past.topic == topic && past.partition == partition).map(lag).max().unwrap_or(0)
 }
 
-fn tile(s: &Scenery<'_>, topic: &str, row: &PartitionRow, most: i64) -> Html {
-    let (lane, lag) = (format!("{topic}-{}", row.partition), behind(s, topic, row.partition));
-    let class = if row.leader.is_none() {
-        "is-headless"
-    } else if is_short(s, row) {
-        "is-short"
-    } else {
-        ""
+fn is_under_replicated(row: &PartitionRow) -> bool {
+    row.leader.is_some() && row.isr.len() < row.replicas.len()
+}
+
+fn tile(s: &Scenery<'_>, topic: &str, row: &PartitionRow, scale: u64) -> Html {
+    let (lane, lag) = (format!("{topic}-{}", row.partition), partition_lag(s, topic, row.partition));
+    let (isr, replicas, lost) = (row.isr.len(), row.replicas.len(), s.lost_count(topic, row.partition));
+    let class = classes!(
+        row.leader.is_none().then_some("is-headless"),
+        is_under_replicated(row).then_some("is-short"),
+        (lost > 0).then_some("is-lost")
+    );
+    let status = match row.leader {
+        None => msg!(diagram_tile_offline).to_owned(),
+        _ if lost > 0 => msg!(diagram_lost, count = lost),
+        _ if isr < replicas => msg!(diagram_tile_isr, isr, replicas),
+        _ if lag > 0 => short(lag),
+        _ => String::new(),
     };
     let is_open = s.open == Some(lane.as_str());
     let on = {
@@ -47,21 +55,18 @@ fn tile(s: &Scenery<'_>, topic: &str, row: &PartitionRow, most: i64) -> Html {
     };
     html! {
         <button type="button" key={row.partition} class={classes!("tile", class, is_open.then_some("is-opened"))} aria-expanded={is_open.to_string()}
-            data-place={format!("lane:{lane}")} title={words::tile(row.partition, lag, row.isr.len(), row.replicas.len())} onclick={on}>
+            data-place={format!("lane:{lane}")} title={msg!(diagram_tile, partition = row.partition, lag, isr, replicas)} onclick={on}>
             <span class="number">{ row.partition }</span>
-            <small>{ if row.leader.is_none() { words::NO_LEADER.to_owned() } else if lag > 0 { short(u64::try_from(lag).unwrap_or(0)) } else { String::new() } }</small>
-            <span class="load"><span ~style={format!("inline-size: {}%", 100 * lag / most.max(1))}></span></span>
+            <small>{ status }</small>
+            <span class="load"><span ~style={format!("inline-size: {}%", 100 * lag / scale)}></span></span>
         </button>
     }
 }
 
-/// Programs of a kind, as one line: two hundred writers are one line as well.
-fn crowd_of(s: &Scenery<'_>, word: &'static str, clients: &[&ClientCard], has_flags: bool) -> Html {
-    if clients.is_empty() {
-        return Html::default();
-    }
+/// A heading and the first few clients that it counts.
+fn client_line(s: &Scenery<'_>, heading: Html, clients: &[&ClientCard], has_flags: bool) -> Html {
     html! {
-        <p class="crowd-line"><strong>{ words::programs(clients.len()) }</strong>{ " " }{ word }
+        <p class="crowd-line">{ heading }
             { for clients.iter().take(NAMED).map(|client| html! {
                 <button type="button" key={client.pid} class="member" data-pid={client.pid.to_string()} onclick={inspect(s, Inspected::Program(client.pid))}>
                     if has_flags { { flag(s, client) } }{ name(client) }
@@ -71,18 +76,44 @@ fn crowd_of(s: &Scenery<'_>, word: &'static str, clients: &[&ClientCard], has_fl
     }
 }
 
-/// A topic as tiles.
+/// A group with its members and its total lag in a topic; `None` if it does not consume the topic.
+fn group_line(s: &Scenery<'_>, topic: &str, group: &GroupRow, consumers: &[&ClientCard]) -> Option<Html> {
+    let members: Vec<_> = consumers.iter().copied().filter(|client| client.group.as_ref() == Some(&group.id)).collect();
+    if is_alone(Some(&group.id)) || (members.is_empty() && group.committed.iter().all(|(name, ..)| name != topic)) {
+        return None;
+    }
+    let total = group.past.iter().filter(|past| past.topic == topic).map(lag).sum();
+    let heading = html! {
+        <>
+            <strong data-place={format!("group:{}", group.id)}>{ msg!(diagram_group, group = group.id) }</strong>
+            <span>{ msg!(diagram_consumers, count = members.len()) }</span>
+            if !group.past.is_empty() { <span>{ msg!(diagram_lag, count = short(total)) }</span> }
+        </>
+    };
+    Some(client_line(s, heading, &members, true))
+}
+
+/// A topic as tiles. Its clients come first, so that they are visible above any number of tiles.
 pub fn board(s: &Scenery<'_>, topic: &TopicRow) -> Html {
-    let most = topic.partitions.iter().map(|row| behind(s, &topic.name, row.partition)).max().unwrap_or(0).max(20);
-    let opened =
-        topic.partitions.iter().find(|row| s.open == Some(format!("{}-{}", topic.name, row.partition).as_str()));
+    let rows = || topic.partitions.iter();
+    let scale = rows().map(|row| partition_lag(s, &topic.name, row.partition)).max().unwrap_or(0).max(20);
+    let opened = rows().find(|row| s.open == Some(format!("{}-{}", topic.name, row.partition).as_str()));
+    let under_replicated = rows().filter(|row| is_under_replicated(row)).count();
+    let offline = rows().filter(|row| row.leader.is_none()).count();
+    let (producers, consumers) = (s.writers(&topic.name), s.readers(&topic.name));
+    let ungrouped: Vec<_> = consumers.iter().copied().filter(|client| is_alone(client.group.as_deref())).collect();
+    let strong = |text: String| html! { <strong>{ text }</strong> };
     html! {
-        <section key={topic.name.clone()} class="topic show-crowd" data-place={format!("topic:{}", topic.name)} aria-label={words::topic(&topic.name)}>
-            <h3>{ &topic.name }<small>{ words::partition_count(topic.partitions.len()) }</small></h3>
-            { crowd_of(s, words::WRITE, &s.writers(&topic.name), false) }
-            <div class="tiles">{ for topic.partitions.iter().map(|row| tile(s, &topic.name, row, most)) }</div>
-            if let Some(row) = opened { <div class="opened">{ lane(s, &topic.name, row, false) }</div> }
-            { crowd_of(s, words::READ, &s.readers(&topic.name), true) }
+        <section key={topic.name.clone()} class="topic show-crowd" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
+            <h3>{ topic_title(topic) }
+                if under_replicated > 0 { <b class="waits">{ msg!(diagram_under_replicated, count = under_replicated) }</b> }
+                if offline > 0 { <b class="bad">{ msg!(diagram_offline, count = offline) }</b> }
+            </h3>
+            if !producers.is_empty() { { client_line(s, strong(msg!(diagram_producers, count = producers.len())), &producers, false) } }
+            { for s.groups().filter_map(|group| group_line(s, &topic.name, group, &consumers)) }
+            if !ungrouped.is_empty() { { client_line(s, strong(msg!(diagram_consumers, count = ungrouped.len())), &ungrouped, true) } }
+            <div class="tiles">{ for rows().map(|row| tile(s, &topic.name, row, scale)) }</div>
+            if let Some(row) = opened { <div class="opened">{ partition(s, topic, row, false) }</div> }
         </section>
     }
 }

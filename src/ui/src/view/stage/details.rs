@@ -2,10 +2,11 @@
 
 use super::{Scenery, kit::token};
 use crate::{
+    messages::msg,
     model::stage::is_alone,
     shared::Shared,
     state::{Inspected, action::Action, picture::Picture},
-    text::{self, stage as words},
+    text::stage as words,
     view::{
         cluster::{BrokerView, ClientView, ControllerView, GroupView, LedgerView, ends},
         kit::{Button, Glyph, use_act},
@@ -40,6 +41,8 @@ pub fn Details(props: &DetailsProps) -> Html {
         width: 0.0,
         is_narrow: false,
         hidden: &[],
+        mentioned: &[],
+        is_overview: false,
         open: None,
     };
     let program =
@@ -52,9 +55,9 @@ pub fn Details(props: &DetailsProps) -> Html {
     html! {
         <aside class="details" aria-label={title.clone()}>
             <header><h3>{ title }</h3>
-                <Button label={words::CLOSE_DETAILS} glyph={Glyph::Close} on={act.reform(|_| Action::Inspect(None))} />
+                <Button label={msg!(details_close)} glyph={Glyph::Close} on={act.reform(|_| Action::Inspect(None))} />
             </header>
-            <div class="details-scroll" tabindex="0" role="group" aria-label={words::DETAILS}>{ ask_about(&act, &props.picture, &props.what) }{ content(props, &s) }</div>
+            <div class="details-scroll" tabindex="0" role="group" aria-label={msg!(details)}>{ ask_about(&act, &props.picture, &props.what) }{ content(props, &s) }</div>
         </aside>
     }
 }
@@ -84,7 +87,7 @@ fn content(props: &DetailsProps, s: &Scenery<'_>) -> Html {
         }
         Inspected::Ledger => Some(html! { <LedgerView ledger={picture.ledger.clone()} /> }),
     };
-    found.unwrap_or_else(|| html! { <p class="muted">{ words::GONE }</p> })
+    found.unwrap_or_else(|| html! { <p class="muted">{ msg!(details_gone) }</p> })
 }
 
 fn group_card(props: &DetailsProps, group: &Shared<ottla_view::GroupRow>) -> Html {
@@ -112,15 +115,21 @@ fn lane_facts(props: &DetailsProps, s: &Scenery<'_>, lane: &str) -> Option<Html>
     let strip = s.leader(topic, row);
     let outside = row.replicas.iter().copied().filter(|id| !row.isr.contains(id));
     let mut rows = vec![
-        (words::LEADER, row.leader.map_or_else(|| html! { words::NO_LEADER }, |leader| html! { <>{ token(s, leader, "is-leader") }{ " " }{ words::since_epoch(row.leader_epoch) }</> })),
-        (words::IN_SYNC, tokens(s, row.isr.iter().copied(), row.leader)),
+        (
+            msg!(diagram_leader),
+            row.leader.map_or_else(|| html! { msg!(diagram_no_leader) }, |leader| token(s, leader, "is-leader")),
+        ),
+        (msg!(details_leader_epoch), html! { row.leader_epoch }),
+        (msg!(details_isr), tokens(s, row.isr.iter().copied(), row.leader)),
     ];
     if row.isr.len() < row.replicas.len() {
-        rows.push((words::OUT_OF_SYNC, tokens(s, outside, None)));
+        rows.push((msg!(legend_out_of_sync), tokens(s, outside, None)));
     }
     if let Some(strip) = strip {
-        rows.push((words::OFFSETS, html! { words::offsets(strip.log_start_offset, strip.log_end_offset - 1) }));
-        rows.push((words::READERS_STOP, html! { strip.last_stable_offset.unwrap_or(strip.high_watermark) }));
+        rows.push((msg!(details_log_start_offset), html! { strip.log_start_offset }));
+        rows.extend(strip.last_stable_offset.map(|offset| (msg!(legend_last_stable_offset), html! { offset })));
+        rows.push((msg!(legend_high_watermark), html! { strip.high_watermark }));
+        rows.push((msg!(legend_log_end_offset), html! { strip.log_end_offset }));
     }
     let groups = props
         .picture
@@ -139,24 +148,32 @@ fn record_facts(s: &Scenery<'_>, lane: &str, offset: i64) -> Option<Html> {
     let others: Vec<i32> = row.replicas.iter().copied().filter(|id| at(*id).is_some() && !same(id)).collect();
     let writer = found.writer.and_then(|pid| s.clients().find(|client| client.pid == pid)).map(super::kit::name);
     let mut rows = vec![
-        (words::VALUE, html! { <code>{ found.value.as_deref().unwrap_or(words::NO_VALUE) }</code> }),
-        (words::KEY, html! { <code>{ found.key.as_deref().unwrap_or(words::NO_KEY) }</code> }),
-        (words::PLACE, html! { words::place(topic, row.partition, offset) }),
-        (words::STANDS_ON, tokens(s, row.replicas.iter().copied().filter(same), row.leader)),
+        (msg!(details_value), html! { <code>{ found.value.as_deref().unwrap_or(msg!(details_null)) }</code> }),
+        (msg!(details_key), html! { <code>{ found.key.as_deref().unwrap_or(msg!(details_null)) }</code> }),
         (
-            words::ITS_WRITER,
-            html! { <>{ for writer.map(|name| format!("{name}: ")) }{ if found.confirmed { words::WAS_TOLD } else { words::NO_ANSWER } }</> },
+            msg!(details_partition_and_offset),
+            html! { msg!(details_location, topic, partition = row.partition, offset) },
         ),
-        (words::READERS, html! { may_read(strip, offset) }),
-        (words::WRITTEN_IN, html! { words::leader_epoch(found.leader_epoch) }),
-        (words::TIMESTAMP, html! { text::stage::time(found.timestamp_ms) }),
+        (msg!(details_replicas), tokens(s, row.replicas.iter().copied().filter(same), row.leader)),
+        (
+            msg!(details_acknowledged),
+            html! { if found.confirmed { { msg!(details_yes) } } else { { msg!(details_no) } } },
+        ),
+        (msg!(details_visibility), html! { may_read(strip, offset) }),
+        (msg!(details_leader_epoch), html! { found.leader_epoch }),
+        (msg!(details_timestamp), html! { words::time(found.timestamp_ms) }),
     ];
+    rows.extend(writer.map(|name| (msg!(details_producer), html! { name })));
     if !others.is_empty() {
-        rows.insert(4, (words::ANOTHER_ON, tokens(s, others.into_iter(), None)));
+        rows.insert(4, (msg!(details_diverged), tokens(s, others.into_iter(), None)));
     }
     Some(facts(rows))
 }
 
 fn may_read(leader: Option<&ottla_view::ReplicaStrip>, offset: i64) -> &'static str {
-    if leader.is_some_and(|strip| offset < strip.high_watermark) { words::MAY_READ } else { words::MUST_WAIT }
+    if leader.is_some_and(|strip| offset < strip.high_watermark) {
+        msg!(details_visible)
+    } else {
+        msg!(details_not_visible)
+    }
 }

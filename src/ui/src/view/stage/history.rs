@@ -2,13 +2,14 @@
 
 use super::{
     Scenery,
-    kit::{flag, inspect, name, program_places, token},
+    kit::{flag, inspect, name, partition_name, program_places, token},
     lanes::standing,
     program::writers,
 };
 use crate::model::decimal::{Decimal, whole};
 use crate::model::order::in_order;
 use crate::{
+    messages::msg,
     model::{
         holds::Lanes,
         plot::Frame,
@@ -45,33 +46,35 @@ fn chart(s: &Scenery<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
         let place = format!("{}{}", program_places("reader", client), if idle { " mark:idle" } else { "" });
         html! {
             <button type="button" key={client.pid} class="member" data-pid={client.pid.to_string()} data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
-                { flag(s, client) }{ name(client) }if idle && !s.hides("mark:idle") { <span class="muted">{ " " }{ words::IDLE }</span> }
+                { flag(s, client) }{ name(client) }if idle && !s.hides("mark:idle") { <span class="muted">{ " " }{ msg!(diagram_idle) }</span> }
             </button>
         }
     };
     let ended = |pid: &u32| {
         let card = s.picture.ended.iter().find(|ended| ended.pid == *pid);
-        let name =
-            card.map_or_else(|| words::A_READER.to_owned(), |ended| words::program(&ended.command, ended.terminal));
-        html! { <span key={*pid} class="member is-gone"><span class="flag">{ s.picture.marks.letter(*pid) }</span>{ words::has_left(&name) }</span> }
+        let name = card.map_or_else(
+            || msg!(diagram_unknown_consumer).to_owned(),
+            |ended| words::program(&ended.command, ended.terminal),
+        );
+        html! { <span key={*pid} class="member is-gone"><span class="flag">{ s.picture.marks.letter(*pid) }</span>{ msg!(diagram_member_left, name) }</span> }
     };
     html! {
-        <section key={group.id.clone()} class="squad history" data-place={format!("group:{}", group.id)} aria-label={words::group(&group.id)}>
-            <header><h4>{ words::group(&group.id) }</h4>
+        <section key={group.id.clone()} class="squad history" data-place={format!("group:{}", group.id)} aria-label={msg!(diagram_group, group = group.id)}>
+            <header><h4>{ msg!(diagram_group, group = group.id) }</h4>
                 { for members.iter().map(member) }
                 { for gone.filter(was_here).map(ended) }
                 if let Some(why) = lost { <span class="waits">{ why }</span> }
-                if is_busy { <strong class="waits">{ words::SHARES_OUT }</strong> }
+                if is_busy { <strong class="waits">{ msg!(diagram_rebalancing) }</strong> }
             </header>
             <div class="time-rows">
                 { for topic.partitions.iter().map(|row| {
                     let name = format!("{}-{}", topic.name, row.partition);
-                    html! { <><span class="muted"><span class="aside">{ words::PARTITION }{ " " }</span>{ row.partition }</span>{ track(s, &lanes, &name, !members.is_empty()) }</> }
+                    html! { <><span class="muted">{ partition_name(row.partition) }</span>{ track(s, &lanes, &name, !members.is_empty()) }</> }
                 }) }
                 <span></span>
-                <p class="axis"><small>{ words::ago(SPAN_US / 1_000_000) }</small><small>{ words::NOW }</small></p>
+                <p class="axis"><small>{ msg!(diagram_seconds_ago, seconds = SPAN_US / 1_000_000) }</small><small>{ msg!(diagram_now) }</small></p>
                 <div class="rounds" aria-hidden="true">{ for lanes.generations.iter().map(|(x, number)| html! {
-                    <span class={classes!("round", (*x > 88.0).then_some("is-left"))} ~style={format!("inset-inline-start: {}%", Decimal(*x))}><small>{ words::round(*number) }</small></span>
+                    <span class={classes!("round", (*x > 88.0).then_some("is-left"))} ~style={format!("inset-inline-start: {}%", Decimal(*x))}><small>{ msg!(diagram_generation, number) }</small></span>
                 }) }</div>
             </div>
         </section>
@@ -89,7 +92,7 @@ fn track(s: &Scenery<'_>, lanes: &Lanes, name: &str, has_members: bool) -> Html 
         let next = bars.get(at + 1).map_or(if has_members && !bar.is_open { 100.0 } else { end }, |next| next.left);
         let seconds = (next - end) / 100.0 * (SPAN_US / 1_000_000) as f64;
         (next - end > SHORTEST_GAP).then(|| html! {
-            <span class="unread" data-place="mark:nobody" ~style={place(end, next - end)}>if next - end > 7.0 { <span>{ words::NOBODY }</span> }if next - end > 13.0 { <span>{ words::seconds(whole(seconds)) }</span> }</span>
+            <span class="unread" data-place="mark:nobody" ~style={place(end, next - end)}>if next - end > 10.0 { <span>{ msg!(diagram_unassigned) }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
         })
     };
     html! {
@@ -110,16 +113,16 @@ pub fn slim(s: &Scenery<'_>, topic: &TopicRow) -> Html {
         let end = s.leader(&topic.name, row).map(|strip| strip.log_end_offset - strip.log_start_offset);
         html! {
             <button type="button" key={row.partition} class="slim" data-place={format!("lane:{lane}")} onclick={inspect(s, Inspected::Lane(lane.clone()))}>
-                <strong><span class="aside">{ words::PARTITION }{ " " }</span>{ row.partition }</strong>
+                <strong>{ partition_name(row.partition) }</strong>
                 if let Some(leader) = row.leader { { token(s, leader, "is-leader") } }
-                if let Some(end) = end { <span>{ short(u64::try_from(end).unwrap_or(0)) }<span class="aside">{ " " }{ words::records(end) }</span></span> }
-                else { <strong class="bad" data-place="mark:missing">{ words::NO_LEADER }</strong> }
+                if let Some(end) = end { <span>{ msg!(diagram_records, count = short(u64::try_from(end).unwrap_or(0))) }</span> }
+                else { <strong class="bad" data-place="mark:missing">{ msg!(diagram_no_leader) }</strong> }
                 { standing(s, &topic.name, row.partition, |_| true) }
             </button>
         }
     };
     html! {
-        <section class="topic show-slim" data-place={format!("topic:{}", topic.name)} aria-label={words::topic(&topic.name)}>
+        <section class="topic show-slim" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
             <h3>{ &topic.name }</h3><div class="slims">{ for topic.partitions.iter().map(one) }</div>
         </section>
     }

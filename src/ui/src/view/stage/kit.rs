@@ -3,6 +3,7 @@
 
 use super::Scenery;
 use crate::{
+    messages::msg,
     model::stage::{key, says},
     state::{Inspected, action::Action},
     text::{self, stage as words},
@@ -24,8 +25,13 @@ pub fn state_class(state: NodeState) -> &'static str {
 pub fn token(s: &Scenery<'_>, id: i32, role: &'static str) -> Html {
     let state = s.state(id);
     html! {
-        <span class={classes!("node", state_class(state), role)} title={format!("{}: {}", text::node_name(id), text::node_state(state))}>{ id }</span>
+        <span class={classes!("node", state_class(state), role)} title={msg!(diagram_node_state, node = text::node_name(id), state = text::node_state(state))}>{ id }</span>
     }
+}
+
+/// A partition's name, which is abbreviated on narrow screens.
+pub fn partition_name(number: i32) -> Html {
+    html! { <span class="abbreviated" data-short={msg!(diagram_partition_short, number)}><span class="aside">{ msg!(diagram_partition, number) }</span></span> }
 }
 
 /// What a click on something opens.
@@ -69,7 +75,7 @@ pub fn cell(s: &Scenery<'_>, lane: &str, record: &RecordCell, look: Look) -> Htm
     let on = inspect(s, Inspected::Record(lane.to_owned(), record.offset));
     html! {
         <button type="button" class={classes!("record", colour, class, covered.then_some("is-covered"))} data-place={place}
-            data-record={record.offset.to_string()} title={record.value.clone().unwrap_or_else(|| words::NO_VALUE.to_owned())} onclick={on}>
+            data-record={record.offset.to_string()} title={record.value.clone().unwrap_or_else(|| msg!(details_null).to_owned())} onclick={on}>
             <span class="record-text">
                 if let Some(name) = &record.key { <i>{ key(name) }</i> }
                 <b>{ value }</b>
@@ -84,7 +90,7 @@ pub fn cell(s: &Scenery<'_>, lane: &str, record: &RecordCell, look: Look) -> Htm
 /// A reader's flag: where it goes on.
 pub fn flag(s: &Scenery<'_>, client: &ClientCard) -> Html {
     let letter = s.picture.marks.letter(client.pid);
-    html! { <span class="flag" data-reader={client.pid.to_string()} title={words::reads_on(&name(client))}>{ letter }</span> }
+    html! { <span class="flag" data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name = name(client))}>{ letter }</span> }
 }
 
 /// What a program is called: by where it was started; by its own name if it was not started at a prompt.
@@ -97,13 +103,13 @@ pub fn name(client: &ClientCard) -> String {
 pub fn whereabouts(s: &Scenery<'_>, client: &ClientCard) -> Html {
     let is_double = || s.clients().any(|other| other.pid != client.pid && name(other) == name(client));
     match client.terminal.filter(|_| is_double()) {
-        Some(terminal) => html! { <span>{ words::in_terminal(terminal) }</span> },
+        Some(terminal) => html! { <span>{ msg!(diagram_in_terminal, number = terminal + 1) }</span> },
         None => Html::default(),
     }
 }
 
 /// The places by which a text can mean a program.
 pub fn program_places(kind: &str, client: &ClientCard) -> String {
-    let by_name = format!("{kind}:{}", words::tool(&client.command));
+    let by_name = format!("{kind}:{}", ottla_prose::tool(&client.command));
     client.terminal.map_or_else(|| by_name.clone(), |terminal| format!("{kind}:{} {by_name}", terminal + 1))
 }

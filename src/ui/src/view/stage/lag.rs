@@ -2,17 +2,17 @@
 
 use super::{
     Scenery,
-    kit::inspect,
+    kit::{inspect, partition_name},
     lanes::{standing, whereabouts},
     program::{readers, writers},
 };
 use crate::{
+    messages::msg,
     model::{
         plot::{Frame, path},
         stage::short,
     },
     state::Inspected,
-    text::stage as words,
 };
 use ottla_view::{OffsetsAt, OffsetsPast, PartitionRow, Series, TopicRow};
 use yew::prelude::*;
@@ -28,10 +28,10 @@ fn behind(at: &OffsetsAt) -> i64 {
 /// Where a lag goes.
 fn trend(now: i64, before: i64) -> (&'static str, &'static str) {
     match now - before {
-        3.. => ("is-grows", words::GROWS),
-        ..=-3 => ("is-shrinks", words::SHRINKS),
-        _ if now > 8 => ("", words::STAYS),
-        _ => ("", words::KEEPS_UP),
+        3.. => ("is-grows", msg!(diagram_lag_growing)),
+        ..=-3 => ("is-shrinks", msg!(diagram_lag_shrinking)),
+        _ if now > 8 => ("", msg!(diagram_lag_steady)),
+        _ => ("", msg!(diagram_lag_low)),
     }
 }
 
@@ -50,14 +50,14 @@ fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetsPa
     html! {
         <section key={name.clone()} class={classes!("lane", "is-lag", class)} data-lane={name.clone()} data-place={format!("lane:{name}")}>
             <button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(name.clone()))}>
-                <strong><span class="aside">{ words::PARTITION }{ " " }</span>{ row.partition }</strong>{ whereabouts(s, row) }
+                <strong>{ partition_name(row.partition) }</strong>{ whereabouts(s, row) }
             </button>
             <div class="queue">
                 <span class="standing">{ standing(s, topic, row.partition, |_| true) }</span>
-                <span class="waiting" ~style={style} data-place={(lag > 8).then_some("mark:lag")}></span><span class="end" title={words::END}></span>
+                <span class="waiting" ~style={style} data-place={(lag > 8).then_some("mark:lag")}></span><span class="end" title={msg!(legend_log_end_offset)}></span>
             </div>
             <p class="amount">if past.is_some() { <strong>{ short(u64::try_from(lag).unwrap_or(0)) }</strong>{ " " }{ word } }</p>
-            <svg class="spark" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={words::lag_over_time(row.partition)}><path d={path(&series, &frame)} /></svg>
+            <svg class="spark" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={msg!(diagram_lag_chart, partition = row.partition)}><path d={path(&series, &frame)} /></svg>
         </section>
     }
 }
@@ -78,9 +78,9 @@ pub fn draw(s: &Scenery<'_>) -> Html {
         html! {
             <div class="part" key={topic.name.clone()}>
                 { writers(s, &topic.name, |_| true) }
-                <section class="topic show-lag" data-place={format!("topic:{}", topic.name)} aria-label={words::topic(&topic.name)}>
+                <section class="topic show-lag" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
                     <header class="lag-head"><h3>{ &topic.name }</h3>
-                        <strong>{ group.map_or_else(|| words::NOBODY_READS.to_owned(), |group| words::is_behind(&group.id, &short(u64::try_from(total).unwrap_or(0)))) }</strong>
+                        <strong>{ group.map_or_else(|| msg!(diagram_no_group).to_owned(), |group| msg!(diagram_group_lag, group = group.id, count = short(u64::try_from(total).unwrap_or(0)))) }</strong>
                     </header>
                     { for topic.partitions.iter().map(|one| row(s, &topic.name, one, past_of(one.partition), scale)) }
                 </section>

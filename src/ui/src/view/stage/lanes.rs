@@ -3,15 +3,17 @@
 
 use super::{
     Scenery,
-    kit::{Look, cell, flag, inspect, token},
+    copies::{has_lost_record, replicas},
+    kit::{Look, cell, flag, inspect, partition_name, token},
     program::{readers, writers},
 };
 use crate::model::order::{distinct, in_order};
 use crate::{
+    messages::msg,
     model::{
         job::Job,
         marks::is_reader,
-        stage::{boundary, fitting, is_alone, short, width},
+        stage::{boundary, is_alone, short, visible, width},
     },
     state::Inspected,
     text::stage as words,
@@ -20,10 +22,11 @@ use ottla_prose::Mark;
 use ottla_view::{Fate, MOST_CELLS, PartitionRow, RecordCell, ReplicaStrip, TopicRow};
 use yew::prelude::*;
 
-/// Room that a lane's name, its last place and the edges take, in CSS pixels.
-const BESIDE: f64 = 405.0;
-/// The same on a narrow stage, where a lane's name stands above it.
-const BESIDE_NARROW: f64 = 190.0;
+/// The width of a lane's name, the log end marker and the paddings, in CSS pixels.
+const BESIDE: f64 = 340.0;
+const BESIDE_NARROW: f64 = 125.0;
+/// The width of the count of records that do not fit, in CSS pixels.
+const EARLIER: f64 = 65.0;
 /// The width of a letter, in CSS pixels, and of one in a lane that stands alone.
 const LETTER: f64 = 7.9;
 const LARGE_LETTER: f64 = 9.7;
@@ -34,12 +37,12 @@ pub fn whereabouts(s: &Scenery<'_>, row: &PartitionRow) -> Html {
     html! {
         <span class="who">
             if let Some(leader) = row.leader {
-                <span class="aside">{ words::ON_BROKER }</span>{ token(s, leader, "is-leader") }
+                <span class="aside">{ msg!(diagram_leader_of) }</span>{ token(s, leader, "is-leader") }
             } else {
-                <strong class="bad" data-place="mark:missing">{ words::NO_LEADER }</strong>
+                <strong class="bad" data-place="mark:missing">{ msg!(diagram_no_leader) }</strong>
             }
             if !copies.is_empty() {
-                <span class="aside">{ words::COPIES_ON }</span>
+                <span class="aside">{ msg!(diagram_followers_of, count = copies.len()) }</span>
                 { for copies.iter().map(|id| token(s, *id, if row.isr.contains(id) { "" } else { "is-behind" })) }
             }
         </span>
@@ -49,8 +52,34 @@ pub fn whereabouts(s: &Scenery<'_>, row: &PartitionRow) -> Html {
 /// A place in a lane: what stands there, and who goes on there.
 struct Column {
     offset: i64,
-    width: f64,
+    /// Its width with the key beside the value, and with the key above it.
+    widths: [f64; 2],
     content: Html,
+}
+
+/// A partition as its leader's log. Outside lessons it opens into its replicas while one of them has a lost record.
+pub fn partition(s: &Scenery<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
+    if s.is_overview && has_lost_record(s, &topic.name, row) {
+        replicas(s, topic, row, is_large)
+    } else {
+        lane(s, &topic.name, row, is_large)
+    }
+}
+
+/// Removes the columns that do not fit. Returns whether keys are drawn above their values, which is tried first.
+fn fit(s: &Scenery<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool) -> bool {
+    let room = s.width - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
+    let shown = |is_stacked: bool, room: f64| {
+        let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], s.mentions(name, column.offset));
+        visible(&columns.iter().map(wanted).collect::<Vec<_>>(), room)
+    };
+    let all_fit = |is_stacked: bool| !has_earlier && !shown(is_stacked, room).contains(&false);
+    let is_stacked = !all_fit(false);
+    if !all_fit(is_stacked) {
+        let mut shown = shown(true, room - EARLIER).into_iter();
+        columns.retain(|_| shown.next() == Some(true));
+    }
+    is_stacked
 }
 
 /// A partition as a lane.
@@ -58,41 +87,49 @@ pub fn lane(s: &Scenery<'_>, topic: &str, row: &PartitionRow, is_large: bool) ->
     let name = format!("{topic}-{}", row.partition);
     let none = ReplicaStrip::default();
     let strip = s.leader(topic, row).unwrap_or(&none);
-    let mut columns = columns(s, topic, row, strip, is_large);
-    let room = s.width - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
-    let widths: Vec<f64> = columns.iter().map(|column| column.width).collect();
-    let dropped = columns.len() - fitting(&widths, room);
-    drop(columns.drain(..dropped));
-    let first = columns.first().map_or(strip.log_end_offset, |column| column.offset);
+    let mut columns = columns(s, topic, row, strip, is_large && !s.is_narrow);
+    let (known, end) = (columns.len(), strip.log_end_offset);
     // Of a short log all records are known: between their offsets there may be gaps that compaction left.
     // (Where there are very many replicas, one record of each is all that is known.)
-    let earlier = match (2..MOST_CELLS).contains(&strip.cells.len()) {
-        true => dropped as u64,
-        false => u64::try_from(first - strip.log_start_offset).unwrap_or(0),
+    let unknown = match (2..MOST_CELLS).contains(&strip.cells.len()) {
+        true => 0,
+        false => columns.first().map_or(end, |column| column.offset) - strip.log_start_offset,
     };
+    let is_stacked = fit(s, &name, &mut columns, unknown > 0);
+    let earlier = u64::try_from(unknown).unwrap_or(0) + (known - columns.len()) as u64;
+    let is_folded = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
     let stop = boundary(strip).filter(|_| !s.hides("mark:boundary"));
-    let early_stop = stop.filter(|(at, _)| *at < first).map(|(_, committed)| words::stop(committed));
+    let stop_at = |is_here: &dyn Fn(i64) -> bool| {
+        stop.filter(|(at, _)| is_here(*at)).map(|(at, is_last_stable)| words::boundary(at, is_last_stable))
+    };
+    let stop_class = stop.map(|(_, is_last_stable)| if is_last_stable { "at-stop is-stable" } else { "at-stop" });
+    let early_stop = stop_at(&is_folded);
     let column = |Column { offset, content, .. }: &Column| {
-        let stops = stop.filter(|(at, _)| at == offset).map(|(_, committed)| words::stop(committed));
+        let stops = stop_at(&|at| at == *offset);
         html! {
-            <li key={offset.to_string()} class={classes!("column", stops.map(|_| "at-stop"))} data-stop={stops} data-place={stops.map(|_| "mark:boundary")}>
+            <li key={offset.to_string()} class={classes!("column", stops.as_ref().and(stop_class))} data-stop={stops.clone()} data-place={stops.as_ref().map(|_| "mark:boundary")}>
                 { content.clone() }<span class="place"><small>{ offset }</small>{ standing(s, topic, row.partition, |at| at == *offset) }</span>
             </li>
         }
     };
-    let end = strip.log_end_offset;
+    let lost = s.lost_count(topic, row.partition);
     html! {
         <section key={name.clone()} class="lane" data-lane={name.clone()} data-place={format!("lane:{name}")}>
             <button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(name.clone()))}>
-                <strong><span class="aside">{ words::PARTITION }{ " " }</span>{ row.partition }</strong>{ whereabouts(s, row) }
+                <span class="lane-title">
+                    <strong>{ partition_name(row.partition) }</strong>
+                    if row.isr.len() < row.replicas.len() { <span class="waits aside">{ words::isr(&row.isr) }</span> }
+                    if lost > 0 { <b class="bad" data-place="mark:lost">{ msg!(diagram_lost, count = lost) }</b> }
+                </span>
+                { whereabouts(s, row) }
             </button>
-            <ol class="log">
+            <ol class={classes!("log", is_stacked.then_some("is-stacked"))}>
                 if earlier > 0 {
-                    <li class={classes!("earlier", early_stop.map(|_| "at-stop"))} data-stop={early_stop} data-place={early_stop.map(|_| "mark:boundary")}><span>{ words::earlier(&short(earlier)) }</span>{ standing(s, topic, row.partition, |at| at < first) }</li>
+                    <li class={classes!("earlier", early_stop.as_ref().and(stop_class))} data-stop={early_stop.clone()} data-place={early_stop.as_ref().map(|_| "mark:boundary")}><span>{ msg!(diagram_earlier, count = short(earlier)) }</span>{ standing(s, topic, row.partition, is_folded) }</li>
                 }
                 { for columns.iter().map(column) }
                 <li class="column is-next">
-                    <span class="slot" data-place={format!("end:{name}")} title={words::NEXT_HERE}></span>
+                    <span class="slot" data-place={format!("end:{name}")} title={msg!(diagram_log_end_offset, offset = end)}></span>
                     <span class="place"><small>{ end }</small>{ standing(s, topic, row.partition, |at| at >= end) }</span>
                 </li>
             </ol>
@@ -106,14 +143,14 @@ fn columns(s: &Scenery<'_>, topic: &str, row: &PartitionRow, strip: &ReplicaStri
         let look = look(s, topic, row.partition, strip, record);
         Column {
             offset: record.offset,
-            width: width(record, &look.written(), letter),
+            widths: [false, true].map(|is_stacked| width(record, &look.written(), letter, is_stacked)),
             content: cell(s, &name, record, look),
         }
     });
     let marker = |(offset, kept): &(i64, bool)| Column {
         offset: *offset,
-        width: 56.0,
-        content: html! { <span class="record is-marker" title={words::MARKER}>{ words::marker(*kept) }</span> },
+        widths: [56.0; 2],
+        content: html! { <span class="record is-marker" title={msg!(diagram_marker)}>{ if *kept { msg!(diagram_marker_commit) } else { msg!(diagram_marker_abort) } }</span> },
     };
     in_order(records.chain(strip.markers.iter().map(marker)), |a, b| a.offset > b.offset)
 }
@@ -130,8 +167,8 @@ fn look(s: &Scenery<'_>, topic: &str, partition: i32, strip: &ReplicaStrip, reco
         return look;
     }
     match record.fate {
-        Some(Fate::Open) => return with("is-early", words::OPEN, "mark:open"),
-        Some(Fate::Aborted) => return with("is-wrong", words::ABORTED, "mark:aborted"),
+        Some(Fate::Open) => return with("is-early", msg!(diagram_record_open), "mark:open"),
+        Some(Fate::Aborted) => return with("is-wrong", msg!(diagram_record_aborted), "mark:aborted"),
         _ => {}
     }
     if record.offset >= strip.high_watermark {
@@ -151,7 +188,7 @@ fn shared(s: &Scenery<'_>, topic: &str, partition: i32, offset: i64) -> Option<L
         Job::Rejected | Job::GivenUp => "is-wrong",
         _ => "",
     };
-    Some(Look { class: classes!(class), by, word: words::job(job, by.is_some()), places: String::new() })
+    Some(Look { class: classes!(class), by, word: words::job(job), places: String::new() })
 }
 
 /// Flags of the readers that go on at certain offsets, and of groups that would after a restart.
@@ -169,7 +206,7 @@ pub fn standing(s: &Scenery<'_>, topic: &str, partition: i32, is_here: impl Fn(i
         s.groups().filter(|group| !is_alone(Some(&group.id)) && !group.committed.is_empty()).nth(1).is_some();
     let bookmark = |id: &str| {
         let name = has_several.then(|| crate::model::stage::key(id));
-        html! { <span class="flag is-bookmark" data-place="mark:bookmark" title={words::bookmark(id)}>{ "\u{21bb}" }{ name }</span> }
+        html! { <span class="flag is-bookmark" data-place="mark:bookmark" title={msg!(diagram_committed_offset_of, group = id)}>{ "\u{21bb}" }{ name }</span> }
     };
     html! {
         <>
@@ -190,13 +227,18 @@ pub fn part(s: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html) 
     }
 }
 
+/// A topic's name, partition count and replication factor.
+pub fn topic_title(topic: &TopicRow) -> Html {
+    // During a reassignment a partition has more replicas than the topic's replication factor.
+    let factor = topic.partitions.iter().map(|row| row.replicas.len()).min().unwrap_or(0);
+    html! { <>{ &topic.name }<small>{ msg!(diagram_topic_about, count = topic.partitions.len(), factor) }</small></> }
+}
+
 /// A topic's own board.
 pub fn board(_: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
     html! {
-        <section class={classes!("topic", class)} data-place={format!("topic:{}", topic.name)} aria-label={words::topic(&topic.name)}>
-            <h3>{ &topic.name }
-                if topic.partitions.len() > 1 { <small>{ words::partition_count(topic.partitions.len()) }</small> }
-            </h3>
+        <section class={classes!("topic", class)} data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
+            <h3>{ topic_title(topic) }</h3>
             { body }
         </section>
     }
@@ -206,12 +248,12 @@ pub fn board(_: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html)
 pub fn draw(s: &Scenery<'_>) -> Html {
     let topics = s.topics();
     if topics.is_empty() {
-        return html! { <div class="empty"><strong>{ words::NO_TOPIC }</strong><p>{ words::NO_TOPIC_ABOUT }</p></div> };
+        return html! { <div class="empty"><strong>{ msg!(diagram_no_topics) }</strong><p>{ msg!(diagram_no_topics_about) }</p></div> };
     }
     let lanes: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
     let (is_large, beside) = (lanes == 1, topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() < 3));
     let half = if beside { s.beside(topics.len()) } else { *s };
-    let lanes = |topic: &TopicRow| topic.partitions.iter().map(|row| lane(&half, &topic.name, row, is_large)).collect();
+    let lanes = |topic: &TopicRow| topic.partitions.iter().map(|row| partition(&half, topic, row, is_large)).collect();
     html! {
         <div class={classes!("parts", is_large.then_some("is-large"), beside.then_some("side-by-side"))}>
             { for topics.into_iter().map(|topic| part(s, topic, "show-lanes", lanes(topic))) }

@@ -10,6 +10,7 @@ mod history;
 mod kit;
 mod lag;
 mod lanes;
+mod legend;
 mod places;
 mod program;
 mod quorum;
@@ -24,11 +25,11 @@ pub use self::{details::Details, kit::name};
 use super::kit::use_act;
 use crate::{
     dom::{self, listen::Listener},
+    messages::msg,
     shared::Shared,
     state::{STAGE, picture::Picture},
-    text::stage as words,
 };
-use ottla_prose::{Place, Scene, Show};
+use ottla_prose::{Mark, Place, Scene, Show};
 use ottla_view::{EventLine, TopicRow};
 use web_sys::{Element, Event};
 use yew::prelude::*;
@@ -47,6 +48,9 @@ pub struct StageProps {
     pub scene: Option<Scene>,
     /// Places that are covered until a question has its answer.
     pub hidden: Vec<Place>,
+    /// Places that the open step mentions.
+    #[prop_or_default]
+    pub mentioned: Vec<Place>,
     /// Everything that is broken can be mended at once.
     pub mends: bool,
     /// The lane that was opened among many.
@@ -81,7 +85,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let listener = dom::window().map(|window| Listener::new(window.into(), "resize", move |_: Event| measure()));
         move || drop(listener)
     });
-    let everything = Scene::default();
+    let everything = Scene { marks: vec![Mark::Confirmed, Mark::Bookmarks], ..Scene::default() };
     let scene = props.scene.as_ref().unwrap_or(&everything);
     let s = Scenery {
         picture: &props.picture,
@@ -91,13 +95,16 @@ pub fn Stage(props: &StageProps) -> Html {
         width: *width,
         is_narrow: dom::is_narrow(),
         hidden: &props.hidden,
+        mentioned: &props.mentioned,
+        is_overview: props.scene.is_none(),
         open: props.open.as_deref(),
     };
     html! {
-        <div class="stage" id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={words::STAGE}>
+        <div class="stage" id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
             <Cast brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
                 znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} />
             { draw(&s) }
+            { legend::legend() }
             <Ways now_us={props.picture.now_us} width={*width} scene={props.scene.clone()} />
             <travel::Travel picture={props.picture.clone()} moves={props.travels} />
         </div>

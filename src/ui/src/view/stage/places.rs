@@ -2,10 +2,11 @@
 
 use super::{
     Scenery,
-    kit::{inspect, token},
+    kit::{inspect, partition_name, token},
     lanes::{lane, part},
 };
 use crate::{
+    messages::msg,
     model::stage::short,
     state::Inspected,
     text::{self, stage as words},
@@ -23,9 +24,9 @@ fn home(s: &Scenery<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html {
     // Its alarm stands above the column.
     let is_down = s.state(id) != NodeState::Running;
     let (class, word, mark) = match (leads, counts || is_down) {
-        (true, _) => ("is-leader", words::LEADS.to_owned(), ""),
-        (_, true) => (if counts { "" } else { "is-away" }, words::COPY.to_owned(), ""),
-        _ => ("is-behind", words::copies_share(have, end), "mark:behind"),
+        (true, _) => ("is-leader", msg!(diagram_leader).to_owned(), ""),
+        (_, true) => (if counts { "" } else { "is-away" }, msg!(diagram_follower).to_owned(), ""),
+        _ => ("is-behind", msg!(diagram_catching_up, percent = 100 * have / end.max(1)), "mark:behind"),
     };
     let place = format!("copy:{topic}-{}/{id} {mark}", row.partition);
     html! { <td><span class={classes!("home", class)} data-place={place}>{ word }</span></td> }
@@ -36,7 +37,8 @@ pub fn homes(s: &Scenery<'_>) -> Html {
     let topics = s.topics();
     let head = |id: i32| {
         let state = s.state(id);
-        let name = if state == NodeState::Running { words::broker(id) } else { text::node_state(state).to_owned() };
+        let name =
+            if state == NodeState::Running { msg!(diagram_broker, id) } else { text::node_state(state).to_owned() };
         let place = if state == NodeState::Running { format!("broker:{id}") } else { format!("broker:{id} mark:down") };
         html! {
             <th scope="col"><button type="button" class="home-head" data-place={place} onclick={inspect(s, Inspected::Node(id))}>
@@ -50,8 +52,8 @@ pub fn homes(s: &Scenery<'_>) -> Html {
             <tr key={lane.clone()} data-place={format!("lane:{lane}")}>
                 <th scope="row"><button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(lane.clone()))}>
                     <strong data-place={(row.partition == 0).then(|| format!("topic:{}", topic.name))}>{ if row.partition == 0 { topic.name.as_str() } else { "" } }</strong>
-                    <span><span class="aside">{ words::PARTITION }{ " " }</span>{ row.partition }
-                        if row.leader.is_none() { <b class="bad" data-place="mark:missing">{ " " }{ words::NO_LEADER }</b> }
+                    <span>{ partition_name(row.partition) }
+                        if row.leader.is_none() { <b class="bad" data-place="mark:missing">{ " " }{ msg!(diagram_no_leader) }</b> }
                     </span>
                 </button></th>
                 { for s.picture.brokers.iter().map(|broker| home(s, &topic.name, row, broker.id)) }
@@ -65,7 +67,7 @@ pub fn homes(s: &Scenery<'_>) -> Html {
                     <thead><tr><td></td>{ for s.picture.brokers.iter().map(|broker| head(broker.id)) }</tr></thead>
                     <tbody>{ for topics.iter().flat_map(|topic| topic.partitions.iter().map(|one| row(topic, one))) }</tbody>
                 </table>
-                if topics.is_empty() { <p class="muted">{ words::NO_TOPIC }</p> }
+                if topics.is_empty() { <p class="muted">{ msg!(diagram_no_topics) }</p> }
             </section>
         </div>
     }
@@ -81,16 +83,16 @@ fn files_of(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
     let last = strip.segments.len().saturating_sub(1);
     html! {
         <section class="lane">
-            <p class="lane-name"><strong>{ words::files(count) }</strong></p>
+            <p class="lane-name"><strong>{ msg!(diagram_segments, count) }</strong></p>
             <ol class="files">
                 if strip.log_start_offset > 0 {
-                    <li class="file is-gone"><span>{ words::offsets(0, strip.log_start_offset - 1) }</span><strong>{ words::DELETED }</strong></li>
+                    <li class="file is-gone"><span>{ msg!(diagram_offset_range, first = 0, last = strip.log_start_offset - 1) }</span><strong>{ msg!(diagram_segment_deleted) }</strong></li>
                 }
                 { for strip.segments.iter().enumerate().map(|(at, segment)| html! {
                     <li key={segment.base_offset.to_string()} class={classes!("file", (at == last).then_some("is-growing"))} data-place={(at == last).then_some("mark:file")}>
-                        <span>{ words::from_offset(segment.base_offset) }</span><strong>{ words::bytes(&short(segment.size_bytes)) }</strong>
+                        <span>{ msg!(diagram_segment_base, offset = segment.base_offset) }</span><strong>{ words::bytes(&short(segment.size_bytes)) }</strong>
                         <span class="full"><span ~style={format!("inline-size: {}%", 100 * segment.size_bytes / most)}></span></span>
-                        <small>{ if at == last { words::GROWS } else { words::CLOSED } }</small>
+                        <small>{ if at == last { msg!(diagram_segment_active) } else { msg!(diagram_segment_closed) } }</small>
                     </li>
                 }) }
             </ol>

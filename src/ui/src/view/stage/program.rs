@@ -7,12 +7,13 @@ use super::{
 };
 use crate::model::order::in_order;
 use crate::{
+    messages::msg,
     model::stage::{is_alone, short},
     state::Inspected,
     text::stage as words,
 };
 use ottla_prose::Mark;
-use ottla_view::{ClientCard, EndedClient, GroupRow};
+use ottla_view::{ClientCard, EndedClient, GroupRow, PositionRow};
 use yew::prelude::*;
 
 /// Records that a writer holds or has sent, and that have no answer.
@@ -41,7 +42,7 @@ fn ended(s: &Scenery<'_>, client: &EndedClient) -> Html {
     let error = client.refused.as_deref().unwrap_or_default();
     html! {
         <div key={client.pid} class="program is-ended">
-            <strong>{ words::program(&client.command, client.terminal) }<span>{ " " }{ words::HAS_ENDED }</span></strong>
+            <strong>{ msg!(diagram_producer_stopped, name = words::program(&client.command, client.terminal)) }</strong>
             <span class="refused" data-place="mark:refused">{ words::refused(error, twin(s, client.pid, &client.command)) }</span>
         </div>
     }
@@ -67,13 +68,13 @@ pub fn writer(s: &Scenery<'_>, client: &ClientCard) -> Html {
     html! {
         <button type="button" key={client.pid} class={classes!("program", "is-writer", (waits > 0).then_some("is-waiting"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
-            <strong>{ name(client) }{ whereabouts(s, client) }<span>{ " " }{ words::WRITES }</span></strong>
+            <strong>{ msg!(diagram_producer, name = name(client)) }{ whereabouts(s, client) }</strong>
             if let Some(producer) = &client.producer {
-                <span class="acks">{ words::acks(producer.acks) }<span class="aside">{ " " }{ words::acks_about(producer.acks) }</span></span>
+                <span class="acks"><code>{ words::acks(producer.acks) }</code><span class="aside">{ " " }{ words::acks_about(producer.acks) }</span></span>
             }
             <span class="program-counts">
-                <span class="told">{ words::confirmed(&short(client.records)) }</span>
-                if waits > 0 { <span class="waits">{ words::waiting(&short(waits)) }</span> }
+                <span class="told">{ words::completed(&short(client.records), client.producer.as_ref().map(|producer| producer.acks)) }</span>
+                if waits > 0 { <span class="waits">{ msg!(diagram_waiting, count = short(waits)) }</span> }
             </span>
             { refusal(s, client) }
         </button>
@@ -94,10 +95,15 @@ pub fn reader(s: &Scenery<'_>, client: &ClientCard, topic: Option<&str>) -> Html
         && client.positions.is_empty()
         && group.is_some_and(|group| group.members.len() > 1 && group.state == "Stable");
     let does = match (shares, idle, mine.is_empty()) {
-        (true, ..) => words::TAKES.to_owned(),
-        (_, true, _) => words::IDLE.to_owned(),
-        (_, _, true) => words::JOINS.to_owned(),
-        _ => words::partitions(&mine),
+        (true, ..) => msg!(diagram_share_consumer).to_owned(),
+        (_, true, _) => msg!(diagram_idle).to_owned(),
+        (_, _, true) => msg!(diagram_joining).to_owned(),
+        _ => match client.positions.as_slice() {
+            [PositionRow { partition, position: Some(offset), .. }] => {
+                msg!(diagram_assignment_position, partition, offset)
+            }
+            _ => words::assignment(&mine),
+        },
     };
     let mut place = program_places("reader", client);
     if idle {
@@ -107,9 +113,9 @@ pub fn reader(s: &Scenery<'_>, client: &ClientCard, topic: Option<&str>) -> Html
     html! {
         <button type="button" key={client.pid} class={classes!("program", "is-reader", (idle && !covered).then_some("is-idle"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
-            <strong>{ flag(s, client) }{ name(client) }{ whereabouts(s, client) }<span>{ " " }{ words::READS }</span></strong>
+            <strong>{ flag(s, client) }{ msg!(diagram_consumer, name = name(client)) }{ whereabouts(s, client) }</strong>
             <span class="reads">{ if covered { "?".to_owned() } else { does } }</span>
-            if is_alone(client.group.as_deref()) { <span class="aside">{ words::read(&short(client.records)) }</span> }
+            if is_alone(client.group.as_deref()) { <span class="aside">{ msg!(diagram_consumed, count = short(client.records)) }</span> }
         </button>
     }
 }
@@ -135,8 +141,8 @@ pub fn readers(s: &Scenery<'_>, topic: &str) -> Html {
         match group {
             None => html! { <div class="loose">{ cards }</div> },
             Some(group) => html! {
-                <section class="squad" data-place={format!("group:{group}")} aria-label={words::group(group)}>
-                    <h4>{ words::group(group) }{ rebalances(s, group) }</h4><div class="side">{ cards }</div>
+                <section class="squad" data-place={format!("group:{group}")} aria-label={msg!(diagram_group, group)}>
+                    <h4>{ msg!(diagram_group, group) }{ rebalances(s, group) }</h4><div class="side">{ cards }</div>
                 </section>
             },
         }
@@ -144,7 +150,7 @@ pub fn readers(s: &Scenery<'_>, topic: &str) -> Html {
     html! {
         <div class="side readers">
             { for groups.iter().map(group) }
-            if groups.is_empty() && s.marks(Mark::Bookmarks) { { for s.groups().filter_map(|group| abandoned(group, topic)) } }
+            if groups.is_empty() && s.marks(Mark::Bookmarks) { { for s.groups().filter(|group| !is_alone(Some(&group.id))).filter_map(|group| abandoned(group, topic)) } }
         </div>
     }
 }
@@ -153,9 +159,7 @@ pub fn readers(s: &Scenery<'_>, topic: &str) -> Html {
 fn abandoned(group: &GroupRow, topic: &str) -> Option<Html> {
     let mut places = group.committed.iter().filter(|(name, ..)| name == topic);
     let (Some((.., offset)), None) = (places.next(), places.next()) else { return None };
-    Some(
-        html! { <p key={group.id.clone()} class="nobody"><strong>{ words::group(&group.id) }</strong>{ ": " }{ words::abandoned(*offset) }</p> },
-    )
+    Some(html! { <p key={group.id.clone()} class="nobody">{ msg!(diagram_group_empty, group = group.id, offset) }</p> })
 }
 
 /// Says that a group shares out its partitions at this moment.
@@ -163,7 +167,7 @@ fn rebalances(s: &Scenery<'_>, group: &str) -> Html {
     let is_busy = |group: &GroupRow| !matches!(group.state.as_str(), "Stable" | "Empty" | "Dead");
     let busy = s.picture.groups.iter().any(|row| row.id == group && is_busy(row));
     if busy {
-        html! { <span class="waits">{ " " }{ words::SHARES_OUT }</span> }
+        html! { <span class="waits">{ " " }{ msg!(diagram_rebalancing) }</span> }
     } else {
         Html::default()
     }

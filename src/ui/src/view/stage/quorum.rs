@@ -6,10 +6,7 @@ use super::{
     kit::{inspect, state_class},
     lanes,
 };
-use crate::{
-    state::Inspected,
-    text::{self, stage as words},
-};
+use crate::{messages::msg, state::Inspected, text};
 use ottla_view::{ControllerCard, NodeState};
 use yew::prelude::*;
 
@@ -20,12 +17,18 @@ fn does(all: &[&ControllerCard], node: &ControllerCard, needed: usize) -> (Strin
     }
     let votes = all.iter().filter(|other| other.voted_for == Some(node.id) && other.epoch == node.epoch).count();
     match node.role.as_str() {
-        "Leader" => (words::elected(node.epoch), "is-lead"),
-        "Candidate" => (words::asks_for_votes(node.epoch, votes, needed), "is-warn"),
-        "Prospective" => (words::MISSES_LEADER.to_owned(), "is-warn"),
+        "Leader" => (msg!(diagram_quorum_leader, epoch = node.epoch), "is-lead"),
+        "Candidate" => (msg!(diagram_quorum_candidate, epoch = node.epoch, votes, needed), "is-warn"),
+        "Prospective" => (msg!(diagram_quorum_prospective).to_owned(), "is-warn"),
         _ => {
             let leader = all.iter().find(|other| other.role == "Leader" && other.epoch == node.epoch);
-            (leader.map_or_else(|| words::HEARD_NOTHING.to_owned(), |leader| words::follows(leader.id)), "")
+            (
+                leader.map_or_else(
+                    || msg!(diagram_quorum_unattached).to_owned(),
+                    |leader| msg!(diagram_quorum_follower, leader = leader.id),
+                ),
+                "",
+            )
         }
     }
 }
@@ -37,9 +40,9 @@ pub fn draw(s: &Scenery<'_>) -> Html {
     let alive = all.iter().filter(|node| node.state == NodeState::Running).count();
     let leader = all.iter().find(|node| node.role == "Leader" && node.state == NodeState::Running);
     let (class, verdict) = match (leader.is_some(), alive >= needed) {
-        (true, _) => ("told", words::can_decide(alive, all.len())),
-        (_, true) => ("waits", words::choose(alive, all.len())),
-        _ => ("bad", words::no_majority(alive, all.len())),
+        (true, _) => ("told", msg!(diagram_quorum_available, running = alive, total = all.len())),
+        (_, true) => ("waits", msg!(diagram_quorum_electing, running = alive, total = all.len())),
+        _ => ("bad", msg!(diagram_quorum_lost, running = alive, total = all.len())),
     };
     let most = all.iter().map(|node| node.log_end_offset).max().unwrap_or(0);
     let first = (all.iter().map(|node| node.log_end_offset).min().unwrap_or(0) - 12).max(0);
@@ -54,17 +57,17 @@ pub fn draw(s: &Scenery<'_>) -> Html {
                     <span class={classes!("node", state_class(node.state), role)}>{ node.id }</span><span>{ word }</span>
                 </button>
                 <span class="metadata"><span class={classes!("filled", (node.state != NodeState::Running).then_some("is-still"))} ~style={format!("inline-size: {share}%")}>
-                    if node.log_end_offset >= 0 { <small>{ words::entries(node.log_end_offset) }</small> }
+                    if node.log_end_offset >= 0 { <small>{ msg!(diagram_metadata_records, count = node.log_end_offset) }</small> }
                 </span></span>
             </li>
         }
     };
     html! {
         <div class="quorum-scene">
-            <section class="topic quorum" aria-label={words::CONTROLLERS}>
-                <header><h3>{ words::CONTROLLERS }</h3><strong class={class} data-place="mark:votes">{ verdict }</strong></header>
+            <section class="topic quorum" aria-label={msg!(diagram_controllers)}>
+                <header><h3>{ msg!(diagram_controllers) }</h3><strong class={class} data-place="mark:votes">{ verdict }</strong></header>
                 <ul class="quorum-rows">{ for all.iter().map(row) }</ul>
-                <p class="muted">{ if leader.is_some() { words::MAJORITY_ABOUT } else { words::BROKERS_GO_ON } }</p>
+                <p class="muted">{ if leader.is_some() { msg!(diagram_quorum_about) } else { msg!(diagram_quorum_lost_about) } }</p>
             </section>
             { lanes::draw(s) }
         </div>

@@ -6,9 +6,10 @@ use crate::{
 };
 use ottla_prose::{Mark, Place, Scene};
 use ottla_view::{
-    BrokerCard, ClientCard, EndedClient, EventLine, GroupRow, NodeState, PartitionRow, ReplicaStrip, TopicRow,
+    BrokerCard, ClientCard, EndedClient, EventLine, GroupRow, LedgerEntryKind, NodeState, PartitionRow, ReplicaStrip,
+    TopicRow,
 };
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, ops::Range};
 use yew::Callback;
 
 /// A picture, a scene, and the room for it.
@@ -28,6 +29,10 @@ pub struct Scenery<'a> {
     pub is_narrow: bool,
     /// Places that are covered until a question has its answer.
     pub hidden: &'a [Place],
+    /// Places that the open step mentions.
+    pub mentioned: &'a [Place],
+    /// No lesson has chosen a scene.
+    pub is_overview: bool,
     /// The lane that was opened among many.
     pub open: Option<&'a str>,
 }
@@ -120,6 +125,24 @@ impl<'a> Scenery<'a> {
     /// Whether something is marked besides.
     pub fn marks(&self, mark: Mark) -> bool {
         self.scene.marks.contains(&mark)
+    }
+
+    /// The offsets of a partition whose records were acknowledged and then lost.
+    pub fn lost(&self, topic: &str, partition: i32) -> impl Iterator<Item = Range<i64>> {
+        let entries = self.picture.ledger.entries.iter().filter(|entry| entry.kind == LedgerEntryKind::Lost);
+        let here = entries.filter(move |entry| entry.topic == topic && entry.partition == partition);
+        here.map(|entry| entry.first_offset..entry.first_offset + i64::try_from(entry.records).unwrap_or(0))
+    }
+
+    /// The number of lost records to show for a partition. A lesson's scene reveals losses in its own way.
+    pub fn lost_count(&self, topic: &str, partition: i32) -> u64 {
+        let mut rows = self.picture.ledger.partitions.iter().filter(|_| self.is_overview);
+        rows.find(|row| row.topic == topic && row.partition == partition).map_or(0, |row| row.lost)
+    }
+
+    /// Whether the open step mentions the record at an offset of a partition, such as `orders-0`.
+    pub fn mentions(&self, partition: &str, offset: i64) -> bool {
+        self.mentioned.iter().any(|place| place.as_str() == format!("record:{partition}@{offset}"))
     }
 
     /// Whether a place is covered.

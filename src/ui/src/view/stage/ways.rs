@@ -2,7 +2,7 @@
 //! drawn to what does not.
 
 use crate::model::decimal::whole;
-use crate::{dom::all, text::stage as words};
+use crate::{dom::all, messages::msg};
 use ottla_prose::Scene;
 use web_sys::Element;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub fn Ways(props: &WaysProps) -> Html {
         });
     }
     html! {
-        <svg class="ways" ref={layer} aria-hidden="true"><title>{ words::WAYS }</title>
+        <svg class="ways" ref={layer} aria-hidden="true"><title>{ msg!(diagram_arrows) }</title>
             { for ways.iter().map(|way| html! { <path class={way.waits.then_some("is-waiting")} d={way.path.clone()} /> }) }
         </svg>
     }

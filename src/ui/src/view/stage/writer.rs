@@ -8,6 +8,7 @@ use super::{
     program::refusal,
 };
 use crate::{
+    messages::msg,
     model::{
         plot::{Frame, path},
         stage::short,
@@ -49,20 +50,20 @@ fn opened(s: &Scenery<'_>, client: &ClientCard, producer: &ProducerRow) -> Html 
     };
     html! {
         <section key={client.pid} class="topic show-writer" data-pid={client.pid.to_string()} data-place={program_places("writer", client)}>
-            <header><button type="button" class="lane-name" onclick={inspect(s, Inspected::Program(client.pid))}><strong>{ name(client) }</strong>
-                <small>{ words::acks(producer.acks) }{ words::linger(producer.linger_ms) }</small></button>
-                <span class="told">{ words::confirmed(&short(client.records)) }</span>{ refusal(s, client) }
+            <header><button type="button" class="lane-name" onclick={inspect(s, Inspected::Program(client.pid))}><strong>{ msg!(diagram_producer, name = name(client)) }</strong>
+                <small>{ format!("{}, linger.ms={}", words::acks(producer.acks), producer.linger_ms) }</small></button>
+                <span class="told">{ words::completed(&short(client.records), Some(producer.acks)) }</span>{ refusal(s, client) }
             </header>
             <div class="stations">
-                { station(1, words::THE_PROGRAM, producer.blocked > 0, "mark:full", html! { <p>{ if producer.blocked > 0 { words::STANDS_STILL } else { words::GOES_ON } }</p> }) }
-                { station(2, words::IN_MEMORY, full > 90, "mark:full", html! { <>
-                    <p>{ words::buffered(&short(waiting + in_flight), full, &short(producer.buffer_bytes)) }</p>
+                { station(1, msg!(diagram_application), producer.blocked > 0, "mark:full", html! { <p>{ if producer.blocked > 0 { msg!(diagram_send_blocked) } else { msg!(diagram_send_running) } }</p> }) }
+                { station(2, msg!(diagram_buffer), full > 90, "mark:full", html! { <>
+                    <p>{ msg!(diagram_buffer_use, count = short(waiting + in_flight), percent = full, size = words::bytes(&short(producer.buffer_bytes))) }</p>
                     <div class="memory">{ for batches.map(|percent| html! { <span class="memory-batch"><span ~style={format!("inline-size: {percent}%")}></span></span> }) }</div>
                 </> }) }
-                { station(3, words::ON_THE_WAY, attempts > 1, "mark:waiting", html! { <p>{ words::on_the_way(&short(in_flight), attempts) }</p> }) }
+                { station(3, msg!(diagram_in_flight), attempts > 1, "mark:waiting", html! { <p>{ words::in_flight(&short(in_flight), attempts) }</p> }) }
             </div>
             if let Some(past) = past {
-                <div class="plots">{ spark(words::REQUESTS, &past.requests, "") }{ spark(words::LATENCY, &past.latency_ms, " ms") }</div>
+                <div class="plots">{ spark(msg!(diagram_request_rate), &past.requests, "") }{ spark(msg!(diagram_latency), &past.latency_ms, " ms") }</div>
             }
         </section>
     }

@@ -2,7 +2,7 @@
 //! invariant: the topics stand below, for records do not pass here.
 
 use super::{Scenery, lanes};
-use crate::text::stage as words;
+use crate::{messages::msg, text::stage as words};
 use ottla_view::{NodeState, ZnodeRow};
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ pub fn draw(s: &Scenery<'_>, znodes: &[ZnodeRow]) -> Html {
         html! {
             <li key={znode.path.clone()} data-place={format!("znode:{}", znode.path)}>
                 <code>{ &znode.path }</code>
-                <span>{ words::znode(znode) }{ for znode.ends_s.map(|seconds| html! { <strong class="waits">{ words::silent(seconds) }</strong> }) }</span>
+                <span>{ words::znode(znode) }{ for znode.ends_s.map(|seconds| html! { <strong class="waits">{ msg!(diagram_znode_expiring, seconds) }</strong> }) }</span>
             </li>
         }
     };
@@ -23,10 +23,10 @@ pub fn draw(s: &Scenery<'_>, znodes: &[ZnodeRow]) -> Html {
         <div class="quorum-scene">
             <section class="topic quorum" aria-label={words::ZOOKEEPER}>
                 <header><h3>{ words::ZOOKEEPER }</h3>
-                    <strong class={if decides { "told" } else { "bad" }} data-place="mark:votes">{ words::keeps(alive, servers.len(), decides) }</strong>
+                    <strong class={if decides { "told" } else { "bad" }} data-place="mark:votes">{ words::ensemble(alive, servers.len(), decides) }</strong>
                 </header>
                 <ul class="quorum-rows znodes">{ for znodes.iter().map(row) }</ul>
-                <p class="muted">{ if decides { words::ZNODES_ABOUT } else { words::BROKERS_GO_ON } }</p>
+                <p class="muted">{ if decides { msg!(diagram_znodes_about) } else { msg!(diagram_quorum_lost_about) } }</p>
             </section>
             { lanes::draw(s) }
         </div>

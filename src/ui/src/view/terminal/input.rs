@@ -197,6 +197,12 @@ impl Keys {
                 self.choices.set(Vec::new());
                 self.place.borrow_mut().leaving = true;
             }
+            "ArrowLeft" if input.value().is_empty() && !event.alt_key() && !event.meta_key() => {
+                self.scroll_sideways(-1)
+            }
+            "ArrowRight" if input.value().is_empty() && !event.alt_key() && !event.meta_key() => {
+                self.scroll_sideways(1)
+            }
             "PageUp" => self.scroll(-1),
             "PageDown" => self.scroll(1),
             _ => return false,
@@ -287,6 +293,13 @@ impl Keys {
             let text = format!("{}{text}", *self.line).replace('\r', "");
             self.line.set(String::new());
             self.act.emit(Action::Paste { terminal: self.index, text });
+        }
+    }
+
+    /// Lets the keyboard reach the columns of a wide table.
+    fn scroll_sideways(&self, steps: i32) {
+        if let Some(screen) = self.screen.cast::<Element>() {
+            screen.set_scroll_left(screen.scroll_left() + steps * screen.client_width() / 4);
         }
     }
 

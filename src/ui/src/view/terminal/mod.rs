@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     dom,
+    messages::msg,
     model::vocabulary::Vocabulary,
     shared::Shared,
     state::{
@@ -62,8 +63,9 @@ pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
     let tab = |index: usize| {
         let pressed = index == props.current;
         html! {
-            <Button key={index} label={words::name(index)} {pressed} class="terminal-tab"
-                on={act.reform(move |_| Action::Terminal(index))} />
+            <button type="button" key={index} class="button terminal-tab" aria-label={words::name(index)} title={words::name(index)}
+                aria-pressed={pressed.to_string()} data-number={(index + 1).to_string()}
+                onclick={act.reform(move |_: MouseEvent| Action::Terminal(index))}><span>{ words::name(index) }</span></button>
         }
     };
     let head = html! {
@@ -130,16 +132,25 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
         Callback::from(move |()| {
             *at_end.borrow_mut() = true;
             to_end(&screen);
+            if let Some(screen) = screen.cast::<Element>() {
+                screen.set_scroll_left(0);
+            }
         })
     };
     let key = |label: &'static str, action: fn(usize) -> Action| {
         html! { <Button {label} class="terminal-key" on={act.reform(move |_| action(index))} /> }
     };
-    let class = classes!("terminal", props.current.then_some("is-current"), props.beside.then_some("is-beside"));
+    let class = classes!(
+        "terminal",
+        props.current.then_some("is-current"),
+        props.beside.then_some("is-beside"),
+        props.terminal.buffer.has_wide_table().then_some("has-table")
+    );
     html! {
         <div {class} id={terminal_id(index)} tabindex="-1" role="group" aria-label={words::name(index)} onfocusin={act.reform(move |_: FocusEvent| Action::Terminal(index))}>
             <div class="terminal-head">
                 <span class="terminal-name">{ words::name(index) }</span>
+                <span class="terminal-status">{ status(&props.terminal) }</span>
                 { key(words::CTRL_C, Action::Interrupt) }
                 { key(words::CTRL_D, Action::EndOfInput) }
                 { key(words::CLEAR, Action::Clear) }
@@ -155,6 +166,14 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
                 </p>
             </div>
         </div>
+    }
+}
+
+/// The command that runs in a terminal, for its header.
+fn status(terminal: &Terminal) -> String {
+    match terminal.queue.running() {
+        Some(running) => msg!(terminal_status_running, command = ottla_prose::tool(&running.command)),
+        None => msg!(terminal_status_idle).to_owned(),
     }
 }
 

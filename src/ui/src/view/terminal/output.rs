@@ -11,6 +11,7 @@ use crate::{
     text::{terminal as words, why::WHY, xray::look_through},
     view::{
         kit::{Glyph, use_act},
+        lesson::highlighted,
         why::ask,
     },
 };
@@ -55,7 +56,16 @@ struct BlockViewProps {
 fn BlockView(props: &BlockViewProps) -> Html {
     let act = use_act();
     let past = props.block.past.then_some("is-past");
-    html! { <div class={classes!("terminal-block", past)}>{ for props.block.lines.iter().map(|line| line_html(line, &act)) }</div> }
+    let runs = props.block.lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some());
+    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, &act)) }</div> }
+}
+
+/// The rows of a table, which do not wrap, or one other line. Kafka's tools print the header of a table in capitals.
+fn run_html(lines: &[Line], act: &Callback<Action>) -> Html {
+    let rows = lines.iter().map(|line| line_html(line, act));
+    let Some(first) = lines.first().and_then(Line::table_row) else { return rows.collect() };
+    let has_header = first.bytes().all(|byte| !byte.is_ascii_lowercase() && !byte.is_ascii_digit());
+    html! { <div class={classes!("terminal-table", has_header.then_some("has-header"))}>{ for rows }</div> }
 }
 
 fn line_html(line: &Line, act: &Callback<Action>) -> Html {
@@ -95,6 +105,9 @@ pub fn pieces(line: &Line) -> Html {
     }
     let piece = |(stream, text): &(TerminalStream, String)| match stream {
         TerminalStream::Stdout => html! { text },
+        TerminalStream::Typed if line.is_command() => {
+            html! { <span class="terminal-command">{ highlighted(text) }</span> }
+        }
         TerminalStream::Typed => html! { <b class="terminal-typed">{ text }</b> },
         TerminalStream::Stderr => html! { <span class="terminal-error">{ text }</span> },
     };

@@ -1,0 +1,50 @@
+## Header
+
+nav-breadcrumb = Breadcrumb
+nav-lessons = Previous and next lesson
+nav-previous = Previous
+nav-next = Next
+nav-previous-lesson = Previous lesson: { $title }
+nav-next-lesson = Next lesson: { $title }
+
+## Lesson pane
+
+pane-lesson-position = { $minutes ->
+    [one] Lesson { $number } of { $count } · 1 minute
+   *[other] Lesson { $number } of { $count } · { $minutes } minutes
+}
+command-run = Run
+command-copy = Copy
+command-in-terminal = in Terminal { $number }
+
+## End of a lesson
+
+summary-complete = Lesson complete
+summary-title = Summary
+summary-settings = Settings used
+summary-commands = Commands used
+summary-docs = Kafka documentation
+summary-next = Next lesson
+summary-next-on-path = Next lesson on the { $path } path
+summary-course-end = This is the last lesson
+summary-open-sandbox = Open the sandbox
+
+## Terminals
+
+terminal-status-idle = idle
+terminal-status-running = running { $command }
+
+## Sandbox
+
+sandbox-intro = A Kafka cluster for your own experiments. It runs in this tab, so nothing that you do here affects a real system.
+sandbox-start = Produce and consume
+sandbox-start-about = Create a topic, start a consumer and a producer, then type some records in Terminal 1.
+sandbox-faults = Inject faults
+sandbox-faults-about = Click a broker's number above the diagram to kill or pause it, fill its disk or cut its network links. In a terminal, use the fault command.
+sandbox-rewind = Rewind
+sandbox-rewind-about = Drag the timeline at the bottom to see the cluster at any earlier moment. If you act in the past, a new run starts there and the old one is saved.
+sandbox-why = Ask why
+sandbox-why-about = "Why?" appears beside lost records and client warnings, and when you click an unhealthy partition or client. It lists the events that caused the problem.
+sandbox-what-if = What-if runs
+sandbox-what-if-about = Replay your run with one change, such as acks=all instead of acks=1, and compare the outcomes side by side.
+sandbox-what-if-open = Start a what-if run

@@ -1,0 +1,126 @@
+//! Splits a command line into the parts that are coloured and wrapped as units. The parts add up to the exact text.
+
+/// A part of a command line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part<'a> {
+    /// Whitespace, or the body of a here-document.
+    Plain(&'a str),
+    /// The name of a program.
+    Program(&'a str),
+    /// An option, and its value with the separator before it. The value is empty for a flag.
+    Option(&'a str, &'a str),
+    /// An argument or an operator.
+    Word(&'a str),
+}
+
+/// The length in bytes of the first word. Quotes and backslashes protect whitespace.
+fn word_length(text: &str) -> usize {
+    let (mut quote, mut is_escaped) = (None, false);
+    for (at, byte) in text.bytes().enumerate() {
+        match (quote, byte) {
+            (_, b'\n') if is_escaped && quote.is_none() => return at,
+            _ if is_escaped => is_escaped = false,
+            (None | Some(b'"'), b'\\') => is_escaped = true,
+            (None, b'"' | b'\'') => quote = Some(byte),
+            (Some(open), _) if open == byte => quote = None,
+            (None, _) if byte.is_ascii_whitespace() => return at,
+            _ => {}
+        }
+    }
+    text.len()
+}
+
+fn is_option(word: &str) -> bool {
+    word.starts_with('-') && word.trim_start_matches('-').starts_with(|first: char| first.is_ascii_alphabetic())
+}
+
+/// The length in bytes of the value at the start of `text`, with the spaces before it; 0 if there is none.
+fn value_length(text: &str) -> usize {
+    let rest = text.trim_start_matches(' ');
+    let word = &rest[..word_length(rest)];
+    let is_operator = word.starts_with(['|', '&', ';', '<', '>', '#', '\\']) || word.starts_with("2>");
+    if word.is_empty() || is_option(word) || is_operator { 0 } else { text.len() - rest.len() + word.len() }
+}
+
+/// The parts of a command line, which may have several commands and lines.
+pub fn parts(line: &str) -> Vec<Part<'_>> {
+    let (mut parts, mut rest) = (Vec::new(), line);
+    let (mut expects_program, mut has_here_document, mut is_continued) = (true, false, false);
+    while !rest.is_empty() {
+        let space = &rest[..rest.len() - rest.trim_ascii_start().len()];
+        if !space.is_empty() {
+            let is_new_line = space.contains('\n') && !is_continued;
+            let plain = if is_new_line && has_here_document { rest } else { space };
+            parts.push(Part::Plain(plain));
+            expects_program |= is_new_line;
+            rest = &rest[plain.len()..];
+            continue;
+        }
+        let mut length = word_length(rest);
+        let word = &rest[..length];
+        parts.push(if is_option(word) {
+            let name = word.find('=').unwrap_or(length);
+            if name == length && !word.ends_with(';') {
+                length += value_length(&rest[length..]);
+            }
+            Part::Option(&rest[..name], &rest[name..length])
+        } else if expects_program && !word.contains('=') {
+            Part::Program(word)
+        } else {
+            Part::Word(word)
+        });
+        let is_assignment = expects_program && word.contains('=');
+        expects_program = is_assignment || rest[..length].ends_with([';', '|', '&']) || matches!(word, "do" | "then");
+        has_here_document |= word.starts_with("<<") && !word.starts_with("<<<");
+        is_continued = word.ends_with('\\');
+        rest = &rest[length..];
+    }
+    parts
+}
+
+/// The number of characters in the longest option with its value.
+pub fn longest_option(line: &str) -> usize {
+    let length = |part: &Part<'_>| match part {
+        Part::Option(name, value) => name.len() + value.chars().count(),
+        _ => 0,
+    };
+    parts(line).iter().map(length).max().unwrap_or(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Programs in angle brackets, options in square brackets.
+    fn marked(line: &str) -> String {
+        let mark = |part: &Part<'_>| match part {
+            Part::Plain(text) | Part::Word(text) => (*text).to_owned(),
+            Part::Program(name) => format!("\u{2039}{name}\u{203a}"),
+            Part::Option(name, value) => format!("[{name}{value}]"),
+        };
+        parts(line).iter().map(mark).collect()
+    }
+
+    #[test]
+    fn an_option_and_its_value_are_one_part() {
+        for (line, expected) in [
+            ("kafka-topics.sh --create --topic a", "‹kafka-topics.sh› [--create] [--topic a]"),
+            ("a --acks -1 --topic=t x", "‹a› [--acks -1] [--topic=t] x"),
+            ("kcat -f '%k %s\\n' -e | sort -n > out", "‹kcat› [-f '%k %s\\n'] [-e] | ‹sort› [-n] > out"),
+            ("fault kill 1; A=b ls -l; é", "‹fault› kill 1; A=b ‹ls› [-l;] ‹é›"),
+            ("a --list \\\n  b\nc", "‹a› [--list] \\\n  b\n‹c›"),
+            ("cat <<EOF\nit's --not code\nEOF", "‹cat› <<EOF\nit's --not code\nEOF"),
+        ] {
+            assert_eq!(marked(line), expected);
+        }
+        assert_eq!(longest_option("a --topic orders --list"), 14);
+    }
+
+    #[test]
+    fn the_parts_add_up_to_the_line() {
+        for line in ["", "  ", "echo \"open", "a \\", "\\\n", "-x  'é' \t--", "a\\ b --c=\"d \\\" e\"", "\u{b}\u{a0}-é"]
+        {
+            assert_eq!(marked(line).replace(['‹', '›', '[', ']'], ""), line);
+        }
+    }
+}

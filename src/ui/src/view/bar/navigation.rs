@@ -1,0 +1,52 @@
+//! The header's logo, breadcrumb and links to the neighbouring lessons.
+
+use crate::{course, messages::msg, model::route::Route, state::progress::Progress, text, view::kit::Glyph};
+use yew::prelude::*;
+
+/// The logo and the product's name.
+pub fn brand() -> Html {
+    html! {
+        <h1 class="bar-name">
+            <svg viewBox="0 0 32 32" width="28" height="28" aria-hidden="true">
+                <path d="M4 6h4v4H4zm6 0h4v4h-4zm6 0h4v4h-4zM4 14h4v4H4zm6 0h4v4h-4zm6 0h4v4h-4zm6 0h4v4h-4zM4 22h4v4H4zm6 0h4v4h-4z" />
+                <path d="M22 6h4v4h-4zm5 8h3v4h-3zM16 22h4v4h-4z" />
+            </svg>
+            <span>{ text::NAME }</span>
+        </h1>
+    }
+}
+
+/// The chapter and the open lesson, which is a button that opens the list of lessons. `None` is the sandbox.
+pub fn breadcrumb(lesson: Option<&str>, progress: &Progress, open_list: Callback<MouseEvent>) -> Html {
+    let ids = course::ids();
+    let (total, done) = (ids.len(), progress.done_of(ids.into_iter()));
+    html! {
+        <nav class="breadcrumb" aria-label={msg!(nav_breadcrumb)}>
+            if let Some(position) = lesson.and_then(course::position) {
+                <span class="breadcrumb-chapter">{ position.chapter }{ Glyph::Right }</span>
+            }
+            <button type="button" class="button is-quiet bar-lesson" onclick={open_list} aria-haspopup="dialog">
+                <span class="bar-lesson-title">{ course::title(lesson.unwrap_or(course::SANDBOX)) }</span>
+                <span class="sr bar-lesson-count">{ text::LESSONS_DONE }{ text::of(done, total) }</span>
+                { Glyph::Down }
+            </button>
+        </nav>
+    }
+}
+
+/// The links to the previous and the next lesson in course order.
+pub fn neighbours(lesson: &str) -> Html {
+    let link = |id: &str, label: String, content: Html| {
+        html! { <a class="button" href={Route::hash(Some(id))} aria-label={label.clone()} title={label}>{ content }</a> }
+    };
+    html! {
+        <nav class="joined bar-neighbours" aria-label={msg!(nav_lessons)}>
+            if let Some(id) = course::before(lesson) {
+                { link(id, msg!(nav_previous_lesson, title = course::title(id)), html! { <>{ Glyph::Left }<span>{ msg!(nav_previous) }</span></> }) }
+            }
+            if let Some(id) = course::after(lesson) {
+                { link(id, msg!(nav_next_lesson, title = course::title(id)), html! { <><span>{ msg!(nav_next) }</span>{ Glyph::Right }</> }) }
+            }
+        </nav>
+    }
+}

@@ -1,0 +1,185 @@
+// The lesson screen: navigation, commands, tables, glossary terms, the summary and the diagram's labels.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { learn } from './learner.mjs';
+import { open, settles, shot, useSite, violations } from './site.mjs';
+import { SERVER, hasBrokers, node, output, sees, topic, type } from './terminal.mjs';
+
+useSite();
+
+const LAPTOP = { width: 1280, height: 720 };
+const PHONE = { width: 390, height: 844 };
+
+/// Whether the text of an element, up to the end of `until` if given, is in the window and not scrolled out of any ancestor.
+const isInView = (locator, until) => locator.evaluate((element, until) => {
+  const range = document.createRange();
+  range.selectNodeContents(element);
+  if (until) range.setEnd(element.firstChild, element.textContent.indexOf(until) + until.length);
+  const box = range.getBoundingClientRect();
+  const frames = [new DOMRect(0, 0, innerWidth, innerHeight)];
+  for (let parent = element.parentElement; parent; parent = parent.parentElement) {
+    if (getComputedStyle(parent).overflow !== 'visible') frames.push(parent.getBoundingClientRect());
+  }
+  const contains = (frame) => box.left >= frame.left - 1 && box.right <= frame.right + 1 && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1;
+  return box.width > 0 && frames.every(contains);
+}, until);
+
+/// The number of lines on which each match of `pattern` in an element's text is drawn, whatever the markup is.
+const lineCounts = (locator, pattern) => locator.evaluate((element, source) => {
+  const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  const tops = [];
+  while (walker.nextNode()) {
+    for (let at = 0; at < walker.currentNode.length; at += 1) {
+      const range = document.createRange();
+      range.setStart(walker.currentNode, at);
+      range.setEnd(walker.currentNode, at + 1);
+      tops.push(Math.round(range.getBoundingClientRect().top));
+    }
+  }
+  return [...element.textContent.matchAll(new RegExp(source, 'g'))].map((match) => new Set(tops.slice(match.index, match.index + match[0].length)).size);
+}, pattern.source);
+
+const legend = async (page) => (await page.locator('.legend li').filter({ visible: true }).allInnerTexts()).join(', ');
+
+test('the header names the chapter and links to the neighbouring lessons', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/acks' });
+  assert.match(await page.getByRole('navigation', { name: 'Breadcrumb' }).innerText(), /^Producers\s+Acks: 0, 1 and all/);
+  await page.getByText(/^Lesson 3 of 9 · \d+ minutes$/).waitFor();
+  await page.getByRole('link', { name: /^Next lesson: Retries/ }).click();
+  await page.getByText(/^Lesson 4 of 9/).waitFor();
+  await page.getByRole('link', { name: /^Previous lesson: Acks/ }).click();
+  await page.getByText(/^Lesson 3 of 9/).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+for (const viewport of [LAPTOP, PHONE]) {
+  test(`an option and its value stay on one line, at ${viewport.width} px`, async (t) => {
+    const { page } = await open(t, { path: '#/lesson/keys', viewport });
+    await hasBrokers(page);
+    const command = page.locator('.step.is-open .command').first();
+    const check = async (text) => {
+      assert.deepEqual(await lineCounts(text, /--[a-z-]+ \S+/), [1, 1, 1, 1]);
+      assert.ok((await lineCounts(text, /.+/))[0] > 1, 'the command is long enough to wrap');
+      const colours = await text.locator('span').evaluateAll((spans) => spans.map((span) => getComputedStyle(span).color));
+      assert.equal(new Set(colours).size, 3, 'program, options and values have different colours');
+    };
+    await check(command.locator('code'));
+    await command.locator('.command-run').click();
+    await check(output(page, 1).locator('.terminal-command'));
+  });
+
+  test(`the records that a question is about are visible, at ${viewport.width} px`, async (t) => {
+    const { page } = await open(t, { path: '#/lesson/keys', viewport });
+    await hasBrokers(page);
+    const question = page.locator('.step.is-open .predict');
+    const isAsked = new Error('the first question is open');
+    const see = async (step) => { if (step === 1) throw isAsked; };
+    await assert.rejects(learn(page, { see }), isAsked);
+    await page.locator('.step-next').click();
+    await question.waitFor();
+    const records = page.locator('.stage .column .record');
+    await settles(page, () => records.count(), 5);
+    await settles(page, () => isInView(records.filter({ hasText: 'anna' })), true);
+    assert.equal(await page.locator('.stage .earlier').count(), 0);
+    await shot(page, `screen-keys-${viewport.width}`);
+  });
+}
+
+test('a group table has one line per row, and its header stays visible', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
+  await hasBrokers(page);
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders --partitions 12; seq 5 | kafka-console-producer.sh ${SERVER} --topic orders; echo ready`);
+  await sees(page, 1, /^ready$/);
+  await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic orders --group billing --from-beginning`);
+  await sees(page, 2, /^5$/);
+  await type(page, 1, `kafka-consumer-groups.sh ${SERVER} --describe --group billing`);
+  const rows = output(page, 1).locator('.terminal-row', { hasText: /^billing +orders/ });
+  await rows.nth(11).waitFor();
+  assert.deepEqual(await lineCounts(rows.last(), /\S.*\S/), [1]);
+  assert.equal(await isInView(rows.first(), 'billing'), false, 'the table is taller than the terminal');
+  await settles(page, () => isInView(output(page, 1).locator('.terminal-row', { hasText: /^GROUP/ }), ' LAG'), true);
+  await shot(page, 'screen-group-table');
+  await page.keyboard.press('ArrowRight');
+  await settles(page, () => page.locator('.is-current .terminal-screen').evaluate((screen) => screen.scrollLeft > 0), true);
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
+
+test('a glossary term shows its definition on hover, focus and tap', async (t) => {
+  const { page } = await open(t, { path: '#/lesson/first-records', hasTouch: true });
+  const term = page.locator('.term', { hasText: /^brokers?$/ }).first();
+  const tooltip = page.getByRole('tooltip', { name: /^A Kafka server/ });
+  await term.waitFor();
+  assert.equal(await tooltip.count(), 0);
+  for (const [show, hide] of [
+    [() => term.hover(), () => page.mouse.move(0, 0)],
+    [() => term.focus(), () => page.keyboard.press('Escape')],
+    [() => term.tap(), () => page.locator('.lesson h2').tap()],
+  ]) {
+    await show();
+    await tooltip.waitFor();
+    assert.match(await tooltip.evaluate((element) => getComputedStyle(element, '::after').content), /A Kafka server/);
+    await hide();
+    await tooltip.waitFor({ state: 'hidden' });
+  }
+  await term.focus();
+  await shot(page, 'screen-glossary');
+  assert.deepEqual(await violations(page), []);
+});
+
+test('a lesson labels its replicas and ends with a summary, references and the next lesson', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/acks' });
+  await page.locator('.objective').waitFor();
+  const tips = topic(page, 'tips');
+  await tips.getByText('ISR: 1, 2, 3').waitFor();
+  assert.match(await tips.innerText(), /Leader\s+2\s+Follower\s+3\s+Follower\s+High watermark: 0.*Log end offset: 0/s);
+  assert.equal(await legend(page), 'In-sync replicas (ISR), High watermark, Log end offset');
+  await learn(page);
+  await page.getByText('Lesson complete').waitFor();
+  assert.equal(await page.locator('.step').count(), 0);
+  assert.ok(await page.locator('.summary li').count() >= 3);
+  assert.match(await page.locator('.doc-links a').first().getAttribute('href'), /^https:\/\/kafka\.apache\.org\//);
+  assert.equal(await isInView(page.locator('.onward a')), true);
+  await shot(page, 'screen-summary');
+  assert.deepEqual(await violations(page), []);
+  await page.locator('.used').getByRole('link', { name: 'kafka-console-producer.sh' }).click();
+  await page.getByRole('dialog', { name: /^kafka-console-producer/ }).getByRole('heading', { name: 'Examples' }).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('the sandbox draws a lost record, positions and committed offsets', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox' });
+  await hasBrokers(page);
+  const produce = (value) => `echo ${value} | kafka-console-producer.sh ${SERVER} --topic tips --request-required-acks 1`;
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --replica-assignment 1:2:3; ${produce('one')}; echo ready`);
+  await sees(page, 1, /^ready$/);
+  await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic tips --group billing --from-beginning`);
+  await page.locator('.place .is-bookmark').waitFor();
+  assert.match(await legend(page), /^Leader, Follower, .*Log end offset, Position, Committed offset$/);
+  await type(page, 1, `fault link 1 2 cut; fault link 1 3 cut; ${produce('two')}; fault kill 1`);
+  assert.match(await page.locator('.stage [data-copy="1"] .record.is-lost').innerText(), /^two\s+lost$/);
+  assert.match(await legend(page), /Lost/);
+  await shot(page, 'screen-sandbox-lost');
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
+
+test('with 9 brokers and 100 partitions, under-replicated partitions are marked and groups are named', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
+  await hasBrokers(page);
+  await page.locator('.make').getByLabel('Brokers').fill('9');
+  await page.locator('.make [type=submit]').click();
+  await node(page, 'broker 9').waitFor();
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic clicks --partitions 100 --replication-factor 3`);
+  await sees(page, 1, 'Created topic clicks.');
+  await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic clicks --group billing`);
+  const group = topic(page, 'clicks').getByText('Group billing');
+  await group.waitFor();
+  assert.equal(await page.locator('.tile.is-short').count(), 0);
+  await type(page, 1, 'fault kill 9');
+  await topic(page, 'clicks').getByText(/^3[34] under-replicated$/).waitFor();
+  await type(page, 1, `echo count $(kafka-topics.sh ${SERVER} --describe --topic clicks --under-replicated-partitions | wc -l)`);
+  const count = await output(page, 1).getByText(/^count \d+$/).innerText();
+  assert.equal(`count ${await page.locator('.tile.is-short', { hasText: 'ISR 2/3' }).count()}`, count);
+  assert.equal(await isInView(group), true);
+  await shot(page, 'screen-many-partitions');
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
