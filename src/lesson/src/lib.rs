@@ -5,6 +5,8 @@
 
 mod check;
 mod course;
+#[cfg(test)]
+mod error_index;
 mod facts;
 mod format;
 mod glossary;

@@ -7,6 +7,8 @@ use sha2::{Digest as _, Sha256};
 
 /// What browsers and people ask for by name.
 const PLAIN: [&str; 4] = ["icon.svg", "index.html", "manifest.webmanifest", "sw.js"];
+/// The folder of the static lesson pages. The service worker does not cache them, because the live lessons work offline.
+const LESSON_PAGES: &str = "lesson/";
 /// What may name other files.
 const TEXTS: [&str; 4] = ["css", "html", "js", "webmanifest"];
 /// The service worker gets the list of what it keeps: as a first line, since it is a program that has no other way to know.
@@ -30,10 +32,16 @@ pub struct File {
 impl File {
     fn new(source: &str, bytes: Vec<u8>, is_named: bool) -> Self {
         let hash: [u8; 32] = Sha256::digest(&bytes).into();
-        let is_plain = PLAIN.contains(&source);
-        let path = if is_named && !is_plain { with_hash(source, &hash) } else { source.to_owned() };
-        Self { source: source.to_owned(), path, bytes, hash, used: (is_named || is_plain) && source != SERVICE_WORKER }
+        let path = if is_named && !keeps_name(source) { with_hash(source, &hash) } else { source.to_owned() };
+        let used =
+            (is_named || PLAIN.contains(&source)) && source != SERVICE_WORKER && !source.starts_with(LESSON_PAGES);
+        Self { source: source.to_owned(), path, bytes, hash, used }
     }
+}
+
+/// Whether people or browsers ask for a file by its name, as they do for every page.
+fn keeps_name(path: &str) -> bool {
+    PLAIN.contains(&path) || path.ends_with(".html")
 }
 
 /// Renames the files of a site, given by path, and what names them.
@@ -49,9 +57,8 @@ pub fn hashed(files: BTreeMap<String, Vec<u8>>) -> anyhow::Result<Vec<File>> {
     let mut done: BTreeMap<&str, File> = BTreeMap::new();
     let mut left: Vec<&str> = files.keys().map(String::as_str).filter(|path| *path != SERVICE_WORKER).collect();
     while !left.is_empty() {
-        let is_ready = |path: &&str| {
-            names[path].iter().all(|to| PLAIN.contains(&to.target.as_str()) || done.contains_key(to.target.as_str()))
-        };
+        let is_ready =
+            |path: &&str| names[path].iter().all(|to| keeps_name(&to.target) || done.contains_key(to.target.as_str()));
         let (ready, waiting): (Vec<&str>, Vec<&str>) = left.iter().partition(|path| is_ready(path));
         ensure!(!ready.is_empty(), "these files name each other in a circle: {}", waiting.join(", "));
         for path in ready {
@@ -125,17 +132,19 @@ struct Reference {
     target: String,
 }
 
-/// Where a text names other files of the site: the name, alone or after `./`, as the beginning of a quoted text or in `url(…)`, and nothing
+/// Where a text names other files of the site: the name, alone or after `./` or `../`, as the beginning of a quoted text or in `url(…)`, and nothing
 /// but a query after it.
 fn references(path: &str, bytes: &[u8], files: &BTreeMap<String, Vec<u8>>) -> Vec<Reference> {
     let is_text = path.rsplit_once('.').is_some_and(|(_, ending)| TEXTS.contains(&ending));
     let Some(text) = is_text.then(|| std::str::from_utf8(bytes).ok()).flatten() else { return Vec::new() };
     let folder = path.rfind('/').map_or("", |end| &path[..=end]);
+    let to_root = "../".repeat(folder.matches('/').count());
     let mut found = Vec::new();
     for target in files.keys().filter(|target| *target != path) {
-        let Some(name) = target.strip_prefix(folder) else { continue };
+        let (prefix, name) = target.strip_prefix(folder).map_or((to_root.as_str(), target.as_str()), |name| ("", name));
         for (start, _) in text.match_indices(name) {
-            let before = text[..start].strip_suffix("./").unwrap_or(&text[..start]);
+            let Some(before) = text[..start].strip_suffix(prefix) else { continue };
+            let before = before.strip_suffix("./").unwrap_or(before);
             let after = &text[start + name.len()..];
             if before.ends_with(['"', '\'', '`', '(']) && after.starts_with(['"', '\'', '`', ')', '?', '$', '#']) {
                 found.push(Reference { start, name: name.to_owned(), target: target.clone() });
@@ -225,6 +234,22 @@ mod tests {
         let script = format!("['./{}','sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=']", path(&files, "a.js"));
         assert!(worker.contains(&script) && worker.contains("['./',") && !worker.contains("unused"), "{worker}");
         assert_eq!(path(&files, "unused.png"), "unused.png");
+    }
+
+    #[test]
+    fn pages_keep_their_names_and_can_refer_to_the_parent_folder() {
+        let site = [
+            ("index.html", "'./lesson/a.html' './glossary.html'"),
+            ("glossary.html", "'./index.html'"),
+            ("lesson/a.html", "'../a.js' './a.js' '../glossary.html#term'"),
+            ("a.js", ""),
+            ("sw.js", ""),
+        ];
+        let files = pack(&site).unwrap();
+        let script = path(&files, "a.js");
+        assert_ne!(script, "a.js");
+        assert_eq!(files["lesson/a.html"], format!("lesson/a.html|'../{script}' './a.js' '../glossary.html#term'"));
+        assert!(files["sw.js"].contains("'./glossary.html'") && !files["sw.js"].contains("lesson/"));
     }
 
     #[test]

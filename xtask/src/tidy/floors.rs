@@ -30,6 +30,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("src/text", &[]),
     ("src/view", &[]),
     ("src/prose", &["text"]),
+    ("src/pages", &["prose"]),
     ("src/fact", &[]),
     ("src/world", &["text"]),
     ("src/zookeeper", &["fact", "world"]),

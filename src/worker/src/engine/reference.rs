@@ -42,6 +42,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn search_lists_exactly_the_tools_that_have_a_page() {
+        let lines = include_str!("../../../../lessons/tools.toml").lines();
+        let mut listed: Vec<&str> = lines.filter_map(|line| Some(line.split_once(" = ")?.0)).collect();
+        let mut pages: Vec<String> = names().into_iter().filter(|name| name.has_manual).map(|name| name.name).collect();
+        listed.sort_unstable();
+        pages.sort();
+        assert_eq!(listed, pages);
+    }
+
+    #[test]
     fn the_window_knows_what_a_shell_can_run() {
         let names = names();
         let runs = |line: &str| ottla_view::is_command(line, |word| names.iter().any(|command| command.name == word));

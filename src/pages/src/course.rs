@@ -1,0 +1,115 @@
+//! The course as templates and the search index see it.
+
+use crate::{
+    error::{Error, read},
+    html,
+};
+use ottla_prose::{Block, Prose, Reference};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use std::path::Path;
+
+/// Everything in `lessons/`.
+#[derive(Debug)]
+pub struct Course {
+    /// The lessons in course order.
+    pub lessons: Vec<Lesson>,
+    /// The glossary in alphabetical order.
+    pub terms: Vec<Term>,
+    /// The tools that have a reference page.
+    pub tools: Vec<Tool>,
+    /// The entries of `errors.toml`, which go into the search index unchanged.
+    pub errors: Vec<toml::Table>,
+}
+
+/// A lesson with its text.
+#[derive(Debug, Serialize)]
+pub struct Lesson {
+    pub id: String,
+    pub title: String,
+    pub minutes: u32,
+    /// The name of its chapter.
+    pub chapter: &'static str,
+    /// Its objective as plain text, or its first paragraph if it has no objective.
+    pub description: String,
+    pub reference: Reference,
+    pub blocks: Vec<Block>,
+}
+
+/// An entry of `glossary.toml`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Term {
+    pub name: String,
+    #[serde(default)]
+    pub also: Vec<String>,
+    pub lesson: String,
+    pub says: String,
+    /// Its anchor on the glossary page.
+    #[serde(skip_deserializing)]
+    pub anchor: String,
+}
+
+/// An entry of `tools.toml`.
+#[derive(Debug, Serialize)]
+pub struct Tool {
+    pub name: String,
+    pub says: String,
+}
+
+#[derive(Deserialize)]
+struct GlossaryFile {
+    term: Vec<Term>,
+}
+
+#[derive(Deserialize)]
+struct ErrorsFile {
+    error: Vec<toml::Table>,
+}
+
+impl Course {
+    /// Reads the course from the `lessons` folder.
+    pub fn load(folder: &Path) -> Result<Course, Error> {
+        let ids = ottla_prose::course().iter().flat_map(|chapter| chapter.ids().map(|id| (id, chapter.name)));
+        let lessons = ids.map(|(id, chapter)| Lesson::load(&folder.join(format!("{id}.md")), chapter));
+        let mut terms = read_toml::<GlossaryFile>(&folder.join("glossary.toml"))?.term;
+        for term in &mut terms {
+            term.anchor = html::anchor(&term.name);
+        }
+        terms.sort_by(|a, b| a.anchor.cmp(&b.anchor));
+        let tools: std::collections::BTreeMap<String, String> = read_toml(&folder.join("tools.toml"))?;
+        Ok(Course {
+            lessons: lessons.collect::<Result<_, _>>()?,
+            terms,
+            tools: tools.into_iter().map(|(name, says)| Tool { name, says }).collect(),
+            errors: read_toml::<ErrorsFile>(&folder.join("errors.toml"))?.error,
+        })
+    }
+}
+
+impl Lesson {
+    fn load(path: &Path, chapter: &'static str) -> Result<Lesson, Error> {
+        let parsed = Prose::parse(&read(path)?).map_err(|reason| Error::Malformed { path: path.to_owned(), reason });
+        let Prose { id, title, minutes, blocks } = parsed?;
+        let description = blocks.iter().find_map(|block| match block {
+            Block::Objective(html) => Some(html::to_text(html)),
+            Block::Prose(html) => html.split("</p>").next().map(html::to_text),
+            _ => None,
+        });
+        let reference = blocks.iter().find_map(|block| match block {
+            Block::Reference(reference) => Some(reference.clone()),
+            _ => None,
+        });
+        let (description, reference) = (description.unwrap_or_default(), reference.unwrap_or_default());
+        Ok(Lesson { id, title, minutes, chapter, description, reference, blocks })
+    }
+}
+
+impl Term {
+    /// Whether `text` is the term's name or one of its other forms.
+    pub fn matches(&self, text: &str) -> bool {
+        std::iter::once(&self.name).chain(&self.also).any(|form| form.eq_ignore_ascii_case(text))
+    }
+}
+
+fn read_toml<T: DeserializeOwned>(path: &Path) -> Result<T, Error> {
+    toml::from_str(&read(path)?).map_err(|error| Error::Malformed { path: path.to_owned(), reason: error.to_string() })
+}

@@ -1,0 +1,58 @@
+//! Conversions between text and the HTML that `ottla-prose` writes.
+
+/// The text of an HTML fragment, on one line.
+///
+/// The fragment comes from the Markdown renderer, which escapes every `<` that does not open a tag.
+pub fn to_text(html: &str) -> String {
+    let text: String = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect();
+    let text = text.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&");
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Escapes text and turns each `` `span` `` into a `code` element.
+pub fn inline_code(text: &str) -> String {
+    let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    let parts = escaped.split('`').enumerate();
+    parts.map(|(index, part)| if index % 2 == 1 { format!("<code>{part}</code>") } else { part.to_owned() }).collect()
+}
+
+/// A name as an anchor: "Kafka Connect" becomes `kafka-connect`.
+pub fn anchor(name: &str) -> String {
+    let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-").to_lowercase()
+}
+
+/// Replaces each `em` element with a link, if `href` returns an address for its text.
+pub fn link_emphasis(html: &str, href: impl Fn(&str) -> Option<String>) -> String {
+    let mut parts = html.split("<em>");
+    let mut linked = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let link = part.split_once("</em>").and_then(|(term, rest)| {
+            Some(format!("<a class=\"doc-term\" href=\"{}\">{term}</a>{rest}", href(&to_text(term))?))
+        });
+        linked += &link.unwrap_or_else(|| format!("<em>{part}"));
+    }
+    linked
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn html_becomes_text() {
+        assert_eq!(to_text("<p>Run <code>a &lt; b &amp;amp;</code>.</p>\n<p>Done</p>\n"), "Run a < b &amp;. Done");
+    }
+
+    #[test]
+    fn text_stays_text() {
+        assert_eq!(inline_code("Set `a<b` & <go>"), "Set <code>a&lt;b</code> &amp; &lt;go&gt;");
+    }
+
+    #[test]
+    fn only_known_terms_are_linked() {
+        let href = |term: &str| (term == "ISR").then(|| "#isr".to_owned());
+        let linked = link_emphasis("<em>ISR</em>, <em>other</em>", href);
+        assert_eq!(linked, "<a class=\"doc-term\" href=\"#isr\">ISR</a>, <em>other</em>");
+    }
+}

@@ -1,0 +1,141 @@
+//! Renders the templates.
+
+use crate::{
+    course::{Course, Lesson},
+    error::{Error, read},
+    html,
+};
+use minijinja::{Environment, UndefinedBehavior, Value, context};
+use std::{collections::BTreeMap, path::Path};
+
+const TEMPLATES: &str = "messages/en/pages";
+
+/// All pages, by their path in the site.
+pub fn pages(root: &Path, course: &Course, site_url: Option<&str>) -> Result<BTreeMap<String, String>, Error> {
+    let mut templates = environment(root, course);
+    templates.add_template_owned("index.html", read(&root.join("index.html"))?)?;
+    templates.add_global("site_url", site_url.map(folder_url).transpose()?.map(Value::from_safe_string));
+    let mut pages = BTreeMap::new();
+    let mut render = |path: String, template: &str, values: Value| {
+        let folder = Value::from_safe_string(if path.contains('/') { "../" } else { "./" }.to_owned());
+        let page = templates.get_template(template)?.render(context! { root => folder, ..values })?;
+        pages.insert(path, page.trim_start().to_owned());
+        Ok::<(), Error>(())
+    };
+    render("index.html".to_owned(), "index.html", context! {})?;
+    render("glossary.html".to_owned(), "glossary.html", context! { terms => course.terms })?;
+    for (index, lesson) in course.lessons.iter().enumerate() {
+        let previous = index.checked_sub(1).and_then(|index| course.lessons.get(index));
+        let values = context! { lesson, previous, next => course.lessons.get(index + 1) };
+        render(format!("lesson/{}.html", lesson.id), "lesson.html", values)?;
+    }
+    if site_url.is_some() {
+        render("sitemap.xml".to_owned(), "sitemap.xml", context! {})?;
+    }
+    Ok(pages)
+}
+
+/// The template engine with the course as global values.
+fn environment(root: &Path, course: &Course) -> Environment<'static> {
+    let mut templates = Environment::new();
+    templates.set_loader(minijinja::path_loader(root.join(TEMPLATES)));
+    templates.set_undefined_behavior(UndefinedBehavior::Strict);
+    templates.set_trim_blocks(true);
+    templates.set_lstrip_blocks(true);
+    templates.set_keep_trailing_newline(true);
+
+    let by_id: BTreeMap<&str, &Lesson> = course.lessons.iter().map(|lesson| (lesson.id.as_str(), lesson)).collect();
+    let selection = |ids: Vec<&str>| {
+        let lessons: Vec<&Lesson> = ids.iter().filter_map(|id| by_id.get(id).copied()).collect();
+        context! { minutes => lessons.iter().map(|lesson| lesson.minutes).sum::<u32>(), lessons }
+    };
+    let chapters = (1..).zip(ottla_prose::course()).map(|(number, chapter)| {
+        context! { number, name => chapter.name, ..selection(chapter.ids().collect()) }
+    });
+    let paths = ottla_prose::paths().iter().map(|path| {
+        let after = ottla_prose::paths().iter().find(|other| Some(other.id) == path.after).map(|other| other.title);
+        context! { title => path.title, description => path.description, after, ..selection(path.ids().collect()) }
+    });
+    templates.add_global("chapters", chapters.collect::<Value>());
+    templates.add_global("paths", paths.collect::<Value>());
+    templates.add_global("lessons", Value::from_serialize(&course.lessons));
+    templates.add_global("lesson_by_id", Value::from_serialize(&by_id));
+    templates.add_global("tools", course.tools.iter().map(|tool| tool.name.as_str()).collect::<Value>());
+
+    templates.add_filter("code", |text: &str| Value::from_safe_string(html::inline_code(text)));
+    templates.add_filter("tool", |command: &str| ottla_prose::tool(command).to_owned());
+    let terms = course.terms.clone();
+    // Lesson text as HTML for a page in `lesson/`: terms link to the glossary, and routes to the live page.
+    templates.add_filter("prose", move |text: &str| {
+        let href = |text: &str| {
+            terms.iter().find(|term| term.matches(text)).map(|term| format!("../glossary.html#{}", term.anchor))
+        };
+        Value::from_safe_string(html::link_emphasis(text, href).replace("href=\"#/", "href=\"../#/"))
+    });
+    templates
+}
+
+/// The site's address with a final slash. It contains nothing that HTML or XML would have to escape.
+fn folder_url(url: &str) -> Result<String, Error> {
+    let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://")).unwrap_or_default();
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-._~:/%".contains(letter);
+    if rest.starts_with(|letter: char| letter.is_ascii_alphanumeric()) && rest.chars().all(is_plain) {
+        Ok(format!("{}/", url.trim_end_matches('/')))
+    } else {
+        Err(Error::SiteUrl(url.to_owned()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ottla_prose::Block;
+
+    fn site(site_url: Option<&str>) -> (Course, Result<BTreeMap<String, String>, Error>) {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let course = Course::load(&root.join("lessons")).unwrap();
+        let pages = pages(&root, &course, site_url);
+        (course, pages)
+    }
+
+    #[test]
+    fn every_lesson_has_a_page_with_its_full_text() {
+        let (course, pages) = site(None);
+        let pages = pages.unwrap();
+        for lesson in &course.lessons {
+            let (id, page) = (&lesson.id, &pages[&format!("lesson/{}.html", lesson.id)]);
+            assert!(pages["index.html"].contains(&format!("href=\"./lesson/{id}.html\"")), "{id}");
+            assert!(page.contains(&format!("href=\"../#/lesson/{id}\"")) && !lesson.description.is_empty(), "{id}");
+            let text = html::to_text(page);
+            for block in &lesson.blocks {
+                if let Block::Prose(html) | Block::Summary(html) | Block::Production(html) | Block::Objective(html) =
+                    block
+                {
+                    assert!(text.contains(&html::to_text(html)), "{id}: {html}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_term_has_its_own_anchor() {
+        let (course, pages) = site(None);
+        let glossary = &pages.unwrap()["glossary.html"];
+        for term in &course.terms {
+            assert_eq!(glossary.matches(&format!(" id=\"{}\"", term.anchor)).count(), 1, "{}", term.name);
+        }
+    }
+
+    #[test]
+    fn the_sitemap_needs_the_sites_address() {
+        assert!(!site(None).1.unwrap().contains_key("sitemap.xml"));
+        let (course, pages) = site(Some("https://example.org/ottla"));
+        let pages = pages.unwrap();
+        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), course.lessons.len() + 2);
+        let canonical = "<link rel=\"canonical\" href=\"https://example.org/ottla/lesson/acks.html\">";
+        assert!(pages["lesson/acks.html"].contains(canonical));
+        for url in ["example.org", "https://", "https://example.org/?a", "https://example.org/\"><b>"] {
+            assert!(matches!(folder_url(url), Err(Error::SiteUrl(_))), "{url}");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! The search index. `www/search/rank.js` describes its shape and ranks its entries.
+
+use crate::{
+    course::{Course, Lesson},
+    html::to_text,
+};
+use ottla_prose::Block;
+use serde_json::{Value, json};
+
+/// The index of lessons, glossary terms, tools and errors.
+pub fn index(course: &Course) -> Value {
+    let lessons: Vec<Value> = course.lessons.iter().map(entry).collect();
+    json!({ "lessons": lessons, "terms": course.terms, "tools": course.tools, "errors": course.errors })
+}
+
+fn entry(lesson: &Lesson) -> Value {
+    let Lesson { id, title, minutes, chapter, description, reference, blocks } = lesson;
+    let passages: Vec<String> = blocks.iter().flat_map(passages).collect();
+    json!({
+        "id": id, "title": title, "minutes": minutes, "chapter": chapter, "description": description,
+        "settings": reference.settings, "commands": reference.commands, "passages": passages,
+    })
+}
+
+/// The searchable text of a block, one paragraph, list item or command at a time.
+fn passages(block: &Block) -> Vec<String> {
+    match block {
+        Block::Prose(html) | Block::Production(html) | Block::Summary(html) | Block::Look { text: html, .. } => {
+            let parts = html.split("</p>").flat_map(|part| part.split("</li>"));
+            parts.map(to_text).filter(|text| !text.is_empty()).collect()
+        }
+        Block::Run { command, .. } | Block::Find { command, .. } => vec![command.clone()],
+        Block::Predict { question, because, .. } => vec![question.replace('`', ""), because.replace('`', "")],
+        Block::Remember(text) => vec![text.clone()],
+        Block::Step(step) => vec![step.name.clone()],
+        Block::Objective(_) | Block::Reference(_) | Block::Type { .. } => Vec::new(),
+    }
+}
