@@ -69,10 +69,10 @@ test('a run stands in a blog, at its moment', async (t) => {
   const lab = page.locator('ottla-lab');
   for (const run of [link, link.slice(link.indexOf('#/run/') + 6)]) {
     await lab.evaluate((element, value) => element.setAttribute('run', value), run);
-    await frame.getByText('Somebody sent you a moment').waitFor();
+    await frame.getByText('Shared run ·').waitFor();
     await topic(frame, 'greetings').waitFor();
     await lab.evaluate((element) => element.removeAttribute('run'));
-    await frame.getByText('Somebody sent you a moment').waitFor({ state: 'detached' });
+    await frame.getByText('Shared run ·').waitFor({ state: 'detached' });
   }
   assert.deepEqual(errors, []);
 });
@@ -80,7 +80,7 @@ test('a run stands in a blog, at its moment', async (t) => {
 test('its steps are not those of the page around it', async (t) => {
   const { page, frame, errors } = await read(t);
   const steps = await page.evaluate(() => history.length);
-  await frame.getByRole('button', { name: /lessons done/ }).click();
+  await frame.getByRole('button', { name: /lessons completed/ }).click();
   await frame.locator('a.picker-link').nth(1).click();
   await settles(page, () => frame.locator('html').evaluate(() => location.hash !== '#/lesson/first-records'), true);
   assert.equal(await page.evaluate(() => history.length), steps);

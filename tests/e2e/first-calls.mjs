@@ -26,7 +26,7 @@ async function makeTopics(page) {
 /// At a tenth of the speed a tool lives long enough to be in a picture; at the usual one that is chance.
 async function slowly(page) {
   await hasBrokers(page);
-  await page.getByRole('combobox', { name: 'Speed of time' }).selectOption('100');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('100');
   await typeFirstLine(page);
 }
 

@@ -29,7 +29,7 @@ export async function firstLesson(page, look = async () => {}) {
   await lesson.getByText('Each record was appended to the log').waitFor();
   await press(page, 'Next: Predict the outcome');
   await press(page, 'Nothing, until a new record is produced');
-  await lesson.getByText('As you said.').waitFor();
+  await lesson.getByText('Correct.').waitFor();
   await press(page, 'Next: Start two consumers');
   await press(page, /^Run in terminal 2: kafka-console-consumer.sh/);
   await press(page, /^Run in terminal 3: kafka-console-consumer.sh .*--from-beginning/);

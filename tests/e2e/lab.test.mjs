@@ -52,9 +52,9 @@ test('the sandbox is made with other numbers of brokers and controllers, and sta
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await lesson.getByLabel('Brokers', { exact: true }).fill('5');
   await lesson.getByLabel('Controllers', { exact: true }).fill('1');
-  await lesson.getByRole('button', { name: 'Make it' }).click();
+  await lesson.getByRole('button', { name: 'Create', exact: true }).click();
   await node(page, 'broker 5').waitFor();
-  const nodes = () => page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('button', { name: /^Faults of/ }).allTextContents();
+  const nodes = () => page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('button', { name: /^Faults for/ }).allTextContents();
   await settles(page, async () => (await nodes()).join(' '), '1 2 3 4 5 11');
   await type(page, 1, `kafka-topics.sh ${SERVERS} --create --topic wide --replication-factor 5`);
   await sees(page, 1, 'Created topic wide.');

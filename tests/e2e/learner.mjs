@@ -78,7 +78,7 @@ function seen({ offers, end }) {
 
 /// The lessons in the page's own list, in its order.
 export async function listed(page) {
-  await page.getByRole('button', { name: /lessons done/ }).click();
+  await page.getByRole('button', { name: /lessons completed/ }).click();
   const links = page.getByRole('dialog').getByRole('link');
   const addresses = await links.evaluateAll((links) => links.map((link) => link.hash));
   return addresses.filter((address) => address.startsWith('#/lesson/')).map((address) => address.replace('#/lesson/', ''));
@@ -127,7 +127,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
     const button = page.locator(selector).filter({ visible: true }).first();
     return PRESS[by](page, button).then(() => true, (error) => { if (/Timeout/.test(error)) return false; throw error; });
   };
-  const hurry = (speed) => page.getByLabel('Speed of time').selectOption(SPEEDS[speed]);
+  const hurry = (speed) => page.getByLabel('Speed', { exact: true }).selectOption(SPEEDS[speed]);
   const said = new Set();
   const passed = [];
   let [at, since, clock, pressed, watched, speed] = ['', 0, 0, '', '', 0];

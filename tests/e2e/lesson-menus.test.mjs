@@ -29,8 +29,8 @@ for (const [lesson, menus] of looks(LESSONS, 'isr')) {
       const wanted = [...left].find((wanted) => asked === wanted || asked.endsWith(`: ${wanted}`));
       if (!wanted) return false;
       const [node, fault] = menus[wanted];
-      await page.getByRole('button', { name: `Faults of ${node}`, exact: true }).click();
-      await page.getByRole('group', { name: `Faults of ${node}`, exact: true }).getByRole('button', { name: fault, exact: true }).click();
+      await page.getByRole('button', { name: `Faults for ${node}`, exact: true }).click();
+      await page.getByRole('group', { name: `Faults for ${node}`, exact: true }).getByRole('button', { name: fault, exact: true }).click();
       await page.keyboard.press('Escape');
       return left.delete(wanted);
     };

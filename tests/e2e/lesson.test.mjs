@@ -15,8 +15,8 @@ test('the first lesson is reached by clicks alone', async (t) => {
   await lesson.getByText('A topic is a named, append-only log').waitFor();
   await shot(page, 'lesson-reached');
   assert.deepEqual(await violations(page), []);
-  await page.getByRole('button', { name: /lessons done/ }).click();
-  await page.getByRole('link', { name: /Your first topic, producer and consumer \(done\)/ }).waitFor();
+  await page.getByRole('button', { name: /lessons completed/ }).click();
+  await page.getByRole('link', { name: /Your first topic, producer and consumer \(completed\)/ }).waitFor();
   assert.deepEqual(errors, []);
 });
 

@@ -58,7 +58,7 @@ test('a newer build is told, waits, and keeps the lab', async (t) => {
 
   site.dir = await otherBuild(t, 'newer');
   await page.evaluate(async () => (await navigator.serviceWorker.getRegistration()).update());
-  const notice = page.getByRole('status').filter({ hasText: 'A newer version is ready' });
+  const notice = page.getByRole('status').filter({ hasText: 'A new version of Ottla is available' });
   await notice.waitFor();
   // Until it is wanted the page is what it was, in other tabs as well.
   const tab = await page.context().newPage();

@@ -8,7 +8,7 @@ useSite();
 
 const SERVERS = '--bootstrap-server localhost:9092,localhost:9093';
 const write = (acks) => `kafka-console-producer.sh ${SERVERS} --topic tips --request-required-acks ${acks}`;
-const past = (page) => page.getByRole('region', { name: 'The past' });
+const past = (page) => page.getByRole('region', { name: 'History', exact: true });
 const record = (page, value) => topic(page, 'tips').getByRole('button', { name: value }).first();
 const lost = (page, words) => page.getByRole('region', { name: 'Cluster', exact: true }).getByText(words).first().waitFor();
 
@@ -28,7 +28,7 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   await type(page, 1, write(1));
   await loseOne(page);
   await lost(page, '1 lost');
-  const slider = page.getByRole('slider', { name: 'Moment' });
+  const slider = page.getByRole('slider', { name: 'Timeline position' });
 
   // By keyboard back to before the writer began, where it begins again with another promise.
   await slider.focus();
@@ -45,14 +45,14 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   await page.getByRole('button', { name: '2 runs' }).click();
   await shot(page, 'run-runs');
   await page.getByRole('button', { name: 'Compare' }).click();
-  await page.getByRole('button', { name: 'Back to one' }).waitFor();
-  await page.getByText(/right lost a confirmed record/).waitFor();
+  await page.getByRole('button', { name: 'Close comparison' }).waitFor();
+  await page.getByText(/This run lost 0 acknowledged records; the what-if run lost 1\./).waitFor();
   await shot(page, 'run-compared');
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: 'First difference' }).click();
-  await page.getByRole('button', { name: 'The bill' }).waitFor();
+  await page.getByRole('button', { name: 'Outcome', exact: true }).waitFor();
   await shot(page, 'run-difference');
-  await page.getByRole('button', { name: 'Back to one' }).click();
+  await page.getByRole('button', { name: 'Close comparison' }).click();
   await node(page, 'broker 1').waitFor();
 
   await page.getByRole('button', { name: 'Share' }).click();
@@ -63,7 +63,7 @@ test('a record is lost, and kept in a second run, which is compared and shared',
 
   // Somebody else opens it: the same moment, and their own lab is left alone.
   const other = await open(t, { path: address, viewport: WIDE });
-  await other.page.getByText('Somebody sent you').waitFor();
+  await other.page.getByText('Shared run ·').waitFor();
   await record(other.page, 'one euro').waitFor();
   await shot(other.page, 'run-link');
   assert.deepEqual(other.errors, []);
@@ -84,11 +84,11 @@ test('a run that was left is there again after a reload, and opens', async (t) =
   await topic(page, 'second').waitFor();
   await page.getByRole('button', { name: '2 runs' }).click();
   await shot(page, 'run-reloaded');
-  await page.getByRole('button', { name: /^Open the run: .*topic/ }).click();
+  await page.getByRole('button', { name: /^Open run: .*topic/ }).click();
   await topic(page, 'first').waitFor();
   await topic(page, 'second').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Compare' }).click();
-  await page.getByRole('button', { name: 'Back to one' }).waitFor();
+  await page.getByRole('button', { name: 'Close comparison' }).waitFor();
   await shot(page, 'run-reloaded-compared');
   assert.deepEqual(errors, []);
 });
@@ -100,13 +100,13 @@ test('who leads next is said at a pause, and seen', async (t) => {
   await topic(page, 'tips').waitFor();
   await type(page, 1, 'fault kill 1');
   await sees(page, 1, /broker 1: killed/);
-  await page.getByRole('button', { name: 'Pause time' }).click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.getByRole('button', { name: 'What will happen?' }).click();
   const question = page.getByRole('region', { name: 'What will happen?' });
-  await question.getByText('Who leads partition 0 of tips after broker 1?').waitFor();
+  await question.getByText('Which broker will replace broker 1 as the leader of tips-0?').waitFor();
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('5000');
   await question.getByRole('button', { name: 'broker 2' }).click();
-  await question.getByText('As you said.').waitFor();
+  await question.getByText('Correct.').waitFor();
   await shot(page, 'run-guessed');
   assert.deepEqual(errors, []);
 });
@@ -120,11 +120,11 @@ test('one thing is changed, and the run is played once more', async (t) => {
   await page.locator('.stage').focus();
   await page.keyboard.press('Escape');
   await page.keyboard.press('d');
-  await page.getByRole('heading', { name: 'What should be different?' }).waitFor();
+  await page.getByRole('heading', { name: 'What do you want to change?' }).waitFor();
   await shot(page, 'run-choice');
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: 'acks=all' }).click();
-  await page.getByText(/Left lost a confirmed record; right lost none/).waitFor();
+  await page.getByText(/This run lost 1 acknowledged record; the what-if run lost 0/).waitFor();
   await shot(page, 'run-changed');
   await page.keyboard.press('Escape');
   await node(page, 'broker 1').waitFor();

@@ -25,7 +25,7 @@ test('a writer that is refused says so itself, also when it has ended of it', as
   await run(page);
   const refused = place(page, 'mark:refused');
   await refused.waitFor();
-  assert.equal(await refused.innerText(), 'Rejected: another program is shop now');
+  assert.equal(await refused.innerText(), 'Rejected: INVALID_PRODUCER_EPOCH (fenced by a newer producer with transactional.id=shop)');
   assert.equal(await refused.count(), 1, 'one of the two');
   assert.match(await page.locator('.stage .program', { has: page.locator('[data-place~="mark:refused"]') }).innerText(), /Terminal 1|producer-perf-test/);
   await shot(page, 'stage-refused');
@@ -53,7 +53,7 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
     const { page, errors } = await open(t, { path: '#/lesson/isr', viewport });
     await hasBrokers(page);
     await node(page, 'broker 3').click();
-    const menu = page.getByRole('group', { name: 'Faults of broker 3' });
+    const menu = page.getByRole('group', { name: 'Faults for broker 3' });
     const [panel, stage] = [await menu.boundingBox(), await page.locator('.stage').boundingBox()];
     assert.ok(panel.y >= stage.y + stage.height - 1, `the menu begins at ${panel.y}, the stage ends at ${stage.y + stage.height}`);
     assert.ok(panel.y + panel.height <= viewport.height + 1);
@@ -85,7 +85,7 @@ test('who is to find a fault is neither told of it nor offered to mend it', asyn
   await hasBrokers(page);
   await node(page, 'broker 4').waitFor();
   await place(page, 'mark:down').first().waitFor();
-  const mend = page.getByRole('button', { name: 'Mend everything' });
+  const mend = page.getByRole('button', { name: 'Heal all faults' });
   assert.equal(await mend.count(), 0);
   await page.getByRole('button', { name: 'Show everything', exact: true }).click();
   assert.equal(await mend.count(), 0);

@@ -68,10 +68,10 @@ test('what is shown happens in a run of its own', async (t) => {
   await lesson.getByRole('button', { name: 'Show me' }).first().click();
   await sees(page, 1, /kafka-console-producer/);
   await lesson.getByText('done', { exact: true }).waitFor();
-  await page.getByText('shown in a run of its own').waitFor();
+  await page.getByText('shown in a separate run').waitFor();
   await shot(page, 'steps-shown');
   assert.deepEqual(await violations(page), []);
-  await page.getByRole('button', { name: 'Back to mine' }).click();
+  await page.getByRole('button', { name: 'Back to my run' }).click();
   // Nothing was done there: the learner does it.
   await lesson.getByText('done', { exact: true }).waitFor({ state: 'detached' });
   await settles(page, () => output(page, 1).getByText('kafka-console-producer').count(), 0);
@@ -94,7 +94,7 @@ test('the open step and what was done in it are there again after a reload', asy
   assert.equal(await lesson.getByRole('button', { name: /^Run in terminal 3/ }).count(), 0, 'that is done');
   await lesson.getByRole('heading', { name: 'done: Start two producers' }).waitFor();
   await record('tips', 'one euro').waitFor();
-  await output(page, 1).getByText('What ran here has ended').waitFor();
+  await output(page, 1).getByText('Programs that were running here have exited').waitFor();
   assert.deepEqual(errors, []);
 });
 

@@ -23,7 +23,7 @@ const edit = (page, store, change) => page.evaluate(async ([name, body]) => {
 /// The settings' list of kept labs.
 async function keptLabs(page) {
   await page.getByRole('button', { name: 'Settings' }).click();
-  const list = page.getByRole('group', { name: 'Kept labs' });
+  const list = page.getByRole('group', { name: 'Saved labs' });
   await list.getByRole('listitem').first().waitFor();
   return list;
 }
@@ -66,21 +66,21 @@ test('a lab that can\'t be opened is set aside; as a file it opens again', async
   await sees(page, 1, 'Created topic precious.');
   await page.waitForTimeout(2500);
   let list = await keptLabs(page);
-  const [file] = await Promise.all([page.waitForEvent('download'), list.getByRole('button', { name: 'Save as a file' }).click()]);
+  const [file] = await Promise.all([page.waitForEvent('download'), list.getByRole('button', { name: 'Download' }).click()]);
   const saved = await file.path();
 
   // As if a later release had added a setting to the lab.
   await page.goto(`${url}icon.svg`);
   await edit(page, 'labs', 'value.replace(\'"brokers":3\', \'"brokers":3,"later":true\')');
   await reopen(page, url);
-  await page.getByText(/could not be opened.*set aside/).waitFor();
+  await page.getByText(/could not be opened.*still listed under Saved labs/).waitFor();
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic other`);
   await sees(page, 1, 'Created topic other.');
   await page.waitForTimeout(2500);
   await reopen(page, url);
   list = await keptLabs(page);
   assert.equal(await list.getByRole('listitem').count(), 2);
-  await list.getByText(/Set aside: .*later/).waitFor();
+  await list.getByText(/Archived: .*later/).waitFor();
   await shot(page, 'kept-labs');
 
   await page.locator('input[type=file][accept=".lab"]').setInputFiles(saved);
@@ -89,7 +89,7 @@ test('a lab that can\'t be opened is set aside; as a file it opens again', async
   list = await keptLabs(page);
   await page.waitForTimeout(1000);
   await list.getByRole('button', { name: 'Delete' }).first().click();
-  await list.getByRole('button', { name: 'Delete it for good?' }).click();
+  await list.getByRole('button', { name: 'Delete permanently?' }).click();
   await page.waitForFunction(() => document.querySelectorAll('.kept-labs li').length === 2);
 });
 
@@ -130,11 +130,11 @@ describe('a storage that fails', { concurrency: true }, () => {
   test('a full storage is told once, and catches up when there is room', async (t) => {
     const { page, url, cut } = await openFailing(t);
     await cut('full');
-    await page.getByText("The browser's storage is full").waitFor();
+    await page.getByText('Browser storage is full').waitFor();
     await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic meanwhile --replication-factor 3`);
     await sees(page, 1, 'Created topic meanwhile.');
     await cut(false);
-    await page.getByText("The browser's storage is full").waitFor({ state: 'detached' });
+    await page.getByText('Browser storage is full').waitFor({ state: 'detached' });
     await reopen(page, url);
     await topic(page, 'meanwhile').waitFor();
   });
@@ -144,7 +144,7 @@ describe('a storage that fails', { concurrency: true }, () => {
     await cut(true);
     await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic meanwhile --replication-factor 3`);
     await page.waitForTimeout(2500);
-    assert.equal(await page.getByText('Nothing is kept in this browser').count(), 0);
+    assert.equal(await page.getByText('Browser storage is unavailable').count(), 0);
     await cut(false);
     await sees(page, 1, 'Created topic meanwhile.');
     // The longer it was cut, the later the worker tries again.
@@ -154,9 +154,9 @@ describe('a storage that fails', { concurrency: true }, () => {
     await topic(page, 'meanwhile').waitFor();
 
     await cut(true);
-    await page.getByText('Nothing is kept in this browser').waitFor();
+    await page.getByText('Browser storage is unavailable').waitFor();
     await cut(false);
-    await page.getByText('Nothing is kept in this browser').waitFor({ state: 'detached' });
+    await page.getByText('Browser storage is unavailable').waitFor({ state: 'detached' });
   });
 });
 
@@ -167,7 +167,7 @@ test('a lab is offered as a folder for a real cluster', async (t) => {
   await type(page, 1, `echo 'along, $(too)' | kafka-console-producer.sh ${SERVER} --topic taken && echo written`);
   await sees(page, 1, /^written$/m);
   await page.getByRole('button', { name: 'Settings' }).click();
-  const button = page.getByRole('button', { name: 'Take the lab to real Kafka' });
+  const button = page.getByRole('button', { name: 'Export to real Kafka' });
   const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
   assert.equal(file.suggestedFilename(), 'ottla-lab.zip');
   // Nothing in it is compressed.

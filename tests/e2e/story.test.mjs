@@ -33,7 +33,7 @@ for (const [by, hand] of looks(HANDS, 'keyboard')) {
       await page.keyboard.insertText(line);
       await page.keyboard.press('Enter');
     };
-    const [cast, past] = [page.locator('.cast'), page.getByRole('region', { name: 'The past' })];
+    const [cast, past] = [page.locator('.cast'), page.getByRole('region', { name: 'History', exact: true })];
     await hasBrokers(page);
     await type(1, `kafka-topics.sh ${SERVER} --create --topic tips --replica-assignment 1:2:3 --config min.insync.replicas=2`);
     await sees(page, 1, 'Created topic tips.');
@@ -45,25 +45,25 @@ for (const [by, hand] of looks(HANDS, 'keyboard')) {
     await cast.getByText('1 lost').waitFor();
 
     await press('Why?', cast);
-    const first = page.getByRole('complementary', { name: 'Why is record 0 of tips-0 lost?' }).getByRole('listitem').last();
-    await first.getByText('It began here').waitFor();
+    const first = page.getByRole('complementary', { name: 'Why was the record at offset 0 of tips-0 lost?' }).getByRole('listitem').last();
+    await first.getByText('Root cause').waitFor();
     await press(/./, first);
     await past.waitFor();
 
     await type(1, `(sleep 2; fault kill 1) & ${writes('all')}`);
-    await page.getByText('What you did began a second run.').waitFor();
+    await page.getByText('Your action started a new run from this point.').waitFor();
     await sees(page, 1, /^told$/);
     await type(1, 'kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic tips --partition 0 --offset 0');
     await sees(page, 1, /^two euros$/);
     await press('2 runs');
-    await settles(page, async () => (await page.locator('.run-does small').allInnerTexts()).join(), 'none lost,1 lost');
+    await settles(page, async () => (await page.locator('.run-does small').allInnerTexts()).join(), '0 lost,1 lost');
     await shot(page, `story-kept-${by}`);
     assert.deepEqual(await violations(page), []);
 
     await press('Share');
     const link = await page.locator('.share-link').getByText('#/run/').innerText();
     const { page: other, errors: others } = await open(t, { path: link.slice(link.indexOf('#')) });
-    await other.getByText('Somebody sent you a moment').waitFor();
+    await other.getByText('Shared run ·').waitFor();
     await sees(other, 1, /^two euros$/);
     assert.equal(await other.locator('.cast').getByText('1 lost').count(), 0);
     assert.deepEqual([...errors, ...others], []);

@@ -15,9 +15,9 @@ test('two tabs without locks: one keeps the lab, and taking over ends the other\
 
   const second = await first.context().newPage();
   await second.goto(`${url}#/sandbox`);
-  await second.getByText('Your kept lab is open in another tab').waitFor();
-  await second.getByRole('button', { name: 'Take over here' }).click();
-  await first.getByText('Another tab has taken over your kept lab').waitFor();
+  await second.getByText('Your saved lab is open in another tab').waitFor();
+  await second.getByRole('button', { name: 'Use this tab' }).click();
+  await first.getByText('Another tab has taken over your saved lab').waitFor();
   await topic(second, 'one').waitFor();
 
   // The first goes on in memory, and nothing of it reaches the storage.

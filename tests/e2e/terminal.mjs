@@ -14,7 +14,7 @@ export async function type(page, terminal, line) {
 }
 
 /// A node above the stage: its number is a button, with what can go wrong with it.
-export const node = (page, name) => page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('button', { name: `Faults of ${name}`, exact: true });
+export const node = (page, name) => page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('button', { name: `Faults for ${name}`, exact: true });
 
 /// Waits until the cluster is there.
 export const hasBrokers = (page) => node(page, 'broker 3').first().waitFor();

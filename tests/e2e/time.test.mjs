@@ -18,7 +18,7 @@ async function start(t, options = {}) {
   const found = await open(t, { prepare: async (page) => { sent = await fakeEngine(page, messages); }, ...options });
   const { page } = found;
   await page.locator('.dot').first().waitFor();
-  return { ...found, sent, slider: page.getByRole('slider', { name: 'Moment' }), past: page.getByRole('region', { name: 'The past' }) };
+  return { ...found, sent, slider: page.getByRole('slider', { name: 'Timeline position' }), past: page.getByRole('region', { name: 'History', exact: true }) };
 }
 
 /// The moments to which the engine was asked to go, in seconds.
@@ -45,7 +45,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     await isInside(page);
 
     await page.getByRole('button', { name: '2 runs' }).click();
-    await page.getByRole('button', { name: /^Open the run: .*acks=all/ }).waitFor();
+    await page.getByRole('button', { name: /^Open run: .*acks=all/ }).waitFor();
     await shot(page, `time-runs-${name}`);
     assert.deepEqual(await violations(page), []);
     await isInside(page);
@@ -59,10 +59,10 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     const { page, errors, sent } = await start(t, options);
     await page.getByRole('button', { name: 'Share' }).click();
     const dialog = page.getByRole('dialog');
-    const says = dialog.getByLabel('What they read first');
-    await settles(page, () => says.inputValue(), 'A confirmed record is lost from tips.');
+    const says = dialog.getByLabel('Message for the recipient');
+    await settles(page, () => says.inputValue(), '1 acknowledged record was lost from tips.');
     await says.fill('Look at this.');
-    await dialog.getByLabel('with the lesson beside it').uncheck();
+    await dialog.getByLabel('Include the lesson').uncheck();
     await dialog.getByText('#/run/').waitFor();
     assert.deepEqual(sent.at(-1), { share: { says: 'Look at this.', with_lesson: false } });
     await shot(page, `time-share-${name}`);
@@ -75,8 +75,8 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     await shot(page, `time-arrival-${name}`);
     assert.deepEqual(await violations(page), []);
     await isInside(page);
-    await page.getByRole('button', { name: 'Watch how it came to this' }).click();
-    await page.getByText('This is the run that somebody sent you').waitFor();
+    await page.getByRole('button', { name: 'Replay from the start' }).click();
+    await page.getByText('You are working in a shared run').waitFor();
     assert.equal(sent.at(-1), 'play');
     assert.deepEqual(errors, []);
   });
@@ -84,7 +84,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
 
 test('on a long way into the past one is told so', async (t) => {
   const { page, past } = await start(t);
-  const going = page.getByText('Playing the run up to that moment');
+  const going = page.getByText('Replaying the run up to that point');
   await page.evaluate(() => window.engineSays('slow'));
   await page.getByRole('button', { name: 'Previous event' }).click();
   await going.waitFor();
@@ -122,14 +122,14 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await question.waitFor();
     assert.equal(sent.at(-1), 'guess');
     await says({ question: null });
-    await question.getByText('Kill a broker').waitFor();
+    await question.getByText('Kill or pause a broker').waitFor();
     await shot(page, `time-nothing-${name}`);
     await page.keyboard.press('Escape');
     await question.waitFor({ state: 'detached' });
 
     await asks.click();
     await says(ask);
-    await question.getByText('Who leads partition 0 of orders after broker 1?').waitFor();
+    await question.getByText('Which broker will replace broker 1 as the leader of orders-0?').waitFor();
     await shot(page, `time-question-${name}`);
     assert.deepEqual(await violations(page), []);
     await isInside(page);
@@ -138,10 +138,10 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await page.keyboard.press('Tab');
     await answer.focus();
     await page.keyboard.press('Enter');
-    await question.getByText('You said: broker 3.').waitFor();
+    await question.getByText('Your prediction: broker 3.').waitFor();
     assert.equal(sent.at(-1), 'play');
     await says(later());
-    await question.getByText('It is otherwise.').waitFor();
+    await question.getByText('Not quite.').waitFor();
     await shot(page, `time-answer-${name}`);
     assert.deepEqual(await violations(page), []);
     await isInside(page);
@@ -155,7 +155,7 @@ test('the line is dragged, and a mark is gone to by a click', async (t) => {
   const y = box.y + box.height / 2;
   const mark = await page.locator('.dot', { has: page.locator('.is-down') }).boundingBox();
   await page.mouse.click(mark.x + 4, y);
-  await page.getByText('broker 1 is killed').first().waitFor();
+  await page.getByText('Broker 1 was killed').first().waitFor();
   assert.deepEqual(visits(sent), [60.1]);
   await page.mouse.move(mark.x + 9, y);
   await page.mouse.down();
@@ -169,35 +169,35 @@ test('all of it by keyboard', async (t) => {
   const { page, sent, slider, past } = await start(t);
   const spoken = (wanted) => settles(page, async () => wanted.test(await slider.getAttribute('aria-valuetext')), true);
   await slider.focus();
-  await spoken(/^Now\. broker 1 reaches broker 2 again$/);
+  await spoken(/^Now\. The link from broker 1 to broker 2 was healed$/);
   await slider.press('ArrowLeft');
   await slider.press('ArrowLeft');
-  await spoken(/^08:59:57\. a confirmed record is lost from tips$/);
+  await spoken(/^08:59:57\. 1 acknowledged record was lost from tips$/);
   await slider.press('ArrowRight');
-  await spoken(/broker 1 reaches broker 2 again$/);
+  await spoken(/The link from broker 1 to broker 2 was healed$/);
   await slider.press('Home');
-  await spoken(/The run begins$/);
+  await spoken(/Start of the run$/);
   await slider.press('End');
   await past.waitFor({ state: 'detached' });
 
   // At an idle prompt Ctrl-Z takes back what was done last: it stands there again.
   const input = page.getByLabel('Terminal 2 input');
   await input.press('Control+z');
-  await past.getByText('Taken back').waitFor();
+  await past.getByText('Undone').waitFor();
   await settles(page, () => input.inputValue(), 'fault kill 1');
   await input.press('Escape');
   await input.press('Tab');
   // What is done there begins a second run.
   await input.fill('fault pause 1');
   await input.press('Enter');
-  await page.getByText('What you did began a second run.').waitFor();
+  await page.getByText('Your action started a new run from this point.').waitFor();
   await past.waitFor({ state: 'detached' });
   assert.ok(sent.some((message) => message.input?.type?.text === 'fault pause 1'));
 });
 
 test('letters of the page open the timeline; Escape closes it', async (t) => {
   const { page } = await start(t);
-  const runs = page.getByRole('region', { name: 'Rows and runs' });
+  const runs = page.getByRole('region', { name: 'History and runs' });
   await page.locator('.stage').focus();
   await page.keyboard.press('Escape');
   await page.keyboard.press('h');
@@ -208,7 +208,7 @@ test('letters of the page open the timeline; Escape closes it', async (t) => {
 
 test('a broker is killed, which is taken back; both runs are kept, and one is sent to somebody', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
-  const past = page.getByRole('region', { name: 'The past' });
+  const past = page.getByRole('region', { name: 'History', exact: true });
   const record = (page) => topic(page, 'tips').getByRole('button', { name: 'one euro' });
   const isDown = (page, wanted) => settles(page, () => page.locator('.cast [data-place~="broker:1"][data-place~="mark:down"]').count(), wanted);
   await hasBrokers(page);
@@ -241,17 +241,17 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   await input.press('Enter');
   await sees(page, 2, 'broker 3: paused');
   await page.getByRole('button', { name: '2 runs' }).click();
-  await page.getByRole('button', { name: 'Open the run: fault kill 1' }).click();
+  await page.getByRole('button', { name: 'Open run: fault kill 1' }).click();
   await isDown(page, 1);
-  await page.getByRole('button', { name: 'Open the run: fault pause 3' }).waitFor();
+  await page.getByRole('button', { name: 'Open run: fault pause 3' }).waitFor();
 
   await page.getByRole('button', { name: 'Share' }).click();
   const link = await page.locator('.share-link').innerText();
   const { page: other, errors: others } = await open(t, { path: link.slice(link.indexOf('#')) });
-  await other.getByText('Somebody sent you a moment').waitFor();
+  await other.getByText('Shared run ·').waitFor();
   await isDown(other, 1);
   await sees(other, 1, 'one euro');
-  await other.getByRole('button', { name: 'Watch how it came to this' }).click();
+  await other.getByRole('button', { name: 'Replay from the start' }).click();
   await record(other).waitFor({ state: 'detached' });
   await record(other).waitFor();
   await other.getByRole('button', { name: 'Back to my lab' }).click();

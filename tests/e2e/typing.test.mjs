@@ -34,7 +34,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await page.keyboard.press('Enter');
   await run('kafka-topics.sh').press('Enter');
   await focused('Terminal 1 input');
-  await settles(page, () => terminal(1).getByText('waits', { exact: true }).count(), 2);
+  await settles(page, () => terminal(1).getByText('queued', { exact: true }).count(), 2);
   await shot(page, 'typing-early-dark');
   assert.deepEqual(await violations(page), []);
   start();
@@ -68,7 +68,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await (await asked).dismiss();
 
   await input(1).press('Tab');
-  await focused('End it (Ctrl-C)');
+  await focused('Stop program (Ctrl-C)');
   await page.keyboard.press('Enter');
   await sees(1, "Topic 'orders' already exists.");
   // Ctrl-C with a Cyrillic layout.
@@ -81,11 +81,11 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await run('kafka-topics.sh').focus();
   // After Escape letters are the page's.
   await page.keyboard.press('Escape');
-  await page.getByText('Keys of the page:').waitFor();
+  await page.getByText('Shortcuts:').waitFor();
   await shot(page, 'typing-keys-dark');
   await page.keyboard.press('3');
   await focused('Terminal 2 input');
-  await settles(page, () => page.getByText('Keys of the page:').count(), 0);
+  await settles(page, () => page.getByText('Shortcuts:').count(), 0);
   assert.deepEqual(errors, []);
 });
 
@@ -94,7 +94,7 @@ test('by touch: what waits is seen, and a busy terminal has a neighbour', async 
   const lesson = page.getByRole('button', { name: 'Lesson', exact: true });
   const inside = () => terminal(1).evaluate((element) => element.contains(document.activeElement));
   await run('kafka-topics.sh').tap();
-  await terminal(1).getByText('waits', { exact: true }).waitFor();
+  await terminal(1).getByText('queued', { exact: true }).waitFor();
   await settles(page, inside, true);
   await shot(page, 'typing-early-phone');
   start();

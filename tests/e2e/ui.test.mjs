@@ -92,12 +92,12 @@ test('nano opens an editor; Escape asks before it drops changes, Ctrl-S keeps th
   const { page, sent } = await start(t);
   const open = (pid) => page.evaluate((pid) => window.engineSays({ edit: { pid, file: 'a.txt', text: 'one\n' } }), pid);
   await open(7);
-  const text = page.getByLabel('Text of a.txt');
+  const text = page.getByLabel('Contents of a.txt');
   await text.waitFor();
   await settles(page, () => text.inputValue(), 'one\n');
   await text.fill('two\n');
   await text.press('Escape');
-  await page.getByText('Your changes are not kept yet').waitFor();
+  await page.getByText('You have unsaved changes').waitFor();
   await text.press('Control+s');
   await told(page, sent, { input: { edited: { pid: 7, text: 'two\n' } } });
   await text.waitFor({ state: 'detached' });
@@ -161,8 +161,8 @@ test('rows out of sight rest, and are fresh once they are seen', async (t) => {
 
 test('faults are menus of buttons', async (t) => {
   const { page, sent } = await start(t);
-  await page.getByRole('button', { name: 'Faults of broker 1' }).click();
-  const menu = page.getByRole('group', { name: 'Faults of broker 1' });
+  await page.getByRole('button', { name: 'Faults for broker 1' }).click();
+  const menu = page.getByRole('group', { name: 'Faults for broker 1' });
   await settles(page, () => menu.getByRole('button', { name: 'Start', exact: true }).isDisabled(), true);
   await shot(page, 'ui-menu');
   assert.deepEqual(await violations(page), []);
@@ -178,11 +178,11 @@ test('what is broken stands in words, and the button that broke it mends it', as
   const { page, sent } = await start(t);
   for (const words of ['disk slow', 'paused', 'Link between 1 and 3 cut']) await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
   await showEverything(page);
-  for (const words of ['disk 200 ms slower', 'clock 5 s behind', 'loses 20 % to broker 1']) {
+  for (const words of ['disk latency +200 ms', 'clock 5 s behind', 'link to broker 1: 20% packet loss']) {
     await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
   }
-  await page.getByRole('button', { name: 'Faults of broker 2' }).click();
-  const menu = page.getByRole('group', { name: 'Faults of broker 2' });
+  await page.getByRole('button', { name: 'Faults for broker 2' }).click();
+  const menu = page.getByRole('group', { name: 'Faults for broker 2' });
   const press = async (name, message) => {
     await menu.getByRole('button', { name, exact: true }).click();
     await told(page, sent, { input: message });
@@ -198,16 +198,16 @@ test('what is broken stands in words, and the button that broke it mends it', as
   await press('Cut: broker 2 to laptop', { link: { from: 2, to: 0, action: 'cut' } });
   assert.deepEqual(await violations(page), []);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Mend everything' }).click();
+  await page.getByRole('button', { name: 'Heal all faults' }).click();
   await told(page, sent, { input: 'heal_all' });
 });
 
 test('arrow keys go through the menu', async (t) => {
   const { page, sent } = await start(t);
-  await page.getByRole('button', { name: 'Faults of broker 1' }).focus();
+  await page.getByRole('button', { name: 'Faults for broker 1' }).focus();
   await page.keyboard.press('ArrowDown');
   const focused = () => page.evaluate(() => document.activeElement.textContent);
-  await page.getByRole('group', { name: 'Faults of broker 1' }).waitFor();
+  await page.getByRole('group', { name: 'Faults for broker 1' }).waitFor();
   for (const [key, name] of [['ArrowDown', 'Kill (kill -9)'], ['ArrowRight', 'Stop'], ['Home', 'Kill (kill -9)'], ['ArrowUp', 'Heal']]) {
     await page.keyboard.press(key);
     await settles(page, () => focused(), name);
@@ -220,7 +220,7 @@ test('arrow keys go through the menu', async (t) => {
 test('the ledger counts, and what went wrong opens to its events', async (t) => {
   const { page } = await start(t);
   await page.getByRole('button', { name: /3 lost$/ }).click();
-  const ledger = page.getByRole('region', { name: /^Guarantees/ });
+  const ledger = page.getByRole('region', { name: 'Delivery guarantees' });
   const row = ledger.getByRole('row', { name: /^orders-0/ });
   assert.deepEqual(await row.getByRole('cell').allInnerTexts(), ['30', '1,206', '0', '1,233', '1,231', '3', '0', '0']);
   const killed = ledger.getByText('node 2 killed');
@@ -233,7 +233,7 @@ test('the ledger counts, and what went wrong opens to its events', async (t) => 
 
 test('the menu closes on Escape and gives the focus back', async (t) => {
   const { page } = await start(t);
-  const button = page.getByRole('button', { name: 'Faults of controller 12' });
+  const button = page.getByRole('button', { name: 'Faults for controller 12' });
   const is = (open) => button.and(page.locator(`[aria-expanded="${open}"]`)).waitFor();
   await button.focus();
   await page.keyboard.press('Enter');
@@ -250,11 +250,11 @@ test('time is paused, stepped and sped up', async (t) => {
   await page.keyboard.press('Escape');
   await page.keyboard.press('p');
   await told(page, sent, 'pause');
-  await page.getByRole('button', { name: 'One event' }).click();
+  await page.getByRole('button', { name: 'Step', exact: true }).click();
   await told(page, sent, { step: { interesting: false } });
   await page.keyboard.press('n');
   await told(page, sent, { step: { interesting: true } });
-  await page.getByLabel('Speed of time').selectOption({ label: '1000×' });
+  await page.getByLabel('Speed', { exact: true }).selectOption({ label: '1000×' });
   await told(page, sent, { speed: 1_000_000 });
   await page.getByText('Fetch request', { exact: false }).first().waitFor();
   await shot(page, 'ui-paused');
@@ -287,7 +287,7 @@ test('goals, hints and what was said stand in the step that is open', async (t) 
     await told(page, sent, type(0, line));
   }
   await lesson.getByText('there are 2 records in greetings').waitFor();
-  await lesson.getByRole('button', { name: 'What does the command look like?' }).click();
+  await lesson.getByRole('button', { name: 'Show the syntax' }).click();
   await told(page, sent, { hint: { goal: 'written' } });
   assert.equal(await lesson.getByText('Consume all three records with one consumer').count(), 0, 'that is another step');
   assert.deepEqual(await violations(page), []);
@@ -296,14 +296,14 @@ test('goals, hints and what was said stand in the step that is open', async (t) 
 test('a prediction is committed to before the answer is seen', async (t) => {
   const { page, sent, region } = await start(t, { path: '#/lesson/offsets' });
   const question = region('Lesson').getByRole('region', { name: 'Predict' });
-  const answer = question.getByText('the answer', { exact: true });
+  const answer = question.getByText('correct answer', { exact: true });
   await question.getByRole('button', { name: 'Three', exact: true }).waitFor();
   assert.equal(await answer.count(), 0);
   assert.equal(await region('Lesson').getByRole('button', { name: /^Next/ }).count(), 0);
   await question.getByRole('button', { name: 'One', exact: true }).click();
   await told(page, sent, { predict: { question: 0, answer: 'One' } });
   await answer.waitFor();
-  await question.getByText('It is otherwise.').waitFor();
+  await question.getByText('Not quite.').waitFor();
   assert.equal(await question.getByRole('button').count(), 0, 'one answer, once');
   await page.reload();
   await answer.waitFor();
@@ -352,12 +352,12 @@ test('the sandbox is made with other numbers', async (t) => {
   const { page, sent, region } = await start(t, { path: '#/sandbox' });
   const lesson = region('Lesson');
   for (const [field, value] of [['Brokers', '5'], ['Controllers', '1'], ['Seed', '42']]) await lesson.getByLabel(field, { exact: true }).fill(value);
-  await lesson.getByRole('button', { name: 'Make it' }).click();
+  await lesson.getByRole('button', { name: 'Create', exact: true }).click();
   await told(page, sent, { make: { brokers: 5, controllers: 1, seed: 42 } });
   sent.length = 0;
   // More than there is room for is refused by the field.
   await lesson.getByLabel('Brokers', { exact: true }).fill('10');
-  await lesson.getByRole('button', { name: 'Make it' }).click();
+  await lesson.getByRole('button', { name: 'Create', exact: true }).click();
   await settles(page, () => lesson.getByLabel('Brokers', { exact: true }).evaluate((field) => field.validity.rangeOverflow), true);
   assert.ok(!sent.some((message) => message.make), JSON.stringify(sent));
 });
@@ -418,14 +418,14 @@ test('the theme is switched and kept', async (t) => {
 
 test('panes are sized by keyboard, kept, and fill the screen', async (t) => {
   const { page, region } = await start(t);
-  const separator = page.getByRole('separator', { name: 'Width of the lesson' });
+  const separator = page.getByRole('separator', { name: 'Lesson pane width' });
   await separator.focus();
   await page.keyboard.press('End');
   await settles(page, () => separator.getAttribute('aria-valuenow'), '60');
   await page.reload();
   await region('Cluster').waitFor();
   await settles(page, () => separator.getAttribute('aria-valuenow'), '60');
-  await page.getByRole('button', { name: 'Fill the screen with the cluster' }).click();
+  await page.getByRole('button', { name: 'Maximize the cluster' }).click();
   await settles(page, () => region('Lesson').isVisible(), false);
   await page.keyboard.press('Escape');
   await settles(page, () => region('Lesson').isVisible(), true);
@@ -433,7 +433,7 @@ test('panes are sized by keyboard, kept, and fill the screen', async (t) => {
 
 test('panes are sized by pointer', async (t) => {
   const { page } = await start(t);
-  const separator = page.getByRole('separator', { name: 'Height of the terminals' });
+  const separator = page.getByRole('separator', { name: 'Terminal pane height' });
   const box = await separator.boundingBox();
   await page.mouse.move(box.x + 100, box.y);
   await page.mouse.down();
@@ -447,13 +447,13 @@ test('a second tab can take over', async (t) => {
   await shot(page, 'ui-notices');
   assert.deepEqual(await violations(page), []);
   sent.length = 0;
-  await page.getByRole('button', { name: 'Take over here' }).click();
+  await page.getByRole('button', { name: 'Use this tab' }).click();
   await told(page, sent, { open: { lesson: 'first-records', owns_storage: true } });
 });
 
 test('the run is offered as a file', async (t) => {
   const { page, sent } = await start(t, { messages: [...busy(), { notice: 'storage_full' }] });
-  await page.getByRole('button', { name: 'Download the run' }).click();
+  await page.getByRole('button', { name: 'Download run' }).click();
   await told(page, sent, 'download_journal');
   const download = page.waitForEvent('download');
   await page.evaluate(() => window.engineSays({ journal: '{}' }));
@@ -464,8 +464,8 @@ test('an engine that dies is started again, and given up when it keeps dying', a
   const dying = `postMessage('"Ready"'); onmessage = () => { throw new Error('index out of bounds'); };`;
   const prepare = (page) => page.route('**/worker-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: dying }));
   const { page } = await open(t, { ready: false, prepare });
-  await page.getByText(/Its last words: .*index out of bounds/).first().waitFor();
-  await page.getByRole('button', { name: 'Start it again' }).waitFor();
+  await page.getByText(/Error: .*index out of bounds/).first().waitFor();
+  await page.getByRole('button', { name: 'Restart engine' }).waitFor();
   await page.locator('html[data-engine="stopped"]').waitFor({ state: 'attached' });
 });
 

@@ -25,9 +25,9 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
   await page.getByText('echo led to it').first().waitFor();
 
   await panic(page);
-  await page.getByText('The engine failed and was started again').waitFor();
+  await page.getByText('The engine crashed and was restarted').waitFor();
   const offered = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download the run that failed' }).click();
+  await page.getByRole('button', { name: 'Download failed run' }).click();
   const run = await readFile(await (await offered).path(), 'utf8');
   assert.match(run, /echo led to it/);
   assert.match(run.trimEnd().split('\n').at(-1), /panicked at .*asked to/);
@@ -46,8 +46,8 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
     }
     assert.deepEqual(await violations(page), [], name);
   }
-  await page.getByRole('button', { name: 'Start a fresh lab' }).click();
-  await page.getByRole('button', { name: 'Throw this lab away?' }).click();
+  await page.getByRole('button', { name: 'Reset lab' }).click();
+  await page.getByRole('button', { name: 'Discard this lab?' }).click();
   await running(page);
   await picture(page);
   assert.equal(await page.getByText('The cluster has started from the disks').count(), 0, 'the disks are empty');
@@ -59,7 +59,7 @@ test('halves of two builds are not started: the right ones are fetched, once', a
     asked += 1;
     return route.fulfill({ contentType: 'text/javascript', body: old });
   });
-  const words = { window: 'The cluster could not start', engine: 'the site has another version by now' };
+  const words = { window: 'The cluster could not start', engine: 'The site has been updated' };
   for (const [half, told] of Object.entries(words)) {
     old = (await readFile(`${DIST}/${await built(`${half}.js`)}`, 'utf8')).replace(/BUILD = '\w+'/, "BUILD = 'old'");
     asked = 0;
@@ -71,7 +71,7 @@ test('halves of two builds are not started: the right ones are fetched, once', a
     asked = 0;
     const { page: other } = await open(t, { prepare: cached(`**/${half}-*.js*`), ready: false });
     await other.getByText(told).first().waitFor();
-    await other.getByRole('button', { name: /Load the page again|Start it again/ }).first().waitFor();
+    await other.getByRole('button', { name: /Load the page again|Reload page|Restart engine/ }).first().waitFor();
     assert.ok(asked <= 4, `${half}: asked for ${asked} times`);
   }
 });

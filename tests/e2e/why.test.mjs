@@ -32,25 +32,25 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     const cast = page.locator('.cast');
     await cast.getByText('1 lost').waitFor();
     await cast.getByRole('button', { name: 'Why?' }).click();
-    const details = page.getByRole('complementary', { name: 'Why is record 0 of tips-0 lost?' });
+    const details = page.getByRole('complementary', { name: 'Why was the record at offset 0 of tips-0 lost?' });
     const causes = details.getByRole('listitem');
-    await causes.last().getByText('It began here').waitFor();
+    await causes.last().getByText('Root cause').waitFor();
     const said = await causes.locator('span').allInnerTexts();
-    assert.match(said[0], /broker [23] leads tips now/i);
-    assert.ok(said.some((words) => /broker 1 is killed/i.test(words)), said.join('\n'));
-    assert.match(said.at(-1), /broker 1 can.t reach broker [23]/i);
+    assert.match(said[0], /Broker [23] was elected leader for tips/i);
+    assert.ok(said.some((words) => /Broker 1 was killed/i.test(words)), said.join('\n'));
+    assert.match(said.at(-1), /The link from broker 1 to broker [23] was cut/i);
     await shot(page, `why-lost-${name}`);
     assert.deepEqual(await violations(page), []);
 
     // What would have helped is seen in a second run.
-    await details.getByRole('button', { name: 'See it with acks=all' }).click();
-    await page.getByText('Left lost a confirmed record; right lost none').waitFor();
+    await details.getByRole('button', { name: 'What-if run with acks=all' }).click();
+    await page.getByText('This run lost 1 acknowledged record; the what-if run lost 0').waitFor();
     await shot(page, `why-helped-${name}`);
-    await page.getByRole('button', { name: 'Back to one' }).click();
+    await page.getByRole('button', { name: 'Close comparison' }).click();
 
     // A cause is a moment of the run, and a place in the picture.
     await causes.last().getByRole('button').click();
-    await page.getByRole('region', { name: 'The past' }).waitFor();
+    await page.getByRole('region', { name: 'History', exact: true }).waitFor();
     assert.equal(await causes.last().getByRole('button').getAttribute('aria-current'), 'step');
     if (name !== 'phone') await page.locator('.cast [data-meant="broker:1"]').waitFor();
     await shot(page, `why-past-${name}`);
@@ -71,8 +71,8 @@ test('a warning in a terminal has its cause, by keyboard too', async (t) => {
   const why = page.getByRole('log', { name: 'Terminal 1 output' }).getByRole('button', { name: 'Why?' });
   await why.last().focus();
   await page.keyboard.press('Enter');
-  const details = page.getByRole('complementary', { name: 'Why does it say that?' });
-  await details.getByText('broker 1 is killed').waitFor();
+  const details = page.getByRole('complementary', { name: 'Why was this message logged?' });
+  await details.getByText('Broker 1 was killed').waitFor();
   await shot(page, 'why-warning');
   await page.keyboard.press('Escape');
   await details.waitFor({ state: 'detached' });

@@ -115,11 +115,11 @@ test('time that waits says so at the question and in the terminal', async (t) =>
     const says = (message) => page.evaluate((message) => window.engineSays(message), message);
     await page.evaluate(() => document.querySelector('.predict').scrollIntoView());
     await says({ clock: { playing: true, speed: 1000, waits: { answer: 0 } } });
-    const question = page.locator('.predict').getByText('Time waits for your answer');
+    const question = page.locator('.predict').getByText('Paused until you answer');
     await question.waitFor();
-    await settles(page, () => page.locator('.timeline-state').innerText(), 'waits for your answer');
+    await settles(page, () => page.locator('.timeline-state').innerText(), 'paused for your answer');
     await shot(page, `window-waits-${colorScheme}-${viewport.width}`);
-    await page.locator('.predict').getByRole('button', { name: 'Let time run' }).click();
+    await page.locator('.predict').getByRole('button', { name: 'Play', exact: true }).click();
     await question.waitFor({ state: 'detached' });
     assert.ok(sent.includes('play'), JSON.stringify(sent));
   }
@@ -130,24 +130,24 @@ test('a terminal says that time is paused; a lesson starts again, and asks if so
   const input = page.getByLabel('Terminal 1 input');
   const terminal = page.getByRole('group', { name: 'Terminal 1', exact: true });
   const output = page.getByRole('log', { name: 'Terminal 1 output' });
-  const again = page.getByRole('region', { name: 'Lesson' }).getByRole('button', { name: 'Start again' });
+  const again = page.getByRole('region', { name: 'Lesson' }).getByRole('button', { name: 'Restart lesson' });
   await terminal.getByText('$', { exact: true }).waitFor();
-  await page.getByRole('button', { name: 'Pause time' }).click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await input.fill('kafka-topics.sh --bootstrap-server localhost:9092 --list');
   await input.press('Enter');
-  await terminal.getByText('Time is paused').waitFor();
+  await terminal.getByText('Paused. The cluster does not respond').waitFor();
   await shot(page, 'window-paused');
   await input.press('Alt+p');
   await output.getByText('payments', { exact: true }).waitFor();
-  await terminal.getByText('Time is paused').waitFor({ state: 'detached' });
+  await terminal.getByText('Paused. The cluster does not respond').waitFor({ state: 'detached' });
 
   await again.click();
-  const dialog = page.getByRole('dialog', { name: 'Start again' });
+  const dialog = page.getByRole('dialog', { name: 'Restart lesson' });
   await shot(page, 'window-again');
-  await dialog.getByRole('button', { name: 'Keep this lab' }).click();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await output.getByText('payments', { exact: true }).waitFor();
   await again.click();
-  await dialog.getByRole('button', { name: 'Start again' }).click();
+  await dialog.getByRole('button', { name: 'Restart lesson' }).click();
   await output.getByText('payments', { exact: true }).waitFor({ state: 'detached' });
   await terminal.getByText('$', { exact: true }).waitFor();
   await again.click();
@@ -169,7 +169,7 @@ test('a lab that is opened again is as it was left, and says what has ended', as
   await output.getByText('orders', { exact: true }).waitFor();
   await page.waitForTimeout(3_000);
   await page.reload();
-  await output.getByText('What ran here has ended').waitFor();
+  await output.getByText('Programs that were running here have exited').waitFor();
   await output.locator('.is-past').getByText('orders', { exact: true }).waitFor();
   await settles(page, leaders, led);
   await shot(page, 'window-again-after-reload');

@@ -41,7 +41,7 @@ test('the keyboard reaches the X-ray and comes back', async (t) => {
   await settles(page, () => look.evaluate((element) => element === document.activeElement), true);
   await page.keyboard.press('Enter');
   await dialog.getByText('Requests and responses').waitFor();
-  const rows = await dialog.getByRole('table', { name: 'What changed in the cluster while it ran' }).getByRole('row').allInnerTexts();
+  const rows = await dialog.getByRole('table', { name: 'Cluster changes while the command ran' }).getByRole('row').allInnerTexts();
   assert.deepEqual(rows.map((row) => row.split(/\s*\t\s*/)), [
     ['What', 'Which', 'Before', 'After'], ['topic: partitions', 'orders', '\u2013', '3'],
     ['setting', 'orders: retention.ms', '604800000', '60000'],
@@ -79,11 +79,11 @@ test('what was typed at a real engine', async (t) => {
   await sees(page, 1, 'broker 2');
   const terminal = page.getByRole('group', { name: 'Terminal 1', exact: true });
   await terminal.getByRole('button', { name: 'Copy as bash' }).click();
-  const script = await dialog.getByRole('group', { name: 'The script' }).innerText();
+  const script = await dialog.getByRole('group', { name: 'Script' }).innerText();
   assert.match(script, /^#!\/usr\/bin\/env bash\n/);
   assert.ok(script.includes('kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --create --topic looked --partitions 2\n# kill -9 broker 2'), script);
   execFileSync('bash', ['-n'], { input: script });
-  await dialog.getByLabel('Commands of').selectOption('all terminals, and faults');
+  await dialog.getByLabel('Commands from').selectOption('all terminals, including faults');
   await dialog.getByText('# terminal 1').waitFor();
   await shot(page, 'script');
   assert.deepEqual(await violations(page), []);

@@ -299,9 +299,9 @@ const INSTEAD: &[(&str, &str)] = &[
     ("a record that only a leader of its own had", "acks=all"),
     ("a record that an old copy never got", "min.insync.replicas=2"),
     ("a record that an old copy was let lead without", "unclean.leader.election.enable=false"),
-    ("a record that was on no disk yet", "copies=3"),
+    ("a record that was on no disk yet", "replication-factor=3"),
     ("a record that stands there twice", "enable.idempotence=true"),
-    ("a partition with a single copy", "copies=3"),
+    ("a partition with a single copy", "replication-factor=3"),
     ("a reader too many", "partitions=3"),
 ];
 

@@ -14,6 +14,8 @@ use web_sys::{ErrorEvent, MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use ottla_view::envelope::{FromWorker, decode, encode};
 
+use crate::messages::msg;
+
 /// The browser's event and the words of a panic travel apart: so long one waits for the other, in milliseconds.
 const WORDS_MS: u32 = 100;
 
@@ -91,9 +93,7 @@ impl<In: Serialize> Client<In> {
             let name = js_sys::Reflect::get(&error, &"name".into()).ok().and_then(|name| name.as_string());
             mourner.tell(match name.as_deref() {
                 Some("OtherBuild") => Death::OtherBuild,
-                _ => {
-                    Death::Failed(Some(format!("it could not be loaded: {}", js_sys::Object::from(error).to_string())))
-                }
+                _ => Death::Failed(Some(msg!(crash_load_error, error = js_sys::Object::from(error).to_string()))),
             });
         });
     }
@@ -145,7 +145,7 @@ fn message_handler<Out: DeserializeOwned + 'static>(
                 mourner.words.borrow_mut().get_or_insert(words);
             }
             Ok(FromWorker::OtherBuild) => mourner.tell(Death::OtherBuild),
-            Err(error) => mourner.tell(Death::Failed(Some(format!("it said what nobody understands: {error}")))),
+            Err(error) => mourner.tell(Death::Failed(Some(msg!(crash_invalid_message, error)))),
         }
     })
 }
@@ -179,6 +179,6 @@ fn post(worker: &Worker, text: &str) {
 /// says that it was where it should not be.
 fn words_of(event: &ErrorEvent) -> Option<String> {
     let message = js_sys::Reflect::get(event, &"message".into()).ok().and_then(|message| message.as_string());
-    let Some(message) = message.filter(|text| !text.is_empty()) else { return Some("it could not be loaded".into()) };
+    let Some(message) = message.filter(|text| !text.is_empty()) else { return Some(msg!(crash_not_loaded).into()) };
     (!message.contains("unreachable")).then_some(message)
 }

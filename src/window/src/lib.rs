@@ -9,6 +9,10 @@ pub mod failures;
 pub mod framed;
 pub mod last_run;
 #[cfg(target_arch = "wasm32")]
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+#[cfg(target_arch = "wasm32")]
 mod newer;
 #[cfg(target_arch = "wasm32")]
 pub mod page;

@@ -19,16 +19,13 @@ use crate::{
     failures::Failures,
     framed,
     last_run::LastRun,
+    messages::msg,
     newer, persistence, sight,
     tab_lock::{self, Claim, TabLock},
 };
 
 /// The lock's name: all tabs of the site share it.
 const LOCK: &str = "ottla-lab";
-/// The last words of a worker that had none.
-const NO_WORDS: &str = "none. Most likely it got no more memory";
-/// Said for a worker that came too late.
-const OUTDATED: &str = "the site has another version by now; the page must be loaded again";
 
 #[wasm_bindgen]
 extern "C" {
@@ -211,10 +208,10 @@ fn heard(message: FromEngine) {
 fn died(death: Death) {
     mark("stopped");
     let words = match death {
-        Death::Failed(words) => words.unwrap_or_else(|| NO_WORDS.to_owned()),
+        Death::Failed(words) => words.unwrap_or_else(|| msg!(crash_no_message).to_owned()),
         Death::OtherBuild => {
             WINDOW.with(|window| window.outdated.set(true));
-            OUTDATED.to_owned()
+            msg!(crash_outdated).to_owned()
         }
     };
     let (run, restarting, of_use) = WINDOW.with(|window| {

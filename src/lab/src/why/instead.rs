@@ -49,7 +49,7 @@ impl Chain<'_> {
     pub(super) fn keeps_alone(&self, place: &Place) -> Option<&'static str> {
         let copies = views::metadata(self.lab)?.partition(&place.0, place.1)?.replicas.len();
         let has_room = self.lab.cluster.ids(NodeKind::Broker).count() >= COPIES;
-        (copies == 1 && has_room).then_some("copies=3")
+        (copies == 1 && has_room).then_some("replication-factor=3")
     }
 
     /// There are more members than partitions, all of one topic.

@@ -1,5 +1,6 @@
 //! What could have been done otherwise. Serves the choice of a second run; invariant: each offer changes one thing, and a command keeps all its other words.
 
+use crate::text::twin as text;
 use ottla_view::{LabInput, Variation};
 
 /// One thing that could be different.
@@ -15,7 +16,7 @@ pub struct Offer {
 const SETTINGS: [(&str, &str, &[&str]); 9] = [
     (ACKS[0], "acks", &["0", "1", "all"]),
     (ACKS[1], "acks", &["0", "1", "all"]),
-    ("--replication-factor ", "copies", &["1", "2", "3"]),
+    ("--replication-factor ", "replication-factor", &["1", "2", "3"]),
     ("--partitions ", "partitions", &["1", "3", "6"]),
     ("min.insync.replicas=", "min.insync.replicas", &["1", "2", "3"]),
     ("enable.idempotence=", "enable.idempotence", &["false", "true"]),
@@ -126,12 +127,12 @@ fn fault(at_us: u64, did: &LabInput) -> Vec<Offer> {
     }
     let moved = |by_ms: i64| Variation::Moved { at_us, did: did.clone(), by_ms };
     [
-        ("not at all", Variation::Deed { at_us, did: did.clone(), instead: None }),
-        ("5 s earlier", moved(-MOVED_MS)),
-        ("5 s later", moved(MOVED_MS)),
+        (text::OMIT.to_owned(), Variation::Deed { at_us, did: did.clone(), instead: None }),
+        (text::moved(-MOVED_MS), moved(-MOVED_MS)),
+        (text::moved(MOVED_MS), moved(MOVED_MS)),
     ]
     .into_iter()
-    .map(|(words, variation)| Offer { words: words.to_owned(), variation })
+    .map(|(words, variation)| Offer { words, variation })
     .collect()
 }
 
@@ -144,7 +145,7 @@ pub fn of_all(seed: u64) -> Vec<Offer> {
     vec![
         setting("1"),
         setting("2"),
-        Offer { words: "another chance".to_owned(), variation: Variation::Chance { seed } },
+        Offer { words: text::OTHER_SEED.to_owned(), variation: Variation::Chance { seed } },
     ]
 }
 
@@ -184,7 +185,10 @@ mod tests {
             ),
             (
                 "t --replication-factor 1",
-                &[("copies=2", "t --replication-factor 2"), ("copies=3", "t --replication-factor 3")],
+                &[
+                    ("replication-factor=2", "t --replication-factor 2"),
+                    ("replication-factor=3", "t --replication-factor 3"),
+                ],
             ),
             (
                 "c --consumer-property enable.auto.commit=false",
@@ -218,7 +222,7 @@ mod tests {
         let instead = Some(typed("w --topic tips acks=all"));
         assert_eq!(find("acks=all"), Some(Variation::Deed { at_us: 2, did: done[1].clone(), instead }));
         assert!(matches!(find("min.insync.replicas=2"), Some(Variation::Setting { .. })));
-        assert_eq!(find("copies=3"), None);
+        assert_eq!(find("replication-factor=3"), None);
     }
 
     #[test]

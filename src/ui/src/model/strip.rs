@@ -2,7 +2,7 @@
 //! and each mark stands before the first record it does not cover.
 
 use super::key_color;
-use crate::text::cluster as text;
+use crate::text::{cluster as text, units::list};
 use ottla_view::{Fate, RecordCell, ReplicaStrip};
 
 /// The most records that are drawn.
@@ -120,15 +120,11 @@ fn between(pieces: &mut Vec<Piece>, replica: &ReplicaStrip, offsets: std::ops::R
 fn cell(record: &RecordCell, committed: bool, divergent: bool) -> Cell {
     let letters = record.key.as_deref().or(record.value.as_deref()).unwrap_or("∅");
     let sign = letters.chars().take(LETTERS).collect();
-    let mut words = text::record(record.offset, record.key.as_deref(), record.value.as_deref());
     let tombstone = record.key.is_some() && record.value.is_none();
-    if tombstone {
-        words.push_str(text::TOMBSTONE);
-    }
-    if divergent {
-        words.push_str(text::DIVERGENT);
-    }
-    words.push_str(record.fate.map_or("", text::fate));
+    let contents = text::record(record.offset, record.key.as_deref(), record.value.as_deref());
+    let notes =
+        [tombstone.then_some(text::TOMBSTONE), divergent.then_some(text::DIVERGENT), record.fate.map(text::fate)];
+    let words = list([contents.as_str()].into_iter().chain(notes.into_iter().flatten()));
     let class = key_color::class(record.key.as_deref());
     Cell { offset: record.offset, sign, class, committed, tombstone, divergent, fate: record.fate, words }
 }

@@ -129,7 +129,7 @@ fn clients(picture: &Picture) -> Table {
         let position = client
             .positions
             .iter()
-            .map(|at| format!("{}-{} @ {} of {}", at.topic, at.partition, offset(at.position), offset(at.end)));
+            .map(|at| words::position(&at.topic, at.partition, &offset(at.position), &offset(at.end)));
         vec![
             client.pid.to_string(),
             client.command.clone(),

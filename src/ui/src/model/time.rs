@@ -1,11 +1,13 @@
-//! Times as a person reads them. Serves timeline, tables and events; invariant: UTC, no clock of its own.
+//! Formats times and durations for display. All dates are UTC.
+
+use crate::text::units;
 
 /// Virtual time since the lab began: `0:01:23.456`, with days in front once there are any.
 pub fn elapsed(us: u64) -> String {
     let ms = us / 1_000;
     let (days, hours, minutes) = (ms / 86_400_000, ms / 3_600_000 % 24, ms / 60_000 % 60);
     let clock = format!("{hours}:{minutes:02}:{:02}.{:03}", ms / 1_000 % 60, ms % 1_000);
-    if days == 0 { clock } else { format!("{days} d {clock}") }
+    if days == 0 { clock } else { format!("{} {clock}", units::days(days)) }
 }
 
 /// A date and time of the run's wall clock: `2026-03-01 09:00:12`.
@@ -28,19 +30,19 @@ pub fn clock(wall_ms: i64, now_us: u64, at_us: u64) -> String {
 /// How long ago something was: `now`, `3 ms ago`, `2.5 s ago`.
 pub fn ago(now_us: u64, at_us: u64) -> String {
     match now_us.saturating_sub(at_us) {
-        0..1_000 => "now".to_owned(),
-        us => format!("{} ago", length(us)),
+        0..1_000 => units::NOW.to_owned(),
+        us => units::ago(&length(us)),
     }
 }
 
 /// How long something takes: `3 ms`, `2.5 s`, `4 min`, `3 h`, `7 d`.
 pub fn length(us: u64) -> String {
     match us {
-        0..1_000_000 => format!("{} ms", us / 1_000),
-        1_000_000..60_000_000 => format!("{}.{} s", us / 1_000_000, us / 100_000 % 10),
-        60_000_000..3_600_000_000 => format!("{} min", us / 60_000_000),
-        3_600_000_000..86_400_000_000 => format!("{} h", us / 3_600_000_000),
-        _ => format!("{} d", us / 86_400_000_000),
+        0..1_000_000 => units::millis(us / 1_000),
+        1_000_000..60_000_000 => units::decimal_seconds(us / 1_000),
+        60_000_000..3_600_000_000 => units::minutes(us / 60_000_000),
+        3_600_000_000..86_400_000_000 => units::hours(us / 3_600_000_000),
+        _ => units::days(us / 86_400_000_000),
     }
 }
 

@@ -114,7 +114,8 @@ fn nothing_typed_for_one_lab_runs_in_another() {
         assert_eq!(inputs(state.apply(opened(lesson.as_deref()))), [typed(0, "new")], "{what}");
         assert_eq!(state.terminals.all[1].queue.turn(), Turn::Nothing, "{what}");
         // It is not lost without a word.
-        let told = ["seq 3", "ls", "later"].map(|line| format!("[ottla] Not run, since its lab is gone: {line}"));
+        let told = ["seq 3", "ls", "later"]
+            .map(|line| format!("[ottla] This command did not run because the lab was replaced: {line}"));
         assert_eq!(shown(&state, 1), told, "{what}");
     }
 }

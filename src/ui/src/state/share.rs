@@ -195,7 +195,7 @@ mod tests {
         let share = |says: &str, with_lesson| {
             [Effect::Host(HostRequest::Engine(ToEngine::Share { says: says.into(), with_lesson }))]
         };
-        assert_eq!(state.apply(Action::Share(None, true)), share("The run begins.", true));
+        assert_eq!(state.apply(Action::Share(None, true)), share("Start of the run.", true));
         state.apply(heard(FromEngine::Link(Err(NoLink::TooLong))));
         assert_eq!(state.sharing.link, Some(Err(NoLink::TooLong)));
         assert_eq!(state.apply(Action::Share(Some("Look!".into()), false)), share("Look!", false));

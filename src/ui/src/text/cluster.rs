@@ -1,371 +1,191 @@
-//! The words of the cluster's pane. Serves its components; invariant: Kafka's own words for Kafka's things.
+//! The detailed cluster view: nodes, clients, groups and requests in flight.
 
-use super::node_name;
-use crate::model::{
-    density::TopicCount,
-    time::{ago, grouped},
+pub use super::replica::*;
+
+use super::{
+    host_name, link_words, node_name,
+    units::{list, number},
+};
+use crate::{
+    messages::msg,
+    model::time::{ago, grouped},
 };
 use ottla_view::{
-    ClientCard, ClientKind, ControllerCard, Fate, Flight, GroupMemberRow, GroupRow, LedgerRow, LinkRow, MemberRow,
-    QuorumRow, ReplicaStrip, SegmentBar,
+    ClientCard, ClientKind, ControllerCard, Flight, GroupMemberRow, GroupRow, LedgerRow, LinkRow, MemberRow, QuorumRow,
 };
 
-/// The pane's content.
-pub const VIEW: &str = "The cluster as it is now";
-/// The switch to tables.
-pub const TABLE: &str = "Table";
-/// The switch for Kafka's own topics.
-pub const INTERNAL: &str = "Internal topics";
-/// The numbers of the guarantees.
-pub const LEDGER: &str = "Records that were promised, and what became of them";
-/// Nothing has been seen yet.
-pub const STARTING: &str = "The cluster is starting. Over a slow line it takes a while to arrive; what you run or type until then is carried out.";
-/// A machine without a server.
-pub const NOTHING_RUNS: &str = "Nothing runs here yet. Start a server in a terminal.";
-/// Controllers.
-pub const CONTROLLERS: &str = "Controllers";
-/// Brokers.
-pub const BROKERS: &str = "Brokers";
-/// Clients.
-pub const CLIENTS: &str = "Clients on the laptop";
-/// A member without partitions.
-pub const IDLE_MEMBER: &str = "It has no partition: it waits.";
-/// The heads of a consumer's positions.
-pub const POSITION_HEAD: &[&str] = &["Partition", "Position", "Committed", "End", "Lag"];
-/// How far a group is behind.
-pub const LAG: &str = "Lag";
-/// What lag counts.
-pub const LAG_UNIT: &str = "records behind the committed offset";
-/// Groups.
-pub const GROUPS: &str = "Groups";
-/// Frames under way.
-pub const FLIGHTS: &str = "On the network";
-/// A broker that may not serve.
-pub const FENCED: &str = "fenced";
-/// A broker without partitions.
-pub const NO_REPLICAS: &str = "No partitions yet.";
-/// A broker that does not run.
-pub const REPLICAS_REST: &str = "Its logs rest on its disk; nobody serves them.";
-/// A controller without a role.
-pub const NO_ROLE: &str = "no role";
-/// No client.
-pub const NO_CLIENTS: &str = "No producer or consumer is running.";
-/// A group without members.
-pub const NO_MEMBERS: &str = "No members.";
-/// The leader.
-pub const LEADER: &str = "leader";
-/// A follower in sync.
-pub const IN_SYNC: &str = "in sync";
-/// One that is not.
-pub const OUT_OF_SYNC: &str = "out of sync";
-/// What a leader epoch is.
-pub const LEADER_EPOCH: &str = "Leader epoch that this broker knows";
-/// Ends a client.
-pub const KILL_CLIENT: &str = "Kill";
-/// Frames are too fast to be seen.
-pub const TOO_FAST: &str = "Requests and responses are shown while time is paused or runs at 0.1\u{d7}.";
-/// None is under way.
-pub const NOTHING_FLIES: &str = "Nothing is under way.";
+pub const VIEW: &str = msg!(cluster_view);
+pub const TABLE: &str = msg!(cluster_table);
+pub const INTERNAL: &str = msg!(cluster_internal);
+pub const EVERYTHING: &str = msg!(cluster_everything);
+/// The tooltip of the record totals.
+pub const LEDGER: &str = msg!(cluster_ledger);
+pub const STARTING: &str = msg!(cluster_starting);
+pub const NOTHING_RUNS: &str = msg!(cluster_nothing_runs);
+pub const CONTROLLERS: &str = msg!(cluster_controllers);
+pub const BROKERS: &str = msg!(cluster_brokers);
+pub const CLIENTS: &str = msg!(cluster_clients);
+pub const IDLE_MEMBER: &str = msg!(cluster_idle_member);
+pub const POSITION_HEAD: &[&str] = &[
+    msg!(cluster_position_partition),
+    msg!(cluster_position_position),
+    msg!(cluster_position_committed),
+    msg!(cluster_position_end),
+    msg!(cluster_position_lag),
+];
+pub const LAG: &str = msg!(cluster_lag);
+pub const LAG_UNIT: &str = msg!(cluster_lag_unit);
+pub const GROUPS: &str = msg!(cluster_groups);
+pub const FLIGHTS: &str = msg!(cluster_flights);
+pub const FENCED: &str = msg!(cluster_fenced);
+pub const NO_REPLICAS: &str = msg!(cluster_no_replicas);
+pub const REPLICAS_REST: &str = msg!(cluster_replicas_offline);
+pub const NO_ROLE: &str = msg!(cluster_no_role);
+pub const NO_CLIENTS: &str = msg!(cluster_no_clients);
+pub const NO_MEMBERS: &str = msg!(cluster_no_members);
+pub const KILL_CLIENT: &str = msg!(cluster_kill_client);
+pub const TOO_FAST: &str = msg!(cluster_too_fast);
+pub const NOTHING_FLIES: &str = msg!(cluster_no_flights);
+pub const COPIES: &str = msg!(cluster_metadata_replicas);
 
-/// Everything that is known of each part.
-pub const EVERYTHING: &str = "Show everything";
-
-/// The guarantees in numbers.
+/// The record totals of the whole cluster.
 pub fn ledger(ledger: &LedgerRow) -> String {
-    let number = |number: u64| grouped(i64::try_from(number).unwrap_or(i64::MAX));
-    let (acknowledged, lost, read) = (number(ledger.acknowledged), number(ledger.lost), number(ledger.read));
-    format!("{acknowledged} acknowledged \u{b7} {lost} lost \u{b7} {read} read")
+    let [acknowledged, lost, consumed] = [ledger.acknowledged, ledger.lost, ledger.read].map(number);
+    msg!(cluster_totals, acknowledged, lost, consumed)
 }
 
-/// A replica that may lead though it left the ISR.
-pub const ELIGIBLE: &str = "eligible leader";
-/// What that means.
-pub const ELIGIBLE_MEANS: &str =
-    "Not in the ISR, and known to hold all committed records: it may be elected without loss (ELR)";
-/// A log that nobody has open.
-pub const AT_REST: &str = "on disk";
-/// What that means.
-pub const AT_REST_MEANS: &str = "The broker is not running: this is what lies on its disk";
-/// Added to a record without a value.
-pub const TOMBSTONE: &str = ", a tombstone: deletes its key";
-/// Added to a record that the leader does not have.
-pub const DIVERGENT: &str = ", not in the leader's log";
-/// The other copies of the metadata log.
-pub const COPIES: &str = "Copies of the metadata log, and how many records each lacks";
-
-/// A copy of the metadata log in full.
-pub fn copy(copy: &QuorumRow, behind: i64) -> String {
-    let what = if copy.votes { "votes" } else { "follows" };
-    match copy.log_end_offset {
-        -1 => format!("{} {what} and has not fetched yet", node_name(copy.id)),
-        end => {
-            format!("{} {what}, copy ends at {}, lacks {}", node_name(copy.id), grouped(end), grouped(behind.max(0)))
-        }
+/// A replica of the metadata log.
+pub fn copy(replica: &QuorumRow, lag: i64) -> String {
+    let (node, end, lag) = (node_name(replica.id), grouped(replica.log_end_offset), grouped(lag.max(0)));
+    match (replica.votes, replica.log_end_offset) {
+        (true, -1) => msg!(cluster_voter_unknown, node),
+        (false, -1) => msg!(cluster_observer_unknown, node),
+        (true, _) => msg!(cluster_voter, node, end, lag),
+        (false, _) => msg!(cluster_observer, node, end, lag),
     }
 }
 
-/// A copy of the metadata log: its node and what it lacks.
-pub fn copy_short(copy: &QuorumRow, behind: i64) -> String {
-    match (copy.log_end_offset, behind) {
-        (-1, _) => format!("{}: ?", copy.id),
-        (_, ..=0) => format!("{}: \u{2713}", copy.id),
-        (_, behind) => format!("{}: \u{2212}{}", copy.id, grouped(behind)),
+/// The node id and lag of a replica of the metadata log.
+pub fn copy_short(replica: &QuorumRow, lag: i64) -> String {
+    match (replica.log_end_offset, lag) {
+        (-1, _) => format!("{}: ?", replica.id),
+        (_, ..=0) => format!("{}: \u{2713}", replica.id),
+        _ => format!("{}: \u{2212}{}", replica.id, grouped(lag)),
     }
 }
 
-/// A segment.
-pub fn segment(segment: &SegmentBar, active: bool) -> String {
-    let active = if active { ", active: appends go here" } else { "" };
-    format!("{:020}.log, {} bytes{active}", segment.base_offset, segment.size_bytes)
-}
-
-/// The segments of a log.
-pub fn segments(replica: &ReplicaStrip) -> String {
-    let count = replica.older_segments + replica.segments.len() as u64;
-    format!("{count} segments of {}-{}", replica.topic, replica.partition)
-}
-
-/// The fate of a record's transaction, added to the record.
-pub fn fate(fate: Fate) -> &'static str {
-    match fate {
-        Fate::Open => ", in an open transaction: careful consumers wait for its end",
-        Fate::Committed => ", in a committed transaction",
-        Fate::Aborted => ", in an aborted transaction: careful consumers never see it",
-    }
-}
-
-/// The last stable offset.
-pub fn last_stable(offset: i64) -> String {
-    format!(
-        "Last stable offset {offset}: consumers with isolation.level=read_committed read up to here, until the transaction behind it ends"
-    )
-}
-
-/// A marker.
-pub fn marker(offset: i64, committed: bool) -> String {
-    let what = if committed { "committed" } else { "aborted" };
-    format!("Offset {offset} is a marker: a transaction was {what}")
-}
-
-/// Offsets without a record.
-pub fn gap(count: i64) -> String {
-    format!("{} offsets without a record: compacted away, or markers of transactions", grouped(count))
-}
-
-/// Where a log leaves its leader's.
-pub fn diverges(offset: i64) -> String {
-    format!("From offset {offset} on this log is not the leader's: the tail is cut when it follows")
-}
-
-/// A node's port and process.
 pub fn process(port: u16, pid: u32) -> String {
-    format!("localhost:{port}, process {pid}")
+    msg!(cluster_address, port, pid)
 }
 
-/// A controller's epoch and offsets.
 pub fn quorum(card: &ControllerCard) -> String {
-    format!("epoch {} \u{b7} offset {}", card.epoch, grouped(card.log_end_offset))
+    msg!(cluster_quorum, epoch = card.epoch, offset = grouped(card.log_end_offset))
 }
 
-/// A link that is not as it should be, seen from where it starts.
+/// A faulty link, shown on the sending node.
 pub fn link_note(link: &LinkRow) -> String {
-    let to = super::host_name(link.to);
-    format!("{} to {to}", super::link_words(link))
+    msg!(cluster_link, host = host_name(link.to), faults = link_words(link))
 }
 
-/// A leader epoch.
-pub fn epoch(epoch: i32) -> String {
-    format!("epoch {epoch}")
-}
-
-/// A strip's offsets.
-pub fn offsets(replica: &ReplicaStrip) -> String {
-    let (start, end) = (grouped(replica.log_start_offset), grouped(replica.log_end_offset));
-    format!("start {start} \u{b7} HW {} \u{b7} LEO {end}", grouped(replica.high_watermark))
-}
-
-/// A row's offsets.
-pub fn offsets_short(replica: &ReplicaStrip) -> String {
-    format!("HW {} LEO {}", grouped(replica.high_watermark), grouped(replica.log_end_offset))
-}
-
-/// A topic's replicas, counted.
-pub fn count(count: &TopicCount) -> String {
-    let (records, behind) = (grouped(count.records), count.replicas - count.in_sync);
-    let behind = if behind > 0 { format!(", {behind} out of sync") } else { String::new() };
-    format!("{} replicas, {} leaders, {records} records{behind}", count.replicas, count.leaders)
-}
-
-/// Where a log starts.
-pub fn log_start(offset: i64) -> String {
-    format!("Log start offset {offset}: older records were deleted")
-}
-
-/// Records that are not drawn.
-pub fn more(count: i64) -> String {
-    format!("{} older records", grouped(count))
-}
-
-/// Where an epoch begins.
-pub fn epoch_begins(epoch: i32) -> String {
-    format!("Leader epoch {epoch} begins")
-}
-
-/// The high watermark.
-pub fn high_watermark(offset: i64) -> String {
-    format!("High watermark {offset}: consumers read up to here")
-}
-
-/// The end of a log.
-pub fn log_end(offset: i64) -> String {
-    format!("Log end offset {offset}: the next record goes here")
-}
-
-/// A replica in words.
-pub fn replica(replica: &ReplicaStrip) -> String {
-    let role = if replica.is_leader { "leader" } else { "follower" };
-    let sync = match (replica.in_sync, replica.eligible) {
-        (true, _) => IN_SYNC,
-        (false, true) => ELIGIBLE,
-        (false, false) => OUT_OF_SYNC,
-    };
-    let mut words = format!(
-        "{}-{}, {role}, {sync}, log start {}, high watermark {}, log end {}",
-        replica.topic, replica.partition, replica.log_start_offset, replica.high_watermark, replica.log_end_offset
-    );
-    if let Some(offset) = replica.diverges_at {
-        words.push_str(&format!(", not the leader's log from {offset} on"));
-    }
-    if let Some(offset) = replica.last_stable_offset {
-        words.push_str(&format!(", last stable offset {offset}"));
-    }
-    for (fate, what) in [(Fate::Open, "open"), (Fate::Committed, "committed"), (Fate::Aborted, "aborted")] {
-        let of = replica.cells.iter().filter(|cell| cell.fate == Some(fate)).map(|cell| cell.offset.to_string());
-        let offsets = of.collect::<Vec<_>>();
-        if !offsets.is_empty() {
-            words.push_str(&format!(", in {what} transactions: {}", offsets.join(" ")));
-        }
-    }
-    if replica.segments.len() > 1 {
-        let named = replica.segments.iter().map(|segment| segment.base_offset.to_string()).collect::<Vec<_>>();
-        words.push_str(&format!(", segments from {}", named.join(", ")));
-    }
-    words
-}
-
-/// A record in words.
-pub fn record(offset: i64, key: Option<&str>, value: Option<&str>) -> String {
-    let key = key.map_or_else(String::new, |key| format!("key {key}, "));
-    format!("offset {offset}, {key}value {}", value.unwrap_or("null"))
-}
-
-/// A client.
 pub fn client(kind: &str, pid: u32) -> String {
-    format!("{kind}, process {pid}")
+    msg!(cluster_client, kind, pid)
 }
 
-/// Where a client runs.
 pub fn client_place(card: &ClientCard) -> String {
-    let terminal = card.terminal.map_or_else(String::new, |terminal| format!("terminal {}, ", terminal + 1));
-    format!("{terminal}pid {}", card.pid)
-}
-
-/// With whom a client talks.
-pub fn connected_to(brokers: &[i32]) -> String {
-    format!("connected to {}", brokers.iter().map(i32::to_string).collect::<Vec<_>>().join(", "))
-}
-
-/// Ends a client, in full.
-pub fn kill_client(pid: u32) -> String {
-    format!("{KILL_CLIENT} process {pid}")
-}
-
-/// What a client has done.
-pub fn records(kind: ClientKind, number: &str) -> String {
-    match kind {
-        ClientKind::Producer => format!("{number} {} acknowledged", counted(number)),
-        ClientKind::Consumer => format!("{number} {} read", counted(number)),
-        ClientKind::Processor => format!("{number} {} read or acknowledged", counted(number)),
-        ClientKind::Admin => "asks the cluster".to_owned(),
+    let pid = card.pid;
+    match card.terminal {
+        Some(index) => msg!(cluster_client_terminal, terminal = index + 1, pid),
+        None => msg!(cluster_client_pid, pid),
     }
 }
 
-fn counted(number: &str) -> &'static str {
-    if number == "1" { "record" } else { "records" }
+pub fn connected_to(brokers: &[i32]) -> String {
+    msg!(cluster_connected_to, count = brokers.len(), ids = list(brokers))
 }
 
-/// A consumer's group.
+pub fn kill_client(pid: u32) -> String {
+    msg!(cluster_kill_process, pid)
+}
+
+/// How many records a client has handled.
+pub fn records(kind: ClientKind, count: u64) -> String {
+    let records = number(count);
+    match kind {
+        ClientKind::Producer => msg!(cluster_produced, count, records),
+        ClientKind::Consumer => msg!(cluster_consumed, count, records),
+        ClientKind::Processor => msg!(cluster_processed, count, records),
+        ClientKind::Admin => msg!(cluster_admin_requests).to_owned(),
+    }
+}
+
 pub fn in_group(group: &str) -> String {
-    format!("group {group}")
+    msg!(cluster_in_group, group)
 }
 
-/// A process.
 pub fn process_id(pid: u32) -> String {
-    format!("process {pid}")
+    msg!(cluster_process, pid)
 }
 
-/// A consumer as a member of its group, in pieces; true for those that say that it has been silent for too long.
+/// Labels for a consumer's group membership. The flag is set if a heartbeat or poll has used up half of its timeout.
 pub fn member(member: &MemberRow, now_us: u64) -> Vec<(String, bool)> {
-    let mut pieces = Vec::new();
+    let mut labels = Vec::new();
     if member.generation >= 0 {
-        pieces.push((format!("generation {}", member.generation), false));
+        labels.push((msg!(cluster_generation, generation = member.generation), false));
     }
     if let Some(instance) = &member.instance {
-        pieces.push((format!("static member {instance}"), false));
+        labels.push((msg!(cluster_static_member, instance), false));
     }
     let late = |at_us: u64, limit_ms: u64| limit_ms > 0 && now_us.saturating_sub(at_us) / 1000 > limit_ms / 2;
     if let Some(at) = member.heartbeat_us {
-        pieces.push((format!("heartbeat {}", ago(now_us, at)), late(at, member.session_timeout_ms)));
+        labels.push((msg!(cluster_last_heartbeat, when = ago(now_us, at)), late(at, member.session_timeout_ms)));
     }
     if let Some(at) = member.polled_us {
-        pieces.push((format!("poll {}", ago(now_us, at)), late(at, member.max_poll_interval_ms)));
+        labels.push((msg!(cluster_last_poll, when = ago(now_us, at)), late(at, member.max_poll_interval_ms)));
     }
-    pieces
+    labels
 }
 
-/// A group.
 pub fn group(id: &str) -> String {
-    format!("Group {id}")
+    msg!(cluster_group, id)
 }
 
-/// A group's protocol, generation or epochs, and coordinator.
+/// A group's protocol, its generation or epochs, and its coordinator.
 pub fn group_about(group: &GroupRow, coordinator: &str) -> String {
-    let (kind, number) = (&group.kind, group.generation);
+    let (protocol, generation) = (&group.kind, group.generation);
     match group.assignment_epoch {
-        Some(epoch) => {
-            format!("{kind} protocol, group epoch {number}, assignment epoch {epoch}, coordinator {coordinator}")
-        }
-        None => format!("{kind} protocol, generation {number}, coordinator {coordinator}"),
+        Some(epoch) => msg!(cluster_group_epochs, protocol, generation, epoch, coordinator),
+        None => msg!(cluster_group_generation, protocol, generation, coordinator),
     }
 }
 
-/// What a member of a group has, and what it waits for.
+/// A member's current assignment, and the partitions that it is still waiting for.
 pub fn assigned(member: &GroupMemberRow) -> String {
-    let mut text = match member.assigned.as_slice() {
-        [] => "nothing assigned".to_owned(),
-        partitions => partitions.join(", "),
+    let (assigned, pending) = (list(&member.assigned), list(&member.awaited));
+    let assignment = match (assigned.is_empty(), pending.is_empty()) {
+        (true, true) => msg!(cluster_unassigned).to_owned(),
+        (true, false) => msg!(cluster_unassigned_pending, pending),
+        (false, true) => assigned,
+        (false, false) => msg!(cluster_assigned_pending, assigned, pending),
     };
-    if !member.awaited.is_empty() {
-        text = format!("{text}, waits for {}", member.awaited.join(", "));
-    }
     match member.epoch {
-        Some(epoch) => format!("epoch {epoch}: {text}"),
-        None => text,
+        Some(epoch) => msg!(cluster_member_epoch, epoch, assignment),
+        None => assignment,
     }
 }
 
-/// A committed offset.
 pub fn committed(topic: &str, partition: i32, offset: i64, lag: Option<i64>) -> String {
-    let lag = lag.map_or_else(String::new, |lag| format!(" \u{b7} lag {}", grouped(lag)));
-    format!("{topic}-{partition} committed {}{lag}", grouped(offset))
+    let offset = grouped(offset);
+    match lag.map(grouped) {
+        Some(lag) => msg!(cluster_committed_lag, topic, partition, offset, lag),
+        None => msg!(cluster_committed, topic, partition, offset),
+    }
 }
 
-/// The way of a frame.
+/// The sender and receiver of a request or response.
 pub fn way(flight: &Flight) -> String {
     format!(" {} \u{2192} {}", node_name(flight.from), node_name(flight.to))
 }
 
-/// Frames that are not listed.
 pub fn more_flights(count: usize) -> String {
-    format!("and {count} more")
+    msg!(cluster_more_flights, count)
 }

@@ -1,82 +1,66 @@
-//! Words about what comes next. Serves the question above the panes; invariant: a reason is only given where it holds.
+//! “What will happen?”: predictions about the current state of the cluster.
 
 use super::node_name;
+use crate::messages::msg;
 use ottla_view::{Guess, Question};
 
-/// The button.
-pub const ASK: &str = "What will happen?";
-/// While the engine looks ahead.
-pub const LOOKS: &str = "One moment\u{2026}";
-/// Nothing is worth a question.
-pub const NOTHING: &str =
-    "Nothing is about to be decided here. Kill a broker or pause one while somebody writes, pause time, and ask again.";
-/// Ends the question.
-pub const LEAVE: &str = "Close the question";
+pub const ASK: &str = msg!(guess_ask);
+/// Shown while the engine simulates ahead.
+pub const LOOKS: &str = msg!(guess_simulating);
+pub const NOTHING: &str = msg!(guess_nothing);
+pub const LEAVE: &str = msg!(guess_leave);
 
-/// The question.
 pub fn question(question: &Question) -> String {
     let Question { topic, partition, old, reader, .. } = question;
-    match question.asks {
-        Guess::Leader => format!("Who leads partition {partition} of {topic} after {}?", answer(question, *old)),
-        Guess::Controller => "No controller leads. Which one will?".to_owned(),
-        Guess::Readable => {
-            format!(
-                "Readers of {topic}, partition {partition}, wait for record {}. What will they get?",
-                old.unwrap_or(0)
-            )
-        }
-        Guess::Again => {
-            let group = reader.as_ref().map_or("", |reader| &reader.group);
-            format!(
-                "The reader of {topic}, partition {partition}, in group {group} is gone or about to be. What will the next one get again?"
-            )
+    match (question.asks, old) {
+        (Guess::Leader, Some(_)) => msg!(guess_next_leader, leader = answer(question, *old), topic, partition),
+        (Guess::Leader, None) => msg!(guess_first_leader, topic, partition),
+        (Guess::Controller, _) => msg!(guess_controller).to_owned(),
+        (Guess::Readable, _) => msg!(guess_readable, topic, partition, offset = old.unwrap_or(0)),
+        (Guess::Again, _) => {
+            let group = reader.as_ref().map_or("", |consumer| &consumer.group);
+            msg!(guess_redelivered, topic, partition, group)
         }
     }
 }
 
-/// An answer.
+/// One of the possible answers.
 pub fn answer(question: &Question, value: Option<i64>) -> String {
-    let read_to = question.reader.as_ref().map_or(0, |reader| reader.read_to);
-    match value {
-        None => "nobody".to_owned(),
-        Some(value) if question.asks == Guess::Again => match read_to - value {
-            0 => "nothing".to_owned(),
-            1 => format!("record {value}"),
-            2.. => format!("records {value} to {}", read_to - 1),
-            _ => format!("nothing, and what is before record {value} never"),
+    let Some(value) = value else { return msg!(guess_answer_no_node).to_owned() };
+    let position = question.reader.as_ref().map_or(0, |consumer| consumer.read_to);
+    match question.asks {
+        Guess::Again => match position - value {
+            0 => msg!(guess_answer_no_records).to_owned(),
+            1 => msg!(guess_answer_offset, offset = value),
+            2.. => msg!(guess_answer_offsets, first = value, last = position - 1),
+            _ => msg!(guess_answer_skipped, offset = value),
         },
-        Some(value) if question.asks != Guess::Readable => node_name(i32::try_from(value).unwrap_or(0)),
-        value if value == question.old => "nothing more".to_owned(),
-        Some(value) => format!("all up to record {}", value - 1),
+        Guess::Readable if Some(value) == question.old => msg!(guess_answer_no_more).to_owned(),
+        Guess::Readable => msg!(guess_answer_up_to, offset = value - 1),
+        Guess::Leader | Guess::Controller => node_name(i32::try_from(value).unwrap_or(0)),
     }
 }
 
-/// While time runs.
-pub fn watch(said: &str) -> String {
-    format!("You said: {said}. Time runs: watch.")
+/// Shown from the prediction until its outcome.
+pub fn watch(answer: &str) -> String {
+    msg!(guess_watch, answer)
 }
 
-/// Why it came so.
-pub fn because(question: &Question, in_sync: &[i32], came: Option<i64>) -> String {
-    let committed = question.reader.as_ref().and_then(|reader| reader.committed);
-    let is_in_sync = in_sync.iter().any(|id| Some(i64::from(*id)) == came);
+/// Explains the outcome.
+pub fn because(question: &Question, isr: &[i32], outcome: Option<i64>) -> String {
+    let committed = question.reader.as_ref().and_then(|consumer| consumer.committed);
+    let was_in_sync = isr.iter().any(|id| Some(i64::from(*id)) == outcome);
     match question.asks {
-        _ if came == question.old => "All is as it was.",
-        Guess::Readable => {
-            "Readers get what all copies in sync have. A copy that is late for too long does not count any more."
-        }
-        Guess::Again if committed.is_none() => {
-            "The group had committed nothing. Where to begin then is for auto.offset.reset to say."
-        }
-        Guess::Again if came == committed => {
-            "The next reader begins where the group has committed, whatever was read since."
-        }
-        Guess::Again => "More was committed before the next reader came, and there it begins.",
-        Guess::Controller if came.is_none() => "It takes a majority of them.",
-        Guess::Controller => "The first one to ask for votes gets them, if it has all that was decided.",
-        Guess::Leader if came.is_none() => "Only a copy that is in sync may lead, and none of those runs.",
-        Guess::Leader if is_in_sync => "Of the copies that are in sync and run, the first one in the list takes over.",
-        Guess::Leader => "It was not in sync, and has been let lead all the same.",
+        _ if outcome == question.old => msg!(guess_because_unchanged),
+        Guess::Readable => msg!(guess_because_high_watermark),
+        Guess::Again if committed.is_none() => msg!(guess_because_reset),
+        Guess::Again if outcome == committed => msg!(guess_because_committed),
+        Guess::Again => msg!(guess_because_later_commit),
+        Guess::Controller if outcome.is_none() => msg!(guess_because_no_majority),
+        Guess::Controller => msg!(guess_because_votes),
+        Guess::Leader if outcome.is_none() => msg!(guess_because_no_isr),
+        Guess::Leader if was_in_sync => msg!(guess_because_isr),
+        Guess::Leader => msg!(guess_because_outside_isr),
     }
     .to_owned()
 }

@@ -1,45 +1,51 @@
-//! The words of the picture of rebalances. Serves its component; invariant: a pause is told in time, not in adjectives.
+//! The chart of a group's partition assignments over time.
 
-use super::plot::NO_VALUE;
-use crate::model::holds::pause_before;
+use super::{
+    plot::NO_VALUE,
+    units::{decimal_millis, decimal_seconds, list, millis},
+};
+use crate::{messages::msg, model::holds::pause_before};
 use ottla_view::GroupRow;
 
-/// The picture.
-pub const TITLE: &str = "Who has what";
-/// The heads of its table.
-pub const HEAD: &[&str] = &["Partition", "Member", "From", "To", "Nobody had it before, for"];
+pub const TITLE: &str = msg!(holds_title);
+pub const HEAD: &[&str] = &[
+    msg!(holds_column_partition),
+    msg!(holds_column_member),
+    msg!(holds_column_from),
+    msg!(holds_column_to),
+    msg!(holds_column_gap),
+];
 
-/// The generation, and how partitions are assigned.
+/// The group's generation and assignor.
 pub fn about(group: &GroupRow) -> String {
-    match group.generations.last() {
-        Some(one) if one.assignor.is_empty() => format!("epoch {}, assigned by the coordinator", one.number),
-        Some(one) => format!("generation {}, {}", one.number, one.assignor),
-        None => String::new(),
-    }
+    let Some(latest) = group.generations.last() else { return String::new() };
+    let (number, assignor) = (latest.number, &latest.assignor);
+    if assignor.is_empty() { msg!(holds_epoch, number) } else { msg!(holds_generation, number, assignor) }
 }
 
-/// A stretch of time, as precise as it matters.
-fn stretch(us: u64) -> String {
+fn duration(us: u64) -> String {
     match us {
-        0..10_000 => format!("{}.{} ms", us / 1000, us / 100 % 10),
-        10_000..1_000_000 => format!("{} ms", us / 1000),
-        _ => format!("{}.{} s", us / 1_000_000, us / 100_000 % 10),
+        0..10_000 => decimal_millis(us),
+        10_000..1_000_000 => millis(us / 1000),
+        _ => decimal_seconds(us / 1000),
     }
 }
 
-/// How long nobody had a partition.
+/// How long a partition was unassigned.
 pub fn pause(us: Option<u64>) -> String {
-    us.map_or_else(|| NO_VALUE.to_owned(), stretch)
+    us.map_or_else(|| NO_VALUE.to_owned(), duration)
 }
 
-/// The picture in a sentence: who has what now, and the longest pause of the last generation.
+/// Describes the chart for screen readers: the current assignment and the longest pause of the last rebalance.
 pub fn spoken(group: &GroupRow) -> String {
-    let now = group.holds.iter().filter(|hold| hold.to_us.is_none());
-    let now: Vec<String> = now.map(|h| format!("{}-{} process {}", h.topic, h.partition, h.pid)).collect();
-    let begun = group.generations.last().map_or(0, |one| one.at_us);
-    let late = (0..group.holds.len()).filter(|at| group.holds[*at].from_us >= begun);
-    let longest = late.filter_map(|at| pause_before(&group.holds, at)).max();
-    let longest =
-        longest.map_or_else(String::new, |us| format!(" Longest pause of the last rebalance: {}.", stretch(us)));
-    format!("{TITLE}: {}.{longest}", if now.is_empty() { "nobody has anything".to_owned() } else { now.join(", ") })
+    let current = group.holds.iter().filter(|hold| hold.to_us.is_none());
+    let owners =
+        list(current.map(|hold| msg!(holds_owner, topic = &hold.topic, partition = hold.partition, pid = hold.pid)));
+    let assignment = if owners.is_empty() { msg!(holds_spoken_none).to_owned() } else { msg!(holds_spoken, owners) };
+    let rebalanced_us = group.generations.last().map_or(0, |latest| latest.at_us);
+    let since = (0..group.holds.len()).filter(|at| group.holds[*at].from_us >= rebalanced_us);
+    match since.filter_map(|at| pause_before(&group.holds, at)).max() {
+        Some(us) => [assignment, msg!(holds_longest_pause, duration = duration(us))].join(" "),
+        None => assignment,
+    }
 }

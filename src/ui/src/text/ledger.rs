@@ -1,83 +1,63 @@
-//! The words of the guarantee ledger. Serves its panel and its tables; invariant: a loss that Kafka allows is named with what
-//! allows it.
+//! The delivery guarantees panel: acknowledged, lost, duplicated and reordered records.
 
-use super::node_name;
-use crate::model::time::{elapsed, grouped};
+use super::{names::logged_by, units::number};
+use crate::{messages::msg, model::time::elapsed};
 use ottla_view::{LedgerEntryKind, LedgerEntryRow, LedgerEventRow, LedgerPartitionRow};
 
-/// The panel.
-pub const LEDGER: &str = "Guarantees: what was promised, and what became of it";
-/// Nothing was written yet.
-pub const NOTHING: &str = "No producer has written anything yet.";
-/// What went wrong.
-pub const ENTRIES: &str = "What went wrong with promised records";
-/// Nothing did.
-pub const NO_ENTRIES: &str = "Nothing was lost, repeated or reordered.";
-/// The heads of the table, a partition a row.
+pub const LEDGER: &str = msg!(ledger_title);
+pub const NOTHING: &str = msg!(ledger_nothing);
+pub const ENTRIES: &str = msg!(ledger_entries);
+pub const NO_ENTRIES: &str = msg!(ledger_no_entries);
 pub const HEAD: &[&str] = &[
-    "Partition",
-    "Acknowledged, acks=1",
-    "Acknowledged, acks=all",
-    "Unconfirmed, acks=0",
-    "Durable",
-    "Readable",
-    "Lost",
-    "Duplicated",
-    "Out of order",
+    msg!(ledger_column_partition),
+    msg!(ledger_column_acks_one),
+    msg!(ledger_column_acks_all),
+    msg!(ledger_column_acks_zero),
+    msg!(ledger_column_durable),
+    msg!(ledger_column_readable),
+    msg!(ledger_column_lost),
+    msg!(ledger_column_duplicated),
+    msg!(ledger_column_out_of_order),
 ];
-/// The heads of the table of what went wrong.
-pub const ENTRY_HEAD: &[&str] = &["Records", "What", "Why", "Events"];
-/// What the columns mean.
-pub const ABOUT: &str = "Durable: on as many replicas as min.insync.replicas asks for. Readable: below the high watermark. \
-    Lost: acknowledged, and the present leader\u{2019}s log has not got it.";
+pub const ENTRY_HEAD: &[&str] =
+    &[msg!(ledger_column_records), msg!(ledger_column_problem), msg!(ledger_column_cause), msg!(ledger_column_events)];
+pub const ABOUT: &str = msg!(ledger_about);
 
-/// The cells of a partition's row, its name apart.
+/// The cells of a partition's row, after its name.
 pub fn cells(row: &LedgerPartitionRow) -> [String; 8] {
-    let kept = |number: u64| if row.has_leader { count(number) } else { "no leader".to_owned() };
+    let if_online = |count: u64| if row.has_leader { number(count) } else { msg!(ledger_no_leader).to_owned() };
     [
-        count(row.by_leader),
-        count(row.by_all),
-        count(row.unconfirmed),
-        kept(row.durable),
-        kept(row.readable),
-        count(row.lost),
-        count(row.duplicated),
-        count(row.out_of_order),
+        number(row.by_leader),
+        number(row.by_all),
+        number(row.unconfirmed),
+        if_online(row.durable),
+        if_online(row.readable),
+        number(row.lost),
+        number(row.duplicated),
+        number(row.out_of_order),
     ]
 }
 
-/// A partition's name.
 pub fn partition(row: &LedgerPartitionRow) -> String {
     format!("{}-{}", row.topic, row.partition)
 }
 
-/// What went wrong, in a word.
 pub fn kind(entry: &LedgerEntryRow) -> &'static str {
     match entry.kind {
-        LedgerEntryKind::Lost if entry.found_again => "lost, found again",
-        LedgerEntryKind::Lost => "lost",
-        LedgerEntryKind::Duplicated => "duplicated",
-        LedgerEntryKind::OutOfOrder => "out of order",
+        LedgerEntryKind::Lost if entry.found_again => msg!(ledger_recovered),
+        LedgerEntryKind::Lost => msg!(ledger_lost),
+        LedgerEntryKind::Duplicated => msg!(ledger_duplicated),
+        LedgerEntryKind::OutOfOrder => msg!(ledger_out_of_order),
     }
 }
 
-/// Which records.
+/// The partition and offsets of the affected records.
 pub fn records(entry: &LedgerEntryRow) -> String {
-    let last = entry.first_offset.saturating_add_unsigned(entry.records.saturating_sub(1));
-    let offsets = if entry.records == 1 {
-        format!("offset {last}")
-    } else {
-        format!("offsets {}\u{2013}{last}", entry.first_offset)
-    };
-    format!("{}-{}, {offsets}", entry.topic, entry.partition)
+    let (topic, partition, first, count) = (&entry.topic, entry.partition, entry.first_offset, entry.records);
+    let last = first.saturating_add_unsigned(count.saturating_sub(1));
+    msg!(ledger_offsets, count, topic, partition, first, last)
 }
 
-/// An event of a record.
 pub fn event(event: &LedgerEventRow) -> String {
-    let place = event.node.map_or_else(String::new, |node| format!("{}: ", node_name(node)));
-    format!("{}  {place}{}", elapsed(event.at_us), event.text)
-}
-
-fn count(number: u64) -> String {
-    grouped(i64::try_from(number).unwrap_or(i64::MAX))
+    format!("{}  {}", elapsed(event.at_us), logged_by(event.node, &event.text))
 }

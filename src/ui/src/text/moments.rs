@@ -1,92 +1,73 @@
-//! Moments in words, with their marks. Serves the line of time; invariant: made of what was done and of facts, and what a mark shows its words say, too.
+//! The timeline: its labels, the names of runs, and the marks for user input and events.
 
-use super::{events::in_words, faults, node_name};
-use crate::model::{
-    density::is_internal,
-    moments::{Kind, Mark, Row, add},
+use super::{events::in_words, faults, host_name, node_name, twin::OTHER_SEED, units::capitalized};
+use crate::{
+    messages::msg,
+    model::{
+        density::is_internal,
+        moments::{Kind, Mark, Row, add},
+    },
 };
 use ottla_view::{Change, EventLine, Fault, FaultKind, Happened, LabInput, Moment, OtherRun, QuorumRole, Told, Unlike};
 
-/// The line of time.
-pub const MOMENT: &str = "Moment";
-/// Before the first event.
-pub const BEGINS: &str = "The run begins";
-/// The newest moment, spoken.
-pub const NOW: &str = "Now";
-/// Takes the last thing back.
-pub const UNDO: &str = "Undo";
-/// The key that does.
-pub const UNDO_KEY: &str = "Takes back what was done last (Ctrl-Z at an idle prompt)";
-/// To the event before.
-pub const PREVIOUS: &str = "Previous event";
-/// To the next one.
-pub const NEXT: &str = "Next event";
-/// While the engine plays the run up to a moment of long ago.
-pub const GOING: &str = "Playing the run up to that moment\u{2026}";
-/// The bar over the past.
-pub const PAST: &str = "The past";
-/// Something was taken back.
-pub const UNDONE: &str = "Taken back";
-/// Before what comes next.
-pub const COMES: &str = "Next: ";
-/// What comes of doing something there.
-pub const SECOND_RUN: &str = "Do something else, and a second run begins here.";
-/// The same in a terminal.
-pub const TYPED_HERE: &str = "what you do here begins a second run";
-/// Lets the recorded run pass.
-pub const WATCH: &str = "Watch";
-/// Lets it stand.
-pub const STOP: &str = "Stop";
-/// To the newest moment.
-pub const BACK: &str = "Back to now";
+/// The accessible name of the slider.
+pub const MOMENT: &str = msg!(timeline_moment);
+pub const BEGINS: &str = msg!(timeline_begins);
+pub const NOW: &str = msg!(timeline_now);
+pub const UNDO: &str = msg!(timeline_undo);
+pub const UNDO_KEY: &str = msg!(timeline_undo_key);
+pub const PREVIOUS: &str = msg!(timeline_previous);
+pub const NEXT: &str = msg!(timeline_next);
+pub const GOING: &str = msg!(timeline_replaying);
+/// The name of the bar that is shown after rewinding.
+pub const PAST: &str = msg!(timeline_history);
+pub const UNDONE: &str = msg!(timeline_undone);
+/// Precedes the next event.
+pub const COMES: &str = msg!(timeline_upcoming);
+pub const SECOND_RUN: &str = msg!(timeline_second_run);
+/// A terminal's placeholder after rewinding.
+pub const TYPED_HERE: &str = msg!(timeline_typed_here);
+pub const WATCH: &str = msg!(timeline_watch);
+pub const STOP: &str = msg!(timeline_stop);
+pub const BACK: &str = msg!(timeline_back);
 
-/// Opens the timeline.
-pub const OPEN: &str = "Open \u{25b4}";
-/// Closes it.
-pub const CLOSE: &str = "Close \u{25be}";
-/// What opens and closes.
-pub const OPEN_KEY: &str = "All rows and runs (H)";
-/// How to go along the line.
-pub const HOW: &str = "Drag, or go with \u{2190} and \u{2192} from event to event. Home begins, End is now.";
-/// The open timeline.
-pub const RUNS: &str = "Rows and runs";
-/// The row of what was broken and mended.
-pub const FAULTS: &str = "Faults";
-/// The row of what the cluster did.
-pub const CLUSTER: &str = "Cluster";
-/// The run that goes on.
-pub const THIS_RUN: &str = "This run";
-/// Goes on with another run.
-pub const GO_ON: &str = "Open";
-/// Forgets another run.
-pub const DROP: &str = "Forget this run";
+pub const OPEN: &str = msg!(timeline_open);
+pub const CLOSE: &str = msg!(timeline_close);
+pub const OPEN_KEY: &str = msg!(timeline_open_key);
+pub const HOW: &str = msg!(timeline_how);
+/// The name of the expanded timeline.
+pub const RUNS: &str = msg!(timeline_runs);
+pub const FAULTS: &str = msg!(timeline_faults);
+pub const CLUSTER: &str = msg!(timeline_cluster);
+pub const THIS_RUN: &str = msg!(timeline_this_run);
+/// Switches to another run.
+pub const GO_ON: &str = msg!(timeline_switch_run);
+pub const DROP: &str = msg!(timeline_drop);
 
-/// How many runs there are.
 pub fn runs(count: usize) -> String {
-    format!("{count} runs \u{25b4}")
+    msg!(timeline_run_count, count)
 }
 
-/// A run's name: what is different about it.
+/// Names another run by how it differs from this one.
 pub fn run(run: &OtherRun, marks: &[Mark]) -> String {
     match (&run.unlike, run.did.as_ref().map(|input| did(input).1)) {
         (Unlike::Setting(setting), _) => setting.clone(),
-        (Unlike::Default(key), _) => format!("{key} as it was"),
-        (Unlike::Chance, _) => "another chance".to_owned(),
-        (_, None) => "as this one, so far".to_owned(),
-        (Unlike::Without, Some(name)) => format!("without {name}"),
-        (Unlike::Moved(by_ms), Some(name)) => {
-            let way = if *by_ms < 0 { "earlier" } else { "later" };
-            match (by_ms.unsigned_abs() + 500) / 1000 {
-                0 => format!("{name}, a moment {way}"),
-                seconds => format!("{name}, {seconds} s {way}"),
-            }
-        }
-        (Unlike::Did, Some(name)) => own_deed(name, run, marks),
+        (Unlike::Default(key), _) => msg!(timeline_run_default, key),
+        (Unlike::Chance, _) => OTHER_SEED.to_owned(),
+        (_, None) => msg!(timeline_run_identical).to_owned(),
+        (Unlike::Without, Some(action)) => msg!(timeline_run_without, action),
+        (Unlike::Moved(by_ms), Some(action)) => match ((by_ms.unsigned_abs() + 500) / 1000, *by_ms < 0) {
+            (0, true) => msg!(timeline_run_slightly_earlier, action),
+            (0, false) => msg!(timeline_run_slightly_later, action),
+            (seconds, true) => msg!(timeline_run_earlier, action, seconds),
+            (seconds, false) => msg!(timeline_run_later, action, seconds),
+        },
+        (Unlike::Did, Some(action)) => changed_setting(action, run, marks),
     }
 }
 
-/// Of a command that differs in a setting alone the name is that setting.
-fn own_deed(name: String, run: &OtherRun, marks: &[Mark]) -> String {
+/// Shortens a command to the setting in which it differs from this run's command, if there is one.
+fn changed_setting(name: String, run: &OtherRun, marks: &[Mark]) -> String {
     let here = marks.iter().filter(|mark| mark.at_us >= run.from_us).find_map(|mark| mark.deed.as_deref());
     let here = here.filter(|here| here.split(' ').next() == name.split(' ').next()).unwrap_or_default();
     if here.is_empty() {
@@ -96,7 +77,7 @@ fn own_deed(name: String, run: &OtherRun, marks: &[Mark]) -> String {
     let known: Vec<&str> = here.split(' ').collect();
     let words: Vec<&str> = name.split(' ').collect();
     let new = (0..words.len()).find(|at| !known.contains(&words[*at]));
-    // Of an option that was added, its value says more.
+    // For an added option, the value is more informative than the name.
     let new =
         new.map(|at| at + usize::from(is_option(words[at]) && words.get(at + 1).is_some_and(|next| !is_option(next))));
     match new.map(|at| {
@@ -110,28 +91,27 @@ fn own_deed(name: String, run: &OtherRun, marks: &[Mark]) -> String {
     }
 }
 
-/// Opens a run, spoken.
+/// The accessible name of a run's Open button.
 pub fn open(name: &str) -> String {
-    format!("Open the run: {name}")
+    msg!(timeline_open_run, name)
 }
 
-/// Forgets a run, spoken.
+/// The accessible name of a run's Delete button.
 pub fn drop(name: &str) -> String {
-    format!("Forget the run: {name}")
+    msg!(timeline_delete_run, name)
 }
 
-/// How many confirmed records are lost.
+/// How many acknowledged records were lost.
 pub fn lost(records: u64) -> String {
-    if records == 0 { "none lost".to_owned() } else { format!("{records} lost") }
+    msg!(timeline_lost_count, records)
 }
 
-/// Words as a sentence.
-pub fn sentence(words: &str) -> String {
-    let mut letters = words.chars();
-    letters.next().map_or_else(String::new, |first| format!("{}{}.", first.to_ascii_uppercase(), letters.as_str()))
+/// A mark's text as a sentence.
+pub fn sentence(text: &str) -> String {
+    msg!(timeline_sentence, text = capitalized(text))
 }
 
-/// The marks of a run, oldest first, without those that `is_told` keeps back.
+/// The marks of a run, oldest first, for the moments that `is_told` accepts.
 pub fn marks(moments: &[Moment], is_told: &dyn Fn(&Moment) -> bool) -> Vec<Mark> {
     let mut marks = Vec::new();
     for (at, moment) in moments.iter().enumerate().filter(|(_, moment)| is_told(moment)) {
@@ -142,11 +122,11 @@ pub fn marks(moments: &[Moment], is_told: &dyn Fn(&Moment) -> bool) -> Vec<Mark>
     marks
 }
 
-/// Many things of a kind at once.
+/// The text for several simultaneous marks of one kind.
 fn several(kind: Kind) -> Option<&'static str> {
     match kind {
-        Kind::Cut => Some("links are cut"),
-        Kind::Joined => Some("links are mended"),
+        Kind::Cut => Some(msg!(timeline_links_cut)),
+        Kind::Joined => Some(msg!(timeline_links_healed)),
         _ => None,
     }
 }
@@ -162,7 +142,7 @@ fn mark(moment: &Moment, before: &[Moment], after: &[Moment]) -> Option<Mark> {
         Told::Happened(event) => {
             let is_fault = matches!(event.what, Happened::Fault(_));
             let words = if is_fault {
-                // What is said of a link depends on what else was done to it.
+                // A link's text depends on whether its other direction changed at the same time.
                 let same = |moment: &&Moment| moment.at_us == event.at_us;
                 let then = before.iter().rev().take_while(same).chain(after.iter().take_while(same));
                 let then: Vec<EventLine> = then.filter_map(line).cloned().collect();
@@ -175,34 +155,31 @@ fn mark(moment: &Moment, before: &[Moment], after: &[Moment]) -> Option<Mark> {
         }
         Told::Complained { terminal, text } => (Kind::Error, "!".to_owned(), complaint(text), Row::Terminal(*terminal)),
         Told::Lost { topic, records, .. } => {
-            let words = match records {
-                1 => format!("a confirmed record is lost from {topic}"),
-                more => format!("{more} confirmed records are lost from {topic}"),
-            };
+            let words = msg!(timeline_records_lost, count = *records, topic);
             (Kind::Lost, String::new(), words, Row::Cluster)
         }
     };
     Some(Mark { at_us: moment.at_us, kind, on, words, row, deed: None })
 }
 
-/// The first sentence of a line that a program has logged, without the time, who says it, and what stands in brackets.
+/// The first sentence of a log line, without its timestamp, level, client id and parentheses.
 fn complaint(line: &str) -> String {
     let said = ["] WARN ", "] ERROR "].iter().find_map(|level| line.split_once(level)).map_or(line, |(_, said)| said);
     let said = said.split_once("] ").filter(|_| said.starts_with('[')).map_or(said, |(_, said)| said);
     let mut out = String::new();
     for part in said.split(" (") {
-        // What stands behind the bracket goes on.
+        // Keep the text after the closing parenthesis.
         out.push_str(if out.is_empty() { part } else { part.split_once(')').map_or("", |(_, rest)| rest) });
     }
     out.split(". ").next().unwrap_or_default().trim_end_matches('.').to_owned()
 }
 
-/// The line of a moment, if it is one of the event log.
+/// The moment's entry in the event log, if it has one.
 fn line(moment: &Moment) -> Option<&EventLine> {
     if let Told::Happened(event) = &moment.what { Some(event) } else { None }
 }
 
-/// What a person did, in words, and its row.
+/// The row and the text for a user's input.
 pub fn did(input: &LabInput) -> (Row, String) {
     let key = |terminal: &u32, key: &str| (Row::Terminal(*terminal), key.to_owned());
     let fault = |words: String| (Row::Faults, words);
@@ -213,16 +190,20 @@ pub fn did(input: &LabInput) -> (Row, String) {
         LabInput::Interrupt { terminal } => key(terminal, "Ctrl-C"),
         LabInput::Suspend { terminal } => key(terminal, "Ctrl-Z"),
         LabInput::EndOfInput { terminal } => key(terminal, "Ctrl-D"),
-        LabInput::Node { node, action } => fault(format!("{}: {}", node_name(*node), faults::action(*action))),
-        LabInput::Link { from, to, .. } => fault(faults::link_label(faults::LINKS, *from, *to)),
+        LabInput::Node { node, action } => {
+            fault(msg!(timeline_node_action, node = node_name(*node), action = faults::action(*action)))
+        }
+        LabInput::Link { from, to, .. } => {
+            fault(msg!(timeline_link_action, from = host_name(*from), to = host_name(*to)))
+        }
         LabInput::HealAll => fault(faults::HEAL_ALL.to_owned()),
         LabInput::KillClient { pid } => fault(format!("kill {pid}")),
-        LabInput::Edited { .. } => (Row::Terminal(0), "a file is edited".to_owned()),
+        LabInput::Edited { .. } => (Row::Terminal(0), msg!(timeline_file_edited).to_owned()),
         _ => (Row::Cluster, String::new()),
     }
 }
 
-/// A command without what every command has.
+/// Abbreviates a command by dropping `--bootstrap-server` and the `kafka-` and `.sh` around a tool's name.
 fn brief(line: &str) -> String {
     let mut out = String::new();
     let mut words = line.split(' ');
@@ -239,7 +220,7 @@ fn brief(line: &str) -> String {
     out
 }
 
-/// What kind of mark an event has, and what stands on it.
+/// The kind of an event's mark, and its label.
 fn kind(event: &EventLine) -> (Kind, String) {
     let (kind, id) = match &event.what {
         Happened::Fault(fault) => return fault_kind(fault),
@@ -276,7 +257,7 @@ fn fault_kind(fault: &Fault) -> (Kind, String) {
     (kind, if is_of_node { fault.node.to_string() } else { String::new() })
 }
 
-/// The change that the words begin with: who leads, then who is in sync, then everything else.
+/// The mark for the most important change, ranked as in the event's text: leaders, then ISRs, then the rest.
 fn decided(changes: &[Change]) -> (Kind, Option<i32>) {
     let (mut found, mut rank) = ((Kind::Other, None), 0);
     for change in changes {
@@ -318,13 +299,13 @@ mod tests {
         Moment { at_us, what: Told::Did { input, reads } }
     }
 
-    /// Kind, sign and words of all marks.
+    /// The kind, label and text of each mark.
     fn told(moments: &[Moment]) -> Vec<(Kind, String, String)> {
         marks(moments, &|_| true).into_iter().map(|mark| (mark.kind, mark.on, mark.words)).collect()
     }
 
     #[test]
-    fn a_run_in_marks() {
+    fn marks_describe_input_and_events() {
         let fault = |node, what| Happened::Fault(Fault { node, pid: None, what });
         let led = Change::Partition(PartitionChange {
             topic: "tips".into(),
@@ -353,10 +334,10 @@ mod tests {
         let expected = [
             (Kind::Typed, "$", "console-producer --topic tips"),
             (Kind::Typed, ">", "one euro"),
-            (Kind::Cut, "", "brokers 1 and 2 are cut off from each other"),
-            (Kind::Down, "1", "broker 1 is killed"),
-            (Kind::Leads, "2", "broker 2 leads tips now"),
-            (Kind::Lost, "", "a confirmed record is lost from tips"),
+            (Kind::Cut, "", "The link between broker 1 and broker 2 was cut"),
+            (Kind::Down, "1", "Broker 1 was killed"),
+            (Kind::Leads, "2", "Broker 2 was elected leader for tips"),
+            (Kind::Lost, "", "1 acknowledged record was lost from tips"),
         ];
         assert_eq!(told(&moments), expected.map(|(kind, on, words)| (kind, on.to_owned(), words.to_owned())));
         let deeds: Vec<_> = marks(&moments, &|_| true).into_iter().filter_map(|mark| mark.deed).collect();
@@ -366,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn a_complaint_is_its_first_sentence() {
+    fn a_log_line_is_shortened_to_its_first_sentence() {
         let table = [
             (
                 "[2026-01-01 00:00:16,021] WARN [Producer clientId=p] Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)",
@@ -381,7 +362,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_is_told_once() {
+    fn repeated_events_get_one_mark() {
         let cut = |from, to| Happened::Fault(Fault { node: from, pid: None, what: FaultKind::LinkCut { to } });
         let deleted = |partition| Happened::SegmentsDeleted {
             topic: "clicks".into(),
@@ -400,9 +381,9 @@ mod tests {
         let told: Vec<(u64, String)> =
             marks(&moments, &|_| true).into_iter().map(|mark| (mark.at_us, mark.words)).collect();
         let expected = [
-            (1, "brokers 1 and 2 are cut off from each other"),
-            (1_000_000, "broker 3 can\u{2019}t reach the laptop"),
-            (2_000_000, "old records of clicks are deleted"),
+            (1, "The link between broker 1 and broker 2 was cut"),
+            (1_000_000, "The link from broker 3 to the laptop was cut"),
+            (2_000_000, "Old segments of clicks were deleted"),
         ];
         assert!(told.iter().map(|(at, words)| (*at, words.as_str())).eq(expected), "{told:?}");
     }

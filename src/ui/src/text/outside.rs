@@ -1,72 +1,69 @@
-//! The words of what stands outside Kafka. Serves its cards and tables; invariant: an effect that came twice is named in words.
+//! The external systems that example applications write to: an order ledger and a search index.
 
-use crate::model::time::grouped;
+use super::units::number;
+use crate::messages::msg;
 use ottla_view::{BookCard, BookRow, DocumentRow, IndexRow};
 
-/// The part of the picture.
-pub const OUTSIDE: &str = "Outside Kafka";
-/// The card.
-pub const BOOK: &str = "Ledger";
-/// The table's caption.
-pub const CAPTION: &str = "Ledger outside Kafka: what applications booked";
-/// The heads of its columns.
-pub const HEAD: &[&str] = &["Entry", "Order", "Customer", "Amount", "Record", "Note"];
-/// No entries.
-pub const EMPTY: &str = "Nothing is booked yet.";
+pub const OUTSIDE: &str = msg!(outside_title);
+pub const BOOK: &str = msg!(outside_ledger);
+pub const CAPTION: &str = msg!(outside_caption);
+pub const HEAD: &[&str] = &[
+    msg!(outside_column_entry),
+    msg!(outside_column_order),
+    msg!(outside_column_customer),
+    msg!(outside_column_amount),
+    msg!(outside_column_record),
+    msg!(outside_column_note),
+];
+pub const EMPTY: &str = msg!(outside_empty);
+pub const SEARCH: &str = msg!(outside_search);
+pub const SEARCH_CAPTION: &str = msg!(outside_search_caption);
+pub const SEARCH_HEAD: &[&str] =
+    &[msg!(outside_column_document), msg!(outside_column_index), msg!(outside_column_text), msg!(outside_column_note)];
+pub const NO_DOCUMENTS: &str = msg!(outside_no_documents);
 
-/// The search index.
-pub const SEARCH: &str = "Search index";
-/// The table's caption.
-pub const SEARCH_CAPTION: &str = "Search index outside Kafka: the documents written last";
-/// The heads of its columns.
-pub const SEARCH_HEAD: &[&str] = &["Document", "Index", "Text", "Note"];
-/// No documents.
-pub const NO_DOCUMENTS: &str = "No documents yet.";
-
-/// What an index holds.
 pub fn index(index: &IndexRow) -> String {
-    let documents = if index.documents == 1 { "document" } else { "documents" };
-    format!("{}: {} {documents}", index.name, grouped(i64::try_from(index.documents).unwrap_or(i64::MAX)))
+    msg!(outside_index, count = index.documents, name = &index.name, documents = number(index.documents))
 }
 
-/// Documents that are there under another id too.
+/// Documents that were also indexed under another id.
 pub fn documents_repeated(index: &IndexRow) -> String {
-    format!("{} there twice", index.repeated)
+    msg!(outside_duplicate_documents, count = index.repeated)
 }
 
-/// What is worth saying of a document; empty if nothing is.
+/// Empty unless the document was duplicated or overwritten.
 pub fn document_note(row: &DocumentRow) -> String {
     match (row.times, row.version) {
-        (2.., _) => format!("there {} times", row.times),
-        (_, 2..) => format!("replaced, version {}", row.version),
+        (times @ 2.., _) => msg!(outside_document_duplicated, times),
+        (_, version @ 2..) => msg!(outside_document_overwritten, version),
         _ => String::new(),
     }
 }
 
-/// What it holds.
 pub fn sum(book: &BookCard) -> String {
-    let number = |number: u64| grouped(i64::try_from(number).unwrap_or(i64::MAX));
-    let entries = if book.entry_count == 1 { "entry" } else { "entries" };
-    let orders = if book.orders == 1 { "order" } else { "orders" };
-    format!("{} {entries} for {} {orders}", number(book.entry_count), number(book.orders))
+    let (count, entries, orders) = (book.entry_count, number(book.entry_count), number(book.orders));
+    if book.orders == 1 {
+        msg!(outside_entries_single_order, count, entries)
+    } else {
+        msg!(outside_entries, count, orders, entries)
+    }
 }
 
-/// Orders that are booked too often.
 pub fn repeated(book: &BookCard) -> String {
-    format!("{} booked more than once", book.repeated)
+    msg!(outside_duplicate_orders, count = book.repeated)
 }
 
-/// Bookings without effect.
+/// Duplicate bookings that the ledger discarded.
 pub fn ignored(book: &BookCard) -> String {
-    format!("{} repeated, ignored", book.ignored)
+    msg!(outside_ignored, count = book.ignored)
 }
 
-/// What is wrong with an entry; empty if nothing is.
+/// Empty unless the entry is a duplicate.
 pub fn note(row: &BookRow) -> String {
     match row.time {
         0 | 1 => String::new(),
-        2 => "booked again".to_owned(),
-        time => format!("booked again, {time} times now"),
+        2 => msg!(outside_duplicate).to_owned(),
+        times => msg!(outside_repeated_duplicate, times),
     }
 }
 

@@ -1,35 +1,28 @@
-//! Words about time that stands, and about beginning again. Serves run controls, terminals and lessons.
+//! Why the simulation is paused, and restarting a lesson.
 
 use super::node_name;
-use crate::protocol::OtherLeader;
+use crate::{messages::msg, protocol::OtherLeader};
 use ottla_view::messages::WaitsFor;
 
-/// The key that lets time run or pauses it, also while something is being typed.
+/// The shortcut for Play and Pause that also works while typing.
 pub const KEY: &str = "Alt-P";
-/// Time waits for the learner, where there is little room.
-pub const WAITS: &str = "waits for you";
-/// Time waits for an answer, where there is little room.
-pub const WAITS_FOR_ANSWER: &str = "waits for your answer";
-/// Time runs slowly for a moment.
-pub const WATCHES: &str = "slow, to watch";
-/// Begins the lesson anew.
-pub const AGAIN: &str = "Start again";
-/// What that costs.
-pub const AGAIN_ABOUT: &str = "A fresh lab takes the place of this one. Its topics, records and terminals are thrown away. How far you are \
-     in the course is kept, and so are your answers.";
-/// Not after all.
-pub const STAY: &str = "Keep this lab";
+pub const WAITS: &str = msg!(pause_waits);
+pub const WAITS_FOR_ANSWER: &str = msg!(pause_waits_for_answer);
+pub const WATCHES: &str = msg!(pause_slow_motion);
+pub const AGAIN: &str = msg!(pause_restart);
+pub const AGAIN_ABOUT: &str = msg!(pause_restart_about);
+pub const STAY: &str = msg!(pause_cancel);
 
-/// Where no time passes, and why; `None`: it was paused.
+/// Why the simulation is paused. `None` means that the user paused it.
 pub fn sentence(waits: Option<WaitsFor>) -> &'static str {
     match waits {
-        None => "Time is paused: nothing answers until it runs.",
-        Some(WaitsFor::Answer(_)) => "Time waits for your answer to the lesson's question.",
-        Some(WaitsFor::Step) => "Time waits while you read, until your next step.",
+        None => msg!(pause_by_user),
+        Some(WaitsFor::Answer(_)) => msg!(pause_until_answer),
+        Some(WaitsFor::Step) => msg!(pause_until_step),
     }
 }
 
-/// The same in a word or two.
+/// The short form of [`sentence`], shown on the timeline.
 pub fn state(waits: WaitsFor) -> &'static str {
     match waits {
         WaitsFor::Answer(_) => WAITS_FOR_ANSWER,
@@ -37,12 +30,15 @@ pub fn state(waits: WaitsFor) -> &'static str {
     }
 }
 
-/// Stands between what a terminal showed before a reload and what follows.
-pub fn past(others: &[OtherLeader]) -> String {
-    let mut note = "\u{2014} The cluster was started again. What ran here has ended. \u{2014}\n".to_owned();
-    for OtherLeader { partition, before, now } in others {
-        let now = now.map_or_else(|| "nobody".to_owned(), node_name);
-        note.push_str(&format!("\u{2014} {partition} is led by {now}; it was {}. \u{2014}\n", node_name(*before)));
-    }
-    note
+/// Separates a terminal's restored output from new output after a reload, and lists the leaders that changed.
+pub fn past(changes: &[OtherLeader]) -> String {
+    let changes = changes.iter().map(|OtherLeader { partition, before, now }| {
+        let before = node_name(*before);
+        match now.map(node_name) {
+            Some(leader) => msg!(pause_leader_changed, partition, before, leader),
+            None => msg!(pause_leader_lost, partition, before),
+        }
+    });
+    let restarted = msg!(pause_restarted).to_owned();
+    std::iter::once(restarted).chain(changes).map(|line| format!("\u{2014} {line} \u{2014}\n")).collect()
 }

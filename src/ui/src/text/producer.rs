@@ -1,71 +1,69 @@
-//! The words of a producer's card. Serves its component; invariant: settings are named as Kafka names them.
+//! A producer's card and charts in the detailed cluster view.
 
-use crate::model::time::grouped;
+pub use super::units::number;
+
+use super::units::list;
+use crate::messages::msg;
 use ottla_view::{ProducerRow, WritingRow};
 
-/// The head of the table of batches.
-pub const HEAD: &[&str] = &["Partition", "Batches", "Records waiting", "On the way"];
-/// Producers over time.
-pub const OVER_TIME: &str = "Producers over time";
-/// How often producers send.
-pub const REQUESTS: (&str, &str) = ("Requests", "with records, a second");
-/// How much they send.
-pub const BYTES: (&str, &str) = ("Bytes", "of records, a second");
-/// How long records take.
-pub const LATENCY: (&str, &str) = ("Latency", "ms from send to answer, on average");
+pub const HEAD: &[&str] = &[
+    msg!(producer_column_partition),
+    msg!(producer_column_batches),
+    msg!(producer_column_buffered_records),
+    msg!(producer_column_in_flight),
+];
+pub const OVER_TIME: &str = msg!(producer_over_time);
+/// The title and unit of each chart.
+pub const REQUESTS: (&str, &str) = (msg!(producer_request_rate), msg!(producer_request_rate_unit));
+pub const BYTES: (&str, &str) = (msg!(producer_throughput), msg!(producer_throughput_unit));
+pub const LATENCY: (&str, &str) = (msg!(producer_latency), msg!(producer_latency_unit));
 
-/// How it is set and who it is, in pieces.
+/// Labels for the producer's configuration and its producer id.
 pub fn about(row: &ProducerRow) -> Vec<String> {
     let acks = if row.acks == -1 { "all".to_owned() } else { row.acks.to_string() };
-    let mut pieces = vec![format!("acks={acks}"), format!("linger.ms={}", row.linger_ms)];
-    pieces.push(match row.producer {
-        Some((id, epoch)) => format!("producer id {id}, epoch {epoch}"),
-        None if row.is_idempotent => "no producer id yet".to_owned(),
-        None => "not idempotent".to_owned(),
-    });
-    pieces
+    let identity = match row.producer {
+        Some((id, epoch)) => msg!(producer_id, id, epoch),
+        None if row.is_idempotent => msg!(producer_no_id).to_owned(),
+        None => msg!(producer_not_idempotent).to_owned(),
+    };
+    vec![format!("acks={acks}"), format!("linger.ms={}", row.linger_ms), identity]
 }
 
-/// Its transaction: the id and the state.
+/// The `transactional.id` and the transaction state, by Kafka's name for it.
 pub fn transaction(id: &str, state: &str) -> String {
     format!("{id}: {}", state.to_ascii_lowercase().replace('_', " "))
 }
 
-/// How much of its memory is used.
 pub fn memory(row: &ProducerRow) -> String {
-    format!("{} of {} bytes of buffer.memory used", number(used(row)), number(row.buffer_bytes))
+    msg!(producer_memory, used = number(used(row)), total = number(row.buffer_bytes))
 }
 
-/// Bytes of its memory that are used.
+/// The bytes of `buffer.memory` in use.
 pub fn used(row: &ProducerRow) -> u64 {
     row.buffer_bytes.saturating_sub(row.free_bytes)
 }
 
-/// Sends that wait to get in.
+/// Sends that are waiting for metadata or buffer memory.
 pub fn blocked(count: u64) -> String {
-    format!("{} waiting to get in", number(count))
+    msg!(producer_blocked, count, calls = number(count))
 }
 
-/// Batches of a partition, in words.
+/// How full each of a partition's batches is.
 pub fn batches(row: &WritingRow) -> String {
-    let filled: Vec<String> = row.filled_percent.iter().map(|percent| format!("{percent}%")).collect();
-    match filled.len() {
-        0 => "none".to_owned(),
-        _ => format!("filled to {}", filled.join(", ")),
+    if row.filled_percent.is_empty() {
+        return msg!(producer_no_batches).to_owned();
     }
+    let levels = list(row.filled_percent.iter().map(|percent| msg!(producer_percent, percent)));
+    msg!(producer_batches, levels)
 }
 
-/// A partition's records that wait, and whether they were sent before.
+/// A partition's buffered records, and the failed attempts to send its first batch.
 pub fn waiting(row: &WritingRow) -> String {
+    let records = number(row.waiting);
     match row.attempts {
-        0 => number(row.waiting),
-        attempts => format!("{}, sent {attempts}× before", number(row.waiting)),
+        0 => records,
+        attempts => msg!(producer_retrying, attempts, records),
     }
-}
-
-/// A count with its groups of digits.
-pub fn number(count: u64) -> String {
-    grouped(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
 #[cfg(test)]
@@ -73,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn settings_and_batches_in_words() {
+    fn describes_configuration_and_batches() {
         let mut row = ProducerRow { acks: -1, linger_ms: 5, is_idempotent: true, ..ProducerRow::default() };
         assert_eq!(about(&row), ["acks=all", "linger.ms=5", "no producer id yet"]);
         (row.acks, row.is_idempotent) = (1, false);
@@ -81,6 +79,6 @@ mod tests {
         let mut queue = WritingRow { filled_percent: vec![100, 7], waiting: 1200, ..WritingRow::default() };
         assert_eq!(batches(&queue), "filled to 100%, 7%");
         queue.attempts = 2;
-        assert!(waiting(&queue).ends_with("sent 2× before"));
+        assert_eq!(waiting(&queue), "1,200 (2 failed attempts)");
     }
 }

@@ -1,21 +1,26 @@
-//! Why brokers refuse what a program writes. Serves the stage and the line of time; invariant: plain words for what people meet, Kafka's name for the rest.
+//! Kafka error codes with a short explanation, for the diagram and the timeline.
 
-/// The reason. `twin`: the program's `transactional.id`, if another program has the same one.
-pub fn why(error: &str, twin: Option<&str>) -> String {
-    let words = match (error, twin) {
-        ("INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED", Some(id)) => return format!("another program is {id} now"),
-        ("INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED", None) => "its time is over, or another one has its name",
-        ("NOT_ENOUGH_REPLICAS" | "NOT_ENOUGH_REPLICAS_AFTER_APPEND", _) => "too few copies are in sync",
-        ("MESSAGE_TOO_LARGE" | "RECORD_LIST_TOO_LARGE", _) => "a record is too large",
-        ("INVALID_RECORD", _) => "the topic does not take such records",
-        ("INVALID_TIMESTAMP", _) => "the time of a record is too far off",
-        ("KAFKA_STORAGE_ERROR", _) => "the disk has failed",
-        ("ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "FENCED_MEMBER_EPOCH", _) => {
-            "its partitions belong to others now"
+use crate::messages::msg;
+
+/// The error's name and, for common errors, its cause. `shared_id` is the client's `transactional.id`, if another
+/// client uses the same one.
+pub fn why(error: &str, shared_id: Option<&str>) -> String {
+    match error {
+        "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED" => match shared_id {
+            Some(id) => msg!(refusal_fenced_by_newer, error, id),
+            None => msg!(refusal_fenced, error),
+        },
+        "NOT_ENOUGH_REPLICAS" | "NOT_ENOUGH_REPLICAS_AFTER_APPEND" => msg!(refusal_min_isr, error),
+        "MESSAGE_TOO_LARGE" => msg!(refusal_batch_too_large, error),
+        "RECORD_LIST_TOO_LARGE" => msg!(refusal_segment_too_small, error),
+        "INVALID_RECORD" => msg!(refusal_invalid_record, error),
+        "INVALID_TIMESTAMP" => msg!(refusal_invalid_timestamp, error),
+        "KAFKA_STORAGE_ERROR" => msg!(refusal_storage, error),
+        "ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "FENCED_MEMBER_EPOCH" => {
+            msg!(refusal_reassigned, error)
         }
-        (other, _) => return other.to_ascii_lowercase().replace('_', " "),
-    };
-    words.to_owned()
+        _ => error.to_owned(),
+    }
 }
 
 #[cfg(test)]
@@ -23,10 +28,16 @@ mod tests {
     use super::why;
 
     #[test]
-    fn reasons() {
-        assert_eq!(why("INVALID_PRODUCER_EPOCH", Some("shop")), "another program is shop now");
-        assert_eq!(why("PRODUCER_FENCED", None), "its time is over, or another one has its name");
-        assert_eq!(why("NOT_ENOUGH_REPLICAS", None), "too few copies are in sync");
-        assert_eq!(why("POLICY_VIOLATION", None), "policy violation");
+    fn names_the_error_and_its_cause() {
+        assert_eq!(
+            why("INVALID_PRODUCER_EPOCH", Some("shop")),
+            "INVALID_PRODUCER_EPOCH (fenced by a newer producer with transactional.id=shop)"
+        );
+        assert_eq!(
+            why("PRODUCER_FENCED", None),
+            "PRODUCER_FENCED (the transaction timed out, or a newer producer has the same transactional.id)"
+        );
+        assert_eq!(why("NOT_ENOUGH_REPLICAS", None), "NOT_ENOUGH_REPLICAS (the ISR is below min.insync.replicas)");
+        assert_eq!(why("POLICY_VIOLATION", None), "POLICY_VIOLATION");
     }
 }

@@ -1,20 +1,25 @@
-//! Words for share groups' records. Serves the groups' cards and tables; invariant: Kafka's words for Kafka's states.
+//! The state of records in share groups.
 
-use crate::model::time::grouped;
+use crate::{messages::msg, model::time::grouped};
 use ottla_view::{SharedPartition, SharedRun, SharedState};
 
-/// Caption of the table.
-pub const CAPTION: &str = "Records of share groups";
-/// Its heads.
-pub const HEAD: &[&str] = &["Group", "Partition", "Starts at", "Offsets", "State", "Deliveries", "Member"];
+pub const CAPTION: &str = msg!(share_group_caption);
+pub const HEAD: &[&str] = &[
+    msg!(share_group_column_group),
+    msg!(share_group_column_partition),
+    msg!(share_group_column_start_offset),
+    msg!(share_group_column_offsets),
+    msg!(share_group_column_state),
+    msg!(share_group_column_delivery_count),
+    msg!(share_group_column_member),
+];
 
-/// Where the group is in a partition.
-pub fn about(partition: &SharedPartition) -> String {
-    let (start, next) = (grouped(partition.start_offset), grouped(partition.next_offset));
-    format!("{}-{} starts at {start}, new from {next}", partition.topic, partition.partition)
+/// The range of offsets that the group has in flight.
+pub fn about(shared: &SharedPartition) -> String {
+    let (start, next) = (grouped(shared.start_offset), grouped(shared.next_offset));
+    msg!(share_group_window, topic = &shared.topic, partition = shared.partition, start, next)
 }
 
-/// A sign for a state.
 pub fn sign(state: SharedState) -> &'static str {
     match state {
         SharedState::Available => "\u{25cb}",
@@ -24,35 +29,36 @@ pub fn sign(state: SharedState) -> &'static str {
     }
 }
 
-/// Kafka's word for a state.
 pub fn state(state: SharedState) -> &'static str {
     match state {
-        SharedState::Available => "available",
-        SharedState::Acquired => "acquired",
-        SharedState::Acknowledged => "acknowledged",
-        SharedState::Archived => "archived",
+        SharedState::Available => msg!(share_group_available),
+        SharedState::Acquired => msg!(share_group_acquired),
+        SharedState::Acknowledged => msg!(share_group_acknowledged),
+        SharedState::Archived => msg!(share_group_archived),
     }
 }
 
-/// The offsets of a run.
 pub fn offsets(run: &SharedRun) -> String {
-    match run.first == run.last {
-        true => grouped(run.first),
-        false => format!("{}\u{2013}{}", grouped(run.first), grouped(run.last)),
+    if run.first == run.last {
+        grouped(run.first)
+    } else {
+        format!("{}\u{2013}{}", grouped(run.first), grouped(run.last))
     }
 }
 
-/// What is with the records, in a word or two.
+/// The member that holds the records, or else their state, and the delivery count if it is above one.
 pub fn fate(run: &SharedRun) -> String {
-    let who = run.member.as_deref().unwrap_or(state(run.state));
-    if run.deliveries > 1 { format!("{who} \u{d7}{}", run.deliveries) } else { who.to_owned() }
+    let label = run.member.as_deref().unwrap_or(state(run.state));
+    if run.deliveries > 1 { format!("{label} \u{d7}{}", run.deliveries) } else { label.to_owned() }
 }
 
-/// The same in full.
+/// The tooltip of a range of records.
 pub fn run(run: &SharedRun) -> String {
-    let by = run.member.as_ref().map_or_else(String::new, |member| format!(" by {member}"));
-    let times = if run.deliveries == 1 { "once" } else { &format!("{} times", run.deliveries) };
-    format!("{}: {}{by}, handed out {times}", offsets(run), state(run.state))
+    let (offsets, state, deliveries) = (offsets(run), state(run.state), run.deliveries);
+    match &run.member {
+        Some(member) => msg!(share_group_range_by_member, offsets, state, member, deliveries),
+        None => msg!(share_group_range, offsets, state, deliveries),
+    }
 }
 
 #[cfg(test)]
@@ -60,12 +66,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn runs_are_told() {
-        let lent =
+    fn describes_ranges() {
+        let acquired =
             SharedRun { first: 3, last: 5, state: SharedState::Acquired, deliveries: 2, member: Some("w1".into()) };
-        assert_eq!(run(&lent), "3\u{2013}5: acquired by w1, handed out 2 times");
-        assert_eq!(fate(&lent), "w1 \u{d7}2");
+        assert_eq!(run(&acquired), "3\u{2013}5: acquired by w1, delivery count 2");
+        assert_eq!(fate(&acquired), "w1 \u{d7}2");
         let done = SharedRun { first: 3, last: 3, state: SharedState::Archived, deliveries: 1, member: None };
-        assert_eq!((run(&done).as_str(), fate(&done).as_str()), ("3: archived, handed out once", "archived"));
+        assert_eq!((run(&done).as_str(), fate(&done).as_str()), ("3: archived, delivery count 1", "archived"));
     }
 }

@@ -1,58 +1,82 @@
-//! The words of the tables. Serves the picture's twin; invariant: as many heads as cells in a row, which a test counts.
+//! Captions and column headings of the table view.
 
-/// A cell of which nothing is known.
+use crate::messages::msg;
+
 pub const UNKNOWN: &str = "\u{2013}";
-/// No leader.
-pub const NONE: &str = "none";
-/// Yes.
-pub const YES: &str = "yes";
-/// No.
-pub const NO: &str = "no";
+pub const NONE: &str = msg!(table_none);
+pub const YES: &str = msg!(table_yes);
+pub const NO: &str = msg!(table_no);
 /// A host without faults.
-pub const WELL: &str = "well";
+pub const WELL: &str = msg!(table_healthy);
 /// A table without rows.
-pub const EMPTY: &str = "none";
+pub const EMPTY: &str = msg!(table_empty);
 
-/// Partitions.
-pub const PARTITIONS: &str = "Partitions, as the cluster's metadata has them";
-/// Their heads.
+pub const PARTITIONS: &str = msg!(table_partitions);
 pub const PARTITION_HEAD: &[&str] = &[
-    "Partition",
-    "Leader",
-    "Leader epoch",
-    "Replicas",
-    "In-sync replicas",
-    "Eligible leader replicas",
-    "Log start offset",
-    "High watermark",
-    "Log end offset",
+    msg!(table_column_partition),
+    msg!(table_column_leader),
+    msg!(table_column_leader_epoch),
+    msg!(table_column_replicas),
+    msg!(table_column_in_sync_replicas),
+    msg!(table_column_eligible_leader_replicas),
+    msg!(table_column_log_start_offset),
+    msg!(table_column_high_watermark),
+    msg!(table_column_log_end_offset),
 ];
-/// Brokers.
-pub const BROKERS: &str = "Brokers";
-/// Their heads.
-pub const BROKER_HEAD: &[&str] = &["Broker", "Address", "Process", "State", "Host", "May serve", "Leads", "Replicas"];
-/// Replicas.
-pub const REPLICAS: &str = "Replicas on the brokers' disks";
-/// Their heads.
-pub const REPLICA_HEAD: &[&str] = &["Partition", "Broker", "Log", "Last record"];
-/// Controllers.
-pub const CONTROLLERS: &str = "Controllers";
-/// Their heads.
-pub const CONTROLLER_HEAD: &[&str] =
-    &["Controller", "State", "Host", "Role", "Epoch", "Log end offset", "High watermark"];
-/// Clients.
-pub const CLIENTS: &str = "Clients";
-/// Their heads.
-pub const CLIENT_HEAD: &[&str] = &["Process", "Command", "Kind", "Group", "Positions", "Records"];
-/// Groups.
-pub const GROUPS: &str = "Groups";
-/// Their heads.
-pub const GROUP_HEAD: &[&str] = &["Group", "State", "Generation", "Coordinator", "Members", "Committed offsets"];
-/// Links.
-pub const LINKS: &str = "Links that are cut, slow or lossy";
-/// Their heads.
-pub const LINK_HEAD: &[&str] = &["From", "To", "State"];
-/// Frames.
-pub const FLIGHTS: &str = "Requests and responses under way";
-/// Their heads.
-pub const FLIGHT_HEAD: &[&str] = &["What", "From", "To", "Sent", "Arrives"];
+pub const BROKERS: &str = msg!(table_brokers);
+pub const BROKER_HEAD: &[&str] = &[
+    msg!(table_column_broker),
+    msg!(table_column_address),
+    msg!(table_column_process),
+    msg!(table_column_state),
+    msg!(table_column_host),
+    msg!(table_column_unfenced),
+    msg!(table_column_leaders),
+    msg!(table_column_replicas),
+];
+pub const REPLICAS: &str = msg!(table_replicas);
+pub const REPLICA_HEAD: &[&str] =
+    &[msg!(table_column_partition), msg!(table_column_broker), msg!(table_column_log), msg!(table_column_last_record)];
+pub const CONTROLLERS: &str = msg!(table_controllers);
+pub const CONTROLLER_HEAD: &[&str] = &[
+    msg!(table_column_controller),
+    msg!(table_column_state),
+    msg!(table_column_host),
+    msg!(table_column_role),
+    msg!(table_column_epoch),
+    msg!(table_column_log_end_offset),
+    msg!(table_column_high_watermark),
+];
+pub const CLIENTS: &str = msg!(table_clients);
+pub const CLIENT_HEAD: &[&str] = &[
+    msg!(table_column_process),
+    msg!(table_column_command),
+    msg!(table_column_type),
+    msg!(table_column_group),
+    msg!(table_column_positions),
+    msg!(table_column_records),
+];
+pub const GROUPS: &str = msg!(table_groups);
+pub const GROUP_HEAD: &[&str] = &[
+    msg!(table_column_group),
+    msg!(table_column_state),
+    msg!(table_column_generation),
+    msg!(table_column_coordinator),
+    msg!(table_column_members),
+    msg!(table_column_committed_offsets),
+];
+pub const LINKS: &str = msg!(table_links);
+pub const LINK_HEAD: &[&str] = &[msg!(table_column_from), msg!(table_column_to), msg!(table_column_state)];
+pub const FLIGHTS: &str = msg!(table_flights);
+pub const FLIGHT_HEAD: &[&str] = &[
+    msg!(table_column_type),
+    msg!(table_column_from),
+    msg!(table_column_to),
+    msg!(table_column_sent),
+    msg!(table_column_arrives),
+];
+
+/// A consumer's position in a partition, and the partition's end offset.
+pub fn position(topic: &str, partition: i32, position: &str, end: &str) -> String {
+    msg!(table_position, topic, partition, position, end)
+}

@@ -1,94 +1,79 @@
-//! Two runs side by side, in words. Serves the comparison; invariant: numbers are those of the two bills.
+//! What-if runs: choosing a change and comparing the outcomes.
 
+use super::units::seconds;
+use crate::{messages::msg, model::time::length};
 use ottla_view::{Bill, Comparison};
 
-/// The run that goes on.
-pub const THIS: &str = "This run";
-/// The other one.
-pub const OTHER: &str = "One thing changed";
-/// Before the choice.
-pub const ONCE_MORE: &str = "The same run once more";
-/// The choice.
-pub const CHOOSE: &str = "What should be different?";
-/// Of all nodes, and of chance.
-pub const ALL: &str = "everywhere";
-/// Opens the choice.
-pub const CHANGE: &str = "Change one thing";
-/// What the key does.
-pub const CHANGE_KEY: &str = "Plays the run once more with one thing changed (D)";
-/// Shows another run beside this one.
-pub const COMPARE: &str = "Compare";
-/// Leaves the choice.
-pub const NOT_NOW: &str = "Not now";
-/// Leaves the comparison.
-pub const BACK: &str = "Back to one";
-/// To where both begin to differ.
-pub const FIRST: &str = "First difference";
-/// To the end.
-pub const BILL: &str = "The bill";
-/// While the run is played again.
-pub const PLAYS: &str = "The run is played once more…";
-/// Before both differ.
-pub const SAME: &str = "No difference yet.";
-/// To their end.
-pub const ALWAYS_SAME: &str = "In the end both cost their writers and readers the same.";
-/// Longer waits are told, in milliseconds.
-const LONG_MS: u64 = 1_000;
+pub const THIS: &str = super::moments::THIS_RUN;
+pub const OTHER: &str = msg!(what_if_other);
+pub const ONCE_MORE: &str = msg!(what_if_replay);
+pub const CHOOSE: &str = msg!(what_if_choose);
+/// The row of changes that do not belong to one command.
+pub const ALL: &str = msg!(what_if_all);
+pub const CHANGE: &str = msg!(what_if_change);
+pub const CHANGE_KEY: &str = msg!(what_if_change_key);
+pub const COMPARE: &str = msg!(what_if_compare);
+pub const NOT_NOW: &str = msg!(what_if_not_now);
+pub const BACK: &str = msg!(what_if_back);
+pub const FIRST: &str = msg!(what_if_first);
+/// Jumps to the end of both runs.
+pub const BILL: &str = msg!(what_if_outcome);
+pub const PLAYS: &str = msg!(what_if_plays);
+pub const SAME: &str = msg!(what_if_same);
+pub const ALWAYS_SAME: &str = msg!(what_if_always_same);
+/// The changes on offer for a fault, and for the whole run.
+pub const OMIT: &str = msg!(what_if_omit);
+pub const OTHER_SEED: &str = msg!(what_if_other_seed);
 
-/// What stands on a bill beside losses: how many, in short, and in a sentence of one and of several (`#`).
-type Item = (fn(&Bill) -> u64, &'static str, [&'static str; 2]);
-const ITEMS: [Item; 4] = [
-    (|bill| bill.refused, "refused", ["refused a write", "refused # writes"]),
-    (|bill| bill.duplicated, "twice", ["has a record twice", "has # records twice"]),
-    (|bill| bill.out_of_order, "out of order", ["has a record out of order", "has # records out of order"]),
-    (
-        |bill| bill.fetched_again,
-        "fetched again",
-        ["gave its readers a record again", "gave its readers # records again"],
-    ),
-];
+/// Producer waits, and differences between them, are reported from this length.
+const NOTABLE_WAIT_MS: u64 = 1_000;
 
-/// What a run costs, each with its class: confirmed, lost, whatever else there is, waited.
+/// The offer to move a fault in time.
+pub fn moved(by_ms: i64) -> String {
+    let duration = seconds(by_ms.unsigned_abs() / 1000);
+    if by_ms < 0 { msg!(what_if_earlier, duration) } else { msg!(what_if_later, duration) }
+}
+
+/// The totals of one run, each with its CSS class.
 pub fn costs(bill: &Bill) -> Vec<(&'static str, String)> {
-    let mut all = vec![
-        ("is-good", format!("\u{2713} {} confirmed", bill.acknowledged)),
-        (if bill.lost > 0 { "is-bad" } else { "" }, super::moments::lost(bill.lost)),
+    let warning = |count: u64, label: fn(u64) -> String| (count > 0).then(|| ("is-waiting", label(count)));
+    let waited_s = if bill.waited_ms >= NOTABLE_WAIT_MS { bill.waited_ms / 1000 } else { 0 };
+    let totals = [
+        Some(("is-good", msg!(what_if_total_acknowledged, count = bill.acknowledged))),
+        Some((if bill.lost > 0 { "is-bad" } else { "" }, super::moments::lost(bill.lost))),
+        warning(bill.refused, |count| msg!(what_if_total_rejected, count)),
+        warning(bill.duplicated, |count| msg!(what_if_total_duplicated, count)),
+        warning(bill.out_of_order, |count| msg!(what_if_total_out_of_order, count)),
+        warning(bill.fetched_again, |count| msg!(what_if_total_redelivered, count)),
+        warning(waited_s, |count| msg!(what_if_total_wait, duration = seconds(count))),
     ];
-    for (count, words, _) in ITEMS.iter().filter(|(count, ..)| count(bill) > 0) {
-        all.push(("is-waiting", format!("{} {words}", count(bill))));
-    }
-    if bill.waited_ms >= LONG_MS {
-        all.push(("is-waiting", format!("waited {} s", bill.waited_ms / 1000)));
-    }
-    all
+    totals.into_iter().flatten().collect()
 }
 
-/// The bill of both: what they differ in.
+/// One sentence for each total in which the two runs differ.
 pub fn verdict(both: &Comparison) -> String {
-    let (left, right) = (against(&both.this, &both.other), against(&both.other, &both.this));
-    if left == right { ALWAYS_SAME.to_owned() } else { format!("Left {left}; right {right}.") }
+    let compare = |total: fn(&Bill) -> u64, sentence: fn(u64, u64) -> String| {
+        let (this, other) = (total(&both.this), total(&both.other));
+        (this != other).then(|| sentence(this, other))
+    };
+    let lost = compare(|bill| bill.lost, |this, other| msg!(what_if_lost, this, other));
+    let acknowledged = compare(|bill| bill.acknowledged, |this, other| msg!(what_if_acknowledged, this, other));
+    let sentences = [
+        lost.or(acknowledged),
+        compare(|bill| bill.refused, |this, other| msg!(what_if_rejected, this, other)),
+        compare(|bill| bill.duplicated, |this, other| msg!(what_if_duplicated, this, other)),
+        compare(|bill| bill.out_of_order, |this, other| msg!(what_if_reordered, this, other)),
+        compare(|bill| bill.fetched_again, |this, other| msg!(what_if_redelivered, this, other)),
+        compare(|bill| bill.revoked, |this, other| msg!(what_if_revoked, this, other)),
+        waits(both.this.waited_ms, both.other.waited_ms),
+    ];
+    let sentences: Vec<String> = sentences.into_iter().flatten().collect();
+    if sentences.is_empty() { ALWAYS_SAME.to_owned() } else { sentences.join(" ") }
 }
 
-/// What is said of one run beside the other.
-fn against(bill: &Bill, other: &Bill) -> String {
-    let counted = |count: u64, words: [&str; 2]| words[usize::from(count != 1)].replace('#', &count.to_string());
-    let mut said = Vec::new();
-    match (bill.lost, other.lost) {
-        (0, 0) if bill.acknowledged == other.acknowledged => {}
-        (0, 0) => said.push(counted(bill.acknowledged, ["confirmed one record", "confirmed # records"])),
-        (0, _) => said.push("lost none".to_owned()),
-        (lost, _) => said.push(counted(lost, ["lost a confirmed record", "lost # confirmed records"])),
-    }
-    for (count, _, words) in ITEMS.iter().filter(|(count, ..)| ![0, count(other)].contains(&count(bill))) {
-        said.push(counted(count(bill), *words));
-    }
-    if ![0, other.revoked].contains(&bill.revoked) {
-        said.push(counted(bill.revoked, ["took a partition from its reader", "took # partitions from their readers"]));
-    }
-    if bill.waited_ms >= LONG_MS && bill.waited_ms.abs_diff(other.waited_ms) >= LONG_MS {
-        said.push(format!("let a writer wait {} s", bill.waited_ms / 1000));
-    }
-    if said.is_empty() { "cost less".to_owned() } else { said.join(" and ") }
+fn waits(this_ms: u64, other_ms: u64) -> Option<String> {
+    let [this, other] = [this_ms, other_ms].map(|ms| length(ms.saturating_mul(1000)));
+    (this_ms.abs_diff(other_ms) >= NOTABLE_WAIT_MS).then(|| msg!(what_if_waited, this, other))
 }
 
 #[cfg(test)]
@@ -96,30 +81,46 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_bill_is_one_sentence_about_what_differs() {
-        let well = Bill { acknowledged: 4, waited_ms: 900, ..Bill::default() };
-        let refuses = Bill { acknowledged: 1, refused: 3, ..well };
+    fn the_verdict_names_only_the_differences() {
+        let healthy = Bill { acknowledged: 4, waited_ms: 900, ..Bill::default() };
+        let rejecting = Bill { acknowledged: 1, refused: 3, ..healthy };
         let table = [
-            (well, Bill { waited_ms: 1_100, ..well }, ALWAYS_SAME),
+            (healthy, Bill { waited_ms: 1_100, ..healthy }, ALWAYS_SAME),
             (
-                Bill { lost: 1, ..well },
-                Bill { waited_ms: 12_345, ..well },
-                "Left lost a confirmed record; right lost none and let a writer wait 12 s.",
+                Bill { lost: 1, ..healthy },
+                Bill { waited_ms: 12_345, ..healthy },
+                "This run lost 1 acknowledged record; the what-if run lost 0. \
+                 A producer waited up to 900 ms in this run and up to 12.3 s in the what-if run.",
             ),
-            (Bill { lost: 3, ..well }, refuses, "Left lost 3 confirmed records; right lost none and refused 3 writes."),
-            (refuses, well, "Left confirmed one record and refused 3 writes; right confirmed 4 records."),
-            (Bill { duplicated: 2, ..well }, well, "Left has 2 records twice; right cost less."),
-            (well, Bill { fetched_again: 1, ..well }, "Left cost less; right gave its readers a record again."),
             (
-                Bill { revoked: 6, ..well },
-                Bill { revoked: 1, ..well },
-                "Left took 6 partitions from their readers; right took a partition from its reader.",
+                Bill { lost: 3, ..healthy },
+                rejecting,
+                "This run lost 3 acknowledged records; the what-if run lost 0. \
+                 This run rejected 0 records; the what-if run rejected 3.",
+            ),
+            (
+                rejecting,
+                healthy,
+                "This run acknowledged 1 record; the what-if run acknowledged 4. \
+                 This run rejected 3 records; the what-if run rejected 0.",
+            ),
+            (Bill { duplicated: 2, ..healthy }, healthy, "This run wrote 2 duplicates; the what-if run wrote 0."),
+            (
+                healthy,
+                Bill { fetched_again: 1, ..healthy },
+                "This run redelivered 0 records; the what-if run redelivered 1.",
+            ),
+            (
+                Bill { revoked: 6, ..healthy },
+                Bill { revoked: 1, ..healthy },
+                "This run revoked 6 partitions; the what-if run revoked 1.",
             ),
         ];
         for (this, other, sentence) in table {
             assert_eq!(verdict(&Comparison { run: 1, differs_us: Some(3), this, other }), sentence);
         }
-        let words: Vec<_> = costs(&Bill { waited_ms: 12_345, ..refuses }).into_iter().map(|(_, words)| words).collect();
-        assert_eq!(words, ["\u{2713} 1 confirmed", "none lost", "3 refused", "waited 12 s"]);
+        let totals: Vec<_> =
+            costs(&Bill { waited_ms: 12_345, ..rejecting }).into_iter().map(|(_, label)| label).collect();
+        assert_eq!(totals, ["\u{2713} 1 acknowledged", "0 lost", "3 rejected", "longest wait 12 s"]);
     }
 }

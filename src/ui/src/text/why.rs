@@ -1,124 +1,96 @@
-//! The words of “Why?”. Serves the column of details; invariant: an answer says what always holds for such a trouble, and the causes say what happened this time.
+//! “Why?”: the question, a general explanation of that kind of problem, and the causes in this run.
 
-use super::{node_name, stage::acks};
+use super::{node_name, units::capitalized};
+use crate::messages::msg;
 use ottla_view::{
     Deed, EventLine, Happened,
     LedgerEntryKind::{Duplicated, Lost, OutOfOrder},
     Trouble,
 };
 
-/// The exit code of a program that was killed.
+/// The exit code of a process that received SIGKILL.
 const KILLED: i64 = 137;
 
-/// The button.
-pub const WHY: &str = "Why?";
-/// Behind the last cause.
-pub const BEGAN: &str = "It began here";
-/// Nobody knows.
-pub const UNKNOWN: &str = "Nothing is known that led to this.";
-/// In the place of a cause that the learner is to find.
-pub const YOURS: &str = "that is for you to find out";
-/// A program that nobody remembers.
-pub const A_PROGRAM: &str = "a program";
+pub const WHY: &str = msg!(why_button);
+/// Marks the earliest cause.
+pub const BEGAN: &str = msg!(why_root_cause);
+pub const UNKNOWN: &str = msg!(why_unknown);
+/// Replaces a cause that the lesson asks the learner to find.
+pub const YOURS: &str = msg!(why_hidden);
+/// A client whose name is no longer known.
+pub const A_PROGRAM: &str = msg!(why_a_program);
 
-/// Shows a second run in which it goes well.
+/// The button that starts a what-if run with a setting that avoids the problem.
 pub fn see_it(setting: &str) -> String {
-    format!("See it with {setting}")
+    msg!(why_what_if, setting)
 }
 
-/// What is asked; `name` tells what a program is called.
+/// The question about a problem. `name` gives a client's name from its process id.
 pub fn question(trouble: &Trouble, name: impl Fn(u32) -> String) -> String {
-    let why = |before: &str, whom: &str, after: &str| format!("Why {before} {whom} {after}?");
     match trouble {
-        Trouble::Records(kind, lane, offset) => {
-            let after = match kind {
-                Lost => "lost",
-                Duplicated => "there twice",
-                OutOfOrder => "in the wrong place",
-            };
-            why("is record", &format!("{offset} of {lane}"), after)
-        }
-        Trouble::Complaint(_) => "Why does it say that?".to_owned(),
-        Trouble::Idle(pid) => why("is", &name(*pid), "idle"),
-        Trouble::Waits(pid) => why("does", &name(*pid), "wait"),
-        Trouble::Refused(pid) => why("is", &name(*pid), "refused"),
-        Trouble::PutOut(pid) => why("was", &name(*pid), "put out of its group"),
-        Trouble::Behind(group) => why("is group", group, "behind"),
-        Trouble::SharedOut(group) => why("did group", group, "share out its partitions"),
-        Trouble::ReadAgain(group) => why("does group", group, "read records again"),
-        Trouble::OutOfSync(_, id) => why("is", &node_name(*id), "out of sync"),
-        Trouble::Leaderless(lane) => why("has", lane, "no leader"),
-        Trouble::Down(id) => why("does", &node_name(*id), "not answer"),
-        Trouble::Undecided => "Why can nothing be decided?".to_owned(),
+        Trouble::Records(Lost, partition, offset) => msg!(why_lost, offset, partition),
+        Trouble::Records(Duplicated, partition, offset) => msg!(why_duplicated, offset, partition),
+        Trouble::Records(OutOfOrder, partition, offset) => msg!(why_out_of_order, offset, partition),
+        Trouble::Complaint(_) => msg!(why_logged).to_owned(),
+        Trouble::Idle(pid) => msg!(why_idle, client = name(*pid)),
+        Trouble::Waits(pid) => msg!(why_waiting, client = name(*pid)),
+        Trouble::Refused(pid) => msg!(why_rejected, client = name(*pid)),
+        Trouble::PutOut(pid) => msg!(why_removed, client = name(*pid)),
+        Trouble::Behind(group) => msg!(why_lagging, group),
+        Trouble::SharedOut(group) => msg!(why_rebalanced, group),
+        Trouble::ReadAgain(group) => msg!(why_redelivered, group),
+        Trouble::OutOfSync(_, id) => msg!(why_out_of_sync, node = node_name(*id)),
+        Trouble::Leaderless(partition) => msg!(why_leaderless, partition),
+        Trouble::Down(id) => msg!(why_down, node = node_name(*id)),
+        Trouble::Undecided => msg!(why_no_controller).to_owned(),
     }
 }
 
-/// The answer in a sentence, and what helps.
+/// The general explanation of a problem, and advice. Either may be empty.
 pub fn answer(trouble: &Trouble) -> [&'static str; 2] {
     match trouble {
-        Trouble::Records(Lost, ..) => [
-            "Only the leader\u{2019}s log counts, and who leads now has not got it. Its writer has forgotten it.",
-            "With acks=all and min.insync.replicas=2 a writer keeps its record until another copy has it.",
-        ],
-        Trouble::Records(..) => [
-            "It was written, but its writer had no answer, and sent it again.",
-            "With enable.idempotence=true brokers know such records again.",
-        ],
-        Trouble::Complaint(_) => ["", "WARN means: I can help myself. ERROR means: I gave up."],
-        Trouble::Idle(_) => [
-            "In a group each partition has one reader, and there are more readers than partitions.",
-            "It takes over when another one leaves.",
-        ],
-        Trouble::Waits(_) => ["It keeps its records until all who have to have said \u{201c}written\u{201d}.", ""],
-        Trouble::Refused(_) => ["Brokers do not take what it writes.", ""],
-        Trouble::PutOut(_) => [
-            "A reader has to show that it lives, and that it gets on.",
-            "Give it fewer records at once (max.poll.records), or more time (max.poll.interval.ms).",
-        ],
-        Trouble::Behind(_) => [
-            "More records come in than it takes.",
-            "Up to as many readers as there are partitions can share the work. No record is lost meanwhile.",
-        ],
-        Trouble::SharedOut(_) => ["That happens whenever a reader comes or goes.", ""],
-        Trouble::ReadAgain(_) => [
-            "Who takes over begins where the last one had committed, not where it had got to.",
-            "Commit more often, or notice what was done before.",
-        ],
-        Trouble::OutOfSync(..) => {
-            ["It has not got all records.", "When it has caught up it counts again. Nothing is lost."]
-        }
-        Trouble::Leaderless(_) => {
-            ["Only a copy that is in sync may lead, and none of those runs.", "Start one of them."]
-        }
-        Trouble::Down(_) => ["", "Start it, or let it go on: it catches up by itself."],
-        Trouble::Undecided => {
-            ["Each decision needs a majority of the controllers.", "Brokers go on with what was decided before."]
-        }
+        Trouble::Records(Lost, ..) => [msg!(why_lost_answer), msg!(why_lost_advice)],
+        Trouble::Records(Duplicated, ..) => [msg!(why_duplicated_answer), msg!(why_duplicated_advice)],
+        Trouble::Records(OutOfOrder, ..) => [msg!(why_out_of_order_answer), msg!(why_out_of_order_advice)],
+        Trouble::Complaint(_) => ["", msg!(why_logged_advice)],
+        Trouble::Idle(_) => [msg!(why_idle_answer), msg!(why_idle_advice)],
+        Trouble::Waits(_) => [msg!(why_waiting_answer), ""],
+        Trouble::Refused(_) => [msg!(why_rejected_answer), ""],
+        Trouble::PutOut(_) => [msg!(why_removed_answer), msg!(why_removed_advice)],
+        Trouble::Behind(_) => [msg!(why_lagging_answer), msg!(why_lagging_advice)],
+        Trouble::SharedOut(_) => [msg!(why_rebalanced_answer), ""],
+        Trouble::ReadAgain(_) => [msg!(why_redelivered_answer), msg!(why_redelivered_advice)],
+        Trouble::OutOfSync(..) => [msg!(why_out_of_sync_answer), msg!(why_out_of_sync_advice)],
+        Trouble::Leaderless(_) => [msg!(why_leaderless_answer), msg!(why_leaderless_advice)],
+        Trouble::Down(_) => ["", msg!(why_down_advice)],
+        Trouble::Undecided => [msg!(why_no_controller_answer), msg!(why_no_controller_advice)],
     }
 }
 
-/// A cause; none if another one says it.
+/// Describes one cause, or returns `None` if another event already covers it.
 pub fn cause(event: &EventLine, name: impl Fn(u32) -> String) -> Option<String> {
-    let Happened::Program(pid, deed, about, number) = &event.what else {
+    let Happened::Program(pid, deed, subject, number) = &event.what else {
         return super::events::in_words(event, &[], true);
     };
-    let who = name(*pid);
+    let (client, number) = (name(*pid), *number);
     Some(match deed {
-        Deed::Started => format!("{who} is started"),
-        Deed::Ended => format!("{who} {}", if *number == KILLED { "is killed" } else { "ends" }),
-        Deed::Stopped => format!("{who} stands still"),
+        Deed::Started => msg!(why_cause_started, client),
+        Deed::Ended if number == KILLED => msg!(why_cause_killed, client),
+        Deed::Ended => msg!(why_cause_exited, client),
+        Deed::Stopped => msg!(why_cause_suspended, client),
         Deed::Told => {
-            let node = event.node.map(node_name).unwrap_or_default();
-            format!("{node} tells {who} that the record is written ({})", acks(i16::try_from(*number).unwrap_or(-1)))
+            let node = event.node.map_or_else(|| msg!(event_some_broker).to_owned(), node_name);
+            let acks = if number == -1 { "all".to_owned() } else { number.to_string() };
+            capitalized(&msg!(why_cause_acknowledged, node, client, acks))
         }
-        Deed::SentAgain => format!("{who} has no answer and sends the record again"),
-        Deed::Unheard => format!("{who} asks {} and gets no answer", node_name(i32::try_from(*number).unwrap_or(0))),
-        Deed::Polled => format!("{who} asks for records, and for {} s not again", number / 1000),
-        Deed::Began => format!("{who} begins at record {number} of {about}"),
-        Deed::Written => format!("{number} records a second come in"),
-        Deed::Takes => format!("group {about} takes {number} a second"),
-        Deed::TookOver => format!("{who} begins under the same name, {about}"),
-        Deed::NoTopic => format!("there is no topic {about}"),
+        Deed::SentAgain => msg!(why_cause_retried, client),
+        Deed::Unheard => msg!(why_cause_no_response, client, node = node_name(i32::try_from(number).unwrap_or(0))),
+        Deed::Polled => msg!(why_cause_slow_poll, client, seconds = number / 1000),
+        Deed::Began => msg!(why_cause_resumed, client, partition = subject, offset = number),
+        Deed::Written => msg!(why_cause_produce_rate, rate = number, topic = subject),
+        Deed::Takes => msg!(why_cause_consume_rate, rate = number, group = subject),
+        Deed::TookOver => msg!(why_cause_same_id, client, id = subject),
+        Deed::NoTopic => msg!(why_cause_no_topic, topic = subject),
     })
 }
 
@@ -127,21 +99,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn questions_are_questions() {
+    fn questions_name_their_subject() {
         let name = |pid: u32| format!("Terminal {pid}");
         for (trouble, expected) in [
-            (Trouble::Records(Lost, "tips-0".into(), 1), "Why is record 1 of tips-0 lost?"),
+            (Trouble::Records(Lost, "tips-0".into(), 1), "Why was the record at offset 1 of tips-0 lost?"),
             (Trouble::Idle(2), "Why is Terminal 2 idle?"),
-            (Trouble::OutOfSync("tips-0".into(), 3), "Why is broker 3 out of sync?"),
-            (Trouble::Leaderless("tips-0".into()), "Why has tips-0 no leader?"),
-            (Trouble::Down(11), "Why does controller 11 not answer?"),
+            (Trouble::OutOfSync("tips-0".into(), 3), "Why is broker 3 not in the ISR?"),
+            (Trouble::Leaderless("tips-0".into()), "Why does tips-0 have no leader?"),
+            (Trouble::Down(11), "Why is controller 11 not responding?"),
         ] {
             assert_eq!(question(&trouble, name), expected);
         }
     }
 
     #[test]
-    fn what_programs_did_is_said_of_them() {
+    fn causes_name_the_client() {
         let line = |deed, number| {
             let what = Happened::Program(2, deed, "tips-0".into(), number);
             let event = EventLine {
@@ -155,8 +127,8 @@ mod tests {
             };
             cause(&event, |pid| format!("Terminal {pid}")).unwrap()
         };
-        assert_eq!(line(Deed::Told, -1), "broker 1 tells Terminal 2 that the record is written (acks=all)");
-        assert_eq!(line(Deed::Unheard, 3), "Terminal 2 asks broker 3 and gets no answer");
-        assert_eq!(line(Deed::Ended, 137), "Terminal 2 is killed");
+        assert_eq!(line(Deed::Told, -1), "Broker 1 acknowledged the record to Terminal 2 (acks=all)");
+        assert_eq!(line(Deed::Unheard, 3), "Terminal 2 received no response from broker 3");
+        assert_eq!(line(Deed::Ended, 137), "Terminal 2 was killed");
     }
 }

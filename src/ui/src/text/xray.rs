@@ -1,138 +1,103 @@
-//! The words of the X-ray and of a session's script. Serves their windows; invariant: errors and APIs are called as Kafka calls them.
+//! The X-ray dialog, which shows a command's requests and effects, and the session as a script.
 
-use super::node_name;
-use crate::model::time::grouped;
+pub use super::{node_name as node, units::decimal_millis as after};
+
+use super::units::number;
+use crate::messages::msg;
 use ottla_view::{Changed, ExchangeRow};
 
-/// The window's title.
-pub const TITLE: &str = "X-ray";
-/// Before the engine has answered.
-pub const WAIT: &str = "The engine is asked.";
-/// The engine does not know the command.
-pub const GONE: &str = "This command is too long ago: what it did is not kept any more.";
-/// The command.
-pub const COMMAND: &str = "The command";
-/// Differences until the prompt was back.
-pub const CHANGES: &str = "What changed in the cluster while it ran";
-/// Differences after that.
-pub const LATER: &str = "What changed after it, before the next command";
-/// No differences.
-pub const NO_CHANGES: &str = "Nothing.";
-/// The heads of the differences.
-pub const CHANGE_HEAD: &[&str] = &["What", "Which", "Before", "After"];
-/// Something that was not there, or is gone.
+pub const TITLE: &str = msg!(xray_title);
+pub const WAIT: &str = msg!(xray_wait);
+pub const GONE: &str = msg!(xray_gone);
+pub const COMMAND: &str = msg!(xray_command);
+pub const CHANGES: &str = msg!(xray_changes);
+pub const LATER: &str = msg!(xray_later);
+pub const NO_CHANGES: &str = msg!(xray_no_changes);
+pub const CHANGE_HEAD: &[&str] =
+    &[msg!(xray_column_property), msg!(xray_column_resource), msg!(xray_column_before), msg!(xray_column_after)];
 pub const ABSENT: &str = "\u{2013}";
-/// The frames.
-pub const EXCHANGES: &str = "Requests and responses";
-/// The heads of the frames.
-pub const EXCHANGE_HEAD: &[&str] = &["Sent", "Request", "To", "Response"];
-/// It sent none.
-pub const NO_EXCHANGES: &str = "It sent no request.";
-/// Frames and differences gave way.
-pub const FORGOTTEN: &str = "Its requests and what it changed are not kept any more: newer commands took the room.";
-/// The same with another tool.
-pub const OTHER_TOOL: &str = "The same with another tool";
-/// A request that nobody answered.
-pub const NO_ANSWER: &str = "none";
-/// A frame.
-pub const REQUEST: &str = "Request";
-/// A frame.
-pub const RESPONSE: &str = "Response";
-/// The heads of a frame's fields.
-pub const FIELD_HEAD: &[&str] = &["Field", "Value", "Bytes"];
-/// A frame whose bytes were not kept.
-pub const NOT_KEPT: &str = "There was no room to keep its bytes.";
+pub const EXCHANGES: &str = msg!(xray_exchanges);
+pub const EXCHANGE_HEAD: &[&str] =
+    &[msg!(xray_column_sent), msg!(xray_column_request), msg!(xray_column_to), msg!(xray_column_response)];
+pub const NO_EXCHANGES: &str = msg!(xray_no_exchanges);
+pub const FORGOTTEN: &str = msg!(xray_discarded);
+pub const OTHER_TOOL: &str = msg!(xray_other_tool);
+pub const NO_ANSWER: &str = msg!(xray_no_answer);
+pub const REQUEST: &str = msg!(xray_request);
+pub const RESPONSE: &str = msg!(xray_response);
+pub const FIELD_HEAD: &[&str] = &[msg!(xray_column_field), msg!(xray_column_value), msg!(xray_column_bytes)];
+pub const NOT_KEPT: &str = msg!(xray_not_stored);
 
-/// The button beside a command.
+/// The accessible name of the button beside a command.
 pub fn look_through(command: &str) -> String {
-    format!("X-ray: {}", command.trim())
+    msg!(xray_open, command = command.trim())
 }
 
-/// The button that opens an exchange.
+/// The accessible name of the button that expands a request.
 pub fn open(row: &ExchangeRow) -> String {
-    format!("{}, request {}, field by field", api(row), row.number + 1)
+    msg!(xray_show_fields, api = api(row), number = row.number + 1)
 }
 
-/// A request's API and version.
 pub fn api(row: &ExchangeRow) -> String {
     format!("{} v{}", row.api, row.version)
 }
 
-/// A size.
 pub fn bytes(bytes: u32) -> String {
-    format!("{} B", grouped(i64::from(bytes)))
+    msg!(xray_bytes, size = number(bytes.into()))
 }
 
-/// A time after another, in milliseconds.
-pub fn after(us: u64) -> String {
-    format!("{}.{} ms", grouped(i64::try_from(us / 1_000).unwrap_or(i64::MAX)), us / 100 % 10)
-}
-
-/// An answer: how long it took and its size.
+/// A response's latency and size.
 pub fn answer(us: u64, size: u32) -> String {
-    format!("after {}, {}", after(us), bytes(size))
+    msg!(xray_response_summary, latency = after(us), size = bytes(size))
 }
 
-/// The node that was asked.
-pub fn node(id: i32) -> String {
-    node_name(id)
-}
-
-/// When it was typed and how long it took.
-pub fn took(began: &str, us: Option<u64>) -> String {
-    match us {
-        Some(us) => format!("Typed at {began}; the prompt was back after {}.", after(us)),
-        None => format!("Typed at {began}; it still runs."),
+/// When a command started and, if it has finished, how long it took.
+pub fn took(start: &str, us: Option<u64>) -> String {
+    match us.map(after) {
+        Some(duration) => msg!(xray_finished, start, duration),
+        None => msg!(xray_running, start),
     }
 }
 
-/// Exchanges that fell out.
+/// Requests that were dropped from the middle of the trace.
 pub fn left_out(count: u32) -> String {
-    format!("{} requests between the first and the last ones are not kept.", grouped(i64::from(count)))
+    msg!(xray_omitted, count, requests = number(count.into()))
 }
 
-/// Fields that are not shown.
 pub fn more_fields(count: usize) -> String {
-    format!("{} more fields", grouped(i64::try_from(count).unwrap_or(i64::MAX)))
+    msg!(xray_more_fields, count, fields = number(count as u64))
 }
 
-/// Types the other tool's command.
+/// The button that runs the equivalent command. `terminal` counts from 0.
 pub fn type_it(tool: &str, terminal: u32) -> String {
-    format!("Run with {tool} in terminal {}", terminal + 1)
+    msg!(xray_run_equivalent, tool, number = terminal + 1)
 }
 
-/// What a difference is about.
 pub fn changed(what: Changed) -> &'static str {
     match what {
-        Changed::Broker => "broker",
-        Changed::Topic => "topic: partitions",
-        Changed::Replicas => "replicas",
-        Changed::Leader => "leader",
-        Changed::Isr => "in-sync replicas",
-        Changed::Config => "setting",
-        Changed::Feature => "feature level",
-        Changed::Group => "group: state, members",
-        Changed::Committed => "committed offset",
-        Changed::LogStart => "log start offset",
-        Changed::LogEnd => "log end offset",
+        Changed::Broker => msg!(xray_changed_broker),
+        Changed::Topic => msg!(xray_changed_topic),
+        Changed::Replicas => msg!(xray_changed_replicas),
+        Changed::Leader => msg!(xray_changed_leader),
+        Changed::Isr => msg!(xray_changed_isr),
+        Changed::Config => msg!(xray_changed_config),
+        Changed::Feature => msg!(xray_changed_feature),
+        Changed::Group => msg!(xray_changed_group),
+        Changed::Committed => msg!(xray_changed_committed),
+        Changed::LogStart => msg!(xray_changed_log_start),
+        Changed::LogEnd => msg!(xray_changed_log_end),
     }
 }
 
-/// The session as a script.
+/// The dialog that exports the session as a shell script.
 pub mod script {
-    /// The button, and the window's title.
-    pub const TITLE: &str = "Copy as bash";
-    /// What it is.
-    pub const ABOUT: &str =
-        "What was typed, for a real cluster. Set BOOTSTRAP to its address. Lines with # have to be done by hand.";
-    /// What the script is of.
-    pub const OF: &str = "Commands of";
-    /// Of all terminals.
-    pub const ALL: &str = "all terminals, and faults";
-    /// Copies.
-    pub const COPY: &str = "Copy";
-    /// Offers it as a file.
-    pub const DOWNLOAD: &str = "Download";
-    /// The script's own name.
-    pub const TEXT: &str = "The script";
+    use crate::messages::msg;
+
+    pub const TITLE: &str = msg!(xray_script_title);
+    pub const ABOUT: &str = msg!(xray_script_about);
+    pub const OF: &str = msg!(xray_script_source);
+    pub const ALL: &str = msg!(xray_script_all);
+    pub const COPY: &str = msg!(xray_script_copy);
+    pub const DOWNLOAD: &str = msg!(xray_script_download);
+    pub const TEXT: &str = msg!(xray_script_text);
 }

@@ -56,7 +56,7 @@ pub fn ClientView(props: &ClientViewProps) -> Html {
             </header>
             <code class="client-command" title={card.command.clone()}>{ &card.command }</code>
             <p class="client-about">
-                { words::records(card.kind, &grouped(i64::try_from(card.records).unwrap_or(i64::MAX))) }
+                { words::records(card.kind, card.records) }
                 if !card.connected_to.is_empty() { <span>{ words::connected_to(&card.connected_to) }</span> }
                 if let Some(group) = &card.group { <span class="badge">{ words::in_group(group) }</span> }
             </p>

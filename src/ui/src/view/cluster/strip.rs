@@ -76,7 +76,7 @@ fn piece_html(piece: &Piece, replica: &ReplicaStrip) -> Html {
             <span class="mark mark-epoch" title={says::epoch_begins(*epoch)}><small>{ format!("e{epoch}") }</small></span>
         },
         Piece::HighWatermark => html! {
-            <span class="mark mark-hw" title={says::high_watermark(replica.high_watermark)}><small>{ "HW" }</small></span>
+            <span class="mark mark-hw" title={says::high_watermark(replica.high_watermark)}><small>{ says::HIGH_WATERMARK_MARK }</small></span>
         },
         Piece::LastStable => {
             let words = says::last_stable(replica.last_stable_offset.unwrap_or_default());
@@ -96,7 +96,7 @@ fn piece_html(piece: &Piece, replica: &ReplicaStrip) -> Html {
         },
         Piece::Cell(cell) => cell_html(cell),
         Piece::End => html! {
-            <span class="mark mark-end" title={says::log_end(replica.log_end_offset)}><small>{ "end" }</small></span>
+            <span class="mark mark-end" title={says::log_end(replica.log_end_offset)}><small>{ says::LOG_END_MARK }</small></span>
         },
     }
 }

@@ -1,0 +1,38 @@
+### The lesson pane: commands, predictions, goals and the sandbox's form.
+
+lesson-production = Production notes
+# The name of the region with feedback on mistakes.
+lesson-feedback = Feedback
+lesson-no-text = This lesson could not be loaded. Check your connection and reload the page.
+lesson-load-again = Reload page
+lesson-command = Command
+lesson-copy = Copy command
+lesson-predict = Predict
+lesson-right = Correct.
+lesson-wrong = Not quite.
+lesson-the-answer = correct answer
+lesson-your-answer = your answer
+lesson-goals = Goals
+# Screen-reader text before a completed goal.
+lesson-done = completed:{ " " }
+# Screen-reader text before any other goal.
+lesson-open = to do:{ " " }
+lesson-hints = Hints
+lesson-no-goals-yet = The goals appear once the cluster has started.
+lesson-new-cluster = New cluster
+lesson-create = Create
+lesson-new-cluster-about = The new cluster replaces the current one. The same seed and the same commands reproduce the same run.
+lesson-version = Kafka
+lesson-version-three = 3.9 with ZooKeeper
+lesson-version-two = 2.8 with ZooKeeper
+lesson-brokers = Brokers
+lesson-controllers = Controllers
+lesson-seed = Seed
+lesson-run-command = Run in terminal { $number }: { $command }
+lesson-run-title = Run in terminal { $number }
+lesson-not-yet = Not yet: { $reason }
+lesson-hint-first = Show a hint
+lesson-hint-syntax = Show the syntax
+lesson-hint-command = Show the command
+lesson-goal-count = Goals { $done }/{ $total }
+lesson-goals-completed = Completed: { $goals }

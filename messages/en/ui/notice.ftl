@@ -1,0 +1,35 @@
+### Notices below the top bar, and their buttons. A $reason is an error message without its final full stop.
+
+notice-dismiss = Dismiss
+notice-download = Download run
+notice-take-over = Use this tab
+notice-save-crash = Download failed run
+notice-storage-full = Browser storage is full. The lab keeps running, but new changes are not saved. Delete a saved lab in Settings, or download the run.
+notice-second-tab = Your saved lab is open in another tab. This tab runs a temporary lab, which is discarded when you close it.
+notice-taken-away = Another tab has taken over your saved lab. This tab now runs a temporary lab, which is discarded when you close it.
+notice-not-imported = That file is not an Ottla progress file, so your progress is unchanged. Choose a file created with “Export progress”.
+notice-restored = The cluster was restored from its saved disks. As after a power failure, the brokers recover their logs and rejoin the cluster.
+notice-recorded-run = This is a recorded run. Press Play to watch it from the start. If you run a command or inject a fault, the replay ends and you continue from that point. Nothing is saved.
+# The replay of a recording diverged from the original.
+notice-replay-diverged = This run was recorded with another version of Ottla, and the replay differs from the original.
+notice-back = Back to my lab
+# Safari evicts a site's storage.
+notice-storage-expires = This browser deletes a site’s data after seven days without a visit. Download any lab that you need for longer.
+notice-newer = A new version of Ottla is available. Your lab is saved; after the reload, the brokers restart as they would after a power failure.
+notice-reload = Reload
+# The user acted after rewinding.
+notice-second-run = Your action started a new run from this point. The original run is still available.
+notice-first-run = Back to original run
+# A solution is being demonstrated.
+notice-solution-shown = The solution is shown in a separate run. Your own run is unchanged.
+notice-own-run = Back to my run
+notice-storage-restored = Browser storage is working again, and your lab is being saved.
+notice-show-saved-labs = Show saved labs
+notice-memory-only = Browser storage is unavailable ({ $reason }). The lab runs in memory and is discarded when you close the page.
+notice-other-version = This run was recorded with Ottla { $version }. The replay may differ from the original.
+notice-damaged-run = That file cannot be replayed: { $reason }. Your lab is unchanged.
+notice-not-exported = The lab cannot be exported to a real cluster: { $reason }.
+notice-damaged-lab = The saved lab could not be opened: { $reason }. It is still listed under Saved labs, and a new lab has been started.
+notice-damaged-file = That file cannot be opened: { $reason }. Your lab is unchanged.
+notice-crashed = The engine crashed and was restarted from the last saved state. Error: { $error }
+notice-no-lesson = There is no lesson named “{ $id }”. The first lesson is shown instead.

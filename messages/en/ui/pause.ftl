@@ -1,0 +1,14 @@
+### Why the simulation is paused, and restarting a lesson.
+
+pause-waits = paused for reading
+pause-waits-for-answer = paused for your answer
+pause-slow-motion = slow motion
+pause-restart = Restart lesson
+pause-restart-about = Restarting resets this lesson’s lab: its topics, records and terminals are discarded. Your course progress and your answers stay saved.
+pause-cancel = Cancel
+pause-by-user = Paused. The cluster does not respond until you press Play.
+pause-until-answer = Paused until you answer the lesson’s question.
+pause-until-step = Paused until your next step.
+pause-leader-changed = The leader of { $partition } changed from { $before } to { $leader }.
+pause-leader-lost = Partition { $partition } has no leader; its previous leader was { $before }.
+pause-restarted = The cluster was restarted. Programs that were running here have exited.

@@ -1,0 +1,52 @@
+### Captions and column headings of the table view.
+
+table-none = none
+table-yes = yes
+table-no = no
+# A host without faults.
+table-healthy = healthy
+# A table without rows.
+table-empty = none
+table-partitions = Partitions (from the cluster metadata)
+table-column-partition = Partition
+table-column-leader = Leader
+table-column-leader-epoch = Leader epoch
+table-column-replicas = Replicas
+table-column-in-sync-replicas = In-sync replicas
+table-column-eligible-leader-replicas = Eligible leader replicas
+table-column-log-start-offset = Log start offset
+table-column-high-watermark = High watermark
+table-column-log-end-offset = Log end offset
+table-brokers = Brokers
+table-column-broker = Broker
+table-column-address = Address
+table-column-process = Process
+table-column-state = State
+table-column-host = Host
+table-column-unfenced = Unfenced
+table-column-leaders = Leaders
+table-replicas = Replicas on each broker
+table-column-log = Log
+table-column-last-record = Last record
+table-controllers = Controllers
+table-column-controller = Controller
+table-column-role = Role
+table-column-epoch = Epoch
+table-clients = Clients
+table-column-command = Command
+table-column-type = Type
+table-column-group = Group
+table-column-positions = Positions
+table-column-records = Records
+table-groups = Groups
+table-column-generation = Generation
+table-column-coordinator = Coordinator
+table-column-members = Members
+table-column-committed-offsets = Committed offsets
+table-links = Network faults
+table-column-from = From
+table-column-to = To
+table-flights = Requests and responses in flight
+table-column-sent = Sent
+table-column-arrives = Arrives
+table-position = { $topic }-{ $partition } @ { $position } of { $end }

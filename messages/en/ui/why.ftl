@@ -1,0 +1,72 @@
+### “Why?”: the question, a general explanation, advice, and the chain of causes. $client is the name of a program.
+
+why-button = Why?
+# Marks the earliest cause.
+why-root-cause = Root cause
+why-unknown = No cause was found in the history of this run.
+# Replaces a cause that the lesson asks the learner to find.
+why-hidden = Hidden: finding this cause is your task
+# A client whose name is no longer known.
+why-a-program = a client
+why-what-if = What-if run with { $setting }
+why-lost = Why was the record at offset { $offset } of { $partition } lost?
+why-duplicated = Why is the record at offset { $offset } of { $partition } a duplicate?
+why-out-of-order = Why is the record at offset { $offset } of { $partition } out of order?
+why-logged = Why was this message logged?
+why-idle = Why is { $client } idle?
+why-waiting = Why is { $client } waiting?
+why-rejected = Why are requests from { $client } rejected?
+why-removed = Why was { $client } removed from its group?
+why-lagging = Why is group { $group } lagging?
+why-rebalanced = Why did group { $group } rebalance?
+why-redelivered = Why did group { $group } receive records again?
+why-out-of-sync = Why is { $node } not in the ISR?
+why-leaderless = Why does { $partition } have no leader?
+why-down = Why is { $node } not responding?
+why-no-controller = Why is there no active controller?
+why-lost-answer = The current leader does not have this record. The producer already received an acknowledgement, so it will not retry.
+why-lost-advice = With acks=all and min.insync.replicas=2, a record is acknowledged only after at least two replicas have it.
+why-duplicated-answer = The broker appended the record, but the producer received no acknowledgement and retried.
+why-duplicated-advice = With enable.idempotence=true, the broker recognizes a retry by its sequence number and does not append it again.
+why-out-of-order-answer = The producer retried this record after a later record had already been appended.
+why-out-of-order-advice = With enable.idempotence=true, the broker uses sequence numbers to append a producer’s batches in order.
+why-logged-advice = WARN usually means that the client will retry. ERROR means that the operation failed.
+why-idle-answer = Each partition is assigned to one consumer in the group, and this group has more consumers than partitions.
+why-idle-advice = An idle consumer is a standby: it can be assigned a partition when another member leaves.
+why-waiting-answer = A producer buffers each record until the leader acknowledges it. With acks=all, the leader first waits for every replica in the ISR.
+why-rejected-answer = The broker responds to this client’s requests with an error.
+why-removed-answer = To stay in its group, a consumer must send heartbeats within session.timeout.ms and call poll() within max.poll.interval.ms.
+why-removed-advice = If processing is slow, lower max.poll.records or raise max.poll.interval.ms.
+why-lagging-answer = Records are being produced faster than the group consumes them.
+why-lagging-advice = Add consumers, up to one per partition. Lag loses no records unless retention deletes them before they are consumed.
+why-rebalanced-answer = A group reassigns its partitions whenever a consumer joins or leaves.
+why-redelivered-answer = A consumer that takes over a partition starts at the committed offset, not at the previous consumer’s position.
+why-redelivered-advice = Commit more often to reduce duplicates, or make the processing idempotent.
+why-out-of-sync-answer = A replica is removed from the ISR when its broker goes offline, or when it lags behind the leader for longer than replica.lag.time.max.ms.
+why-out-of-sync-advice = It rejoins the ISR once it has caught up. Until then, the partition is under-replicated.
+why-leaderless-answer = Only a replica that is known to have every committed record can be elected leader, and no such replica is online.
+why-leaderless-advice = Restart a broker that was last in the ISR.
+why-down-advice = Start or resume the node. It catches up automatically.
+why-no-controller-answer = Electing a controller and changing metadata both require a majority of the controller quorum.
+why-no-controller-advice = Meanwhile, brokers keep serving clients with the metadata they already have.
+why-cause-started = { $client } started
+why-cause-killed = { $client } was killed
+why-cause-exited = { $client } exited
+why-cause-suspended = { $client } was suspended
+why-cause-acknowledged = { $node } acknowledged the record to { $client } (acks={ $acks })
+why-cause-retried = { $client } received no acknowledgement and retried
+why-cause-no-response = { $client } received no response from { $node }
+why-cause-slow-poll = { $client } did not call poll() again for { $seconds } s
+why-cause-resumed = { $client } started consuming { $partition } at offset { $offset }
+why-cause-produce-rate =
+    { $rate ->
+        [one] Topic { $topic } receives 1 record per second
+       *[other] Topic { $topic } receives { $rate } records per second
+    }
+why-cause-consume-rate =
+    { $rate ->
+        [one] Group { $group } consumes 1 record per second
+       *[other] Group { $group } consumes { $rate } records per second
+    }
+why-cause-same-id = { $client } started with the same transactional.id, { $id }
+why-cause-no-topic = Topic { $topic } does not exist

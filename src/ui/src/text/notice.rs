@@ -1,0 +1,88 @@
+//! Notices below the top bar, and their buttons.
+
+use crate::messages::msg;
+
+/// A crash message is cut off after this many characters.
+const MAX_ERROR_CHARS: usize = 200;
+
+pub const DISMISS: &str = msg!(notice_dismiss);
+pub const DOWNLOAD: &str = msg!(notice_download);
+pub const TAKE_OVER: &str = msg!(notice_take_over);
+pub const SAVE_CRASH: &str = msg!(notice_save_crash);
+pub const STORAGE_FULL: &str = msg!(notice_storage_full);
+pub const SECOND_TAB: &str = msg!(notice_second_tab);
+pub const TAKEN_AWAY: &str = msg!(notice_taken_away);
+pub const NOT_IMPORTED: &str = msg!(notice_not_imported);
+pub const RESTORED: &str = msg!(notice_restored);
+pub const RECORDED_RUN: &str = msg!(notice_recorded_run);
+/// The replay of a recording diverged from the original.
+pub const ASTRAY: &str = msg!(notice_replay_diverged);
+pub const BACK: &str = msg!(notice_back);
+/// Safari evicts a site's storage.
+pub const FORGETS_SOON: &str = msg!(notice_storage_expires);
+pub const NEWER: &str = msg!(notice_newer);
+pub const RELOAD: &str = msg!(notice_reload);
+/// The user acted after rewinding.
+pub const SECOND_RUN: &str = msg!(notice_second_run);
+pub const FIRST_RUN: &str = msg!(notice_first_run);
+/// A solution is being demonstrated.
+pub const SHOWN: &str = msg!(notice_solution_shown);
+pub const OWN_RUN: &str = msg!(notice_own_run);
+pub const KEEPS_AGAIN: &str = msg!(notice_storage_restored);
+pub const KEPT_LABS: &str = msg!(notice_show_saved_labs);
+
+pub fn memory_only(reason: &str) -> String {
+    msg!(notice_memory_only, reason = clause(reason))
+}
+
+pub fn other_version(version: &str) -> String {
+    msg!(notice_other_version, version)
+}
+
+pub fn damaged_run(reason: &str) -> String {
+    msg!(notice_damaged_run, reason = clause(reason))
+}
+
+pub fn not_exported(reason: &str) -> String {
+    msg!(notice_not_exported, reason = clause(reason))
+}
+
+pub fn damaged(reason: &str) -> String {
+    msg!(notice_damaged_lab, reason = clause(reason))
+}
+
+pub fn damaged_file(reason: &str) -> String {
+    msg!(notice_damaged_file, reason = clause(reason))
+}
+
+/// The engine crashed and was restarted.
+pub fn died(error: &str) -> String {
+    msg!(notice_crashed, error = short(error))
+}
+
+/// The address names a lesson that does not exist.
+pub fn no_lesson(id: &str) -> String {
+    msg!(notice_no_lesson, id)
+}
+
+/// An error message on one line, truncated if it is long.
+pub fn short(error: &str) -> String {
+    let line = error.split_whitespace().collect::<Vec<_>>().join(" ");
+    let cut: String = line.chars().take(MAX_ERROR_CHARS).collect();
+    if cut.len() < line.len() { format!("{cut}\u{2026}") } else { cut }
+}
+
+fn clause(reason: &str) -> &str {
+    reason.trim_end_matches('.')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::died;
+
+    #[test]
+    fn a_crash_message_is_one_short_line() {
+        assert!(died("one\ntwo").ends_with("one two"));
+        assert!(died(&"é".repeat(300)).ends_with('…'));
+    }
+}

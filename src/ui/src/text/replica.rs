@@ -1,0 +1,152 @@
+//! A replica and its log in the detailed cluster view.
+
+use super::units::list;
+use crate::{
+    messages::msg,
+    model::{density::TopicCount, time::grouped},
+};
+use ottla_view::{Fate, ReplicaStrip, SegmentBar};
+
+pub const LEADER: &str = msg!(replica_leader);
+pub const IN_SYNC: &str = msg!(replica_in_sync);
+pub const OUT_OF_SYNC: &str = msg!(replica_out_of_sync);
+pub const LEADER_EPOCH: &str = msg!(replica_leader_epoch);
+pub const ELIGIBLE: &str = msg!(replica_eligible);
+pub const ELIGIBLE_MEANS: &str = msg!(replica_eligible_means);
+pub const AT_REST: &str = msg!(replica_at_rest);
+pub const AT_REST_MEANS: &str = msg!(replica_at_rest_means);
+pub const TOMBSTONE: &str = msg!(replica_tombstone);
+pub const DIVERGENT: &str = msg!(replica_divergent);
+/// Abbreviations on the log.
+pub const HIGH_WATERMARK_MARK: &str = msg!(replica_high_watermark_mark);
+pub const LOG_END_MARK: &str = msg!(replica_log_end_mark);
+
+pub fn segment(segment: &SegmentBar, active: bool) -> String {
+    let (file, bytes) = (format!("{:020}.log", segment.base_offset), segment.size_bytes);
+    if active { msg!(replica_active_segment, bytes, file) } else { msg!(replica_segment, bytes, file) }
+}
+
+pub fn segments(replica: &ReplicaStrip) -> String {
+    let count = replica.older_segments + replica.segments.len() as u64;
+    msg!(replica_segments, count, partition = partition_name(replica))
+}
+
+/// The state of a record's transaction.
+pub fn fate(fate: Fate) -> &'static str {
+    match fate {
+        Fate::Open => msg!(replica_record_open),
+        Fate::Committed => msg!(replica_record_committed),
+        Fate::Aborted => msg!(replica_record_aborted),
+    }
+}
+
+pub fn last_stable(offset: i64) -> String {
+    msg!(replica_last_stable, offset)
+}
+
+pub fn marker(offset: i64, committed: bool) -> String {
+    if committed { msg!(replica_commit_marker, offset) } else { msg!(replica_abort_marker, offset) }
+}
+
+/// A range of offsets without records.
+pub fn gap(count: i64) -> String {
+    msg!(replica_gap, count, offsets = grouped(count))
+}
+
+pub fn diverges(offset: i64) -> String {
+    msg!(replica_diverges, offset)
+}
+
+pub fn epoch(epoch: i32) -> String {
+    msg!(replica_epoch, epoch)
+}
+
+pub fn offsets(replica: &ReplicaStrip) -> String {
+    let [start, watermark, end] =
+        [replica.log_start_offset, replica.high_watermark, replica.log_end_offset].map(grouped);
+    msg!(replica_offsets, start, watermark, end)
+}
+
+pub fn offsets_short(replica: &ReplicaStrip) -> String {
+    let [watermark, end] = [replica.high_watermark, replica.log_end_offset].map(grouped);
+    msg!(replica_offsets_short, watermark, end)
+}
+
+/// A summary of one topic's replicas on a broker.
+pub fn count(topic: &TopicCount) -> String {
+    let out_of_sync = topic.replicas - topic.in_sync;
+    let counts = [
+        Some(msg!(replica_count_replicas, count = topic.replicas)),
+        Some(msg!(replica_count_leaders, count = topic.leaders)),
+        Some(msg!(replica_count_records, count = topic.records, records = grouped(topic.records))),
+        (out_of_sync > 0).then(|| msg!(replica_count_out_of_sync, count = out_of_sync)),
+    ];
+    list(counts.into_iter().flatten())
+}
+
+pub fn log_start(offset: i64) -> String {
+    msg!(replica_log_start, offset)
+}
+
+/// Records that are not drawn.
+pub fn more(count: i64) -> String {
+    msg!(replica_older_records, count, records = grouped(count))
+}
+
+pub fn epoch_begins(epoch: i32) -> String {
+    msg!(replica_epoch_start, epoch)
+}
+
+pub fn high_watermark(offset: i64) -> String {
+    msg!(replica_high_watermark, offset)
+}
+
+pub fn log_end(offset: i64) -> String {
+    msg!(replica_log_end, offset)
+}
+
+/// Describes a replica for screen readers and tables, as a list of properties.
+pub fn replica(replica: &ReplicaStrip) -> String {
+    let role = if replica.is_leader { LEADER } else { msg!(replica_follower) };
+    let sync = match (replica.in_sync, replica.eligible) {
+        (true, _) => IN_SYNC,
+        (false, true) => ELIGIBLE,
+        (false, false) => OUT_OF_SYNC,
+    };
+    let (start, watermark, end) = (replica.log_start_offset, replica.high_watermark, replica.log_end_offset);
+    let mut properties = vec![partition_name(replica), role.to_owned(), sync.to_owned()];
+    properties.push(msg!(replica_spoken_offsets, start, watermark, end));
+    properties.extend(replica.diverges_at.map(|offset| msg!(replica_spoken_diverges, offset)));
+    properties.extend(replica.last_stable_offset.map(|offset| msg!(replica_spoken_last_stable, offset)));
+    properties.extend(
+        [Fate::Open, Fate::Committed, Fate::Aborted].into_iter().filter_map(|fate| transactional(replica, fate)),
+    );
+    if replica.segments.len() > 1 {
+        let offsets = list(replica.segments.iter().map(|segment| segment.base_offset));
+        properties.push(msg!(replica_spoken_segments, offsets));
+    }
+    list(properties)
+}
+
+/// The offsets of the records whose transaction is in the given state.
+fn transactional(replica: &ReplicaStrip, fate: Fate) -> Option<String> {
+    let cells = replica.cells.iter().filter(|cell| cell.fate == Some(fate));
+    let offsets = cells.map(|cell| cell.offset.to_string()).collect::<Vec<_>>().join(" ");
+    (!offsets.is_empty()).then(|| match fate {
+        Fate::Open => msg!(replica_spoken_open, offsets),
+        Fate::Committed => msg!(replica_spoken_committed, offsets),
+        Fate::Aborted => msg!(replica_spoken_aborted, offsets),
+    })
+}
+
+pub fn record(offset: i64, key: Option<&str>, value: Option<&str>) -> String {
+    let value = value.unwrap_or("null");
+    match key {
+        Some(key) => msg!(replica_keyed_record, offset, key, value),
+        None => msg!(replica_record, offset, value),
+    }
+}
+
+fn partition_name(replica: &ReplicaStrip) -> String {
+    format!("{}-{}", replica.topic, replica.partition)
+}

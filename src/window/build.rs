@@ -1,0 +1,5 @@
+//! Compiles the window's message catalogue.
+
+fn main() {
+    ottla_catalog::generate("window");
+}
