@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { open, settles, shot, useSite } from './site.mjs';
+import { storedValue } from './stored.mjs';
 import { hasBrokers, node, output, reopen, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -35,8 +36,12 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
   await type(page, 2, `kafka-topics.sh ${SERVERS} --describe --topic orders`);
   await sees(page, 2, 'Leader: 3');
 
-  // What is written reaches the disks after a moment, as on any machine; a reload is a power cut.
+  // Without its journal the lab recovers as after a power cut. Records reach the disks after a moment, as on any machine.
   await page.waitForTimeout(4000);
+  assert.deepEqual(errors, []);
+  await page.goto(`${url}icon.svg`);
+  await storedValue(page, 'run:sandbox', '');
+  errors.length = 0; // an image has no icon of its own
   await reopen(page, url);
   await type(page, 1, `kafka-console-consumer.sh ${SERVERS} --topic orders --from-beginning --max-messages 4`);
   await sees(page, 1, 'Processed a total of 4 messages');

@@ -94,7 +94,8 @@ test('the open step and what was done in it are there again after a reload', asy
   assert.equal(await lesson.getByRole('button', { name: /^Run in terminal 3/ }).count(), 0, 'that is done');
   await lesson.getByRole('heading', { name: 'done: Start two producers' }).waitFor();
   await record('tips', 'one euro').waitFor();
-  await output(page, 1).getByText('Programs that were running here have exited').waitFor();
+  await type(page, 1, 'still running');
+  await record('tips', 'still running').waitFor();
   assert.deepEqual(errors, []);
 });
 

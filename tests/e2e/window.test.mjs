@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { busy, fakeEngine } from './fake.mjs';
 import { WIDE, open, settles, shot, useSite } from './site.mjs';
+import { storedValue } from './stored.mjs';
 import { topic } from './terminal.mjs';
 
 useSite();
@@ -155,8 +156,8 @@ test('a terminal says that time is paused; a lesson starts again, and asks if so
   assert.deepEqual(errors, []);
 });
 
-test('a lab that is opened again is as it was left, and says what has ended', async (t) => {
-  const { page, errors } = await open(t, { path: '#/lesson/offsets' });
+test('a lab that recovers from its disks has its leaders and text, and says what has ended', async (t) => {
+  const { page, errors, url } = await open(t, { path: '#/lesson/offsets' });
   const lanes = topic(page, 'orders').locator('.lane-name');
   const output = page.getByRole('log', { name: 'Terminal 1 output' });
   const leaders = async () => (await lanes.locator('.is-leader').allInnerTexts()).join(' ');
@@ -168,7 +169,10 @@ test('a lab that is opened again is as it was left, and says what has ended', as
   await input.press('Enter');
   await output.getByText('orders', { exact: true }).waitFor();
   await page.waitForTimeout(3_000);
-  await page.reload();
+  await page.goto(`${url}icon.svg`);
+  await storedValue(page, 'run:offsets', '');
+  errors.length = 0; // an image has no icon of its own
+  await page.goto(`${url}#/lesson/offsets`);
   await output.getByText('Programs that were running here have exited').waitFor();
   await output.locator('.is-past').getByText('orders', { exact: true }).waitFor();
   await settles(page, leaders, led);

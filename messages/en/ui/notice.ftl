@@ -8,7 +8,6 @@ notice-storage-full = Browser storage is full. The lab keeps running, but new ch
 notice-second-tab = Your saved lab is open in another tab. This tab runs a temporary lab, which is discarded when you close it.
 notice-taken-away = Another tab has taken over your saved lab. This tab now runs a temporary lab, which is discarded when you close it.
 notice-not-imported = That file is not an Ottla progress file, so your progress is unchanged. Choose a file created with “Export progress”.
-notice-restored = The cluster was restored from its saved disks. As after a power failure, the brokers recover their logs and rejoin the cluster.
 notice-recorded-run = This is a recorded run. Press Play to watch it from the start. If you run a command or inject a fault, the replay ends and you continue from that point. Nothing is saved.
 # The replay of a recording diverged from the original.
 notice-replay-diverged = This run was recorded with another version of Ottla, and the replay differs from the original.

@@ -59,6 +59,13 @@ struct About {
     lesson: Option<String>,
     #[serde(skip_serializing_if = "String::is_empty")]
     says: String,
+    /// The journal of the right-hand run of a comparison. Releases that do not know it open the left-hand run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    compared: Option<String>,
+}
+
+fn is_too_long(journal: &LabJournal) -> bool {
+    journal.entries.last().is_some_and(|last| last.at.as_millis() > MOST_MS)
 }
 
 impl Link {
@@ -67,12 +74,16 @@ impl Link {
     /// # Errors
     /// The run is too long.
     pub fn to_text(&self) -> Result<String, LinkError> {
-        let is_long = self.journal.entries.last().is_some_and(|last| last.at.as_millis() > MOST_MS);
-        if is_long {
+        self.encode(None)
+    }
+
+    fn encode(&self, compared: Option<&LabJournal>) -> Result<String, LinkError> {
+        if is_too_long(&self.journal) || compared.is_some_and(is_too_long) {
             return Err(LinkError::TooLong);
         }
         let says = self.says.chars().take(MOST_SAID).collect();
-        let about = About { at: self.at_us, lesson: self.lesson.clone(), says };
+        let about =
+            About { at: self.at_us, lesson: self.lesson.clone(), says, compared: compared.map(LabJournal::to_text) };
         let about = serde_json::to_string(&about).map_err(|error| LinkError::Damaged(error.to_string()))?;
         let text = format!("{about}\n{}", self.journal.to_text());
         if text.len() as u64 > MOST_BYTES {
@@ -88,6 +99,14 @@ impl Link {
     /// # Errors
     /// It is no link, or none that this version can read.
     pub fn parse(text: &str) -> Result<Link, LinkError> {
+        Link::parse_comparison(text).map(|(link, _)| link)
+    }
+
+    /// As [`Link::parse`], with the right-hand run if the link is to a comparison.
+    ///
+    /// # Errors
+    /// As [`Link::parse`].
+    pub fn parse_comparison(text: &str) -> Result<(Link, Option<LabJournal>), LinkError> {
         let damaged = |reason: &str| LinkError::Damaged(reason.to_owned());
         let text = text.trim();
         let (form, packed) = text.split_once('.').ok_or_else(|| damaged("it does not begin as one"))?;
@@ -104,12 +123,13 @@ impl Link {
         let text = String::from_utf8(bytes).map_err(|_| damaged("it holds no text"))?;
         let (about, journal) = text.split_once('\n').ok_or_else(|| damaged("it holds no run"))?;
         let about: About = serde_json::from_str(about).map_err(|error| LinkError::Damaged(error.to_string()))?;
-        let journal = LabJournal::parse(journal).map_err(|error| LinkError::Damaged(error.to_string()))?;
-        if journal.entries.last().is_some_and(|last| last.at.as_millis() > MOST_MS) {
+        let parse = |text: &str| LabJournal::parse(text).map_err(|error| LinkError::Damaged(error.to_string()));
+        let (journal, compared) = (parse(journal)?, about.compared.as_deref().map(parse).transpose()?);
+        if is_too_long(&journal) || compared.as_ref().is_some_and(is_too_long) {
             return Err(LinkError::TooLong);
         }
         let says = about.says.chars().take(MOST_SAID).collect();
-        Ok(Link { journal, at_us: about.at, lesson: about.lesson, says })
+        Ok((Link { journal, at_us: about.at, lesson: about.lesson, says }, compared))
     }
 }
 
@@ -119,10 +139,24 @@ impl Lab {
     /// # Errors
     /// The run is too long, or went on from kept disks.
     pub fn link(&self, at: Time, lesson: Option<String>, says: &str) -> Result<String, LinkError> {
+        self.comparison_link(None, at, lesson, says)
+    }
+
+    /// As [`Lab::link`], with a second run that opens beside this one.
+    ///
+    /// # Errors
+    /// As [`Lab::link`].
+    pub fn comparison_link(
+        &self,
+        compared: Option<&LabJournal>,
+        at: Time,
+        lesson: Option<String>,
+        says: &str,
+    ) -> Result<String, LinkError> {
         if self.starts_from_disks() {
             return Err(LinkError::FromDisks);
         }
-        Link { journal: self.journal(), at_us: at.as_micros(), lesson, says: says.to_owned() }.to_text()
+        Link { journal: self.journal(), at_us: at.as_micros(), lesson, says: says.to_owned() }.encode(compared)
     }
 }
 

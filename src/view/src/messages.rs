@@ -155,6 +155,8 @@ pub enum ToEngine {
     Labs(LabsRequest),
     /// Asks for the page about a tool. It needs no open lab.
     Manual(String),
+    /// The previous engine crashed: the next lab opens from its stored disks, because a replay might crash again.
+    AfterCrash,
     /// Makes the engine panic: for tests of what follows.
     Panic,
 }
@@ -225,6 +227,15 @@ pub enum FromEngine {
         terminals: Vec<TerminalChunk>,
         /// Partitions that have another leader than then.
         others: Vec<OtherLeader>,
+    },
+    /// The stored run was replayed and continues with its programs and faults. Follows [`FromEngine::Opened`].
+    Resumed {
+        /// The last lines of the terminals.
+        terminals: Vec<TerminalChunk>,
+        /// When the learner arrived, in microseconds of virtual time.
+        began_us: u64,
+        /// When they last typed something or caused a fault.
+        last_input_us: u64,
     },
     /// Text for terminals.
     Terminal(Vec<TerminalChunk>),
@@ -420,4 +431,25 @@ pub enum Notice {
     DamagedRun(String),
     /// The lab can't be taken to a real cluster, for this reason.
     NotExported(String),
+    /// The stored run could not resume, so the cluster restarted from its stored disks, as after a power cut.
+    Recovered {
+        /// Why the run could not resume.
+        reason: RecoveryReason,
+        /// [`ToEngine::TryAgain`] goes back to the start of the open step. Otherwise it restarts the lesson.
+        can_restart_step: bool,
+    },
+}
+
+/// Why a stored run could not resume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RecoveryReason {
+    /// Replaying it would take too long.
+    TooSlow,
+    /// This engine replays it differently from the one that stored it.
+    EngineChanged,
+    /// Its journal is missing or damaged, or was too long to store.
+    NoJournal,
+    /// The engine crashed while running it.
+    Crash,
 }

@@ -222,7 +222,9 @@ fn died(death: Death) {
         (run, restarting, window.heard.get())
     });
     if restarting {
-        renew();
+        spawn_engine();
+        send(&ToEngine::AfterCrash);
+        open(false);
     } else if of_use {
         spawn_engine();
     } else {

@@ -30,6 +30,7 @@ impl State {
         effects.extend(self.note_deeds(&effects));
         self.follow();
         self.note_progress();
+        self.watch_fork();
         self.renew_marks();
         effects
     }
@@ -211,6 +212,7 @@ impl State {
         } else {
             // The pane in which the cluster was says all there is to say.
             self.engine = Engine::Stopped;
+            self.linked.give_up();
             self.notices.dismiss_like(&told);
             self.layout.current = Pane::Cluster;
             self.layout.full = None;
@@ -235,7 +237,10 @@ impl State {
                 self.time(Clock { playing, speed, waits, watches: false });
             }
             FromEngine::Running(running) => self.terminals.run(running),
-            FromEngine::Past { terminals, others } => self.terminals.recall(terminals, &past(&others)),
+            FromEngine::Past { terminals, others } => {
+                self.has_restarted = true;
+                self.terminals.recall(terminals, &past(&others));
+            }
             FromEngine::Terminal(chunks) => self.terminals.print(chunks),
             FromEngine::Marks(marks) => self.terminals.mark(&marks),
             FromEngine::Xray { line, view } => self.looked.make_mut().hear(line, view.map(|view| *view)),
@@ -256,7 +261,7 @@ impl State {
                 return watch;
             }
             FromEngine::Goals(goals) => return self.goals(goals),
-            FromEngine::Again { terminals } => return self.back(terminals),
+            FromEngine::Again { terminals } => return self.step_restarted(terminals),
             FromEngine::Missed(missed) => self.missed = missed,
             FromEngine::Say(words) => {
                 self.said.retain(|said| *said != words);
@@ -280,15 +285,24 @@ impl State {
                 }
             }
             FromEngine::StorageLost => {}
-            FromEngine::Notice(Notice::KeepsAgain) => self.notices.keeps_again(),
-            // What was asked for does not come.
-            FromEngine::Notice(notice) => {
-                self.linked.is_coming &= !matches!(notice, Notice::DamagedRun(_));
-                self.notices.tell(Told::Engine(notice));
-            }
+            FromEngine::Notice(notice) => self.hear_notice(notice),
             of_time => return self.hear_of_time(of_time),
         }
         Vec::new()
+    }
+
+    fn hear_notice(&mut self, notice: Notice) {
+        match notice {
+            Notice::KeepsAgain => self.notices.keeps_again(),
+            Notice::Recovered { reason, can_restart_step: false } if self.lesson.is_some() => {
+                self.notices.tell(Told::RecoveredLesson(reason));
+            }
+            Notice::DamagedRun(_) => {
+                self.linked.give_up();
+                self.notices.tell(Told::Engine(notice));
+            }
+            _ => self.notices.tell(Told::Engine(notice)),
+        }
     }
 
     /// Opens or closes the column of details, or a lane among many.
@@ -342,6 +356,7 @@ impl State {
     /// Another lesson's lab comes.
     pub(super) fn leave(&mut self) {
         self.terminals.close();
+        self.clear_lab_state();
         self.is_leaving = true;
     }
 
@@ -354,22 +369,11 @@ impl State {
         self.is_leaving = false;
         self.touched = restored;
         let typed = self.terminals.open(terminals);
-        self.events = Shared::default();
-        self.goals = Shared::default();
-        self.said.clear();
-        self.editing.clear();
-        (self.inspected, self.open_lane) = (None, None);
-        (self.line, self.trail, self.twin) = Default::default();
+        self.clear_lab_state();
+        self.trail = Default::default();
         let link = self.link_opens();
         // A fresh lab's time runs at its own speed.
         drop(self.moments_begin_anew());
-        // Colours and letters belong to what this lab shows.
-        self.picture.marks = Shared::default();
-        if restored {
-            self.notices.tell(Told::Restored);
-        } else {
-            self.notices.dismiss(&Told::Restored);
-        }
         let begun = self.lab_begins(restored);
         self.answers().into_iter().chain(begun).chain(typed.into_iter().map(lab)).chain(link).collect()
     }
@@ -410,15 +414,15 @@ impl State {
         if let Some(id) = unknown {
             self.notices.tell(Told::NoLesson(id));
         }
-        if lesson == self.lesson {
+        // The browser's Back button leaves a shared run too, even for the lesson that is shown beside it.
+        let leaves_link = self.leave_link();
+        if lesson == self.lesson && !leaves_link {
             return Vec::new();
         }
         self.leave();
         self.lesson.clone_from(&lesson);
         let text = self.read_lesson();
         self.progress.make_mut().last.clone_from(&lesson);
-        self.goals = Shared::default();
-        self.said.clear();
         self.layout.current = Pane::Lesson;
         self.wake();
         text.into_iter().chain([engine(ToEngine::OpenLesson { lesson }), Effect::KeepProgress]).collect()

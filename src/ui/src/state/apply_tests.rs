@@ -188,6 +188,8 @@ fn a_fresh_lab_has_empty_terminals() {
     assert_eq!((state.engine, state.terminals.all[0].buffer.lines()), (Engine::Starting, 1));
     state.apply(heard(FromEngine::Opened { lesson: None, restored: true, terminals: 2 }));
     assert_eq!((state.engine, state.terminals.all[0].buffer.lines()), (Engine::Running, 0));
+    let recovered = Notice::Recovered { reason: crate::protocol::RecoveryReason::Crash, can_restart_step: false };
+    state.apply(heard(FromEngine::Notice(recovered)));
     assert_eq!(state.notices.all().len(), 2);
 }
 

@@ -124,6 +124,10 @@ impl State {
     pub(super) fn hear_of_time(&mut self, message: FromEngine) -> Vec<Effect> {
         match message {
             FromEngine::Visiting { terminals, at_us, visit } => return self.visiting(terminals, at_us, visit),
+            FromEngine::Resumed { terminals, began_us, last_input_us } => {
+                self.terminals.restore(terminals);
+                self.moments_resume(began_us, last_input_us);
+            }
             FromEngine::BackNow => return self.back_now(),
             FromEngine::Begun => return self.begin_run(),
             FromEngine::GoesOnWith { terminals } => return self.go_on_with(terminals),
@@ -213,12 +217,22 @@ impl State {
         drop(self.terminals.turn_back(terminals));
         self.terminals.look_back(false);
         (self.line.left, self.line.visit) = (None, None);
-        self.notices.dismiss(&Notice::SecondRun);
-        self.notices.dismiss(&Notice::Shown);
+        self.clear_run_state();
         self.trail.look_at(None, &self.lesson, &self.progress);
         self.events = Shared::default();
         let mut effects = self.answers();
         effects.extend(self.arrive());
+        effects
+    }
+
+    /// The run is back at the start of the open step, in a new branch.
+    pub(super) fn step_restarted(&mut self, terminals: u32) -> Vec<Effect> {
+        self.clear_run_state();
+        // The restart also ends a look at the history.
+        (self.line.left, self.line.visit) = (None, None);
+        self.trail.look_at(None, &self.lesson, &self.progress);
+        let mut effects = self.back(terminals);
+        effects.extend(self.answers());
         effects
     }
 
@@ -252,6 +266,7 @@ impl State {
             return Vec::new();
         }
         let now_us = self.picture.now_us;
+        self.clear_run_state();
         self.line.left = None;
         self.terminals.look_back(false);
         self.events.make_mut().retain(|event| event.at_us <= now_us);
@@ -261,7 +276,7 @@ impl State {
         self.moments_begin_at(now_us);
         self.go_on();
         if self.trail.theirs.is_none() {
-            self.notices.tell(Notice::SecondRun);
+            self.announce_fork(Notice::SecondRun);
         }
         let mut effects = self.answers();
         effects.extend(went_on.then(|| begin(self.step())));
@@ -274,7 +289,7 @@ impl State {
             return None;
         }
         self.trail.leave();
-        self.notices.tell(Notice::Shown);
+        self.announce_fork(Notice::Shown);
         Some(engine(ToEngine::Part))
     }
 

@@ -3,6 +3,7 @@
 
 pub mod action;
 mod apply;
+mod fork;
 pub mod guess;
 pub mod layout;
 pub mod line;
@@ -11,6 +12,7 @@ pub mod picture;
 pub mod progress;
 #[cfg(test)]
 pub mod sample;
+mod scope;
 pub mod settings;
 pub mod share;
 mod steps;
@@ -205,6 +207,8 @@ pub struct State {
     moments: watch::Moments,
     /// The run as a line, and where on it one stands.
     pub line: line::Line,
+    /// The step in the run that the open one branched from.
+    fork: fork::Fork,
     /// A second run beside this one.
     pub twin: twin::Twin,
     /// The learner's way through the lesson.
@@ -258,6 +262,7 @@ impl State {
             awaits_manual: false,
             moments: watch::Moments::default(),
             line: line::Line::default(),
+            fork: fork::Fork::default(),
             twin: twin::Twin::default(),
             trail: trail::Trail::default(),
             asked: None,

@@ -1,7 +1,7 @@
 //! What a person should know now. Serves the notices under the top bar; invariant: a notice stands once, and one that was
 //! sent away comes back only if it happens again.
 
-use crate::protocol::Notice;
+use crate::protocol::{Notice, RecoveryReason};
 
 /// A notice as the page shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,8 +21,8 @@ pub enum Told {
     NoLesson(String),
     /// A file that was to be imported is none of ours.
     NotImported,
-    /// The lab was found on kept disks and goes on.
-    Restored,
+    /// The lesson's cluster restarted from its stored disks, and only the whole lesson can be restarted.
+    RecoveredLesson(RecoveryReason),
     /// The browser deletes what the page keeps after seven days without a visit.
     ForgetsSoon,
     /// The site has a newer build, which is ready.
@@ -31,20 +31,66 @@ pub enum Told {
     SecondRun,
     /// The page showed how something is done, in a run of its own.
     Shown,
+    /// The learner is further in a new branch than in the run they left.
+    AheadOfLeftRun {
+        /// The open step of that run, from 0.
+        left_step: usize,
+    },
     /// Somebody's run goes on.
     Theirs,
 }
 
+/// What a notice is about. It is removed when that ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// The open run.
+    Run,
+    /// The open lab, with all its branches.
+    Lab,
+    /// The page or the browser's storage.
+    Page,
+}
+
 impl Told {
+    fn scope(&self) -> Scope {
+        match self {
+            Self::SecondRun
+            | Self::Shown
+            | Self::AheadOfLeftRun { .. }
+            | Self::RecoveredLesson(_)
+            | Self::Engine(Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray) => Scope::Run,
+            Self::Theirs
+            | Self::Engine(
+                Notice::RecordedRun
+                | Notice::DamagedLab(_)
+                | Notice::DamagedFile(_)
+                | Notice::DamagedRun(_)
+                | Notice::NotExported(_),
+            ) => Scope::Lab,
+            // A crash and an unknown lesson are reported before the lab that replaces them opens.
+            Self::Died { .. }
+            | Self::NoLesson(_)
+            | Self::TakenAway
+            | Self::NotImported
+            | Self::ForgetsSoon
+            | Self::Newer
+            | Self::Engine(Notice::MemoryOnly(_) | Notice::StorageFull | Notice::KeepsAgain | Notice::SecondTab) => {
+                Scope::Page
+            }
+        }
+    }
+
     /// Only one of a kind stands at a time.
     fn is_like(&self, other: &Self) -> bool {
         let storage = |told: &Self| matches!(told, Self::Engine(Notice::SecondTab) | Self::TakenAway);
+        let fork = |told: &Self| matches!(told, Self::SecondRun | Self::Shown | Self::AheadOfLeftRun { .. });
         std::mem::discriminant(self) == std::mem::discriminant(other)
             && match (self, other) {
                 (Self::Engine(one), Self::Engine(two)) => std::mem::discriminant(one) == std::mem::discriminant(two),
                 _ => true,
             }
             || (storage(self) && storage(other))
+            || (fork(self) && fork(other))
     }
 }
 
@@ -67,6 +113,11 @@ impl Notices {
     /// Sends away what is like it.
     pub fn dismiss_like(&mut self, told: &Told) {
         self.0.retain(|other| !other.is_like(told));
+    }
+
+    /// Removes the notices about a run or a lab that has ended.
+    pub fn end(&mut self, scope: Scope) {
+        self.0.retain(|told| told.scope() != scope);
     }
 
     /// Sends away what only held for another tab.

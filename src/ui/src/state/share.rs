@@ -30,13 +30,36 @@ pub struct Linked {
     waits: Option<String>,
     /// It was asked for, and its lab has not come yet.
     pub(super) is_coming: bool,
+    /// A link was opened, and its run is not shown yet.
+    is_loading: bool,
+    /// The open run came from a link.
+    is_shown: bool,
     /// The reader's own lesson.
     own: Option<String>,
     /// What its sender says, until the reader goes on.
     pub says: Option<String>,
 }
 
+impl Linked {
+    /// Whether a link was opened and its run is not shown yet. Until then the page shows no other lab.
+    pub fn is_loading(&self) -> bool {
+        self.is_loading
+    }
+
+    /// The run that was asked for will not come.
+    pub(super) fn give_up(&mut self) {
+        (self.waits, self.is_coming, self.is_loading) = (None, false, false);
+    }
+}
+
 impl State {
+    /// The address names something other than a link. Returns whether a shared run was shown or on its way.
+    pub(super) fn leave_link(&mut self) -> bool {
+        let was_linked = self.linked.is_coming || self.linked.is_shown;
+        self.linked = Linked::default();
+        was_linked
+    }
+
     /// Makes a link, which says this; by itself it says what happened.
     pub(super) fn share(&mut self, says: Option<String>, with_lesson: bool) -> Vec<Effect> {
         let says = says.unwrap_or_else(|| {
@@ -54,7 +77,9 @@ impl State {
         if self.trail.theirs.is_none() {
             self.linked.own.clone_from(&self.lesson);
         }
-        if self.engine != Engine::Running {
+        self.linked.is_loading = self.engine != Engine::Stopped;
+        // The engine ignores a link while it opens another lab.
+        if self.engine != Engine::Running || self.is_leaving {
             self.linked.waits = Some(link.to_owned());
             return Vec::new();
         }
@@ -68,8 +93,7 @@ impl State {
             self.begin_theirs();
         } else {
             // The reader has gone elsewhere.
-            self.linked.says = None;
-            self.notices.dismiss(&Told::Theirs);
+            (self.linked.says, self.linked.is_shown) = (None, false);
         }
         self.linked.waits.take().map(|link| self.open_link(&link)).unwrap_or_default()
     }
@@ -85,7 +109,7 @@ impl State {
     /// The run of a link is there, with a lesson beside it or none.
     pub(super) fn linked(&mut self, says: String, lesson: Option<String>) -> Vec<Effect> {
         self.notices.dismiss(&Told::Engine(Notice::RecordedRun));
-        self.linked.says = Some(says);
+        (self.linked.says, self.linked.is_loading, self.linked.is_shown) = (Some(says), false, true);
         self.lesson = lesson.filter(|id| Stored::by_id(id).is_some());
         let text = self.read_lesson();
         self.begin_theirs();
@@ -131,7 +155,6 @@ impl State {
     /// Back from somebody's run to the reader's own lab.
     pub(super) fn go_home(&mut self) -> Vec<Effect> {
         let lesson = std::mem::take(&mut self.linked).own;
-        self.notices.dismiss(&Told::Theirs);
         self.leave();
         self.lesson.clone_from(&lesson);
         let text = self.read_lesson();
@@ -179,7 +202,7 @@ mod tests {
         assert_eq!(state.linked.says.as_deref(), Some("Look."));
         state.apply(Action::Lab(LabInput::HealAll));
         state.apply(Action::Predict { question: 0, answer: 1, words: String::new() });
-        assert_eq!((state.linked.says.as_deref(), state.notices.all()), (None, &[Told::Restored, Told::Theirs][1..]));
+        assert_eq!((state.linked.says.as_deref(), state.notices.all()), (None, &[Told::Theirs][..]));
         assert_eq!(*state.progress, kept);
 
         let effects = state.apply(Action::Home);

@@ -66,7 +66,6 @@ impl State {
         }
         let Some(lesson) = self.lesson.clone().filter(|_| !self.steps.steps.is_empty()) else { return Vec::new() };
         self.missed.clear();
-        self.has_restarted = restored;
         // Who has gone on while the cluster started is left where they are.
         let has_gone_on = std::mem::take(&mut self.has_gone_on);
         if !restored && !has_gone_on {

@@ -63,6 +63,11 @@ impl State {
         self.moments.did_us = self.moments.did_us.min(now_us);
     }
 
+    /// The run was resumed after a reload: its learner arrived long before the first picture.
+    pub(super) fn moments_resume(&mut self, began_us: u64, last_input_us: u64) {
+        (self.moments.begun_us, self.moments.did_us) = (Some(began_us), last_input_us);
+    }
+
     /// When the learner came.
     pub(super) fn begun_us(&self) -> u64 {
         self.moments.begun_us.unwrap_or(0)

@@ -13,7 +13,6 @@ pub const STORAGE_FULL: &str = msg!(notice_storage_full);
 pub const SECOND_TAB: &str = msg!(notice_second_tab);
 pub const TAKEN_AWAY: &str = msg!(notice_taken_away);
 pub const NOT_IMPORTED: &str = msg!(notice_not_imported);
-pub const RESTORED: &str = msg!(notice_restored);
 pub const RECORDED_RUN: &str = msg!(notice_recorded_run);
 /// The replay of a recording diverged from the original.
 pub const ASTRAY: &str = msg!(notice_replay_diverged);

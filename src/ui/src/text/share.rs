@@ -16,11 +16,6 @@ pub fn about(length: usize) -> String {
     msg!(share_about, length)
 }
 
-/// The heading for someone who opened a link.
-pub fn sent(clock: &str, length: &str) -> String {
-    msg!(share_received, clock, length)
-}
-
 pub fn no_link(reason: NoLink) -> &'static str {
     match reason {
         NoLink::TooLong => msg!(share_too_long),

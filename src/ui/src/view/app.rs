@@ -128,6 +128,9 @@ impl Component for App {
 
     fn view(&self, _: &Context<Self>) -> Html {
         let state = &self.state;
+        if state.linked.is_loading() {
+            return super::share::loading_run();
+        }
         html! {
             <ContextProvider<Callback<Action>> context={self.act.clone()}>
                 if !state.twin.is_open() { <a class="skip" href="#terminals-pane" onclick={self.act.reform(|event: MouseEvent| {

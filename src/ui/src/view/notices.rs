@@ -2,7 +2,8 @@
 
 use super::kit::{Button, Glyph};
 use crate::{
-    protocol::{Notice, ToEngine},
+    messages::msg,
+    protocol::{Notice, RecoveryReason, ToEngine},
     state::{
         Dialog,
         action::Action,
@@ -40,14 +41,23 @@ pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
 fn is_quiet(told: &Told) -> bool {
     matches!(
         told,
-        Told::Restored
-            | Told::SecondRun
+        Told::SecondRun
             | Told::Shown
             | Told::Theirs
             | Told::ForgetsSoon
             | Told::Newer
             | Told::Engine(Notice::RecordedRun)
     )
+}
+
+fn recovered(reason: RecoveryReason) -> String {
+    match reason {
+        RecoveryReason::TooSlow => msg!(resume_too_slow),
+        RecoveryReason::EngineChanged => msg!(resume_engine_changed),
+        RecoveryReason::NoJournal => msg!(resume_no_journal),
+        RecoveryReason::Crash => msg!(resume_after_crash),
+    }
+    .to_owned()
 }
 
 /// A button that helps: its name and what it does.
@@ -75,7 +85,14 @@ fn parts(told: &Told) -> (String, Option<Help>) {
         }
         Told::NoLesson(id) => (words::no_lesson(id), None),
         Told::NotImported => (words::NOT_IMPORTED.into(), None),
-        Told::Restored => (words::RESTORED.into(), None),
+        Told::Engine(Notice::Recovered { reason, can_restart_step }) => {
+            let restart: Help = (msg!(resume_restart_step), || Action::TryAgain);
+            (recovered(*reason), can_restart_step.then_some(restart))
+        }
+        Told::RecoveredLesson(reason) => (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::Again))),
+        Told::AheadOfLeftRun { left_step } => {
+            (msg!(fork_ahead, step = left_step + 1), Some((msg!(fork_go_back), || Action::Travel(Way::Left))))
+        }
         Told::Newer => (words::NEWER.into(), Some((words::RELOAD, || Action::Renew))),
         Told::SecondRun => (words::SECOND_RUN.into(), Some((words::FIRST_RUN, || Action::Travel(Way::Left)))),
         Told::Shown => (words::SHOWN.into(), Some((words::OWN_RUN, || Action::Travel(Way::Left)))),

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::{
     dom,
+    messages::msg,
     model::{route::Route, time},
     protocol::ToEngine,
     state::{State, action::Action, layout::Pane},
@@ -60,15 +61,19 @@ pub fn share(state: &State, act: &Callback<Action>) -> Html {
     }
 }
 
+/// The whole page while the run of a link is being replayed.
+pub fn loading_run() -> Html {
+    html! { <main class="loading-run"><h1 role="status">{ msg!(link_loading) }</h1></main> }
+}
+
 /// What somebody sees first who has opened a link, in the lesson's place.
 pub fn arrival(state: &State, act: &Callback<Action>, says: &str) -> Html {
-    let (at_us, run_us) = (state.at_us(), state.newest_us().saturating_sub(state.first_us()));
-    let clock = time::clock(state.picture.wall_ms, state.picture.now_us, at_us);
+    let [at, length] = [state.at_us(), state.newest_us()].map(|us| time::length(us.saturating_sub(state.first_us())));
     html! {
         <PaneFrame pane={Pane::Lesson} full={false}>
             <div class="lesson-scroll" tabindex="0">
                 <article class="lesson arrival">
-                    <p class="lesson-about">{ words::sent(&clock, &time::length(run_us)) }</p>
+                    <p class="lesson-about">{ msg!(link_position, at = at, length = length) }</p>
                     <h2>{ says.to_owned() }</h2>
                     <Button label={words::WATCH} class="is-main" on={act.reform(|_| Action::Replay)} />
                     <p>{ words::OWN }</p>

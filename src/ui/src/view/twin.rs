@@ -107,6 +107,7 @@ fn verdict(state: &State, act: &Callback<Action>) -> Html {
     let says = if is_same { words::SAME.to_owned() } else { words::verdict(both) };
     html! {
         <footer class="verdict">
+            if let Some(message) = &state.linked.says { <p class="shared-message"><strong>{ message }</strong></p> }
             <p role="status">{ says }</p>
             if let Some(way) = state.first_difference().filter(|way| *way != Way::To(at_us)) {
                 <button type="button" class="button" onclick={go(act, way)}>{ words::FIRST }</button>

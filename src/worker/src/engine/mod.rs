@@ -8,7 +8,9 @@ mod clock;
 mod link;
 mod playback;
 pub mod reference;
+mod resume;
 mod run;
+mod saving;
 mod screen;
 mod snapshot;
 mod steps;
@@ -16,11 +18,12 @@ mod times;
 
 pub use clock::Clock;
 pub use link::Arrival;
-pub use run::run_key;
+pub use resume::Replay;
+pub use run::{RunValues, run_key};
 pub use screen::screen_key;
 pub use times::left_key;
 
-use crate::store::{Batch, Keeper, Kept, Meta, Place};
+use crate::store::{Keeper, Kept, StoreOp};
 use ottla_lab::{
     Lab, LabConfig, LabError,
     protocol::{LabInput, LabView, Running, replicas},
@@ -29,9 +32,8 @@ use ottla_lesson::{GoalState, Lesson, Patience, Session, WaitsFor};
 use ottla_view::messages::{FromEngine, GoalRow, Notice, ToEngine};
 use ottla_world::{JournalEntry, Time};
 use playback::Playback;
-use run::KeptRun;
+use run::RunWriter;
 use screen::Screen;
-use snapshot::Snapshot;
 use std::collections::BTreeSet;
 use times::Times;
 
@@ -66,7 +68,9 @@ pub struct Engine {
     waits: Option<WaitsFor>,
     /// `None`: nobody keeps it, so nothing is noted down for that.
     keeper: Option<Keeper>,
-    kept_run: KeptRun,
+    run_writer: RunWriter,
+    /// Stores the disks that the run recovered from, or deletes those of an earlier lab.
+    recovery_op: Option<StoreOp>,
     playback: Playback,
     terminals: u32,
     restored: bool,
@@ -82,8 +86,6 @@ pub struct Engine {
     last_running: Vec<Option<Running>>,
     last_goals: Vec<GoalState>,
     last_missed: Vec<(u32, String)>,
-    /// Where the open step of the lesson began.
-    began: Option<Box<Snapshot>>,
     /// The past, and other runs.
     times: Times,
     /// What the whole program took when it was looked at last.
@@ -92,6 +94,8 @@ pub struct Engine {
     screen: Screen,
     /// What was seen before a reload, until the page was told.
     past: Option<Screen>,
+    /// What the greeting tells about a lab that was reopened.
+    opening: Vec<FromEngine>,
 }
 
 impl Engine {
@@ -148,7 +152,8 @@ impl Engine {
     fn over(lab: Lab, session: Option<Session>, patience: Patience, terminals: u32) -> Engine {
         Engine {
             keeper: None,
-            kept_run: KeptRun::default(),
+            run_writer: RunWriter::default(),
+            recovery_op: None,
             playback: Playback::default(),
             session,
             clock: Clock::default(),
@@ -165,11 +170,11 @@ impl Engine {
             last_running: Vec::new(),
             last_goals: Vec::new(),
             last_missed: Vec::new(),
-            began: None,
             times: Times::default(),
             memory_bytes: 0,
             screen: Screen::default(),
             past: None,
+            opening: Vec::new(),
             lab,
         }
     }
@@ -181,6 +186,7 @@ impl Engine {
         let (restored, terminals) = (self.restored, self.terminals);
         let mut all = vec![FromEngine::Opened { lesson, restored, terminals }, self.clock_message()];
         all.extend(self.past());
+        all.append(&mut self.opening);
         all.extend(self.news(AT_ONCE));
         all.extend(self.left_runs());
         let other_version = self.playback.other_version.take();
@@ -282,6 +288,7 @@ impl Engine {
             | ToEngine::OpenRun(_)
             | ToEngine::OpenLink(_)
             | ToEngine::Release
+            | ToEngine::AfterCrash
             | ToEngine::Labs(_)
             | ToEngine::Manual(_)
             | ToEngine::Export
@@ -356,64 +363,6 @@ impl Engine {
         self.late_us = waited_us.min(MOST_LATE_US);
     }
 
-    /// The lab is to be kept at a place from now on.
-    pub fn keep_at(&mut self, place: Place) {
-        self.kept().track_disks();
-        self.keeper = Some(Keeper::new(place));
-    }
-
-    /// Nobody keeps the lab any more.
-    pub fn keep_no_more(&mut self) {
-        self.kept().stop_tracking_disks();
-        self.keeper = None;
-    }
-
-    /// What keeps the lab, if anything does.
-    pub fn keeper(&mut self) -> Option<&mut Keeper> {
-        self.keeper.as_mut()
-    }
-
-    /// What the store must do so that a reload finds everything that is on the disks; `saved_ms` is the wall clock's time.
-    pub fn take_batch(&mut self, saved_ms: i64) -> Option<Batch> {
-        let keeper = self.keeper.as_mut()?;
-        let left = self.times.take_op(keeper.place());
-        // Whoever looks at the past comes back to the run that goes on.
-        let (lab, session, screen, terminals) = match self.times.newest() {
-            Some(newest) => (&mut newest.lab, &newest.session, &mut newest.screen, newest.terminals),
-            None => (&mut self.lab, &self.session, &mut self.screen, self.terminals),
-        };
-        let meta = Meta {
-            config: lab.config().clone(),
-            now_us: lab.now().as_micros(),
-            terminals,
-            goals: session.as_ref().map(|s| s.done().clone()).unwrap_or_default(),
-        };
-        let run = self.kept_run.take_op(lab, keeper.place());
-        let mut batch = keeper.batch(lab, meta, saved_ms);
-        for op in run.into_iter().chain(left) {
-            let number = keeper.place().number;
-            batch.get_or_insert_with(|| Batch { number, lists: Vec::new() }).lists.insert(0, vec![op]);
-        }
-        if let Some(op) = screen.take_op(keeper.place(), saved_ms) {
-            let number = keeper.place().number;
-            batch.get_or_insert_with(|| Batch { number, lists: Vec::new() }).lists.push(vec![op]);
-        }
-        batch
-    }
-
-    /// The lab that is kept: the run that goes on, whatever is looked at.
-    fn kept(&mut self) -> &mut Lab {
-        self.times.newest().map_or(&mut self.lab, |newest| &mut newest.lab)
-    }
-
-    /// Brings everything that stands in page caches to the disks: what the person leaves now is there when they come back.
-    pub fn sync(&mut self) {
-        let lab = self.kept();
-        if lab.is_dirty() {
-            lab.apply(&LabInput::Sync);
-        }
-    }
-
     /// The lab, to look at.
     pub fn lab(&self) -> &Lab {
         &self.lab
@@ -472,11 +421,12 @@ impl Engine {
             all.push(FromEngine::Terminal(chunks));
         }
         let (marks, editing, events) = (self.lab.take_marks(), self.lab.take_editing(), self.lab.take_events());
+        if !marks.is_empty() {
+            self.screen.mark(&marks);
+            all.push(FromEngine::Marks(marks));
+        }
         // All that was told when it happened.
         if !is_past {
-            if !marks.is_empty() {
-                all.push(FromEngine::Marks(marks));
-            }
             all.extend(editing.into_iter().map(FromEngine::Edit));
             if !events.is_empty() {
                 self.times.happened(&events);

@@ -36,7 +36,10 @@ impl Playback {
     /// A lab out of bounds.
     pub(super) fn of(journal: LabJournal) -> Result<(Lab, Playback, u32), String> {
         let lab = Lab::begin(&journal).map_err(|error| error.to_string())?;
-        let opened = journal.entries.iter().filter(|entry| entry.input == LabInput::OpenTerminal).count();
+        // A recovery from disks closes all terminals and opens them again.
+        let starts = journal.entries.split(|entry| matches!(entry.input, LabInput::Reopened { .. }));
+        let opened = starts.map(|entries| entries.iter().filter(|entry| entry.input == LabInput::OpenTerminal).count());
+        let opened = opened.max().unwrap_or(0);
         let terminals = u32::try_from(opened).unwrap_or(u32::MAX);
         if terminals > MOST_TERMINALS {
             return Err(format!("{terminals} terminals; {MOST_TERMINALS} is the most"));

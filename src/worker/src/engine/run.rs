@@ -1,48 +1,140 @@
-//! What is kept of a lab's run, so that it goes on after a reload: what it started from, and what was done. Serves the engine; invariants: it is written before the state of
-//! the disks that came of it, and a lab opens as well without it.
+//! The stored form of the open run: its journal, and the position and lesson progress to resume from.
+//!
+//! Both values are written in the same transaction as the lab's record. The lab still opens from its disks without them.
 
+use super::{
+    screen::screen_key,
+    times::{LessonProgress, left_key},
+};
 use crate::store::{Place, StoreOp};
-use ottla_lab::Lab;
-use ottla_world::Journal;
+use ottla_lab::{ENGINE_VERSION, Lab};
+use ottla_world::{Journal, JournalHeader, Time};
+use serde::{Deserialize, Serialize};
 
-/// Longer runs begin anew where they are opened, in bytes.
-const MOST_BYTES: usize = 400_000;
+/// A longer journal is not stored, and the lab reopens from its disks.
+const MAX_JOURNAL_BYTES: usize = 400_000;
 
-/// The name of the value that holds a lab's run.
+/// The name of the value that holds a lab's journal.
 pub fn run_key(lab: &str) -> String {
     format!("run:{lab}")
 }
 
-/// How much of the run is stored.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct KeptRun {
+fn resume_key(lab: &str) -> String {
+    format!("resume:{lab}")
+}
+
+pub(super) fn recovery_key(lab: &str) -> String {
+    format!("recovery:{lab}")
+}
+
+/// The named values that are stored beside a lab's disks, by key. Any of them may be missing or damaged.
+#[derive(Clone, Debug, Default)]
+pub struct RunValues {
+    pub(super) journal: Option<String>,
+    pub(super) resume_point: Option<String>,
+    pub(super) recovery: Option<String>,
+    pub(super) screen: Option<String>,
+    pub(super) branches: Option<String>,
+}
+
+impl RunValues {
+    /// The keys of the values of a lesson's lab or of the sandbox.
+    pub fn keys(lab: &str) -> [String; 5] {
+        [run_key(lab), resume_key(lab), recovery_key(lab), screen_key(lab), left_key(lab)]
+    }
+
+    /// Collects the values of a lab; `get` looks one up by its key.
+    pub fn read(lab: &str, get: impl FnMut(String) -> Option<String>) -> RunValues {
+        let [journal, resume_point, recovery, screen, branches] = RunValues::keys(lab).map(get);
+        RunValues { journal, resume_point, recovery, screen, branches }
+    }
+}
+
+/// Where the open run was when it was last stored.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct ResumePoint {
+    /// The lab's number. Its lesson may have another lab by now.
+    pub(super) lab: u32,
+    pub(super) now_us: u64,
+    /// The hash of all events up to `now_us`. An engine that behaves differently replays to another one.
+    pub(super) history_hash: u64,
+    pub(super) paused: bool,
+    pub(super) progress: LessonProgress,
+}
+
+impl ResumePoint {
+    pub(super) fn read(text: &str, place: &Place) -> Option<ResumePoint> {
+        serde_json::from_str(text).ok().filter(|point: &ResumePoint| point.lab == place.number)
+    }
+}
+
+/// Tracks what the store has of the open run, so that only changes are written.
+#[derive(Clone, Debug, Default)]
+pub(super) struct RunWriter {
     entries: Option<usize>,
+    point: Option<ResumePoint>,
+    /// The lab's own hash when `point` was made, while that one still applies.
+    unsettled_hash: Option<u64>,
 }
 
-impl KeptRun {
-    /// The lab is another one, or was somewhere else.
+impl RunWriter {
+    /// Writes everything with the next batch: another run is open, or a write failed.
     pub(super) fn start_over(&mut self) {
-        self.entries = None;
+        *self = RunWriter::default();
     }
 
-    /// What the store must do, if something was done since.
-    pub(super) fn take_op(&mut self, lab: &Lab, place: &Place) -> Option<StoreOp> {
-        let entries = lab.entries();
-        if self.entries == Some(entries.len()) {
-            return None;
+    /// The writes that bring the store up to date.
+    pub(super) fn take_ops(
+        &mut self,
+        lab: &Lab,
+        place: &Place,
+        paused: bool,
+        progress: LessonProgress,
+    ) -> Vec<StoreOp> {
+        let mut ops = Vec::new();
+        let has_new_entries = self.entries.replace(lab.entries().len()) != Some(lab.entries().len());
+        if has_new_entries {
+            ops.push(StoreOp::Put { key: run_key(&place.lab), value: journal_value(lab, place) });
         }
-        self.entries = Some(entries.len());
-        let key = run_key(&place.lab);
-        let text = (!lab.starts_from_disks())
-            .then(|| Journal { header: lab.header(), entries: entries.to_vec() }.to_text())
-            .filter(|text| text.len() <= MOST_BYTES);
-        // With the lab's number: its lesson may have got another one since.
-        let value = text.map(|text| format!("{}\n{text}", place.number)).unwrap_or_default();
-        Some(StoreOp::Put { key, value })
+        let hash = lab.world().history_hash();
+        let is_unchanged = self.unsettled_hash.replace(hash) == Some(hash) && !has_new_entries;
+        let known = self.point.as_ref().filter(|_| is_unchanged).map(|point| point.history_hash);
+        let history_hash = known.unwrap_or_else(|| settled_hash(lab));
+        let point = ResumePoint { lab: place.number, now_us: lab.now().as_micros(), history_hash, paused, progress };
+        if self.point.as_ref() != Some(&point) {
+            ops.extend(serde_json::to_string(&point).map(|value| StoreOp::Put { key: resume_key(&place.lab), value }));
+            self.point = Some(point);
+        }
+        ops
     }
 }
 
-/// The run in what was stored for a lab.
+/// The history hash after all events of the present instant. A paused lab can be between two of them; a replay never is.
+fn settled_hash(lab: &Lab) -> u64 {
+    let now: Time = lab.now();
+    if lab.next_event_at().is_none_or(|at| at > now) {
+        return lab.world().history_hash();
+    }
+    let mut copy = lab.clone();
+    copy.run_until(now);
+    copy.world().history_hash()
+}
+
+/// The lab's number and its journal, or nothing if the journal is too long.
+fn journal_value(lab: &Lab, place: &Place) -> String {
+    // The disks that a recovered run starts from are stored once, under `recovery_key`, not with every input.
+    let header = if lab.starts_from_disks() {
+        let config = lab.config();
+        let origin = serde_json::json!({ "config": config, "without_disks": true });
+        JournalHeader { engine: ENGINE_VERSION.to_owned(), seed: config.seed, start_ms: config.start_ms, lab: origin }
+    } else {
+        lab.header()
+    };
+    let text = Journal { header, entries: lab.entries().to_vec() }.to_text();
+    if text.len() <= MAX_JOURNAL_BYTES { format!("{}\n{text}", place.number) } else { String::new() }
+}
+
+/// The journal in a stored value, if it belongs to this lab.
 pub(super) fn read<'t>(text: &'t str, place: &Place) -> Option<&'t str> {
     let (number, run) = text.split_once('\n')?;
     (number.parse() == Ok(place.number)).then_some(run)

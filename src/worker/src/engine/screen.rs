@@ -2,7 +2,8 @@
 //! stored form of its own, and one that can't be read counts as none.
 
 use crate::store::{Place, StoreOp};
-use ottla_lab::protocol::{LabView, TerminalChunk, TerminalStream};
+use ottla_lab::protocol::{CommandMark, LabView, TerminalChunk, TerminalStream};
+use ottla_view::messages::FromEngine;
 use serde::{Deserialize, Serialize};
 
 /// The stored form that this release writes.
@@ -46,6 +47,12 @@ pub(super) struct Moved {
 struct Piece {
     stream: Stream,
     text: String,
+    /// The number of a typed line. Not stored: numbers start at 0 again when the cluster recovers from its disks.
+    #[serde(skip)]
+    line: Option<u64>,
+    /// The line has an X-ray button.
+    #[serde(skip)]
+    has_xray: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -83,14 +90,40 @@ impl Screen {
                 TerminalStream::Stderr => Stream::Error,
                 TerminalStream::Typed => Stream::Typed,
             };
+            if chunk.line == Some(0) {
+                self.terminals.iter_mut().flatten().for_each(|piece| (piece.line, piece.has_xray) = (None, false));
+            }
             let pieces = &mut self.terminals[index];
             match pieces.last_mut() {
-                Some(last) if last.stream == stream => last.text.push_str(&chunk.text),
-                _ => pieces.push(Piece { stream, text: chunk.text.clone() }),
+                Some(last) if last.stream == stream && chunk.line.is_none() => last.text.push_str(&chunk.text),
+                _ => pieces.push(Piece { stream, text: chunk.text.clone(), line: chunk.line, has_xray: false }),
             }
             self.changed = true;
         }
         self.terminals.iter_mut().for_each(cut);
+    }
+
+    /// Records which typed lines have an X-ray button.
+    pub(super) fn mark(&mut self, marks: &[CommandMark]) {
+        for mark in marks {
+            let pieces = self.terminals.get_mut(mark.terminal as usize).into_iter().flatten();
+            pieces.filter(|piece| piece.line == Some(mark.line)).for_each(|piece| piece.has_xray = true);
+        }
+    }
+
+    /// The typed lines that have an X-ray button.
+    pub(super) fn marks(&self) -> Vec<CommandMark> {
+        let marked = self.pieces().filter(|(_, piece)| piece.has_xray);
+        marked.filter_map(|(terminal, piece)| Some(CommandMark { terminal, line: piece.line? })).collect()
+    }
+
+    /// The messages that fill empty terminals with this text and its X-ray buttons.
+    pub(super) fn messages(&self) -> [FromEngine; 2] {
+        [FromEngine::Terminal(self.chunks()), FromEngine::Marks(self.marks())]
+    }
+
+    fn pieces(&self) -> impl Iterator<Item = (u32, &Piece)> {
+        (0..).zip(&self.terminals).flat_map(|(terminal, pieces)| pieces.iter().map(move |piece| (terminal, piece)))
     }
 
     /// Notes who leads.
@@ -118,17 +151,15 @@ impl Screen {
 
     /// The text, for terminals.
     pub(super) fn chunks(&self) -> Vec<TerminalChunk> {
-        let pieces =
-            (0..).zip(&self.terminals).flat_map(|(terminal, pieces)| pieces.iter().map(move |p| (terminal, p)));
         let chunk = |(terminal, piece): (u32, &Piece)| {
             let stream = match piece.stream {
                 Stream::Out => TerminalStream::Stdout,
                 Stream::Error => TerminalStream::Stderr,
                 Stream::Typed => TerminalStream::Typed,
             };
-            TerminalChunk { terminal, stream, text: piece.text.clone(), line: None }
+            TerminalChunk { terminal, stream, text: piece.text.clone(), line: piece.line }
         };
-        pieces.map(chunk).collect()
+        self.pieces().map(chunk).collect()
     }
 }
 

@@ -49,7 +49,8 @@ impl Snapshot {
     /// Takes what the terminals print; everything else was told when it happened.
     fn hear(&mut self) {
         self.screen.hear(&self.lab.take_chunks());
-        drop((self.lab.take_events(), self.lab.take_marks(), self.lab.take_editing()));
+        self.screen.mark(&self.lab.take_marks());
+        drop((self.lab.take_events(), self.lab.take_editing()));
     }
 }
 
@@ -82,7 +83,7 @@ impl Engine {
 
     /// What was stored is of another run from now on.
     pub(super) fn keep_anew(&mut self) {
-        self.kept_run.start_over();
+        self.run_writer.start_over();
         match &mut self.keeper {
             Some(keeper) => {
                 self.lab.track_disks();

@@ -7,23 +7,19 @@ impl Engine {
     /// The learner opens a step.
     pub(super) fn begin_step(&mut self, step: u32) -> Vec<FromEngine> {
         if !self.times.is_away() {
-            self.patience.opened(step, self.lab.now());
-            self.began = Some(Box::new(self.snapshot()));
+            self.mark_step_start(step);
         }
         Vec::new()
     }
 
     /// Back to where the open step began.
     pub(super) fn try_again(&mut self) -> Vec<FromEngine> {
-        let Some(began) = self.began.as_deref().cloned() else { return Vec::new() };
-        drop(self.back_now());
-        let left = self.show(began);
-        self.leave_run(left);
-        let mut all = vec![
-            FromEngine::Again { terminals: self.terminals },
-            FromEngine::Terminal(self.screen.chunks()),
-            self.beginning(),
-        ];
+        if !self.rewind_to_step_start(None) {
+            return Vec::new();
+        }
+        let mut all = vec![FromEngine::Again { terminals: self.terminals }];
+        all.extend(self.screen.messages());
+        all.push(self.beginning());
         all.extend(self.tell_runs());
         all.extend(self.news(AT_ONCE));
         all

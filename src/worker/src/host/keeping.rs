@@ -51,6 +51,13 @@ impl Keeping {
         self.writing && self.trouble.is_none()
     }
 
+    /// Takes the next batch at the next tick, so that a reload right after an input still finds it.
+    pub(super) fn hurry(&mut self) {
+        if self.trouble.is_none() {
+            self.last_keep_ms = f64::MIN;
+        }
+    }
+
     fn waiting_bytes(&self) -> usize {
         let bytes = |op: &StoreOp| match op {
             StoreOp::Chunk { data, .. } => data.len(),
@@ -217,8 +224,8 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
 /// Nothing that waits will be written: the next batch is a whole state. `all`: not even the chunks are there.
 fn give_up(host: &mut Host, list: Vec<StoreOp>, all: bool) {
     let lists: Vec<_> = std::mem::take(&mut host.keeping.waiting).into_iter().map(|(_, list)| list).collect();
-    if let Some(keeper) = host.engine.as_mut().and_then(|engine| engine.keeper()) {
-        keeper.start_over(std::iter::once(&list).chain(&lists).flatten(), all);
+    if let Some(engine) = &mut host.engine {
+        engine.writes_failed(std::iter::once(&list).chain(&lists).flatten(), all);
     }
 }
 

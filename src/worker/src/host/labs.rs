@@ -6,9 +6,12 @@ use super::{
     keeping::{flush, store, writer},
     opening::{self, Wish, exchange},
 };
-use crate::store::{
-    Assembly, LabKey, StoreError, StoreOp, Summary,
-    file::{self, Piece, Reader},
+use crate::{
+    engine::RunValues,
+    store::{
+        Assembly, LabKey, StoreError, StoreOp, Summary, current,
+        file::{self, Piece, Reader},
+    },
 };
 use js_sys::{Array, Uint8Array};
 use ottla_view::messages::{FromEngine, KeptLab, LabsRequest, Notice};
@@ -51,7 +54,7 @@ async fn list(shared: &Shared) -> Result<Vec<KeptLab>, StoreError> {
     let kept = |(key, text): &(LabKey, String)| {
         let summary = Summary::of(text);
         let lab = if let LabKey::First(lab) = key { lab.clone() } else { summary.lab };
-        let newest = crate::store::current(&labs, &lab).is_some_and(|(newest, _)| newest == key);
+        let newest = current(&labs, &lab).is_some_and(|(newest, _)| newest == key);
         KeptLab {
             key: key.to_text(),
             lab,
@@ -70,7 +73,13 @@ fn known(key: &str) -> Result<LabKey, StoreError> {
 
 async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
     let (store, writer) = writer(shared).await?;
-    store.commit(writer, 0, &[StoreOp::DropLab(known(key)?)]).await
+    let (key, labs) = (known(key)?, store.labs().await?);
+    // The journal and the other values are stored by lesson, and belong to the lab that the lesson opens.
+    let lab = labs.iter().find(|(other, _)| *other == key).map(|(_, text)| Summary::of(text).lab);
+    let lab = lab.filter(|lab| current(&labs, lab).is_some_and(|(newest, _)| *newest == key));
+    let values = lab.iter().flat_map(|lab| RunValues::keys(lab)).map(|key| StoreOp::Delete { key });
+    let ops: Vec<StoreOp> = values.chain([StoreOp::DropLab(key)]).collect();
+    store.commit(writer, 0, &ops).await
 }
 
 async fn try_again(shared: &Shared, key: &str) -> Result<(), StoreError> {

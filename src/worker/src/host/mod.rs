@@ -36,6 +36,8 @@ struct Host {
     last_tick_ms: f64,
     /// When the lab was asked for; the first one as soon as there was a worker.
     asked_ms: f64,
+    /// The previous engine crashed, and no lab has been opened since.
+    after_crash: bool,
 }
 
 type Shared = Rc<RefCell<Host>>;
@@ -62,6 +64,7 @@ pub fn start() {
             next: None,
             last_tick_ms: now_ms(),
             asked_ms: 0.0,
+            after_crash: false,
         }));
         host.borrow().post_all(&[FromEngine::Ready, FromEngine::Commands(reference::names())]);
         let ticking = host.clone();
@@ -110,6 +113,10 @@ fn take(host: &Shared, message: ToEngine) {
             };
             opening::open(host, Wish { afresh: true, sandbox, ..Wish::new(None, owns) });
         }
+        ToEngine::TryAgain if host.borrow().engine.as_ref().is_some_and(Engine::is_step_start_lost) => {
+            take(host, ToEngine::Reset);
+        }
+        ToEngine::AfterCrash => host.borrow_mut().after_crash = true,
         ToEngine::Release => keeping::release(host),
         ToEngine::Labs(request) => labs::answer(host, request),
         ToEngine::Manual(name) => {
@@ -127,6 +134,7 @@ fn take(host: &Shared, message: ToEngine) {
             host_now.post_all(&foretold);
             let messages = host_now.engine.as_mut().map(|engine| engine.handle(&other)).unwrap_or_default();
             host_now.post_all(&messages);
+            host_now.keeping.hurry();
             drop(host_now);
             if rests {
                 keeping::flush(host);
@@ -151,6 +159,7 @@ fn export(host: &Host) {
 
 /// Plays a recorded run instead of the lab, which stays kept as it is.
 fn open_run(host: &Shared, opened: Result<(Engine, Option<Arrival>), String>) {
+    keeping::flush(host);
     let mut host = host.borrow_mut();
     match opened {
         Ok((mut engine, arrival)) if !host.opening => {

@@ -7,7 +7,7 @@ use super::{
     now_ms,
 };
 use crate::{
-    engine::{Engine, left_key, run_key, screen_key},
+    engine::{Engine, Replay, RunValues},
     store::{
         Assembly, Kept, LabKey, Place, Store, StoreError, StoreOp, Summary, Unreadable, current, first, set_aside,
     },
@@ -15,7 +15,7 @@ use crate::{
 use gloo_timers::future::TimeoutFuture;
 use ottla_lab::LabConfig;
 use ottla_view::messages::Notice;
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 
 /// The name of the lab without a lesson.
@@ -23,6 +23,10 @@ const SANDBOX: &str = "sandbox";
 /// How often a reading that failed is tried, and what is waited before the second, in milliseconds.
 const TRIES: u32 = 5;
 const FIRST_WAIT_MS: u32 = 60;
+/// A replay that takes longer is abandoned, and the cluster recovers from its stored disks.
+const REPLAY_BUDGET_MS: f64 = 3_000.0;
+/// Of a longer gap between two checks only this much counts: the worker was loading code, or was suspended.
+const MAX_REPLAY_GAP_MS: f64 = 200.0;
 
 /// A lab to be opened.
 #[derive(Clone, Debug, Default)]
@@ -53,12 +57,7 @@ struct Found {
     /// `None`: nothing is to be written.
     place: Option<Place>,
     kept: Option<Kept>,
-    /// What the lab showed.
-    screen: Option<String>,
-    /// What was done in it.
-    run: Option<String>,
-    /// The runs that were left.
-    left: Option<String>,
+    values: RunValues,
     notice: Option<Notice>,
 }
 
@@ -98,11 +97,11 @@ async fn open_now(shared: &Shared, wish: Wish) {
     if let Some(given) = &wish.given {
         found.kept = Some(given.clone());
     }
-    let lesson = wish.lesson.as_deref();
-    let mut opened = Engine::open_with(lesson, found.kept.as_ref(), wish.sandbox.clone());
+    let after_crash = std::mem::take(&mut shared.borrow_mut().after_crash);
+    let mut opened = open_engine(&wish, &found, after_crash);
     if let (Err(reason), true) = (&opened, found.kept.is_some() && wish.given.is_none()) {
         found = set_aside_and_begin(shared, &wish, reason.clone()).await;
-        opened = Engine::open_with(lesson, None, wish.sandbox.clone());
+        opened = open_engine(&wish, &found, after_crash);
     }
     let mut host = shared.borrow_mut();
     host.opening = false;
@@ -115,14 +114,32 @@ async fn open_now(shared: &Shared, wish: Wish) {
     }
 }
 
+fn open_engine(wish: &Wish, found: &Found, after_crash: bool) -> Result<Engine, String> {
+    let lesson = wish.lesson.as_deref();
+    let Some(kept) = &found.kept else {
+        let mut engine = Engine::open_with(lesson, None, wish.sandbox.clone())?;
+        if let Some(place) = &found.place {
+            engine.keep_at(place.clone());
+        }
+        return Ok(engine);
+    };
+    let (mut last_ms, mut spent_ms) = (now_ms(), 0.0);
+    let mut is_late = || {
+        let now = now_ms();
+        spent_ms += (now - std::mem::replace(&mut last_ms, now)).min(MAX_REPLAY_GAP_MS);
+        spent_ms > REPLAY_BUDGET_MS
+    };
+    let replay = if after_crash { Replay::AfterCrash } else { Replay::Until(&mut is_late) };
+    let place = found.place.clone().unwrap_or_else(|| Place::fresh(0, wish.lab()));
+    let mut engine = Engine::reopen(lesson, kept, place, &found.values, replay)?;
+    // A lab file can be opened in a tab that does not own the storage.
+    if found.place.is_none() {
+        engine.keep_no_more();
+    }
+    Ok(engine)
+}
+
 fn begin(host: &mut Host, mut engine: Engine, found: Found) {
-    if let Some(place) = found.place {
-        engine.keep_at(place);
-    }
-    if found.kept.is_some() {
-        engine.recall(found.screen.as_deref(), found.run.as_deref());
-        engine.recall_left(found.left.as_deref().unwrap_or_default());
-    }
     host.post_all(&engine.greeting());
     host.port.post(&engine.beginning());
     found.notice.into_iter().for_each(|notice| host.notice(notice));
@@ -180,11 +197,14 @@ async fn try_find(shared: &Shared, wish: &Wish) -> Result<Found, StoreError> {
                 // It is written in the present format, whole, before the old one goes.
                 _ => Place { replaces: Some(key), ..place },
             };
-            // A lab without them opens all the same.
-            let screen = store.value(&screen_key(wish.lab())).await.unwrap_or_default();
-            let run = store.value(&run_key(wish.lab())).await.unwrap_or_default();
-            let left = store.value(&left_key(wish.lab())).await.unwrap_or_default();
-            Ok(Found { place: Some(place), kept: Some(kept), screen, run, left, notice: None })
+            // A failed read is retried: to go on without the journal would overwrite it.
+            let mut values = BTreeMap::new();
+            for key in RunValues::keys(wish.lab()) {
+                let value = store.value(&key).await?;
+                values.extend(value.map(|value| (key, value)));
+            }
+            let values = RunValues::read(wish.lab(), |key| values.remove(&key));
+            Ok(Found { place: Some(place), kept: Some(kept), values, notice: None })
         }
         Err(reason) => {
             put_aside(&store, writer, &key, &text, wish.lab(), &reason.to_string()).await?;

@@ -126,13 +126,20 @@ impl Terminals {
         }
     }
 
-    /// Takes what was seen before the cluster started again; `note` stands between that and what follows.
-    pub fn recall(&mut self, chunks: Vec<TerminalChunk>, note: &str) {
+    /// Takes the text from before a reload. Unlike new output, its typed lines are no echo of lines that were just sent.
+    pub fn restore(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
             if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MOST) {
-                self.at(index).buffer.write(chunk.stream, &chunk.text);
+                let buffer = &mut self.at(index).buffer;
+                buffer.number(chunk.line);
+                buffer.write(chunk.stream, &chunk.text);
             }
         }
+    }
+
+    /// Takes what was seen before the cluster started again; `note` stands between that and what follows.
+    pub fn recall(&mut self, chunks: Vec<TerminalChunk>, note: &str) {
+        self.restore(chunks);
         for terminal in &mut self.all {
             terminal.make_mut().buffer.pass(note);
         }

@@ -1,6 +1,7 @@
 //! Moments of a run from which any other is soon reached. Serves the past; invariant: there are never more than a fixed number of them, fewer where
 //! they have taken their room, close together for what was just now and further apart with age.
 
+use super::step_starts::KnownStepStart;
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::Lab;
 use ottla_world::Time;
@@ -31,11 +32,13 @@ pub(super) struct Checkpoints {
     most: usize,
     /// Moments on the last long way into the past: whoever looks there looks around. They go when the run goes on.
     way: Vec<Rc<Snapshot>>,
+    /// Where the steps of the lesson started, oldest first. These are never thinned out.
+    pub(super) step_starts: Vec<KnownStepStart>,
 }
 
 impl Default for Checkpoints {
     fn default() -> Self {
-        Checkpoints { all: Vec::new(), most: MOST, way: Vec::new() }
+        Checkpoints { all: Vec::new(), most: MOST, way: Vec::new(), step_starts: Vec::new() }
     }
 }
 
@@ -83,7 +86,8 @@ impl Checkpoints {
     /// The newest one that is no later than a time and has no more than so many inputs behind it.
     pub(super) fn before(&self, at: Time, inputs: usize) -> Option<&Snapshot> {
         let fits = |snapshot: &&Rc<Snapshot>| snapshot.lab.now() <= at && snapshot.lab.entries().len() <= inputs;
-        let all = self.all.iter().chain(&self.way).filter(fits);
+        let step_starts = self.step_starts.iter().filter_map(|(_, snapshot)| snapshot.as_ref());
+        let all = self.all.iter().chain(&self.way).chain(step_starts).filter(fits);
         all.max_by_key(|one| (one.lab.now(), one.lab.entries().len())).map(|found| &**found)
     }
 
@@ -108,6 +112,7 @@ impl Checkpoints {
     pub(super) fn keep_those_of(&mut self, lab: &Lab) {
         self.way.clear();
         self.all.retain(|one| one.lab.now() <= lab.now() && lab.entries().starts_with(one.lab.entries()));
+        self.step_starts.retain(|(start, _)| start.position.is_none_or(|at| at.is_in(lab.entries(), lab.now())));
     }
 }
 

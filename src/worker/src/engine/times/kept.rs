@@ -1,9 +1,9 @@
 //! The runs that were left, as they are kept with a lab: what was done in each, to be played again once somebody wants to see it. Serves the past; invariants: together they
 //! are small, and a lab opens as well without them.
 
-use super::{Engine, Times, others::Asleep};
+use super::{Engine, Times, others::Asleep, step_starts::LessonProgress};
 use crate::{
-    engine::{link::play, times::player::Player},
+    engine::{playback::Playback, snapshot::Snapshot, times::player::Player},
     store::{Place, StoreOp},
 };
 use ottla_lab::LabJournal;
@@ -36,16 +36,24 @@ struct KeptLeft {
     acknowledged: u64,
     lost: u64,
     journal: String,
+    #[serde(default)]
+    progress: LessonProgress,
 }
 
 impl Times {
+    /// The other runs are written with the next batch, changed or not.
+    pub(in crate::engine) fn store_branches_again(&mut self) {
+        self.others.store_again();
+    }
+
     /// What the store must do, if a run was left since, or one was forgotten.
     pub(in crate::engine) fn take_op(&mut self, place: &Place) -> Option<StoreOp> {
         let all = self.others.news()?.into_iter();
-        let kept = all.map(|Asleep { journal, acknowledged, lost, .. }| KeptLeft {
+        let kept = all.map(|Asleep { journal, acknowledged, lost, progress, .. }| KeptLeft {
             acknowledged,
             lost,
             journal: journal.to_text(),
+            progress,
         });
         let mut runs: Vec<KeptLeft> = kept.collect();
         while runs.iter().map(|run| run.journal.len()).sum::<usize>() > MOST_BYTES {
@@ -62,8 +70,8 @@ impl Engine {
         let number = self.keeper.as_ref().map(|keeper| keeper.place().number);
         let kept = serde_json::from_str::<KeptRuns>(text).ok().filter(|kept| Some(kept.lab) == number);
         let runs = (1..).zip(kept.unwrap_or_default().runs).filter_map(|(id, run)| {
-            let KeptLeft { acknowledged, lost, journal } = run;
-            Some(Asleep { id, journal: LabJournal::parse(&journal).ok()?, acknowledged, lost })
+            let KeptLeft { acknowledged, lost, journal, progress } = run;
+            Some(Asleep { id, journal: LabJournal::parse(&journal).ok()?, acknowledged, lost, progress })
         });
         self.times.others.recall(runs.collect());
     }
@@ -73,10 +81,28 @@ impl Engine {
         (!self.times.others.is_empty()).then(|| self.other_runs())
     }
 
+    /// Adds a run that came with a link, and shows it beside the open one.
+    pub(in crate::engine) fn compare_with(&mut self, journal: &LabJournal) -> Vec<FromEngine> {
+        let end = journal.entries.last().map_or(Time::ZERO, |last| last.at);
+        let Some(Player { moment, checkpoints, line, .. }) = self.played(journal, end, &LessonProgress::default())
+        else {
+            return Vec::new();
+        };
+        let id = self.times.others.add(moment, checkpoints, line);
+        let mut all = vec![self.other_runs()];
+        all.extend(self.compare(Some(id)));
+        all
+    }
+
+    /// The journal of the run that is shown beside the open one.
+    pub(in crate::engine) fn compared_journal(&self) -> Option<LabJournal> {
+        self.times.others.journal(self.times.twin.as_ref()?.id)
+    }
+
     /// Another run is about to be seen from this time on: it is played again if it is known by what was done only, or from a later time.
     pub(super) fn wake(&mut self, run: u32, from: Time) {
-        let Some((journal, end)) = self.times.others.unknown(run, from) else { return };
-        match self.played(journal, end) {
+        let Some((journal, end, progress)) = self.times.others.unknown(run, from) else { return };
+        match self.played(&journal, end, &progress) {
             Some(player) => self.times.others.wakes(run, player),
             None => drop(self.times.others.take(run)),
         }
@@ -89,13 +115,23 @@ impl Engine {
             return;
         }
         let journal = LabJournal { header: lab.header(), entries: lab.entries().to_vec() };
-        if let Some(player) = self.played(journal, lab.now()) {
+        if let Some(player) = self.played(&journal, lab.now(), &self.newest_progress()) {
             (self.times.checkpoints, self.times.line) = (player.checkpoints, player.line);
         }
     }
 
-    fn played(&self, journal: LabJournal, end: Time) -> Option<Player> {
+    /// Replays a run of the open lesson from its beginning. Returns `None` if it cannot start or has too many events.
+    pub(in crate::engine) fn played(
+        &self,
+        journal: &LabJournal,
+        end: Time,
+        progress: &LessonProgress,
+    ) -> Option<Player> {
         let session = self.session.as_ref().map(|session| Session::new(session.lesson().clone(), BTreeSet::new()));
-        play(journal, end, session, self.patience.clone()).ok().map(|(_, player)| player)
+        let (lab, mut playback, _) = Playback::of(journal.clone()).ok()?;
+        playback.leave();
+        let patience = self.patience.clone();
+        let start = Snapshot { lab, session, patience, screen: Default::default(), terminals: 0, playback };
+        Player::replay(start, &journal.entries, end, progress, &mut || false)
     }
 }

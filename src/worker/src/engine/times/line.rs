@@ -28,7 +28,7 @@ pub(super) struct Line {
 }
 
 /// Whether it is something that a person does, and would take back.
-pub(super) fn is_deed(input: &LabInput) -> bool {
+pub(in crate::engine) fn is_deed(input: &LabInput) -> bool {
     match input {
         LabInput::Type { .. }
         | LabInput::Interrupt { .. }

@@ -10,16 +10,12 @@ mod line;
 mod others;
 mod parting;
 mod player;
+mod step_starts;
 mod twin;
 
 pub use self::kept::left_key;
-pub(super) use self::player::Player;
-use self::{
-    checkpoints::Checkpoints,
-    line::{Line, is_deed},
-    others::Others,
-    twin::Twin,
-};
+use self::{checkpoints::Checkpoints, line::Line, others::Others, twin::Twin};
+pub(super) use self::{line::is_deed, player::Player, step_starts::LessonProgress};
 use super::{AT_ONCE, Engine, snapshot::Snapshot};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
@@ -136,14 +132,13 @@ impl Engine {
         if self.times.checkpoints.begin().is_some() {
             return;
         }
-        let others = std::mem::take(&mut self.times.others);
-        self.times = Times { line: Line::new(self.lab.now()), others, ..Times::default() };
+        self.times.line = Line::new(self.lab.now());
         self.times.checkpoints.add(self.snapshot());
     }
 
     /// The run was played to its end.
     pub(super) fn was_played(&mut self, player: Player) {
-        let Player { moment, checkpoints, line } = player;
+        let Player { moment, checkpoints, line, .. } = player;
         drop(self.show(moment));
         self.times = Times { checkpoints, line, ..Times::default() };
     }
@@ -158,6 +153,17 @@ impl Engine {
     /// The run that goes on, as far as it went.
     pub(super) fn newest(&self) -> &Lab {
         self.times.away.as_ref().map_or(&self.lab, |away| &away.newest.lab)
+    }
+
+    /// The lesson progress at the newest moment of the open run.
+    pub(super) fn newest_progress(&self) -> LessonProgress {
+        let session = self.times.away.as_ref().map_or(&self.session, |away| &away.newest.session);
+        LessonProgress::of(session.as_ref(), &self.times.checkpoints)
+    }
+
+    /// Whether time runs at the newest moment of the open run.
+    pub(super) fn is_newest_playing(&self) -> bool {
+        self.times.away.as_ref().map_or(self.clock.is_playing(), |away| away.is_playing)
     }
 
     /// Shows the lab as it was.
@@ -201,11 +207,9 @@ impl Engine {
         self.clock.set(false, self.clock.speed());
         let now_us = self.newest().now().as_micros();
         let (terminals, at_us) = (self.terminals, self.lab.now().as_micros());
-        let mut all = vec![
-            FromEngine::Visiting { terminals, at_us, visit: Visit { now_us, undone } },
-            FromEngine::Terminal(self.screen.chunks()),
-            self.clock_message(),
-        ];
+        let mut all = vec![FromEngine::Visiting { terminals, at_us, visit: Visit { now_us, undone } }];
+        all.extend(self.screen.messages());
+        all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));
         all
     }
@@ -282,13 +286,12 @@ impl Engine {
         let checkpoints = std::mem::replace(&mut self.times.checkpoints, other.checkpoints);
         let line = std::mem::replace(&mut self.times.line, other.line);
         self.times.others.add(left, checkpoints, line);
+        self.expect_step_start();
         self.keep_anew();
         let mut all: Vec<FromEngine> = compared.into_iter().collect();
-        all.extend([
-            FromEngine::GoesOnWith { terminals: self.terminals },
-            FromEngine::Terminal(self.screen.chunks()),
-            self.beginning(),
-        ]);
+        all.push(FromEngine::GoesOnWith { terminals: self.terminals });
+        all.extend(self.screen.messages());
+        all.push(self.beginning());
         all.extend(self.tell_runs());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));

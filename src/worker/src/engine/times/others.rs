@@ -5,6 +5,7 @@ use super::{
     line::{Line, is_deed},
     parting::Parting,
     player::Player,
+    step_starts::LessonProgress,
     until_deed,
 };
 use crate::engine::snapshot::Snapshot;
@@ -33,6 +34,7 @@ pub(super) struct Asleep {
     pub(super) journal: LabJournal,
     pub(super) acknowledged: u64,
     pub(super) lost: u64,
+    pub(super) progress: LessonProgress,
 }
 
 /// A run that was left.
@@ -45,21 +47,21 @@ pub(super) struct Other {
 }
 
 impl Others {
-    /// Keeps a run.
-    pub(super) fn add(&mut self, mut newest: Snapshot, mut checkpoints: Checkpoints, line: Line) {
+    /// Keeps a run and returns its number.
+    pub(super) fn add(&mut self, mut newest: Snapshot, mut checkpoints: Checkpoints, line: Line) -> u32 {
         newest.lab.stop_tracking_disks();
         checkpoints.leave();
         self.next += 1;
         self.changed = true;
         self.all.push(Other { id: self.next, newest, checkpoints, line });
-        if self.asleep.len() + self.all.len() <= MOST {
-            return;
+        if self.asleep.len() + self.all.len() > MOST {
+            if self.asleep.is_empty() {
+                self.all.remove(0);
+            } else {
+                self.asleep.remove(0);
+            }
         }
-        if self.asleep.is_empty() {
-            self.all.remove(0);
-        } else {
-            self.asleep.remove(0);
-        }
+        self.next
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -72,6 +74,16 @@ impl Others {
         self.asleep = runs;
     }
 
+    /// They are written with the next batch, changed or not.
+    pub(super) fn store_again(&mut self) {
+        self.changed = true;
+    }
+
+    /// The journal of a run, up to its end.
+    pub(super) fn journal(&self, id: u32) -> Option<LabJournal> {
+        self.all.iter().find(|other| other.id == id).map(|other| other.newest.lab.journal())
+    }
+
     /// All that can be played again, if they are others than were stored.
     pub(super) fn news(&mut self) -> Option<Vec<Asleep>> {
         if !std::mem::take(&mut self.changed) {
@@ -80,25 +92,26 @@ impl Others {
         let awake = self.all.iter().filter(|other| !other.newest.lab.starts_from_disks()).map(|other| {
             let ledger = other.newest.lab.view().ledger;
             let journal = other.newest.lab.journal();
-            Asleep { id: other.id, journal, acknowledged: ledger.acknowledged, lost: ledger.lost }
+            let (acknowledged, lost) = (ledger.acknowledged, ledger.lost);
+            Asleep { id: other.id, journal, acknowledged, lost, progress: other.progress() }
         });
         Some(self.asleep.iter().cloned().chain(awake).collect())
     }
 
     /// What was done in a run of which nothing else is known from this time on, and its end.
-    pub(super) fn unknown(&self, id: u32, from: Time) -> Option<(LabJournal, Time)> {
+    pub(super) fn unknown(&self, id: u32, from: Time) -> Option<(LabJournal, Time, LessonProgress)> {
         if let Some(run) = self.asleep.iter().find(|run| run.id == id) {
-            return Some((run.journal.clone(), end(&run.journal)));
+            return Some((run.journal.clone(), end(&run.journal), run.progress.clone()));
         }
-        let Other { newest, checkpoints, .. } = self.all.iter().find(|other| other.id == id)?;
+        let other @ Other { newest, checkpoints, .. } = self.all.iter().find(|other| other.id == id)?;
         let is_known = newest.lab.starts_from_disks() || checkpoints.begin().is_none_or(|begin| begin <= from);
         let entries = newest.lab.entries().to_vec();
-        (!is_known).then(|| (LabJournal { header: newest.lab.header(), entries }, newest.lab.now()))
+        (!is_known).then(|| (LabJournal { header: newest.lab.header(), entries }, newest.lab.now(), other.progress()))
     }
 
     /// Such a run was played.
     pub(super) fn wakes(&mut self, id: u32, player: Player) {
-        let Player { moment: newest, mut checkpoints, line } = player;
+        let Player { moment: newest, mut checkpoints, line, .. } = player;
         checkpoints.leave();
         match self.all.iter_mut().find(|other| other.id == id) {
             Some(other) => (other.checkpoints, other.line) = (checkpoints, line),
@@ -159,6 +172,10 @@ impl Asleep {
 }
 
 impl Other {
+    fn progress(&self) -> LessonProgress {
+        LessonProgress::of(self.newest.session.as_ref(), &self.checkpoints)
+    }
+
     fn row(&self, newest: &Lab) -> OtherRun {
         let lab = &self.newest.lab;
         let Parting { from_us, did, unlike } = Parting::of(lab.config(), lab.entries(), lab.now(), newest);

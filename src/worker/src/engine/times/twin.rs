@@ -14,7 +14,7 @@ const LOOK_US: u64 = 200_000;
 /// The run beside the one that goes on, while both are shown.
 #[derive(Debug)]
 pub(in crate::engine) struct Twin {
-    id: u32,
+    pub(super) id: u32,
     /// As it is shown.
     pub(in crate::engine) shown: Snapshot,
 }
@@ -22,8 +22,9 @@ pub(in crate::engine) struct Twin {
 impl Engine {
     /// Plays the run that goes on once more with one thing changed.
     pub(in crate::engine) fn differently(&mut self, change: &Variation) -> Vec<FromEngine> {
-        if let Some(player) = self.changed(change) {
-            let Player { moment, checkpoints, line } = player;
+        if let Some(mut player) = self.changed(change) {
+            self.copy_progress_to(&mut player);
+            let Player { moment, checkpoints, line, .. } = player;
             self.times.others.add(moment, checkpoints, line);
         }
         vec![self.other_runs()]

@@ -1,0 +1,18 @@
+## A reload that could not resume the run
+
+resume-too-slow = This run is too long to replay, so the cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
+resume-engine-changed = Ottla was updated since this run was saved, so the cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
+resume-no-journal = The history of this run is not available, so the cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
+resume-after-crash = The cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
+resume-restart-step = Restart this step
+resume-restart-lesson = Restart the lesson
+
+## Leaving a branch
+
+fork-ahead = You have completed steps in this branch. Your earlier run is still at step { $step }, and going back returns you there. This branch stays in the list of runs.
+fork-go-back = Go back anyway
+
+## Opening a link
+
+link-loading = Loading run…
+link-position = Shared run · paused at { $at } of { $length }

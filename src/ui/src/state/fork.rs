@@ -1,0 +1,31 @@
+//! The notice that offers the way back from a new branch, and warns when that way would undo steps.
+
+use super::{State, notices::Told};
+
+/// The learner's step in the open run and in the run that it branched from.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Fork {
+    /// As of the last action that did not look at the history.
+    step: usize,
+    left_step: usize,
+}
+
+impl State {
+    /// A new branch begins; `notice` offers the way back.
+    pub(super) fn announce_fork(&mut self, notice: Told) {
+        self.fork.left_step = self.fork.step;
+        self.notices.tell(notice);
+    }
+
+    /// Replaces that notice with a warning once the learner is further in the branch than in the run they left.
+    pub(super) fn watch_fork(&mut self) {
+        if self.line.visit.is_some() {
+            return;
+        }
+        self.fork.step = self.step();
+        let offers_way_back = self.notices.all().iter().any(|told| matches!(told, Told::Shown | Told::SecondRun));
+        if offers_way_back && self.fork.step > self.fork.left_step {
+            self.notices.tell(Told::AheadOfLeftRun { left_step: self.fork.left_step });
+        }
+    }
+}

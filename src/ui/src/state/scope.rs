@@ -1,0 +1,37 @@
+//! Clears what the page shows about a run or a lab when another one replaces it.
+//!
+//! State has one of three lifetimes: the page, the lab (until another lesson, a reset or a link opens), or the run (until a
+//! branch, a step restart or a switch to another branch). Anything that describes a lab or a run is reset here.
+
+use super::{Dialog, State, notices::Scope};
+use crate::shared::Shared;
+
+impl State {
+    /// Another run of the same lab replaces the open one.
+    pub(super) fn clear_run_state(&mut self) {
+        self.inspected = None;
+        (self.looked, self.script, self.sharing) = Default::default();
+        self.dialog.take_if(|dialog| matches!(dialog, Dialog::Xray | Dialog::Script | Dialog::Share));
+        self.asked = None;
+        self.said.clear();
+        self.missed.clear();
+        self.editing.clear();
+        self.has_restarted = false;
+        self.notices.end(Scope::Run);
+    }
+
+    /// Another lab replaces the open one.
+    pub(super) fn clear_lab_state(&mut self) {
+        self.clear_run_state();
+        self.notices.end(Scope::Lab);
+        (self.events, self.goals) = Default::default();
+        self.open_lane = None;
+        (self.line, self.twin) = Default::default();
+        // Colours and letters are assigned to the keys and programs of one lab.
+        self.picture.marks = Shared::default();
+    }
+}
+
+#[cfg(test)]
+#[path = "scope_tests.rs"]
+mod tests;

@@ -1,0 +1,130 @@
+//! What is shown about one run or lab is gone in the next.
+
+use crate::{
+    course::Stored,
+    host::{HostEvent, HostRequest},
+    model::route::Route,
+    protocol::{FromEngine, Notice, RecoveryReason, ToEngine},
+    state::{Dialog, Effect, Inspected, Kept, State, action::Action, notices::Told},
+};
+use ottla_view::{LabInput, TerminalChunk, TerminalStream, Trouble, Visit};
+
+const LESSON: &str = "acks";
+
+fn hear(state: &mut State, message: FromEngine) -> Vec<Effect> {
+    state.apply(Action::Host(HostEvent::Engine(Box::new(message))))
+}
+
+fn open(state: &mut State, lesson: Option<&str>, restored: bool) -> Vec<Effect> {
+    hear(state, FromEngine::Opened { lesson: lesson.map(str::to_owned), restored, terminals: 2 })
+}
+
+fn lesson() -> State {
+    let mut state = State::new(Some(LESSON.into()), Kept::default());
+    let text = Stored::by_id(LESSON).map(Stored::text);
+    state.apply(Action::Host(HostEvent::Text { lesson: LESSON.into(), text }));
+    open(&mut state, Some(LESSON), false);
+    state
+}
+
+fn visit(state: &mut State) {
+    hear(state, FromEngine::Visiting { terminals: 2, at_us: 5, visit: Visit { now_us: 9, undone: false } });
+}
+
+fn recovered(can_restart_step: bool) -> Notice {
+    Notice::Recovered { reason: RecoveryReason::TooSlow, can_restart_step }
+}
+
+fn show_me(state: &mut State) {
+    state.apply(Action::ShowHow { terminal: 0, command: "ls".into() });
+}
+
+#[test]
+fn panels_and_notices_end_with_their_run() {
+    type Change = fn(&mut State);
+    let changes: [(&str, Change); 5] = [
+        ("branch", |state| {
+            visit(state);
+            assert!(state.inspected.is_some(), "the causes link to moments, so the panel stays in the history");
+            state.apply(Action::Lab(LabInput::HealAll));
+        }),
+        ("other branch", |state| drop(hear(state, FromEngine::GoesOnWith { terminals: 2 }))),
+        ("step restart", |state| drop(hear(state, FromEngine::Again { terminals: 2 }))),
+        ("reset", |state| drop(open(state, Some(LESSON), false))),
+        ("other lesson", |state| drop(state.apply(Action::Route(Route::Sandbox)))),
+    ];
+    for (name, change) in changes {
+        let mut state = lesson();
+        show_me(&mut state);
+        hear(&mut state, FromEngine::Notice(recovered(true)));
+        hear(&mut state, FromEngine::Notice(Notice::StorageFull));
+        state.apply(Action::Inspect(Some(Inspected::Why(Trouble::Down(1), None))));
+        state.apply(Action::Xray(3));
+        assert_eq!((state.notices.all().len(), state.dialog), (3, Some(Dialog::Xray)));
+        change(&mut state);
+        assert_eq!((&state.inspected, state.dialog), (&None, None), "{name}");
+        state.notices.dismiss(&Told::SecondRun);
+        assert_eq!(state.notices.all(), [Told::Engine(Notice::StorageFull)], "{name}");
+    }
+}
+
+#[test]
+fn notices_about_a_lab_outlive_a_branch_but_not_the_lab() {
+    let mut state = lesson();
+    hear(&mut state, FromEngine::Notice(Notice::DamagedLab("why".into())));
+    hear(&mut state, FromEngine::GoesOnWith { terminals: 2 });
+    assert_eq!(state.notices.all().len(), 1);
+    state.apply(Action::Route(Route::Sandbox));
+    assert_eq!(state.notices.all(), []);
+}
+
+#[test]
+fn the_way_back_from_a_branch_warns_once_it_would_undo_steps() {
+    let mut state = lesson();
+    state.apply(Action::Step(1));
+    show_me(&mut state);
+    assert_eq!(state.notices.all(), [Told::Shown]);
+    state.apply(Action::Step(2));
+    assert_eq!(state.notices.all(), [Told::AheadOfLeftRun { left_step: 1 }]);
+    show_me(&mut state);
+    assert_eq!(state.notices.all(), [Told::Shown], "the way back now leads to this step");
+}
+
+#[test]
+fn a_resumed_run_is_not_presented_as_a_restart() {
+    let mut state = lesson();
+    open(&mut state, Some(LESSON), true);
+    let chunk = TerminalChunk { terminal: 0, stream: TerminalStream::Typed, text: "ls\n".into(), line: Some(4) };
+    hear(&mut state, FromEngine::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 });
+    let block = &state.terminals.all[0].buffer.blocks()[0];
+    assert_eq!((block.past, block.lines[0].number, state.begun_us()), (false, Some(4), 2));
+    assert!(state.notices.all().is_empty() && !state.has_restarted);
+    hear(&mut state, FromEngine::Notice(recovered(false)));
+    assert_eq!(state.notices.all(), [Told::RecoveredLesson(RecoveryReason::TooSlow)]);
+}
+
+#[test]
+fn a_link_shows_no_other_lab_until_it_opens_or_fails() {
+    let linked = FromEngine::Linked { says: String::new(), lesson: None };
+    for end in [linked, FromEngine::Notice(Notice::DamagedRun("why".into()))] {
+        let mut state = State::new(Some(LESSON.into()), Kept::default());
+        state.apply(Action::Route(Route::Run("abc".into())));
+        assert!(state.linked.is_loading());
+        open(&mut state, Some(LESSON), false);
+        assert!(state.linked.is_loading());
+        hear(&mut state, end);
+        assert!(!state.linked.is_loading());
+    }
+}
+
+#[test]
+fn going_back_from_a_link_to_the_same_lesson_opens_the_learners_lab() {
+    let mut state = lesson();
+    state.apply(Action::Route(Route::Run("abc".into())));
+    open(&mut state, None, false);
+    hear(&mut state, FromEngine::Linked { says: "Look.".into(), lesson: Some(LESSON.into()) });
+    let effects = state.apply(Action::Route(Route::Lesson(LESSON.into())));
+    let own = ToEngine::OpenLesson { lesson: Some(LESSON.into()) };
+    assert!(effects.contains(&Effect::Host(HostRequest::Engine(own))), "{effects:?}");
+    assert_eq!(state.linked.says, None);
+}

@@ -1,0 +1,197 @@
+//! Reopens a stored lab. The run resumes by replaying its journal; if that fails, the cluster recovers from the stored disks.
+
+use super::{
+    Engine,
+    run::{self, ResumePoint, RunValues, recovery_key},
+    screen::Screen,
+    snapshot::Snapshot,
+    times::{LessonProgress, Player, is_deed},
+};
+use crate::store::{Kept, Place, StoreOp};
+use ottla_lab::{DiskContents, Lab, LabJournal, protocol::LabInput};
+use ottla_lesson::{Lesson, Patience, Session};
+use ottla_view::messages::{FromEngine, Notice, RecoveryReason};
+use ottla_world::{Content, JournalEntry, JournalHeader, Time};
+use serde::{Deserialize, Serialize};
+
+/// A recovery from larger disks stores no second copy of them, so the next reload recovers from the disks too.
+const MAX_RECOVERY_DISK_BYTES: u64 = 4 << 20;
+/// A resume point that is further ahead of the lab's record than this (a year) is damaged.
+const MAX_IDLE_US: u64 = 365 * 24 * 3_600 * 1_000_000;
+
+/// Whether a stored run may be replayed.
+pub enum Replay<'a> {
+    /// Yes, until the function returns true: the time for it is up.
+    Until(&'a mut dyn FnMut() -> bool),
+    /// No: the previous engine crashed, and the same run would probably crash this one.
+    AfterCrash,
+}
+
+impl std::fmt::Debug for Replay<'_> {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(if matches!(self, Replay::AfterCrash) { "AfterCrash" } else { "Until" })
+    }
+}
+
+/// The last recovery from disks. Later reloads replay from here, so one fallback does not cause the next.
+#[derive(Debug, Serialize, Deserialize)]
+struct Recovery {
+    lab: u32,
+    reason: RecoveryReason,
+    /// The [`LabInput::Reopened`] entry that it added to the journal; `None` if it started a new journal.
+    entry: Option<JournalEntry<LabInput>>,
+    /// The disks, unless they were too large.
+    origin: Option<JournalHeader>,
+    screen: Screen,
+}
+
+impl Engine {
+    /// Reopens a stored lab of a lesson or the sandbox, and continues to store it at `place`.
+    ///
+    /// # Errors
+    /// As [`Engine::open`].
+    pub fn reopen(
+        lesson: Option<&str>,
+        kept: &Kept,
+        place: Place,
+        values: &RunValues,
+        replay: Replay<'_>,
+    ) -> Result<Engine, String> {
+        let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &place));
+        let progress = point.as_ref().map(|point| point.progress.clone()).unwrap_or_default();
+        // An older release moves the record on and leaves the resume point behind.
+        point.take_if(|point| point.now_us.checked_sub(kept.meta.now_us).is_none_or(|idle_us| idle_us > MAX_IDLE_US));
+        let stored = StoredRun { kept, place: &place, values, point, progress };
+        let resumed = match replay {
+            Replay::Until(is_late) => {
+                stored.resume(lesson.map(Lesson::played).transpose().map_err(|error| error.to_string())?, is_late)
+            }
+            Replay::AfterCrash => Err(RecoveryReason::Crash),
+        };
+        let mut engine = resumed.or_else(|reason| stored.recover(lesson, reason))?;
+        engine.recall_left(values.branches.as_deref().unwrap_or_default());
+        Ok(engine)
+    }
+
+    fn recovery_notice(&self, reason: RecoveryReason) -> FromEngine {
+        FromEngine::Notice(Notice::Recovered {
+            reason,
+            can_restart_step: self.session.is_some() && !self.is_step_start_lost(),
+        })
+    }
+}
+
+/// Everything that is stored of a run.
+struct StoredRun<'a> {
+    kept: &'a Kept,
+    place: &'a Place,
+    values: &'a RunValues,
+    /// `None` in labs that were stored before runs could resume.
+    point: Option<ResumePoint>,
+    progress: LessonProgress,
+}
+
+impl StoredRun<'_> {
+    fn resume(&self, lesson: Option<Lesson>, is_late: &mut dyn FnMut() -> bool) -> Result<Engine, RecoveryReason> {
+        let text = self.values.journal.as_deref().and_then(|text| run::read(text, self.place));
+        let journal = text.and_then(|text| LabJournal::parse(text).ok()).ok_or(RecoveryReason::NoJournal)?;
+        if journal.header.other_version().is_some() {
+            return Err(RecoveryReason::EngineChanged);
+        }
+        let (lab, recovery) = self.origin(&journal)?;
+        let is_untouched = !journal.entries.iter().skip(lab.entries().len()).any(|entry| is_deed(&entry.input));
+        let patience = lesson.as_ref().map(|lesson| Patience::new(lesson, lab.now())).unwrap_or_default();
+        let session = lesson.map(|lesson| Session::new(lesson, Default::default()));
+        let mut engine = Engine::over(lab, session, patience, 0);
+        let screen = recovery.as_ref().map(|recovery| recovery.screen.clone()).unwrap_or_default();
+
+        let last_input = journal.entries.last().map_or(Time::ZERO, |entry| entry.at);
+        let end = Time::from_micros(self.now_us()).max(last_input);
+        let start = Snapshot { screen, ..engine.snapshot() };
+        let player = Player::replay(start, &journal.entries, end, &self.progress, is_late);
+        let mut player = player.ok_or(RecoveryReason::TooSlow)?;
+        if !self.matches(&player.moment.lab) {
+            return Err(RecoveryReason::EngineChanged);
+        }
+        if let (None, Some(session)) = (&self.progress.session, &mut player.moment.session) {
+            *session = Session::new(session.lesson().clone(), self.kept.meta.goals.clone());
+        }
+
+        engine.opening = player.take_resume_messages();
+        engine.was_played(player);
+        engine.restored = true;
+        engine.clock.set(!self.point.as_ref().is_some_and(|point| point.paused), engine.clock.speed());
+        engine.expect_step_start();
+        // The learner has not yet acted on the recovery, and may not even have seen it.
+        let notice = recovery.filter(|_| is_untouched).map(|recovery| engine.recovery_notice(recovery.reason));
+        engine.opening.extend(notice);
+        engine.keep_at(self.place.clone());
+        Ok(engine)
+    }
+
+    fn now_us(&self) -> u64 {
+        self.point.as_ref().map_or(self.kept.meta.now_us, |point| point.now_us)
+    }
+
+    /// The lab to replay from: that of the run's last recovery if it is stored, otherwise the run's first.
+    fn origin(&self, journal: &LabJournal) -> Result<(Lab, Option<Recovery>), RecoveryReason> {
+        let index = journal.entries.iter().rposition(is_reopened);
+        let recovery = self.values.recovery.as_deref().and_then(|text| serde_json::from_str::<Recovery>(text).ok());
+        let entry = index.map(|index| &journal.entries[index]);
+        let recovery =
+            recovery.filter(|recovery| recovery.lab == self.place.number && recovery.entry.as_ref() == entry);
+        // Without the entry it belongs to the journal that it started, which cannot start by itself.
+        let recovery = recovery.filter(|_| entry.is_some() || journal.header.lab.get("without_disks").is_some());
+        let header = match &recovery {
+            Some(recovery) => recovery.origin.clone().ok_or(RecoveryReason::TooSlow)?,
+            None => journal.header.clone(),
+        };
+        let mut lab = Lab::begin(&LabJournal { header, entries: Vec::new() }).or(Err(RecoveryReason::NoJournal))?;
+        if let (Some(index), Some(_)) = (index, &recovery) {
+            let before = LabJournal { header: journal.header.clone(), entries: journal.entries[..index].to_vec() };
+            lab.went_on_from(&before.to_text());
+        }
+        let is_same_run = *lab.config() == self.kept.meta.config && journal.entries.starts_with(lab.entries());
+        if is_same_run { Ok((lab, recovery)) } else { Err(RecoveryReason::NoJournal) }
+    }
+
+    /// Whether the replay ended where the stored run did.
+    fn matches(&self, lab: &Lab) -> bool {
+        match &self.point {
+            Some(point) => point.history_hash == lab.world().history_hash(),
+            None => files(&lab.disk_contents()).eq(files(&self.kept.disks)),
+        }
+    }
+
+    /// Starts the cluster from the stored disks, as after a power cut.
+    fn recover(&self, lesson: Option<&str>, reason: RecoveryReason) -> Result<Engine, String> {
+        let mut kept = self.kept.clone();
+        // The record is only written when the disks change, so they are the same at the resume point.
+        kept.meta.now_us = self.now_us();
+        let mut engine = Engine::open(lesson, Some(&kept))?;
+        let disk_bytes: u64 = files(&kept.disks).map(|(_, _, content)| content.len()).sum();
+        let origin = (disk_bytes <= MAX_RECOVERY_DISK_BYTES).then(|| engine.lab.header());
+        engine.keep_at(self.place.clone());
+        engine.recall(self.values.screen.as_deref(), self.values.journal.as_deref());
+        engine.restore_after_recovery(self.progress.clone());
+        engine.opening.push(engine.recovery_notice(reason));
+
+        let entry = engine.lab.entries().iter().rfind(|entry| is_reopened(entry)).cloned();
+        let recovery = Recovery { lab: self.place.number, reason, entry, origin, screen: engine.screen.clone() };
+        let key = recovery_key(&self.place.lab);
+        engine.recovery_op = serde_json::to_string(&recovery).ok().map(|value| StoreOp::Put { key, value });
+        Ok(engine)
+    }
+}
+
+fn is_reopened(entry: &JournalEntry<LabInput>) -> bool {
+    matches!(entry.input, LabInput::Reopened { .. })
+}
+
+/// Host, path and content of every file.
+fn files(disks: &DiskContents) -> impl Iterator<Item = (&str, &str, &Content)> {
+    disks.iter().flat_map(|(host, files)| files.iter().map(move |(path, content)| (host.as_str(), &**path, content)))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,340 @@
+//! Reloads, as the worker performs them, against a store in memory.
+
+use super::*;
+use crate::store::memory::MemoryStore;
+use ottla_view::{Told, messages::ToEngine};
+
+const SERVER: &str = "--bootstrap-server localhost:9092";
+
+/// A browser tab with one lab.
+struct Tab {
+    lesson: Option<&'static str>,
+    engine: Engine,
+    store: MemoryStore,
+    wall_ms: i64,
+}
+
+impl Tab {
+    fn open(lesson: Option<&'static str>) -> Tab {
+        let (store, mut engine) = (MemoryStore::default(), Engine::open(lesson, None).unwrap());
+        engine.keep_at(store.fresh(lesson.unwrap_or("sandbox")));
+        engine.greeting();
+        Tab { lesson, engine, store, wall_ms: 0 }
+    }
+
+    fn lab(&self) -> &'static str {
+        self.lesson.unwrap_or("sandbox")
+    }
+
+    fn save(&mut self) {
+        self.wall_ms += 1_000;
+        self.store.take(self.engine.take_batch(self.wall_ms));
+    }
+
+    /// Sends a message and lets time pass, faster than real time so that no lesson pauses it.
+    fn send(&mut self, message: ToEngine, ms: u64) -> Vec<FromEngine> {
+        let mut all = self.engine.handle(&message);
+        self.engine.handle(&ToEngine::Speed(2_000));
+        all.extend((0..ms / 200).flat_map(|_| self.engine.tick(100_000)));
+        self.save();
+        all
+    }
+
+    fn type_line(&mut self, terminal: u32, text: &str, ms: u64) -> String {
+        let input = LabInput::Type { terminal, text: text.to_owned() };
+        let chunks = |message| if let FromEngine::Terminal(chunks) = message { chunks } else { Vec::new() };
+        self.send(ToEngine::Input(input), ms).into_iter().flat_map(chunks).map(|chunk| chunk.text).collect()
+    }
+
+    fn reload_with(&mut self, replay: Replay<'_>) -> Vec<FromEngine> {
+        let (place, kept) = self.store.open(self.lab()).unwrap();
+        let values = RunValues::read(self.lab(), |key| self.store.values.get(&key).cloned());
+        self.engine = Engine::reopen(self.lesson, &kept, place, &values, replay).unwrap();
+        let greeting = self.engine.greeting();
+        self.save();
+        greeting
+    }
+
+    fn reload(&mut self) -> Vec<FromEngine> {
+        self.reload_with(Replay::Until(&mut || false))
+    }
+
+    fn edit(&mut self, name: &str, change: impl FnOnce(&str) -> String) {
+        let value = self.store.values.get_mut(&format!("{name}:{}", self.lab())).unwrap();
+        *value = change(value);
+    }
+
+    fn hash(&self) -> u64 {
+        self.engine.lab().state_hash()
+    }
+
+    fn programs(&self) -> usize {
+        self.engine.lab().running().iter().flatten().count()
+    }
+
+    fn goals(&self) -> usize {
+        self.engine.session.as_ref().unwrap().done().len()
+    }
+
+    fn records(&mut self, topic: &str) -> String {
+        let terminal = self.engine.terminals;
+        self.send(ToEngine::Input(LabInput::OpenTerminal), 200);
+        let consume = format!("kafka-console-consumer.sh {SERVER} --topic {topic} --from-beginning --timeout-ms 5000");
+        self.type_line(terminal, &consume, 12_000)
+    }
+}
+
+fn recovered(greeting: &[FromEngine]) -> Option<(RecoveryReason, bool)> {
+    greeting.iter().find_map(|message| match message {
+        FromEngine::Notice(Notice::Recovered { reason, can_restart_step }) => Some((*reason, *can_restart_step)),
+        _ => None,
+    })
+}
+
+/// A sandbox with a record, a running producer and a dead broker.
+fn sandbox() -> Tab {
+    let mut tab = Tab::open(None);
+    tab.type_line(0, &format!("kafka-topics.sh {SERVER} --create --topic t --replica-assignment 1:2:3"), 3_000);
+    tab.type_line(0, &format!("kafka-console-producer.sh {SERVER} --topic t"), 2_000);
+    tab.type_line(0, "first", 2_000);
+    tab.type_line(1, "fault kill 3", 1_000);
+    tab.engine.sync();
+    tab.save();
+    tab
+}
+
+/// The lesson on acks at the start of its second step: two producers run.
+fn acks() -> Tab {
+    let mut tab = Tab::open(Some("acks"));
+    tab.engine.mark_step_start(0);
+    tab.send(ToEngine::Input(LabInput::OpenTerminal), 200);
+    for (terminal, topic, acks) in [(0, "tips", "1"), (1, "payments", "all")] {
+        let produce = format!("kafka-console-producer.sh {SERVER} --topic {topic} --request-required-acks {acks}");
+        tab.type_line(terminal, &produce, 2_000);
+        tab.type_line(terminal, "first", 2_000);
+    }
+    tab.engine.mark_step_start(1);
+    tab.save();
+    tab
+}
+
+fn lose_a_record(tab: &mut Tab) {
+    tab.type_line(2, "fault link 1 2 cut; fault link 1 3 cut", 1_000);
+    tab.type_line(0, "second", 2_000);
+    tab.type_line(1, "second", 2_000);
+    tab.type_line(2, "fault kill 1", 30_000);
+    assert_eq!(tab.engine.lab().view().ledger.lost, 1);
+}
+
+#[test]
+fn programs_faults_counts_and_progress_survive_a_reload() {
+    let mut tab = acks();
+    lose_a_record(&mut tab);
+    let before = (tab.hash(), tab.engine.newest_progress(), tab.engine.lab().view());
+    assert!(tab.goals() > 0);
+    for _ in 0..2 {
+        let greeting = tab.reload();
+        assert_eq!(recovered(&greeting), None);
+        assert_eq!((tab.hash(), tab.engine.newest_progress(), tab.engine.lab().view()), before);
+        assert!(matches!(greeting[0], FromEngine::Opened { restored: true, terminals: 3, .. }));
+        let has = |wanted: &dyn Fn(&FromEngine) -> bool| greeting.iter().any(wanted);
+        assert!(has(&|m| matches!(m, FromEngine::Resumed { terminals, .. }
+            if terminals.iter().any(|chunk| chunk.text == "fault kill 1\n"))));
+        assert!(has(&|m| matches!(m, FromEngine::Marks(marks) if marks.len() >= 2)));
+        assert!(has(&|m| matches!(m, FromEngine::Events(lines) if !lines.is_empty())));
+        assert!(has(&|m| matches!(m, FromEngine::Line { moments, .. }
+            if moments.iter().any(|moment| matches!(moment.what, Told::Lost { .. })))));
+    }
+}
+
+#[test]
+fn a_paused_run_resumes_paused_even_between_two_events_of_one_instant() {
+    let mut tab = sandbox();
+    tab.send(ToEngine::Pause, 0);
+    tab.type_line(1, "echo later", 0);
+    let now = tab.engine.lab().now();
+    assert_eq!(tab.engine.lab().next_event_at(), Some(now));
+    assert_eq!(recovered(&tab.reload()), None);
+    assert_eq!((tab.engine.clock.is_playing(), tab.engine.lab().now(), tab.programs()), (false, now, 1));
+    assert!(tab.engine.take_batch(i64::MAX).is_none(), "a paused lab writes nothing more");
+}
+
+#[test]
+fn a_reload_while_the_history_is_shown_resumes_at_the_newest_moment() {
+    let mut tab = sandbox();
+    let hash = tab.hash();
+    let visit = tab.send(ToEngine::Visit { at_us: tab.engine.lab().now().as_micros() - 2_000_000 }, 0);
+    assert!(visit.iter().any(|m| matches!(m, FromEngine::Marks(marks) if marks.len() == 2)), "X-ray buttons stay");
+    assert_eq!((recovered(&tab.reload()), tab.hash(), tab.engine.clock.is_playing()), (None, hash, true));
+}
+
+#[test]
+fn an_open_editor_opens_again_and_a_closed_one_does_not() {
+    let mut tab = Tab::open(None);
+    tab.type_line(0, "nano notes.txt", 400);
+    let editor = |greeting: Vec<FromEngine>| {
+        greeting.into_iter().find_map(|m| if let FromEngine::Edit(editing) = m { Some(editing.pid) } else { None })
+    };
+    let pid = editor(tab.reload()).unwrap();
+    tab.send(ToEngine::Input(LabInput::Edited { pid, text: Some("saved\n".into()) }), 400);
+    assert_eq!(editor(tab.reload()), None);
+}
+
+#[test]
+fn the_journal_and_the_progress_are_written_with_the_record() {
+    let mut tab = acks();
+    tab.engine.handle(&ToEngine::Input(LabInput::Type { terminal: 0, text: "more".into() }));
+    (0..20).for_each(|_| drop(tab.engine.tick(100_000)));
+    let lists = tab.engine.take_batch(0).unwrap().lists;
+    let with_record = lists.iter().find(|list| list.iter().any(|op| matches!(op, StoreOp::Record(_)))).unwrap();
+    for name in ["run:acks", "resume:acks"] {
+        assert!(with_record.iter().any(|op| matches!(op, StoreOp::Put { key, .. } if key == name)), "{name}");
+    }
+    // That batch never reaches the store; the next one makes up for it.
+    tab.engine.writes_failed(lists.iter().flatten(), false);
+    tab.save();
+    let hash = tab.hash();
+    assert_eq!((recovered(&tab.reload()), tab.hash()), (None, hash));
+}
+
+#[test]
+fn the_step_restarts_after_a_reload_and_after_each_kind_of_recovery() {
+    type Reload = fn(&mut Tab) -> Vec<FromEngine>;
+    let reloads: [(Reload, Option<RecoveryReason>); 4] = [
+        (Tab::reload, None),
+        (|tab| tab.reload_with(Replay::Until(&mut || true)), Some(RecoveryReason::TooSlow)),
+        (|tab| tab.reload_with(Replay::AfterCrash), Some(RecoveryReason::Crash)),
+        (
+            |tab| {
+                // The same inputs lead to other events, as they would in another engine.
+                tab.edit("run", |text| text.replace("fault kill 1", "fault kill 2"));
+                tab.reload()
+            },
+            Some(RecoveryReason::EngineChanged),
+        ),
+    ];
+    for (reload, reason) in reloads {
+        let mut tab = acks();
+        let at_start = tab.hash();
+        lose_a_record(&mut tab);
+        let goals = tab.goals();
+        assert_eq!(recovered(&reload(&mut tab)), reason.map(|reason| (reason, true)));
+        assert_eq!((tab.goals(), tab.programs()), (goals, if reason.is_some() { 0 } else { 2 }));
+        assert!(!tab.engine.mark_step_start(1), "the step is still open");
+        // A second reload resumes, and repeats a notice that the learner has not acted on.
+        let hash = tab.hash();
+        assert_eq!((recovered(&tab.reload()), tab.hash()), (reason.map(|reason| (reason, true)), hash));
+
+        assert!(tab.engine.rewind_to_step_start(None));
+        assert_eq!((tab.hash(), tab.goals(), tab.programs()), (at_start, 0, 2), "{reason:?}");
+        lose_a_record(&mut tab);
+        assert_eq!(tab.goals(), goals);
+        assert_eq!((recovered(&tab.reload()), tab.programs()), (None, 2));
+    }
+}
+
+#[test]
+fn without_the_journal_only_the_lesson_can_restart() {
+    let mut tab = acks();
+    lose_a_record(&mut tab);
+    let goals = tab.goals();
+    tab.store.values.remove("run:acks");
+    assert_eq!(recovered(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
+    assert!(tab.engine.is_step_start_lost() && tab.goals() == goals);
+}
+
+#[test]
+fn a_recovered_run_resumes_without_replaying_what_came_before() {
+    for has_journal in [true, false] {
+        let mut tab = sandbox();
+        tab.send(ToEngine::Play, 120_000);
+        if !has_journal {
+            tab.store.values.remove("run:sandbox");
+        }
+        // The deadline is counted in checks, of which there is at least one for each second of the run.
+        let reload = |tab: &mut Tab, mut checks: u32| {
+            recovered(&tab.reload_with(Replay::Until(&mut || {
+                checks = checks.saturating_sub(1);
+                checks == 0
+            })))
+        };
+        let mut needed = 0;
+        let (place, kept) = tab.store.open("sandbox").unwrap();
+        let values = RunValues::read("sandbox", |key| tab.store.values.get(&key).cloned());
+        let mut count = || {
+            needed += 1;
+            false
+        };
+        Engine::reopen(None, &kept, place, &values, Replay::Until(&mut count)).unwrap();
+        let checks = if has_journal { needed / 2 } else { u32::MAX };
+        assert!(reload(&mut tab, checks).is_some());
+        tab.type_line(0, &format!("kafka-console-consumer.sh {SERVER} --topic t --from-beginning"), 3_000);
+        let hash = tab.hash();
+        assert_eq!((reload(&mut tab, checks), tab.hash(), tab.programs()), (None, hash, 1));
+    }
+}
+
+#[test]
+fn damaged_values_lose_no_record() {
+    type Damage = fn(&str) -> String;
+    let damages: [(&str, Damage, Option<RecoveryReason>); 7] = [
+        ("run", |_| "1\n{".into(), Some(RecoveryReason::NoJournal)),
+        ("run", |text| text.replacen('1', "2", 1), Some(RecoveryReason::NoJournal)),
+        ("run", |text| text.replace(ottla_lab::ENGINE_VERSION, "9.9.9"), Some(RecoveryReason::EngineChanged)),
+        ("run", |text| text.lines().take(4).collect::<Vec<_>>().join("\n"), Some(RecoveryReason::EngineChanged)),
+        // Without a resume point the replay is checked against the disks.
+        ("resume", |_| "[]".into(), None),
+        ("resume", |text| text.replace("\"now_us\":", "\"now_us\":99999999999"), None),
+        ("screen", |_| "?".into(), None),
+    ];
+    for (name, damage, reason) in damages {
+        let mut tab = sandbox();
+        tab.edit(name, damage);
+        assert_eq!(recovered(&tab.reload()), reason.map(|reason| (reason, false)), "{name}");
+        assert!(tab.records("t").contains("first\n"), "{name}");
+    }
+}
+
+#[test]
+fn a_journal_that_is_too_long_to_store_loses_no_record() {
+    let mut tab = sandbox();
+    (0..9).for_each(|_| drop(tab.type_line(1, &format!("# {}", "x".repeat(50_000)), 200)));
+    assert_eq!(recovered(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
+    assert!(tab.records("t").contains("first\n"));
+    assert_eq!(recovered(&tab.reload()), None);
+}
+
+#[test]
+fn each_branch_has_its_own_progress_after_a_reload() {
+    let mut tab = acks();
+    let at_start = tab.hash();
+    lose_a_record(&mut tab);
+    tab.engine.mark_step_start(2);
+    let ahead = tab.engine.newest_progress();
+    assert!(tab.engine.rewind_to_step_start(Some(1)));
+    tab.save();
+    let behind = tab.engine.newest_progress();
+    assert_ne!(ahead, behind);
+    tab.reload();
+    assert_eq!((tab.hash(), tab.engine.newest_progress()), (at_start, behind));
+    tab.engine.handle(&ToEngine::GoOnWith { run: 1 });
+    assert_eq!(tab.engine.newest_progress(), ahead);
+}
+
+#[test]
+fn a_link_to_a_comparison_opens_both_runs() {
+    let mut tab = acks();
+    lose_a_record(&mut tab);
+    assert!(tab.engine.rewind_to_step_start(None));
+    tab.type_line(0, "safe", 3_000);
+    let bills = |messages: Vec<FromEngine>| {
+        let both = messages.into_iter().find_map(|m| if let FromEngine::Compared(both) = m { both } else { None });
+        both.map(|both| (both.this.lost, both.other.lost))
+    };
+    assert_eq!(bills(tab.engine.handle(&ToEngine::Compare { run: Some(1) })), Some((0, 1)));
+    let answer = tab.engine.handle(&ToEngine::Share { says: String::new(), with_lesson: false });
+    let [FromEngine::Link(Ok(link))] = answer.as_slice() else { panic!("{answer:?}") };
+    let (mut engine, arrival) = Engine::open_link(link).unwrap();
+    engine.greeting();
+    assert_eq!(bills(engine.arrive_by_link(arrival)), Some((0, 1)));
+}

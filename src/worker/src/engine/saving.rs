@@ -1,0 +1,80 @@
+//! Turns the changes of the open run into batches for the store.
+
+use super::{Engine, run::recovery_key};
+use crate::store::{Batch, Keeper, Meta, Place, StoreOp};
+use ottla_lab::{Lab, protocol::LabInput};
+
+impl Engine {
+    /// Stores the lab at `place` from now on.
+    pub fn keep_at(&mut self, place: Place) {
+        if !self.restored {
+            self.recovery_op = Some(StoreOp::Delete { key: recovery_key(&place.lab) });
+        }
+        self.stored_lab().track_disks();
+        self.keeper = Some(Keeper::new(place));
+    }
+
+    /// Stops storing the lab.
+    pub fn keep_no_more(&mut self) {
+        self.stored_lab().stop_tracking_disks();
+        self.keeper = None;
+    }
+
+    /// The keeper, if the lab is stored.
+    pub fn keeper(&mut self) -> Option<&mut Keeper> {
+        self.keeper.as_mut()
+    }
+
+    /// These operations will never be carried out, so the next batch stores everything. `emptied`: earlier writes are gone too.
+    pub fn writes_failed<'a>(&mut self, lost: impl Iterator<Item = &'a StoreOp>, emptied: bool) {
+        if let Some(keeper) = &mut self.keeper {
+            keeper.start_over(lost, emptied);
+            self.run_writer.start_over();
+            self.times.store_branches_again();
+        }
+    }
+
+    /// The writes after which a reload finds the run as it is now. `saved_ms` is the wall clock's time.
+    pub fn take_batch(&mut self, saved_ms: i64) -> Option<Batch> {
+        self.keeper.as_ref()?;
+        let (progress, paused) = (self.newest_progress(), !self.is_newest_playing());
+        let keeper = self.keeper.as_mut()?;
+        let branches = self.times.take_op(keeper.place());
+        // While the history is shown, it is still the newest moment that is stored.
+        let (lab, session, screen, terminals) = match self.times.newest() {
+            Some(newest) => (&mut newest.lab, &newest.session, &mut newest.screen, newest.terminals),
+            None => (&mut self.lab, &self.session, &mut self.screen, self.terminals),
+        };
+        let meta = Meta {
+            config: lab.config().clone(),
+            now_us: lab.now().as_micros(),
+            terminals,
+            goals: session.as_ref().map(|session| session.done().clone()).unwrap_or_default(),
+        };
+        let mut values = self.run_writer.take_ops(lab, keeper.place(), paused, progress);
+        values.extend(branches.into_iter().chain(screen.take_op(keeper.place(), saved_ms)));
+        let mut lists = keeper.batch(lab, meta, saved_ms).map(|batch| batch.lists).unwrap_or_default();
+        // The last list has the lab's record: disks, journal and progress change in one transaction.
+        match lists.last_mut() {
+            Some(last) => last.append(&mut values),
+            None => lists.push(values),
+        }
+        // It can be large, and the lab must be stored even if there is no room for it.
+        lists.extend(self.recovery_op.take().map(|op| vec![op]));
+        lists.retain(|list| !list.is_empty());
+        (!lists.is_empty()).then(|| Batch { number: keeper.place().number, lists })
+    }
+
+    /// The lab at the newest moment of the open run, whichever moment is shown.
+    fn stored_lab(&mut self) -> &mut Lab {
+        self.times.newest().map_or(&mut self.lab, |newest| &mut newest.lab)
+    }
+
+    /// Flushes all page caches, so that a recovery from the stored disks loses nothing.
+    pub fn sync(&mut self) {
+        let lab = self.stored_lab();
+        if lab.is_dirty() {
+            lab.apply(&LabInput::Sync);
+        }
+    }
+}
