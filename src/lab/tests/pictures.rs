@@ -270,3 +270,15 @@ fn a_writer_that_is_fenced_says_so_also_after_its_end() {
     }
     assert_eq!(said, BTreeSet::from([(Some(0), "INVALID_PRODUCER_EPOCH".to_owned())]), "the first one, and only it");
 }
+
+#[test]
+fn earlier_records_are_counted_however_few_are_shown() {
+    // With an index entry for each batch, a view reads only the last two batches.
+    for config in ["index.interval.bytes=1", "index.interval.bytes=4096"] {
+        let mut lab = lab(&format!("--replica-assignment 1 --config {config}"));
+        run(&mut lab, &format!("seq 100 | kafka-console-producer.sh {SERVER} --topic t --sync"));
+        let strip = replica(&lab, 1, 0).unwrap();
+        assert!(strip.cells.len() < 100, "{config}");
+        assert_eq!(strip.earlier_records + strip.cells.len() as u64, 100, "{config}");
+    }
+}

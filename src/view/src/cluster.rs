@@ -127,6 +127,9 @@ pub struct ReplicaStrip {
     pub log_end_offset: i64,
     /// The last records, oldest first; fewer than the log holds when it is long.
     pub cells: Vec<RecordCell>,
+    /// How many records precede `cells`. In a long log this is the number of offsets, some of which compaction may have removed.
+    #[serde(default)]
+    pub earlier_records: u64,
     /// It left the ISR and may lead all the same (KIP-966), as the cluster's metadata has it.
     #[serde(default)]
     pub eligible: bool,

@@ -43,7 +43,7 @@ pub(super) fn strips(
             let (segments, older_segments) = bars(&segments);
             let is_internal = topic.name.starts_with("__");
             let here = (topic.name.as_str(), *partition);
-            let (cells, markers) =
+            let ((cells, markers), earlier_records) =
                 if is_internal { Default::default() } else { last(lab, here, &log, log_start_offset, detail) };
             strips.push(ReplicaStrip {
                 partition: *partition,
@@ -55,6 +55,7 @@ pub(super) fn strips(
                 high_watermark: high_watermark.copied().unwrap_or(0).min(end),
                 log_end_offset: end,
                 cells,
+                earlier_records,
                 markers,
                 diverges_at: None,
                 segments,

@@ -34,7 +34,8 @@ pub(super) fn strips(
             StoredLog { host, dir, segments: &p.segments }
         });
         let place = (p.topic.as_str(), p.partition);
-        let (cells, markers) = log.map(|log| last(lab, place, &log, p.log_start_offset, detail)).unwrap_or_default();
+        let ((cells, markers), earlier_records) =
+            log.map(|log| last(lab, place, &log, p.log_start_offset, detail)).unwrap_or_default();
         ReplicaStrip {
             topic: p.topic.clone(),
             partition: p.partition,
@@ -51,6 +52,7 @@ pub(super) fn strips(
             log_end_offset: p.log_end_offset,
             last_stable_offset: Some(p.last_stable_offset).filter(|offset| *offset < p.high_watermark),
             cells,
+            earlier_records,
             markers,
             thrown_away: thrown_away(lab, node, place),
         }
@@ -105,13 +107,18 @@ fn divergence(brokers: &[BrokerCard], image: &MetadataImage, id: i32, replica: &
 /// Records, and the markers between them.
 pub(super) type Cells = (Vec<RecordCell>, Vec<(i64, bool)>);
 
-/// The last records of a partition that can be read, and the markers among them.
-pub(super) fn last(lab: &Lab, place: (&str, i32), log: &StoredLog<'_>, start: i64, detail: Detail<'_>) -> Cells {
+/// The last records of a partition that can be read, the markers among them, and how many records precede them.
+pub(super) fn last(lab: &Lab, place: (&str, i32), log: &StoredLog<'_>, start: i64, detail: Detail<'_>) -> (Cells, u64) {
     let most = detail.cells(place.0, place.1);
-    let (mut cells, mut markers) = cells_of(lab, place, &log.tail(&lab.world, most), most);
+    let (batches, is_whole_log) = log.tail(&lab.world, most);
+    let (mut cells, mut markers) = cells_of(lab, place, &batches, most);
     cells.retain(|cell| cell.offset >= start);
     markers.retain(|(offset, _)| *offset >= start);
-    (cells, markers)
+    let offsets = cells.first().and_then(|first| u64::try_from(first.offset - start).ok()).unwrap_or(0);
+    let with_records = batches.iter().filter(|batch| !batch.header.is_control() && batch.header.next_offset() > start);
+    let records: u64 = with_records.map(|batch| u64::from(batch.header.records_count.unsigned_abs())).sum();
+    let earlier = if is_whole_log { records.saturating_sub(cells.len() as u64).min(offsets) } else { offsets };
+    ((cells, markers), earlier)
 }
 
 /// The last records of these batches, each with the fate of its transaction, which the next marker of its producer tells; and the

@@ -27,18 +27,20 @@ impl StoredLog<'_> {
     }
 
     /// The last batches, with so many records if there are as many. A compacted log may have one in each of its segments.
-    pub(super) fn tail(&self, world: &World, most: usize) -> Vec<Batch> {
-        let (mut parts, mut records) = (Vec::new(), 0);
+    /// Also returns whether these are all batches of the log.
+    pub(super) fn tail(&self, world: &World, most: usize) -> (Vec<Batch>, bool) {
+        let (mut parts, mut records, mut whole_segments) = (Vec::new(), 0, 0);
         for (base_offset, _) in self.segments.iter().rev().take(MOST_CELLS) {
             let (batches, is_whole) = self.tail_of(world, *base_offset);
             let with_records = batches.iter().filter(|batch| !batch.header.is_control());
             records += with_records.map(|batch| batch.header.records_count.unsigned_abs() as usize).sum::<usize>();
             parts.push(batches);
+            whole_segments += usize::from(is_whole);
             if records >= most || !is_whole {
                 break;
             }
         }
-        parts.into_iter().rev().flatten().collect()
+        (parts.into_iter().rev().flatten().collect(), whole_segments == self.segments.len())
     }
 
     /// The last batches of a segment, from an entry of the offset index, which names where a batch begins; and whether these are all.

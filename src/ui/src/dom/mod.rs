@@ -3,6 +3,7 @@
 
 pub mod keep;
 pub mod listen;
+pub mod resize;
 pub mod sight;
 
 use gloo_timers::callback::Timeout;

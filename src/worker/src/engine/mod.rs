@@ -257,9 +257,7 @@ impl Engine {
                 }
                 self.goals()
             }
-            ToEngine::Xray { line } => {
-                vec![FromEngine::Xray { line: *line, view: self.lab.xray(*line).map(Box::new) }]
-            }
+            &ToEngine::Xray { line } => vec![FromEngine::Xray { line, view: self.lab.xray(line).map(Box::new) }],
             ToEngine::XrayExchange { line, number } => {
                 self.lab.xray_exchange(*line, *number).map(Box::new).map(FromEngine::XrayExchange).into_iter().collect()
             }

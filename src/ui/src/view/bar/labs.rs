@@ -40,7 +40,7 @@ pub fn KeptLabs(props: &KeptLabsProps) -> Html {
             <p>{ words::ABOUT }</p>
             <ul class="kept-labs">{ for props.labs.iter().map(|lab| row(&act, lab)) }</ul>
             <div class="row">
-                <label class="button file">
+                <label class="button file-picker">
                     { words::OPEN_FILE }
                     <input type="file" class="sr" accept=".lab" onchange={open} />
                 </label>

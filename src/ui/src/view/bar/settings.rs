@@ -50,7 +50,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<KeptLab>>, act: &C
                 <p>{ words::PROGRESS_ABOUT }</p>
                 <div class="row">
                     <Button label={words::EXPORT} on={act.reform(|_| Action::ExportProgress)} />
-                    <label class="button file">
+                    <label class="button file-picker">
                         { words::IMPORT }
                         <input type="file" class="sr" accept="application/json,.json" onchange={read_file(act, Action::ImportProgress)} />
                     </label>
@@ -62,7 +62,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<KeptLab>>, act: &C
                 <div class="row">
                     <Button label={words::DOWNLOAD}
                         on={act.reform(|_| Action::Engine(crate::protocol::ToEngine::DownloadJournal))} />
-                    <label class="button file">
+                    <label class="button file-picker">
                         { words::PLAY_RUN }
                         <input type="file" class="sr" accept=".json,.journal" onchange={read_file(act, Action::OpenRun)} />
                     </label>

@@ -85,7 +85,7 @@ fn bookings(book: &BookCard, lane: &str, record: &RecordCell) -> Option<usize> {
 fn booked(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
     let (Some(strip), Some(book)) = (s.leader(topic, row), &*s.picture.book) else { return Html::default() };
     let lane = format!("{topic}-{}", row.partition);
-    let earlier = strip.cells.first().map_or(0, |cell| cell.offset - strip.log_start_offset);
+    let earlier = strip.earlier_records;
     let one = |record: &RecordCell| {
         let times = bookings(book, &lane, record);
         let Some(times) = times.filter(|times| *times > 0) else {
@@ -103,7 +103,7 @@ fn booked(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
     html! {
         <section key={lane.clone()} class="lane"><p class="lane-name"><strong>{ partition_name(row.partition) }</strong></p>
             <ol class="log is-whole">
-                if let Some(earlier) = u64::try_from(earlier).ok().filter(|earlier| *earlier > 0) {
+                if earlier > 0 {
                     <li class="earlier"><span>{ msg!(diagram_earlier, count = short(earlier)) }</span></li>
                 }
                 { for strip.cells.iter().map(one) }

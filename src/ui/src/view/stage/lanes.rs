@@ -19,7 +19,7 @@ use crate::{
     text::stage as words,
 };
 use ottla_prose::Mark;
-use ottla_view::{Fate, MOST_CELLS, PartitionRow, RecordCell, ReplicaStrip, TopicRow};
+use ottla_view::{Fate, PartitionRow, RecordCell, ReplicaStrip, TopicRow};
 use yew::prelude::*;
 
 /// The width of a lane's name, the log end marker and the paddings, in CSS pixels.
@@ -89,14 +89,10 @@ pub fn lane(s: &Scenery<'_>, topic: &str, row: &PartitionRow, is_large: bool) ->
     let strip = s.leader(topic, row).unwrap_or(&none);
     let mut columns = columns(s, topic, row, strip, is_large && !s.is_narrow);
     let (known, end) = (columns.len(), strip.log_end_offset);
-    // Of a short log all records are known: between their offsets there may be gaps that compaction left.
-    // (Where there are very many replicas, one record of each is all that is known.)
-    let unknown = match (2..MOST_CELLS).contains(&strip.cells.len()) {
-        true => 0,
-        false => columns.first().map_or(end, |column| column.offset) - strip.log_start_offset,
-    };
+    let offsets = u64::try_from(end - strip.log_start_offset).unwrap_or(0);
+    let unknown = if known == 0 { offsets } else { strip.earlier_records };
     let is_stacked = fit(s, &name, &mut columns, unknown > 0);
-    let earlier = u64::try_from(unknown).unwrap_or(0) + (known - columns.len()) as u64;
+    let earlier = unknown + (known - columns.len()) as u64;
     let is_folded = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
     let stop = boundary(strip).filter(|_| !s.hides("mark:boundary"));
     let stop_at = |is_here: &dyn Fn(i64) -> bool| {

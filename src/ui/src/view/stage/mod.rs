@@ -24,14 +24,14 @@ use self::{cast::Cast, scenery::Scenery, ways::Ways};
 pub use self::{details::Details, kit::name};
 use super::kit::use_act;
 use crate::{
-    dom::{self, listen::Listener},
+    dom::{self, resize::SizeObserver},
     messages::msg,
     shared::Shared,
     state::{STAGE, picture::Picture},
 };
 use ottla_prose::{Mark, Place, Scene, Show};
 use ottla_view::{EventLine, TopicRow};
-use web_sys::{Element, Event};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// More partitions than that on one stage are tiles.
@@ -68,23 +68,27 @@ pub fn Stage(props: &StageProps) -> Html {
     let act = use_act();
     let whole = use_node_ref();
     let width = use_state_eq(|| 900.0);
-    let measure = {
+    let redraw = use_force_update();
+    use_effect_with((), {
         let (whole, width) = (whole.clone(), width.clone());
-        move || {
-            if let Some(element) = whole.cast::<Element>() {
-                width.set(f64::from(element.client_width()));
-            }
+        move |()| {
+            let observer = whole.cast::<Element>().and_then(|element| {
+                let measured = element.clone();
+                let measure = move || {
+                    // A hidden tab has no width.
+                    if measured.client_width() > 0 {
+                        width.set(f64::from(measured.client_width()));
+                    }
+                    redraw.force_update();
+                };
+                measure();
+                SizeObserver::new(&element, measure)
+            });
+            move || drop(observer)
         }
-    };
-    // With each picture, for the panes around it may have been sized; and with the window.
-    use_effect_with(props.picture.now_us, {
-        let measure = measure.clone();
-        move |_| measure()
     });
-    use_effect_with((), move |()| {
-        let listener = dom::window().map(|window| Listener::new(window.into(), "resize", move |_: Event| measure()));
-        move || drop(listener)
-    });
+    let renders = use_mut_ref(|| 0_u64);
+    let render = renders.replace_with(|count| *count + 1);
     let everything = Scene { marks: vec![Mark::Confirmed, Mark::Bookmarks], ..Scene::default() };
     let scene = props.scene.as_ref().unwrap_or(&everything);
     let s = Scenery {
@@ -105,7 +109,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} />
             { draw(&s) }
             { legend::legend() }
-            <Ways now_us={props.picture.now_us} width={*width} scene={props.scene.clone()} />
+            <Ways {render} />
             <travel::Travel picture={props.picture.clone()} moves={props.travels} />
         </div>
     }

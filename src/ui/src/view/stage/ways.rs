@@ -3,7 +3,6 @@
 
 use crate::model::decimal::whole;
 use crate::{dom::all, messages::msg};
-use ottla_prose::Scene;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -13,12 +12,8 @@ const SHORTEST: f64 = 10.0;
 /// The properties.
 #[derive(Properties, PartialEq)]
 pub struct WaysProps {
-    /// Virtual time, in microseconds: with each picture they may lie elsewhere.
-    pub now_us: u64,
-    /// The stage's width.
-    pub width: f64,
-    /// What is on stage: another step has another scene, also while time stands.
-    pub scene: Option<Scene>,
+    /// Counts the renders of the diagram. Each one can move its boxes, also while time is paused.
+    pub render: u64,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -34,9 +29,7 @@ pub fn Ways(props: &WaysProps) -> Html {
     let ways = use_state_eq(Vec::<Way>::new);
     {
         let (layer, ways) = (layer.clone(), ways.clone());
-        use_effect_with((props.now_us, props.width as i64, props.scene.clone()), move |_| {
-            ways.set(find(&layer).unwrap_or_default())
-        });
+        use_effect_with(props.render, move |_| ways.set(find(&layer).unwrap_or_default()));
     }
     html! {
         <svg class="ways" ref={layer} aria-hidden="true"><title>{ msg!(diagram_arrows) }</title>

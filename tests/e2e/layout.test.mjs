@@ -1,0 +1,62 @@
+// What is drawn follows the layout and the moment that is shown, also while time is paused.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { open, settles, shot, useSite } from './site.mjs';
+import { SERVER, hasBrokers, output, sees, topic, type } from './terminal.mjs';
+
+useSite();
+
+/// Whether in each diagram an arrow starts at the bottom centre of the producer.
+const arrowsFit = (page) => page.locator('.stage').evaluateAll((stages) => stages.every((stage) => {
+  const layer = stage.querySelector('.ways').getBoundingClientRect();
+  const producer = stage.querySelector('.is-writer')?.getBoundingClientRect();
+  const starts = [...stage.querySelectorAll('.ways path')].map((path) => path.getPointAtLength(0));
+  return Boolean(producer) && starts.some(({ x, y }) => Math.hypot(layer.left + x - producer.left - producer.width / 2, layer.top + y - producer.bottom) < 3);
+}));
+
+test('arrows follow a side panel and a phone tab, and X-ray buttons survive a rewind', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox' });
+  await hasBrokers(page);
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --partitions 1 --replication-factor 3`);
+  await sees(page, 1, 'Created topic tips.');
+  await type(page, 1, `kafka-console-producer.sh ${SERVER} --topic tips`);
+  await type(page, 1, 'one euro');
+  const record = topic(page, 'tips').getByRole('button', { name: 'one euro' }).first();
+  await record.waitFor();
+  const xrays = () => output(page, 1).getByRole('button').count();
+  const before = await xrays();
+  assert.ok(before >= 2);
+  await type(page, 1, 'two euros');
+  await topic(page, 'tips').getByRole('button', { name: 'two euros' }).first().waitFor();
+
+  // Undo shows the moment before the last line, and time is paused there.
+  await page.getByRole('textbox', { name: 'Terminal 2 input' }).press('Control+z');
+  await page.locator('.panes.is-past').waitFor();
+  await settles(page, xrays, before);
+  await settles(page, () => arrowsFit(page), true);
+  const width = () => page.locator('.stage').evaluate((stage) => stage.clientWidth);
+  const wide = await width();
+  await record.click();
+  await settles(page, async () => await width() < wide, true);
+  await settles(page, () => arrowsFit(page), true);
+  await shot(page, 'layout-panel');
+  await page.keyboard.press('Escape');
+
+  await page.locator('.panes').evaluate((panes) => { panes.dataset.current = 'terminals'; });
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.locator('.stage').waitFor({ state: 'hidden' });
+  await page.locator('.panes').evaluate((panes) => { panes.dataset.current = 'cluster'; });
+  await page.locator('.stage').waitFor();
+  await settles(page, () => arrowsFit(page), true);
+  assert.deepEqual(errors, []);
+});
+
+test('the buttons that open a file look like the other buttons', async (t) => {
+  const { page } = await open(t, { path: '#/sandbox' });
+  await page.getByRole('button', { name: 'Settings' }).click();
+  const pickers = page.getByRole('dialog').locator('label.button:has(input[type=file])');
+  await settles(page, () => pickers.count(), 3);
+  const shapes = (buttons) => buttons.evaluateAll((all) => [...new Set(all.map((button) => getComputedStyle(button).borderRadius))]);
+  assert.deepEqual(await shapes(pickers), await shapes(page.getByRole('dialog').locator('button.button').last()));
+  await shot(page, 'layout-settings');
+});
