@@ -8,3 +8,5 @@ mod links;
 mod replay;
 #[path = "stored.rs"]
 mod stored;
+#[path = "stored_2.rs"]
+mod stored_2;

@@ -91,7 +91,29 @@ fn read_below(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
 /// `ottla serve --data`, format 1.
 #[test]
 fn the_disks_of_a_server_in_format_1() {
-    let dir = stored("serve-1");
+    let mut lab = server("serve-1");
+    let consume = CONSUME.replace("9092", "19092");
+    let reader = lab.spawn_script(&format!("{consume} --topic orders | wc -l"), None);
+    lab.run_for_ms(15_000);
+    let (lines, errors) = lab.take_output(&reader);
+    assert_eq!(lines.trim(), "500", "{errors}");
+}
+
+/// `ottla serve --data` of the release that introduced format 2 for the page.
+#[test]
+fn the_disks_of_a_server_beside_format_2() {
+    let mut lab = server("serve-2");
+    let consume = CONSUME.replace("9092", "29392");
+    let describe = "kafka-consumer-groups.sh --bootstrap-server localhost:29392 --describe --group billing";
+    let script = format!("{consume} --topic orders | wc -l; {describe} | awk '/orders/ {{ print $4 }}'");
+    let reader = lab.spawn_script(&script, None);
+    lab.run_for_ms(25_000);
+    let (lines, errors) = lab.take_output(&reader);
+    assert_eq!(lines, "200\n100\n100\n", "{errors}");
+}
+
+fn server(name: &str) -> Lab {
+    let dir = stored(name);
     let described: Value = serde_json::from_str(&fs::read_to_string(dir.join("ottla-cluster.json")).unwrap()).unwrap();
     let config = serde_json::from_value(described["cluster"].clone()).unwrap();
     let mut disks = DiskFiles::new();
@@ -100,11 +122,7 @@ fn the_disks_of_a_server_in_format_1() {
     }
     let mut lab = Lab::restore(config, &disks, ottla_world::Time::from_millis(60_000)).unwrap();
     assert!(lab.settle());
-    let consume = CONSUME.replace("9092", "19092");
-    let reader = lab.spawn_script(&format!("{consume} --topic orders | wc -l"), None);
-    lab.run_for_ms(15_000);
-    let (lines, errors) = lab.take_output(&reader);
-    assert_eq!(lines.trim(), "500", "{errors}");
+    lab
 }
 
 #[test]

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { describe, test } from 'node:test';
 import { DIST, built, open, shot, useSite } from './site.mjs';
+import { restore } from './stored.mjs';
 import { SERVER, hasBrokers, reopen, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -29,23 +30,8 @@ async function keptLabs(page) {
 }
 
 test('a lab of format 1 opens whole, twice', async (t) => {
-  const stored = JSON.parse(await readFile(new URL('../stored/page-1.json', import.meta.url), 'utf8'));
   const { page, errors, url } = await open(t, { path: 'icon.svg', ready: false });
-  await page.evaluate(async ({ version, stores, local_storage: values }) => {
-    Object.entries(values).forEach(([name, value]) => localStorage.setItem(name, value));
-    const request = indexedDB.open('ottla', version);
-    request.onupgradeneeded = () => Object.keys(stores).forEach((name) => request.result.createObjectStore(name));
-    const database = await new Promise((resolve) => { request.onsuccess = () => resolve(request.result); });
-    const transaction = database.transaction(Object.keys(stores), 'readwrite');
-    for (const [name, rows] of Object.entries(stores)) {
-      for (const [key, value] of rows) {
-        const bytes = value?.base64 === undefined ? value : Uint8Array.from(atob(value.base64), (c) => c.charCodeAt(0));
-        transaction.objectStore(name).put(bytes, key);
-      }
-    }
-    await new Promise((resolve) => { transaction.oncomplete = resolve; });
-    database.close();
-  }, stored);
+  await restore(page, 'page-1.json');
   errors.length = 0; // a picture has no icon of its own
   for (const visit of [1, 2]) {
     await reopen(page, url);

@@ -1,0 +1,147 @@
+// A reload resumes the run. If it cannot, the cluster recovers from its disks and the step can be restarted.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { open, settles, shot, useSite } from './site.mjs';
+import { restore, saved, storedValue } from './stored.mjs';
+import { SERVER, hasBrokers, output, sees, topic, type } from './terminal.mjs';
+
+useSite();
+
+const record = (page, name, value) => topic(page, name).getByRole('button', { name: value }).first();
+const place = (page, name) => page.locator(`.stage [data-place~="${name}"]`);
+const stepsDone = (page) => page.locator('.step.is-done').count();
+const notice = (page) => page.locator('.notice', { hasText: 'saved disks' });
+const offset = (page, lane, number) => place(page, `record:${lane}@${number}`).first();
+
+/// The lesson on acks in its second step: two producers run, and each has produced a record.
+async function secondStep(t) {
+  const opened = await open(t, { path: '#/lesson/acks' });
+  const { page } = opened;
+  await hasBrokers(page);
+  for (let task = 1; task <= 4; task += 1) {
+    await page.locator('.step.is-open .command-run').first().click();
+    await settles(page, () => page.locator('.step.is-open .deed-done').count(), task);
+  }
+  await offset(page, 'payments-0', 0).waitFor();
+  await page.locator('.step.is-open .step-next').click();
+  await settles(page, () => stepsDone(page), 1);
+  return opened;
+}
+
+async function loseRecord(page) {
+  await page.locator('.step.is-open .command-run').first().click();
+  await sees(page, 3, /1 .*3.*cut/);
+  await settles(page, () => page.locator('.step.is-open .deed-done').count(), 1);
+  await type(page, 1, 'doomed');
+  await record(page, 'tips', 'doomed').waitFor();
+  await type(page, 3, 'fault kill 1');
+  await place(page, 'mark:lost').first().waitFor();
+}
+
+test('programs, faults, terminals, counts and the step survive each way of leaving', async (t) => {
+  const { page, errors, url } = await secondStep(t);
+  await loseRecord(page);
+  const ways = {
+    reload: () => page.reload(),
+    async 'back and forward'() {
+      await page.goBack();
+      await page.goForward();
+    },
+    async 'another lesson'() {
+      await page.goto(`${url}#/sandbox`);
+      await topic(page, 'tips').waitFor({ state: 'detached' });
+      await page.goBack();
+    },
+  };
+  for (const [name, leaveAndReturn] of Object.entries(ways)) {
+    await saved(page, 'acks');
+    await leaveAndReturn();
+    await sees(page, 3, 'fault kill 1');
+    await place(page, 'mark:lost').first().waitFor();
+    await place(page, 'mark:down').first().waitFor();
+    await settles(page, () => stepsDone(page), 1);
+    assert.equal(await notice(page).count() + await page.locator('[role=log] .is-past').count(), 0, name);
+    assert.ok(await output(page, 1).getByRole('button').count() > 0, 'the X-ray button is there');
+    // The producer still runs.
+    await type(page, 1, name);
+    await record(page, 'tips', name).waitFor();
+  }
+  await shot(page, 'resume-resumed');
+  await page.getByRole('slider').first().press('Home');
+  await record(page, 'tips', 'reload').waitFor({ state: 'detached' });
+  assert.deepEqual(errors, []);
+});
+
+test('after a run that replays differently the step restarts with its programs', async (t) => {
+  const { page, errors, url } = await secondStep(t);
+  await loseRecord(page);
+  await saved(page, 'acks');
+  await page.goto(`${url}icon.svg`);
+  await storedValue(page, 'resume:acks', (await storedValue(page, 'resume:acks')).replace(/"history_hash":\d+/, '"history_hash":1'));
+  errors.length = 0; // an image has no icon of its own
+  await page.goto(`${url}#/lesson/acks`);
+  await notice(page).waitFor();
+  await output(page, 3).locator('.is-past').getByText('fault kill 1').waitFor();
+  await offset(page, 'payments-0', 0).waitFor();
+  await shot(page, 'resume-recovered');
+  await notice(page).getByRole('button', { name: 'Restart this step' }).click();
+  await notice(page).waitFor({ state: 'detached' });
+  await settles(page, () => stepsDone(page), 1);
+  await loseRecord(page);
+  assert.deepEqual(errors, []);
+});
+
+test('without its journal a lesson has its records and offers to restart', async (t) => {
+  const { page, url } = await secondStep(t);
+  await page.goto(`${url}#/sandbox`);
+  await topic(page, 'tips').waitFor({ state: 'detached' });
+  await saved(page, 'sandbox');
+  await storedValue(page, 'run:acks', 'damaged');
+  await page.goBack();
+  await offset(page, 'payments-0', 0).waitFor();
+  await notice(page).getByRole('button', { name: 'Restart the lesson' }).click();
+  await page.getByRole('dialog').locator('.is-main').click();
+  await offset(page, 'payments-0', 0).waitFor({ state: 'detached' });
+  await settles(page, () => stepsDone(page), 0);
+});
+
+test('the labs, progress and history of format 2 open, twice', async (t) => {
+  const { page, errors, url } = await open(t, { path: 'icon.svg', ready: false });
+  await restore(page, 'page-2.json');
+  errors.length = 0; // an image has no icon of its own
+  for (const visit of [1, 2]) {
+    await page.goto(`${url}#/lesson/acks`);
+    await record(page, 'payments', 'table five').waitFor();
+    await sees(page, 3, 'fault kill 1');
+    await settles(page, () => stepsDone(page), 4);
+    await page.goto(`${url}#/sandbox`);
+    await topic(page, 'orders').waitFor();
+    await type(page, 1, `kafka-console-consumer.sh ${SERVER} --topic orders --from-beginning --max-messages 600 | wc -l | sed 's/^/visit ${visit}: /'`);
+    await sees(page, 1, `visit ${visit}: 600`);
+    await saved(page, 'sandbox');
+    await page.goto('about:blank');
+  }
+  await page.goto(`${url}#/sandbox`);
+  const input = page.getByRole('textbox', { name: 'Terminal 2 input' });
+  for (let line = 0; line < 3; line += 1) await input.press('ArrowUp');
+  assert.equal(await input.inputValue(), 'fault kill 1');
+  assert.deepEqual(errors, []);
+});
+
+test('a link shows no lesson before its run, and a moment within that run', async (t) => {
+  const link = (await readFile(new URL('../stored/link-2.txt', import.meta.url), 'utf8')).trim();
+  let release;
+  const held = new Promise((resolve) => { release = resolve; });
+  const prepare = (page) => page.context().route('**/worker-*.js*', (route) => held.then(() => route.continue()));
+  const { page, errors } = await open(t, { path: link, ready: false, prepare });
+  await page.locator('.loading-run').waitFor();
+  assert.equal(await page.locator('.step').count(), 0);
+  await shot(page, 'resume-loading-run');
+  release();
+  await place(page, 'mark:lost').first().waitFor();
+  const [at, length] = (await page.locator('.arrival .lesson-about').innerText()).match(/\d+\.\d/g).map(Number);
+  assert.ok(at > 0 && at <= length, `${at} of ${length}`);
+  await shot(page, 'resume-link');
+  assert.deepEqual(errors, []);
+});

@@ -1,0 +1,138 @@
+//! The samples of format 2 in `tests/stored` open whole, and the lesson files of that release still play.
+#![cfg(not(target_arch = "wasm32"))]
+
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use ottla::{
+    engine::{Engine, Replay, RunValues},
+    store::memory::MemoryStore,
+};
+use ottla_lab::{Lab, LabJournal, protocol::LabInput};
+use ottla_lesson::{Lesson, Session};
+use ottla_view::messages::{FromEngine, Notice, ToEngine};
+use serde_json::Value;
+use std::{collections::BTreeSet, fs, path::Path};
+
+const SERVER: &str = "--bootstrap-server localhost:9093";
+
+fn sample(name: &str) -> String {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored").join(name)).unwrap()
+}
+
+/// The page's IndexedDB.
+fn database() -> MemoryStore {
+    let page: Value = serde_json::from_str(&sample("page-2.json")).unwrap();
+    let rows = |store: &str| page["stores"][store].as_array().unwrap().iter().map(|row| (&row[0], &row[1]));
+    let number = |value: &Value| u32::try_from(value.as_u64().unwrap()).unwrap();
+    let text = |value: &Value| value.as_str().unwrap().to_owned();
+    let bytes = |value: &Value| STANDARD.decode(text(&value["base64"])).unwrap();
+    let hash = |value: &Value| u128::from_str_radix(&text(value), 16).unwrap();
+    MemoryStore {
+        labs: rows("labs").map(|(key, value)| (number(key), text(value))).collect(),
+        chunks: rows("chunks").map(|(key, value)| ((number(&key[0]), hash(&key[1])), bytes(value))).collect(),
+        blocks: rows("blocks").map(|(key, value)| ((number(&key[0]), number(&key[1]).into()), bytes(value))).collect(),
+        values: rows("kv").map(|(key, value)| (text(key), text(value))).collect(),
+        written_bytes: 0,
+    }
+}
+
+/// Reopens a lab, by replay or from its disks, and returns the engine with its greeting.
+fn reopen(lesson: Option<&str>, replays: bool) -> (Engine, Vec<FromEngine>) {
+    let (store, lab) = (database(), lesson.unwrap_or("sandbox"));
+    let (place, kept) = store.open(lab).unwrap();
+    let values = RunValues::read(lab, |key| store.values.get(&key).cloned());
+    let mut engine = Engine::reopen(lesson, &kept, place, &values, Replay::Until(&mut || !replays)).unwrap();
+    let greeting = engine.greeting();
+    (engine, greeting)
+}
+
+/// The standard output of a script in a copy of the lab.
+fn output(lab: &Lab, script: &str) -> String {
+    let mut lab = lab.clone();
+    let spawned = lab.spawn_script(script, None);
+    lab.run_for_ms(30_000);
+    lab.take_output(&spawned).0
+}
+
+fn records(lab: &Lab, topic: &str) -> String {
+    output(lab, &format!("kafka-console-consumer.sh {SERVER} --topic {topic} --from-beginning --timeout-ms 8000"))
+}
+
+#[test]
+fn the_sandbox_has_its_records_offsets_and_branch() {
+    for replays in [true, false] {
+        let (mut engine, greeting) = reopen(None, replays);
+        let orders = records(engine.lab(), "orders");
+        assert!(orders.lines().count() == 600 && orders.contains("order 600 x"), "{orders}");
+        let describe = format!("kafka-consumer-groups.sh {SERVER} --describe --group billing");
+        assert_eq!(output(engine.lab(), &format!("{describe} | awk '/orders/ {{ print $4 }}'")), "600\n");
+
+        let branches =
+            greeting.iter().find_map(|m| if let FromEngine::OtherRuns(runs) = m { Some(runs) } else { None });
+        engine.handle(&ToEngine::GoOnWith { run: branches.unwrap()[0].id });
+        assert!(engine.lab().view().topics.iter().any(|topic| topic.name == "mistake"));
+    }
+}
+
+#[test]
+fn the_lesson_has_its_records_goals_and_terminals() {
+    for replays in [true, false] {
+        let (engine, greeting) = reopen(Some("acks"), replays);
+        assert_eq!(records(engine.lab(), "payments"), "table four\ntable five\n");
+        let goals = greeting.iter().find_map(|m| if let FromEngine::Goals(goals) = m { Some(goals) } else { None });
+        assert!(goals.unwrap().iter().any(|goal| goal.id == "lost" && goal.done));
+        let text = greeting.iter().find_map(|message| match message {
+            FromEngine::Resumed { terminals, .. } | FromEngine::Past { terminals, .. } => Some(terminals),
+            _ => None,
+        });
+        assert!(text.unwrap().iter().any(|chunk| chunk.text.contains("fault kill 1")));
+        // An engine that has changed since may recover from the disks. If it does not say so, the run must be whole.
+        if !greeting.iter().any(|m| matches!(m, FromEngine::Notice(Notice::Recovered { .. }))) {
+            let lab = engine.lab();
+            assert!(replays && !lab.node_is_alive(1));
+            assert_eq!((lab.view().ledger.lost, lab.running().iter().flatten().count()), (1, 2));
+        }
+    }
+}
+
+#[test]
+fn the_journal_and_the_link_lose_the_same_record() {
+    let journal = Lab::replay(&LabJournal::parse(&sample("journal-2/acks.journal")).unwrap()).unwrap();
+    let (mut engine, arrival) = Engine::open_link(sample("link-2.txt").split_once("#/run/").unwrap().1).unwrap();
+    engine.greeting();
+    let shown = engine.arrive_by_link(arrival);
+    assert!(matches!(&shown[0], FromEngine::Linked { lesson: Some(lesson), .. } if lesson == "acks"));
+    for lab in [&journal, engine.lab()] {
+        assert_eq!((lab.view().ledger.lost, records(lab, "tips").as_str()), (1, "one euro\n"));
+    }
+}
+
+#[test]
+fn the_lesson_files_parse_and_their_solutions_win() {
+    for id in ["first-records", "offsets", "acks", "groups", "on-call-2"] {
+        let lesson = Lesson::parse(&sample(&format!("lessons-2/{id}.md"))).unwrap();
+        let mut lab = Lab::new(lesson.lab_config()).unwrap();
+        assert!(lab.settle());
+        for script in &lesson.setup {
+            let spawned = lab.apply(&LabInput::Run { script: script.clone(), stdin: None }).unwrap();
+            let limit = lab.now().plus_millis(60_000);
+            while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
+            assert_eq!(lab.exit_code(&spawned), Some(0), "{id}: {script}");
+        }
+        for _ in 0..4 {
+            lab.apply(&LabInput::OpenTerminal);
+        }
+        let mut session = Session::new(lesson.clone(), BTreeSet::new());
+        let mut wait = |lab: &mut Lab, seconds: u32| {
+            for _ in 0..seconds {
+                lab.run_for_ms(1_000);
+                session.look(lab);
+            }
+        };
+        for step in &lesson.solution {
+            step.take(&mut lab);
+            wait(&mut lab, 4);
+        }
+        wait(&mut lab, 30);
+        assert_eq!(session.done().len(), lesson.goals.len(), "{id}: {:?}", session.done());
+    }
+}
