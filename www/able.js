@@ -44,6 +44,8 @@
   var words = obstacle();
   if (words === '') return;
   document.documentElement.setAttribute('data-engine', 'none');
-  var notice = document.getElementById('boot-notice');
-  if (notice) notice.textContent = words;
+  ['boot-notice', 'home-notice'].forEach(function (id) {
+    var notice = document.getElementById(id);
+    if (notice) notice.textContent = words;
+  });
 })();

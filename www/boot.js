@@ -1,22 +1,18 @@
 // Starts the program in the window. If it cannot start, the page says so and what to do; the lesson's text stays readable.
+import { showHome } from './home/main.js';
 import { prepare } from './later.js';
 import { fetchHalf, rest, start } from './program.js';
 import { textOf } from './texts.js';
 
 const root = document.documentElement;
-try {
-  const theme = new URLSearchParams(location.search).get('theme') ?? localStorage.getItem('ottla-theme');
-  if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
-} catch {
-  // A browser that keeps nothing follows the system's theme.
-}
 
 /** The window comes first, so that a slow line is all its own; while it is read and typed in, the engine follows. */
 async function boot() {
   textOf().catch(() => {}); // whoever shows it hears of it
-  const page = await fetchHalf('window');
-  const engine = fetchHalf('engine');
+  const page = fetchHalf('window');
+  const engine = page.then(() => fetchHalf('engine'));
   engine.catch(() => {}); // whoever starts a worker hears of it
+  await showHome(async () => [await engine]);
   // For the window's program: the texts of lessons, and, each time it starts a worker, its script and the module that is the first message.
   Object.assign(globalThis, {
     ottlaWorker: () => new URL('./worker.js', import.meta.url).href,
@@ -25,7 +21,7 @@ async function boot() {
   });
   /** @type {(() => Promise<void>) | undefined} */
   let follow;
-  await start(page, (script) => { follow = prepare('window', script); });
+  await start(await page, (script) => { follow = prepare('window', script); });
   await engine.catch(() => {});
   await rest();
   follow?.().catch(console.warn); // whatever needs it asks again

@@ -24,6 +24,11 @@ async function windowIsOpen(page) {
   await system.detach();
 }
 
+const firstPaint_s = (page) => page.evaluate(() => new Promise((done) => {
+  const seen = (list) => list.getEntriesByName('first-contentful-paint').forEach(({ startTime }) => done(startTime / 1000));
+  new PerformanceObserver(seen).observe({ type: 'paint', buffered: true });
+}));
+
 /// One visit by a browser that has never been here: seconds since the link was followed, and the bytes of each file.
 async function visit(network) {
   const site = await serve(DIST);
@@ -33,7 +38,7 @@ async function visit(network) {
   if (network) await (await context.newCDPSession(page)).send('Network.emulateNetworkConditions', network);
   await windowIsOpen(page);
   const now = () => page.evaluate(() => performance.now() / 1000);
-  await page.goto(site.url, { waitUntil: 'commit' });
+  await page.goto(`${site.url}#/lesson/first-records`, { waitUntil: 'commit' });
   // Looked for in each frame: a locator that has waited a while looks only twice a second.
   await page.waitForFunction((input) => document.querySelector(input), INPUT);
   await page.locator(INPUT).fill(FIRST_LINE);
@@ -42,10 +47,7 @@ async function visit(network) {
   await page.waitForFunction((answer) => document.querySelector('[role=log]').textContent.includes(answer), FIRST_ANSWER);
   const answer = await now();
   const sent = new Map(site.sent); // what is fetched for later does not count
-  const text = await page.evaluate(() => new Promise((done) => {
-    const seen = (list) => list.getEntriesByName('first-contentful-paint').forEach(({ startTime }) => done(startTime / 1000));
-    new PerformanceObserver(seen).observe({ type: 'paint', buffered: true });
-  }));
+  const text = await firstPaint_s(page);
   await context.close();
   site.close();
   return { seconds: [text, terminal, answer], sent };
@@ -65,3 +67,18 @@ for (const [name, network, runs] of [['this machine', null, RUNS], ['slow 4G', S
     console.log(`${kilobytes(files.reduce((sum, [, bytes]) => sum + bytes, 0))}  in all, as it travelled`);
   });
 }
+
+test('front page on slow 4G', async () => {
+  const site = await serve(DIST);
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  await (await context.newCDPSession(page)).send('Network.emulateNetworkConditions', SLOW_4G);
+  await windowIsOpen(page);
+  await page.goto(site.url, { waitUntil: 'commit' });
+  const text_s = await firstPaint_s(page);
+  await page.waitForFunction(() => document.querySelector('.demo[data-state=running]'), null, { timeout: 600_000 });
+  const diagram_s = await page.evaluate(() => performance.now() / 1000);
+  console.log(`front page on slow 4G: text ${text_s.toFixed(2)} s, live diagram ${diagram_s.toFixed(2)} s`);
+  await context.close();
+  site.close();
+});

@@ -62,7 +62,7 @@ test('a newer build is told, waits, and keeps the lab', async (t) => {
   await notice.waitFor();
   // Until it is wanted the page is what it was, in other tabs as well.
   const tab = await page.context().newPage();
-  await tab.goto(url);
+  await tab.goto(`${url}#/lesson/first-records`);
   assert.notEqual(await served(tab), 'newer');
   await tab.close();
 

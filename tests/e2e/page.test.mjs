@@ -19,9 +19,11 @@ test('the page opens without errors and its landmarks exist', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('the first lesson is text before any program has run', async (t) => {
-  const { page } = await open(t, { javaScriptEnabled: false, ready: false });
+test('a lesson is text before any program has run', async (t) => {
+  const prepare = (page) => page.route('**/window_bg-*.wasm*', () => {});
+  const { page } = await open(t, { path: '#/lesson/acks', ready: false, prepare });
   const lesson = page.getByRole('region', { name: 'Lesson' });
+  await lesson.getByText(/^kafka-console-producer/).waitFor();
   assert.ok((await lesson.getByRole('heading').innerText()).length > 5);
   assert.ok((await lesson.innerText()).length > 200);
 });

@@ -69,7 +69,7 @@ export async function settles(page, read, wanted) {
 }
 
 /// A page with a storage of its own; `prepare` is called with it before it opens the site. `errors` holds every uncaught error, console error, and failed or outside request.
-export async function open(t, { path = '', ready = true, prepare = async () => {}, ...options } = {}) {
+export async function open(t, { path = '#/lesson/first-records', ready = true, prepare = async () => {}, ...options } = {}) {
   // What tests put in a file's place comes from the network: only those that say so let the site be kept for offline use.
   const context = await browser.newContext({ viewport: WIDE, serviceWorkers: 'block', ...options });
   t.after(() => context.close());

@@ -21,6 +21,7 @@ const USAGE: &str = "\
 cargo xtask serve [ADDR]   build the site quickly and serve it (127.0.0.1:8080); --release: as it is published; --watch: build again
                            and reload the page when a source changes
 cargo xtask build          build the site into dist/, to be published; --quick: as serve builds it, not compressed
+                           set OTTLA_SITE_URL to the site's public address to get a sitemap and canonical links
 cargo xtask test           everything that must hold before a change is merged; --all: also what is slow and seldom breaks: each lesson
                            played in Chromium, the tests in wasm, a lab on a real broker, the installs and 1,000 simulated runs
 cargo xtask test --clients real Kafka clients against our brokers, over TCP; --suites: clients' own tests

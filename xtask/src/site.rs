@@ -63,7 +63,11 @@ pub fn build(profile: Profile) -> Result<PathBuf> {
 /// What makes a site of the modules. While one works on the page nothing is compressed.
 pub fn tools(profile: Profile) -> Result<()> {
     let compress: &[&str] = if profile == Profile::Release { &["--features", "compress"] } else { &[] };
-    setup::tools(&[&["--bin", "bindgen", "--bin", "pack", "--bin", "split"], compress].concat())
+    setup::tools(&[&["--bin", "bindgen", "--bin", "pack", "--bin", "split"], compress].concat())?;
+    run(
+        "page generator",
+        &mut cargo(&["build", "--quiet", "--locked", "--profile", "xtask", "--package", "ottla-pages"]),
+    )
 }
 
 /// The wasm modules.
@@ -106,7 +110,7 @@ pub fn assemble(profile: Profile, effort: Effort) -> Result<PathBuf> {
     let site = dist.as_path();
     parallel(PROGRAMS.map(|(_, bin)| Box::new(move || copy_tree(&bound(profile, bin)?, site)) as Job).into())?;
     copy_tree(&texts(), &dist)?;
-    fs::copy(root().join("index.html"), dist.join("index.html"))?;
+    run("pages", Command::new(target_dir().join("xtask/pages")).arg(root()).arg(&dist))?;
     copy_tree(&root().join("www"), &dist)?;
     let mut pack = Command::new(target_dir().join("xtask/pack"));
     let options = match effort {

@@ -1,0 +1,28 @@
+// Shows the opening of a lesson while the lab's program is still loading, or if it cannot load.
+import { element, findAll } from '../dom.js';
+import { textOf } from '../texts.js';
+
+/**
+ * The kinds of `ottla_prose::Block` that a preview uses. Their HTML was generated from Markdown when the site was built.
+ * @typedef {{ Objective?: string, Prose?: string, Run?: { command: string } }} Block
+ */
+
+/**
+ * Fills the loading screen with the title and the text up to the first task of the lesson in the address.
+ * @param {HTMLElement} home The front page, whose course map has the titles.
+ */
+export async function showPreview(home) {
+  const link = findAll('.home-chapter a', home).find(({ dataset }) => location.hash === `#/lesson/${dataset.lesson}`);
+  const pane = document.querySelector('.skeleton-lesson');
+  if (!link || !pane) return;
+  const [title = '', minutes = ''] = [...link.children].map((child) => child.textContent ?? '');
+  pane.append(element('h2', {}, title), element('p', { class: 'skeleton-about' }, minutes));
+  /** @type {Block[]} */
+  const blocks = JSON.parse(await textOf(link.dataset.lesson));
+  for (const block of blocks.filter((block) => !('Step' in block))) {
+    const html = block.Objective ?? block.Prose;
+    if (block.Run) pane.append(element('pre', {}, element('code', {}, block.Run.command)));
+    if (html === undefined) break;
+    pane.insertAdjacentHTML('beforeend', html);
+  }
+}

@@ -1,0 +1,29 @@
+// Chooses between the front page and the lab by setting `data-view` on the root element. A blocking classic script, so that a
+// visitor of a lesson's address never sees the front page. The lab's own routes are in `src/ui/src/model/route.rs`.
+{
+  const root = document.documentElement;
+  const LAB = /^#\/*(?:(?:lesson|tool|run)\/[^/]|sandbox\/*$)/;
+  const GLOSSARY = /^#\/glossary(?:\/([\w-]*))?$/;
+
+  /** @param {Event} [event] */
+  const route = (event) => {
+    const glossary = GLOSSARY.exec(location.hash);
+    if (glossary) {
+      event?.stopImmediatePropagation();
+      root.dataset.view ??= 'none';
+      location.replace('./glossary.html' + (glossary[1] ? `#${glossary[1]}` : ''));
+    } else if (LAB.test(location.hash)) {
+      if (root.dataset.view === 'lab') return;
+      root.dataset.view = 'lab';
+      dispatchEvent(new Event('ottla-lab-view'));
+    } else if (root.dataset.view === 'lab') {
+      // Loading the page again saves the lab, ends its worker and releases the storage lock.
+      event?.stopImmediatePropagation();
+      location.reload();
+    } else {
+      root.dataset.view = 'home';
+    }
+  };
+  route();
+  addEventListener('hashchange', route);
+}

@@ -1,0 +1,129 @@
+// Shows search results in the dialog of `messages/en/pages/search.html`, and handles its keys.
+import { element, find, findAll, message } from '../dom.js';
+import { Search } from './rank.js';
+import { stem, words } from './text.js';
+
+/** The address of the main page, which is empty on that page itself. */
+const APP = document.documentElement.dataset.app ?? '';
+/** How many characters of a long passage are shown before its first match. */
+const CONTEXT_LENGTH = 60;
+
+/** @type {Promise<Search> | undefined} */
+let loading;
+
+/** Loads the index once. After a failure, the next call tries again. */
+function loadSearch() {
+  loading ??= fetch(new URL('./index.json', import.meta.url))
+    .then(async (response) => new Search(await response.json()))
+    .catch((error) => {
+      loading = undefined;
+      throw error;
+    });
+  return loading;
+}
+
+/**
+ * A text with the query's words marked. `isExcerpt` drops the beginning of a text whose first match is far in.
+ * @param {string} text
+ * @param {string} query
+ */
+function highlighted(text, query, isExcerpt = false) {
+  const stems = new Set(words(query).filter((word) => word.length > 1).map(stem));
+  const parts = text.replaceAll('`', '').split(/([\p{L}\p{N}]+)/u);
+  const isMatch = (/** @type {string} */ part) => stems.has(stem(part.toLowerCase()));
+  const first = Math.max(0, parts.findIndex(isMatch));
+  let start = 0;
+  while (isExcerpt && parts.slice(start, first).join('').length > CONTEXT_LENGTH * (start > 0 ? 1 : 2)) start += 1;
+  // A separator between two matches is marked too, so that `linger.ms` is one mark.
+  const isMarked = (/** @type {number} */ at) => isMatch(parts[at] ?? '')
+    || (parts[at]?.length === 1 && isMatch(parts[at - 1] ?? '') && isMatch(parts[at + 1] ?? ''));
+  const nodes = parts.map((part, at) => (isMarked(at) ? element('mark', {}, part) : part));
+  return start > 0 ? ['… ', ...nodes.slice(start)] : nodes;
+}
+
+/**
+ * The definition of a term or the explanation of an error.
+ * @param {NonNullable<import('./rank.js').Results['answer']>} answer
+ */
+function answerNodes(answer) {
+  const title = element('p', {}, element('sample' in answer ? 'code' : 'strong', {}, answer.name));
+  if ('code' in answer && answer.code !== undefined) {
+    title.append(element('small', {}, message(answer.retriable ? 'search-error-retriable' : 'search-error-code', { code: answer.code })));
+  }
+  if ('sample' in answer) title.append(...(answer.also ?? []).map((form) => element('small', {}, form)));
+  const text = answer.says.split('`').map((part, index) => (index % 2 === 1 ? element('code', {}, part) : part));
+  return [title, element('p', {}, ...text)];
+}
+
+/**
+ * @param {import('./rank.js').Hit} hit
+ * @param {string} id
+ * @param {string} query
+ */
+function optionNode({ route, title, text, sample, lesson, foundIn }, id, query) {
+  const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, element('strong', {}, ...highlighted(title, query)));
+  if (lesson) option.append(element('small', {}, message('search-lesson-details', { chapter: lesson.chapter, minutes: lesson.minutes })));
+  if (foundIn) option.append(element('small', {}, message('search-in-lesson', { title: foundIn.title })));
+  if (text) option.append(element('span', {}, ...highlighted(text, query, true)));
+  if (sample) option.append(element('samp', {}, ...highlighted(sample, query)));
+  return option;
+}
+
+/**
+ * @param {import('./rank.js').Group} group
+ * @param {string} query
+ */
+const groupNode = ({ kind, hits }, query) => element(
+  'div',
+  { role: 'group', 'aria-labelledby': `search-${kind}` },
+  element('p', { id: `search-${kind}`, role: 'presentation' }, message(`search-group-${kind}`)),
+  ...hits.map((hit, index) => optionNode(hit, `search-${kind}-${index}`, query)),
+);
+
+/**
+ * Makes the dialog search as the visitor types.
+ * @param {HTMLDialogElement} dialog
+ */
+export function connect(dialog) {
+  const input = /** @type {HTMLInputElement} */ (find('input', dialog));
+  const [answer, status, list] = [find('.search-answer', dialog), find('.search-status', dialog), find('[role=listbox]', dialog)];
+  const options = () => findAll('[role=option]', list);
+  let selected = 0;
+
+  /** @param {number} index */
+  function select(index) {
+    const all = options();
+    selected = (index + all.length) % Math.max(1, all.length);
+    all.forEach((option, at) => option.setAttribute('aria-selected', String(at === selected)));
+    input.setAttribute('aria-activedescendant', all[selected]?.id ?? '');
+    if (selected === 0) find('.search-body', dialog).scrollTop = 0;
+    else all[selected]?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** @param {Search} search */
+  function show(search) {
+    const query = input.value.trim();
+    const results = search.find(query);
+    answer.replaceChildren(...results.answer ? answerNodes(results.answer) : []);
+    list.replaceChildren(...results.groups.map((group) => groupNode(group, query)));
+    const count = options().length;
+    list.hidden = count === 0;
+    input.setAttribute('aria-expanded', String(count > 0));
+    status.classList.toggle('sr', count > 0);
+    status.replaceChildren(message(count > 0 ? 'search-count' : query ? 'search-none' : 'search-hint', { count, query }));
+    select(0);
+  }
+
+  const refresh = () => loadSearch().then(show, () => status.replaceChildren(message('search-failed')));
+  let shown = refresh();
+  status.replaceChildren(message('search-loading'));
+  input.addEventListener('input', () => { shown = refresh(); });
+  input.addEventListener('keydown', (event) => {
+    if (event.isComposing) return;
+    if (event.key === 'ArrowDown') select(selected + 1);
+    else if (event.key === 'ArrowUp') select(selected - 1);
+    else if (event.key === 'Enter') shown.then(() => dialog.open && options()[selected]?.click());
+    else return;
+    event.preventDefault();
+  });
+}
