@@ -35,7 +35,13 @@ fn parts(text: &str) -> Result<(String, String), String> {
     let is_played = |block: &Block| {
         matches!(
             block,
-            Block::Run { .. } | Block::Predict { .. } | Block::Type { .. } | Block::Find { .. } | Block::Step(_)
+            Block::Run { .. }
+                | Block::Predict { .. }
+                | Block::Type { .. }
+                | Block::Find { .. }
+                | Block::Step(_)
+                | Block::Check(_)
+                | Block::Remember(_)
         )
     };
     let steps: Vec<Block> = blocks(body)?.into_iter().filter(is_played).collect();

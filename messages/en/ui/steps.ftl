@@ -8,6 +8,8 @@ steps-spoken-current = Current:{ " " }
 steps-spoken-upcoming = Upcoming:{ " " }
 steps-missed = This step can no longer be completed
 steps-restart = Restart step
+steps-stuck = This step is not making progress. Check that its programs are still running, or restart it.
+steps-go-back = Go back to step { $number }: { $name }
 steps-skip = Continue anyway
 steps-finish = Finish
 steps-next = Next: { $step }
@@ -21,4 +23,28 @@ task-type-label = Type in Terminal { $terminal }: { $line }
 task-in-terminal = in Terminal { $terminal }
 task-show-command = Show command
 task-blank = fill in the blank
-task-program-ended = The program in this terminal is no longer running. Start it again:
+task-program-ended = The program for this input is not running. Start it first:
+task-running = Waiting for the result…
+
+## Why an attempt does not complete its task
+
+mistake-failed = { $status ->
+    [127] The shell did not find that command. Check its spelling in Terminal { $terminal } and try again.
+   *[other] The command failed with exit status { $status }. Read the error in Terminal { $terminal } and try again.
+}
+mistake-refused = The broker rejected the request with { $error }. Read the error in Terminal { $terminal } and try again.
+mistake-interrupted = The command was stopped before it finished. Run it again, or restart the step to undo what it did.
+mistake-succeeded = The command succeeded, but this step expects it to fail. Restart the step and follow it as written.
+mistake-unreachable = No broker responds at { $address }. Press Ctrl-C and use the address of a running broker.
+mistake-nothing-produced = The producer exited, but no record was acknowledged. Read its output and try again.
+mistake-terminal-busy = A program is still running in Terminal { $terminal }, so the command did not run. Stop the program with Ctrl-C, or use another terminal.
+mistake-missing-argument = This task needs { $argument }. Add it and run the command again.
+mistake-incomplete = The command is missing an option or a value that this task needs. Read the task and try again.
+mistake-wrong-argument = This task needs a different value than { $argument }. Correct it and run the command again.
+mistake-extra-argument = { $argument } changes what the command does. Run the command again without it.
+mistake-name-in-use = This lesson already uses the name { $name }. Choose a new one.
+mistake-wrong-key = This record needs the key shown above. Start the line with { $key }
+mistake-wrong-record = This lesson depends on the exact record. Type the line as shown.
+mistake-wrong-fault = That is not the fault that this task asks for. Restart the step to undo it.
+mistake-wrong-signal = The process did not get the signal that this task asks for. Check the signal and the process ID.
+mistake-process-gone = The process has already ended, so it cannot get the signal that this task asks for. Restart the step.

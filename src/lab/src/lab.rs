@@ -4,6 +4,7 @@
 use crate::{
     Activity, Cluster, LabConfig, LabError, LabJournal,
     faults::ACTIONS,
+    history::{Action, History, TypedLine},
     load::{Load, Program as _},
     programs::Programs,
     protocol::{CommandMark, Editing, EventLine, LabInput, LabView, Offers, TerminalChunk, TerminalStream},
@@ -47,6 +48,7 @@ pub struct Lab {
     pub(crate) activity: Activity,
     pub(crate) xray: Xray,
     pub(crate) programs: Programs,
+    pub(crate) history: History,
     origin: Origin,
     entries: Vec<JournalEntry<LabInput>>,
     /// The terminals a person sees; index is the number in inputs and views.
@@ -138,6 +140,7 @@ impl Lab {
             activity: Activity::default(),
             xray: Xray::default(),
             programs: Programs::default(),
+            history: History::default(),
             origin,
             entries: Vec::new(),
             terminals: Vec::new(),
@@ -171,8 +174,10 @@ impl Lab {
             LabInput::OpenTerminal => self.open_terminal(),
             LabInput::Type { terminal: n, text: typed } => {
                 if let Some(id) = terminal(self, *n) {
-                    let line = Some(self.xray.typed(self.world.now(), *n, typed));
-                    let text = format!("{typed}\n");
+                    let number = self.xray.typed(self.world.now(), *n, typed);
+                    let action = Action::Line(TypedLine { terminal: *n, number, text: typed.clone() });
+                    self.history.push(self.world.now(), action);
+                    let (line, text) = (Some(number), format!("{typed}\n"));
                     self.chunks.push(TerminalChunk { terminal: *n, stream: TerminalStream::Typed, text, line });
                     self.world.type_line(id, typed);
                 }
@@ -204,7 +209,7 @@ impl Lab {
                 self.xray.edited(Pid(*pid), text.as_deref());
                 self.world.answer(Pid(*pid), u8::from(text.is_none()), text.clone().unwrap_or_default());
             }
-            LabInput::Node { node, action } => self.cluster.act(&mut self.world, *node, *action),
+            LabInput::Node { node, action } => self.change_node(*node, *action),
             LabInput::Link { from, to, action } => self.change_link(*from, *to, *action),
             LabInput::Run { script, stdin } => return Some(self.spawn_script(script, stdin.as_deref())),
             LabInput::KillClient { pid } => self.kill_client(Pid(*pid)),
@@ -254,6 +259,7 @@ impl Lab {
         self.activity = Activity::default();
         self.xray = Xray::default();
         self.programs = Programs::default();
+        self.history = History::default();
         self.events.clear();
     }
 
@@ -565,6 +571,7 @@ impl Lab {
         self.xray.look(&self.world, &self.cluster, &self.shells, &trace);
         for event in trace.drain(..) {
             self.xray.observe(&self.world, &self.cluster, &self.shells, &event);
+            self.history.observe(&self.world, &self.shells, &self.xray, &event);
             self.programs.observe(&self.world, &self.cluster, &self.shells, &event);
             self.take_in(&event);
             let lines = self.activity.observe(&self.world, &self.cluster, &event);

@@ -1,8 +1,12 @@
-//! The proof of a lesson: its text is in order, it starts unsolved, its solution wins, also for somebody who reads slowly, its
-//! wrong ways lose, every hint can be had, and every command in its prose runs.
-//! Serves `ottla lesson check`; invariant: it does only what a learner could do.
+//! `ottla lesson check`: proves a lesson by playing it with inputs that a learner could give.
+//!
+//! The lesson must start unsolved and be won by its own tasks, also by a learner who reads slowly. Its `[[wrong]]` ways must
+//! lose, and each task must pass the generated attempts.
 
-use crate::{Block, Lesson, Patience, Session, Step, Term, WaitsFor, glossary, lint::lint, walk::Walker};
+use crate::{
+    Block, Lesson, Patience, Session, Step, Term, WaitsFor, attempts::check_attempts, glossary, lint::lint,
+    walk::Walker,
+};
 use ottla_lab::{Lab, protocol::LabInput};
 use std::collections::BTreeSet;
 
@@ -13,7 +17,7 @@ pub struct Finding(pub String);
 /// Virtual time after each step, in milliseconds: a learner looks before going on.
 pub(crate) const LOOK_MS: u64 = 4000;
 /// How long a solution may take to take effect after its last step, in milliseconds.
-pub(crate) const PATIENCE_MS: u64 = 30_000;
+const PATIENCE_MS: u64 = 30_000;
 /// How long a slow reader reads before each step, in milliseconds.
 pub(crate) const READING_MS: u64 = 60_000;
 
@@ -73,12 +77,7 @@ pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     findings.extend(start(lesson, &lab));
     let has_steps = lesson.steps().next().is_some();
     if has_steps {
-        findings.extend(Walker::quick(lab.clone()).walk(lesson));
-        let slow = Walker::slow(lesson, lab.clone()).walk(lesson);
-        findings.extend(
-            slow.into_iter()
-                .map(|Finding(text)| Finding(format!("for who reads a minute before each thing to do: {text}"))),
-        );
+        findings.extend(walk(lesson, &lab));
     } else {
         if let Err(missing) = play(lesson, lab.clone(), &lesson.solution) {
             findings.push(Finding(format!("its solution does not win: {missing}")));
@@ -92,10 +91,21 @@ pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
             findings.push(Finding(format!("the wrong way {name:?} wins")));
         }
     }
-    if !has_steps {
+    if !has_steps || lesson.predates_checks() {
         findings.extend(prose(lesson, lab));
     }
     findings
+}
+
+fn walk(lesson: &Lesson, lab: &Lab) -> Vec<Finding> {
+    if let Err(blocked) = Walker::quick(lesson, lab.clone()).finish() {
+        return vec![blocked.into()];
+    }
+    let slow = Walker::slow(lesson, lab.clone()).finish().err();
+    let slow =
+        slow.map(|blocked| Finding(format!("with a minute of reading before each task: {}", Finding::from(blocked).0)));
+    let attempts = if lesson.predates_checks() { Vec::new() } else { check_attempts(lesson, lab.clone()) };
+    slow.into_iter().chain(attempts).collect()
 }
 
 /// Nothing is reached and nothing said before the learner does anything; three hints can be had of each goal.
@@ -150,6 +160,8 @@ fn read_slowly(lesson: &Lesson, mut lab: Lab) -> Result<(), String> {
             second(&mut patience, &mut lab);
         }
         session.look(&lab);
+        session.status(&lab, false);
+        patience.follow(&session);
         for input in step.inputs(&lab) {
             patience.stepped(&input, lab.now());
             lab.apply(&input);
@@ -159,7 +171,7 @@ fn read_slowly(lesson: &Lesson, mut lab: Lab) -> Result<(), String> {
 }
 
 /// A second of the reader's: of the lab's as well, unless time waits.
-pub(crate) fn second(patience: &mut Patience, lab: &mut Lab) {
+fn second(patience: &mut Patience, lab: &mut Lab) {
     if let Some(WaitsFor::Answer(question)) = patience.holds() {
         patience.answered(question);
     }
@@ -175,8 +187,30 @@ fn take(lab: &mut Lab, step: &Step) {
     lab.run_for_ms(LOOK_MS);
 }
 
-/// Clicks every command of the prose in order: none may be unknown to the shell or refused by its tool.
+/// Runs every command of a lesson that cannot declare its expected failures: none may be unknown or have a usage error.
 fn prose(lesson: &Lesson, lab: Lab) -> Vec<Finding> {
-    let mut walker = Walker::quick(lab);
-    lesson.blocks.iter().filter_map(|block| walker.click(block)).collect()
+    const USAGE_ERRORS: [&str; 5] = [
+        "command not found",
+        "syntax error",
+        "No such file or directory",
+        "is not a recognized option",
+        "Missing required argument",
+    ];
+    let mut walker = Walker::quick(lesson, lab);
+    let mut findings = Vec::new();
+    for task in walker.session.tasks().to_vec() {
+        if task.is_input() {
+            take(&mut walker.lab, &Step::Type(task.terminal, task.text));
+            continue;
+        }
+        walker.lab.take_chunks();
+        walker.run(task.terminal, &task.text, LOOK_MS);
+        let chunks = walker.lab.take_chunks().into_iter().filter(|chunk| chunk.terminal == task.terminal);
+        let text: String = chunks.map(|chunk| chunk.text).collect();
+        // An option of an older Kafka is shown on purpose, and our own note follows it.
+        let is_old = text.lines().any(|line| line.starts_with("[ottla] --"));
+        let error = text.lines().find(|line| !is_old && USAGE_ERRORS.iter().any(|error| line.contains(error)));
+        findings.extend(error.map(|line| Finding(format!("in the prose, {:?} fails: {line}", task.text))));
+    }
+    findings
 }

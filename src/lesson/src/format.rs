@@ -255,6 +255,12 @@ impl Lesson {
         self.blocks.iter().filter_map(|block| if let Block::Step(head) = block { Some(head) } else { None })
     }
 
+    /// Whether the file was written for a release without `:::check`. Such a file has `:::remember` instead of `:::summary`.
+    pub(crate) fn predates_checks(&self) -> bool {
+        self.blocks.iter().any(|block| matches!(block, Block::Remember(_)))
+            && !self.blocks.iter().any(|block| matches!(block, Block::Summary(_) | Block::Check(_)))
+    }
+
     /// The description of its lab.
     pub fn lab_config(&self) -> LabConfig {
         LabConfig {

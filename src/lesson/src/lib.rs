@@ -3,6 +3,7 @@
 //! Serves the page's worker and `ottla lesson check`. Invariant: a lesson reads a lab through its views and changes it only
 //! by inputs a person could give; a lesson that does not do what its text says does not pass its check.
 
+mod attempts;
 mod check;
 mod course;
 #[cfg(test)]
@@ -16,8 +17,10 @@ mod messages {
 }
 mod patience;
 mod predicate;
+mod progress;
 mod session;
 mod step;
+mod task;
 mod walk;
 
 pub use check::{Finding, check, check_with_glossary};

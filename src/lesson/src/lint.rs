@@ -82,7 +82,7 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
             Block::Find { given: Given::Words(words) | Given::Blank { instruction: words, .. }, .. } => {
                 all.extend(shouts(words));
             }
-            Block::Run { .. } | Block::Type { .. } | Block::Find { .. } => {}
+            Block::Run { .. } | Block::Type { .. } | Block::Find { .. } | Block::Check(_) => {}
         }
     }
     let said = lesson.goals.iter().map(|goal| &goal.text).chain(lesson.answers.iter().map(|answer| &answer.say));

@@ -1,9 +1,10 @@
-//! Where a lesson's time waits for whoever reads it. Serves the page's engine and the lesson check; invariant: time never waits
-//! within the seconds after a step that the lesson gives it, so what was typed can answer.
+//! Pauses virtual time while the learner is reading.
+//!
+//! Time always runs for a few seconds after each input, so that a command can answer. It then pauses at a question that has
+//! been reached, and while one of the lesson's `[[wait]]` conditions holds.
 
-use crate::{Block, Facts, Lesson, Wait, WaitsFor};
+use crate::{Block, Facts, Lesson, Session, Wait, WaitsFor};
 use ottla_lab::{Lab, protocol::LabInput};
-use ottla_prose::tool;
 use ottla_world::Time;
 
 /// Virtual time that passes after a step with a question was opened, in milliseconds.
@@ -25,26 +26,28 @@ struct Question {
     number: u32,
     /// The step it belongs to, from 0.
     step: u32,
-    /// The tools of the commands before it that have not been run: it is not reached before.
-    before: Vec<String>,
+    /// How many tasks come before it.
+    tasks_before: u32,
+    /// Whether a task of its own step comes before it.
+    follows_task: bool,
+    is_reached: bool,
     after_ms: u64,
 }
 
 impl Patience {
     /// With a lesson that is opened at this time.
     pub fn new(lesson: &Lesson, now: Time) -> Patience {
-        let (mut questions, mut before, mut steps) = (Vec::new(), Vec::new(), 0_u32);
+        let (mut questions, mut tasks_before, mut follows_task, mut steps) = (Vec::new(), 0, false, 0_u32);
         for block in &lesson.blocks {
             match block {
-                Block::Run { command, .. } | Block::Find { command, .. } => {
-                    before.extend(command.lines().map(|line| tool(line).to_owned()));
+                Block::Run { .. } | Block::Find { .. } | Block::Type { .. } => {
+                    (tasks_before, follows_task) = (tasks_before + 1, true);
                 }
-                Block::Type { line, .. } => before.push(tool(line).to_owned()),
-                Block::Step(_) => steps += 1,
+                Block::Step(_) => (steps, follows_task) = (steps + 1, false),
                 Block::Predict { after, .. } => {
-                    let number = questions.len() as u32;
+                    let (number, is_reached) = (questions.len() as u32, tasks_before == 0);
                     let (step, after_ms) = (steps.saturating_sub(1), after.saturating_mul(1000));
-                    questions.push(Question { number, step, before: before.clone(), after_ms });
+                    questions.push(Question { number, step, tasks_before, follows_task, is_reached, after_ms });
                 }
                 _ => {}
             }
@@ -58,27 +61,24 @@ impl Patience {
     }
 
     /// The learner does something: time goes on.
-    pub fn stepped(&mut self, input: &LabInput, now: Time) {
-        let tool = match input {
-            LabInput::Type { text, .. } => tool(text).to_owned(),
-            // The menu does what the command does.
-            LabInput::Node { .. } | LabInput::Link { .. } => "fault".to_owned(),
-            _ => String::new(),
-        };
-        for question in &mut self.questions {
-            if let Some(at) = question.before.iter().position(|other| *other == tool) {
-                question.before.remove(at);
-            }
-        }
+    pub fn stepped(&mut self, _input: &LabInput, now: Time) {
         self.stepped = now;
         self.holds = None;
     }
 
-    /// The learner opens a step of the lesson: everything before it is done, and its question is read now.
+    /// Takes the session's verdicts: a question is reached when the tasks and goals before it are done.
+    pub fn follow(&mut self, session: &Session) {
+        let (step, next_task, has_goals) = (session.step(), session.next_task(), session.has_reached_step_goals());
+        for question in &mut self.questions {
+            question.is_reached = next_task >= question.tasks_before && (question.step <= step || has_goals);
+        }
+    }
+
+    /// The learner opens a step. A question at its start is read now.
     pub fn opened(&mut self, step: u32, now: Time) {
         for question in self.questions.iter_mut().filter(|question| question.step <= step) {
-            question.before.clear();
-            if question.step == step {
+            question.is_reached = question.step < step || !question.follows_task;
+            if question.step == step && question.is_reached {
                 question.after_ms = question.after_ms.min(READ_MS);
             }
         }
@@ -126,14 +126,14 @@ impl Patience {
 
     /// When the seconds after the last step are over next.
     fn next_look(&self, now: Time) -> Option<Time> {
-        let questions = self.questions.iter().filter(|question| question.before.is_empty());
+        let questions = self.questions.iter().filter(|question| question.is_reached);
         let after = questions.map(|question| question.after_ms).chain(self.stretches.iter().map(after_ms));
         after.map(|after_ms| self.stepped.plus_millis(after_ms)).filter(|at| *at > now).min()
     }
 
     fn found(&self, lab: &Lab) -> Option<Found> {
         let due = |after_ms: u64| lab.now() >= self.stepped.plus_millis(after_ms);
-        let question = self.questions.iter().find(|question| question.before.is_empty() && due(question.after_ms));
+        let question = self.questions.iter().find(|question| question.is_reached && due(question.after_ms));
         if let Some(question) = question {
             return Some(Found::Question(question.number));
         }

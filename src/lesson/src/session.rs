@@ -1,10 +1,18 @@
-//! A learner in a lesson: goals reached, hints asked for. Serves the page; invariant: a goal that was reached stays
-//! reached.
+//! One learner's progress in a lesson: the open step, tasks, goals and hints. A goal that was reached stays reached.
 
-use crate::{Facts, Lesson, Verdict, messages::msg};
+use crate::{
+    Facts, Lesson, Verdict,
+    messages::msg,
+    progress::Progress,
+    task::{Task, tasks},
+};
 use ottla_lab::Lab;
+use ottla_view::LessonStatus;
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 /// A goal as it stands.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,12 +38,15 @@ pub struct SavedSession {
     goals: BTreeSet<String>,
     hints: BTreeMap<String, usize>,
     feedback_given: BTreeSet<usize>,
+    progress: Progress,
 }
 
 /// Progress in one lesson.
 #[derive(Clone, Debug)]
 pub struct Session {
-    lesson: Lesson,
+    lesson: Arc<Lesson>,
+    tasks: Arc<[Task]>,
+    progress: Progress,
     done: BTreeSet<String>,
     hints: BTreeMap<String, usize>,
     said: BTreeSet<usize>,
@@ -45,17 +56,32 @@ pub struct Session {
 impl Session {
     /// A learner who has reached these goals already.
     pub fn new(lesson: Lesson, done: BTreeSet<String>) -> Session {
-        Session { lesson, done, hints: BTreeMap::new(), said: BTreeSet::new(), missed: Vec::new() }
+        let (tasks, lesson) = (tasks(&lesson).into(), Arc::new(lesson));
+        Session {
+            lesson,
+            tasks,
+            progress: Progress::default(),
+            done,
+            hints: BTreeMap::new(),
+            said: BTreeSet::new(),
+            missed: Vec::new(),
+        }
     }
 
     /// The progress, to be stored.
     pub fn save(&self) -> SavedSession {
-        SavedSession { goals: self.done.clone(), hints: self.hints.clone(), feedback_given: self.said.clone() }
+        SavedSession {
+            goals: self.done.clone(),
+            hints: self.hints.clone(),
+            feedback_given: self.said.clone(),
+            progress: self.progress.clone(),
+        }
     }
 
     /// Continues from stored progress.
     pub fn restore(&mut self, saved: SavedSession) {
         (self.done, self.hints, self.said) = (saved.goals, saved.hints, saved.feedback_given);
+        self.progress = saved.progress;
     }
 
     /// The lesson.
@@ -76,6 +102,62 @@ impl Session {
     /// The steps whose moment had passed at the last look, by their place in the lesson, and why.
     pub fn missed(&self) -> &[(u32, String)] {
         &self.missed
+    }
+
+    /// The open step, from 0; the number of steps once the lesson is finished.
+    pub fn step(&self) -> u32 {
+        self.progress.step()
+    }
+
+    /// Opens a step, or finishes the lesson if `step` is the number of steps.
+    pub fn open_step(&mut self, step: u32, lab: &Lab) {
+        self.progress.open(step.min(self.lesson.steps().count() as u32), lab);
+    }
+
+    /// Whether a step has been opened. A session that an earlier release stored has only goals.
+    pub fn has_progress(&self) -> bool {
+        !self.progress.is_empty()
+    }
+
+    /// Takes over progress that was stored outside the engine, unless the session has its own.
+    pub fn import(&mut self, step: u32, tasks: &[u32], lab: &Lab) {
+        if self.progress.is_empty() {
+            self.progress.assume(tasks, lab);
+            self.open_step(step, lab);
+        }
+    }
+
+    /// Sets the steps and tasks to what they were in `newest` at the earlier moment that `lab` shows.
+    pub fn rewind(&mut self, newest: &Session, lab: &Lab) {
+        self.progress = newest.progress.until(lab);
+        self.hints.clone_from(&newest.hints);
+    }
+
+    /// Derives the steps and tasks from the lab's history, for a run that was recorded without them.
+    pub fn infer_progress(&mut self, lab: &Lab) {
+        self.progress = Progress::infer(&self.tasks, lab);
+    }
+
+    /// Judges the open step's tasks. `is_held` says that time is paused until the learner does something.
+    pub fn status(&mut self, lab: &Lab, is_held: bool) -> LessonStatus {
+        let task = self.progress.advance(&self.tasks, lab);
+        let steps = self.lesson.steps().count() as u32;
+        let is_completed = if steps == 0 { self.is_won() } else { self.step() == steps };
+        LessonStatus { is_completed, ..self.progress.status(task, lab, !self.has_reached_step_goals(), is_held) }
+    }
+
+    pub(crate) fn has_reached_step_goals(&self) -> bool {
+        let step = self.lesson.steps().nth(self.step() as usize);
+        step.is_none_or(|step| step.goals.iter().all(|goal| self.done.contains(goal)))
+    }
+
+    pub(crate) fn tasks(&self) -> &[Task] {
+        &self.tasks
+    }
+
+    /// The number of the first task, from the open step on, that is not done.
+    pub(crate) fn next_task(&self) -> u32 {
+        self.progress.next_task(&self.tasks)
     }
 
     /// Gives one more hint for a goal.

@@ -1,134 +1,207 @@
-//! Somebody who does what the steps of a lesson ask for, in their order, and nothing else. Serves the check; invariant: a step's goals are reached before the next one
-//! begins, as on the page.
+//! A scripted learner for `lesson check`, who goes through the steps as the page allows: a task must be accepted before the
+//! next one, and a step's goals must be reached before the next step.
 
 use crate::{
-    Block, Finding, Lesson, Patience, Session, Step, StepHead,
-    check::{LOOK_MS, PATIENCE_MS, READING_MS, second},
+    Block, Finding, Lesson, Patience, Session, Step, WaitsFor,
+    check::{LOOK_MS, READING_MS},
+    progress::STUCK_MS,
+    task::Task,
 };
 use ottla_lab::Lab;
+use ottla_view::LessonStatus;
 use std::collections::BTreeSet;
 
-/// What no command of a lesson may get for an answer.
-const BAD: [&str; 5] = [
-    "command not found",
-    "syntax error",
-    "No such file or directory",
-    "is not a recognized option",
-    "Missing required argument",
-];
+/// How often the learner looks at the lesson while waiting.
+const POLL_MS: u64 = 500;
 
-/// A learner in a lab.
-pub(crate) struct Walker {
-    lab: Lab,
-    /// Reads for a minute before each thing to do, while time waits where the lesson has it wait.
-    reads: Option<Patience>,
+/// Why the learner cannot continue.
+#[derive(Clone, Debug)]
+pub(crate) struct Blocked {
+    pub(crate) status: Box<LessonStatus>,
+    /// Whether the lesson says that the step was missed.
+    pub(crate) is_missed: bool,
+    reason: String,
 }
 
-impl Walker {
-    /// Goes on after a look.
-    pub(crate) fn quick(lab: Lab) -> Walker {
-        Walker { lab, reads: None }
+impl From<Blocked> for Finding {
+    fn from(blocked: Blocked) -> Finding {
+        Finding(blocked.reason)
+    }
+}
+
+/// A learner in a lab.
+#[derive(Clone)]
+pub(crate) struct Walker<'l> {
+    lesson: &'l Lesson,
+    pub(crate) lab: Lab,
+    pub(crate) session: Session,
+    /// Set for a learner who reads for a minute before each task, while time pauses as it does on the page.
+    patience: Option<Patience>,
+    /// The next block.
+    position: usize,
+    steps: u32,
+    tasks: u32,
+    questions: u32,
+}
+
+impl<'l> Walker<'l> {
+    pub(crate) fn quick(lesson: &'l Lesson, lab: Lab) -> Walker<'l> {
+        let session = Session::new(lesson.clone(), BTreeSet::new());
+        Walker { lesson, lab, session, patience: None, position: 0, steps: 0, tasks: 0, questions: 0 }
     }
 
-    /// Reads slowly.
-    pub(crate) fn slow(lesson: &Lesson, lab: Lab) -> Walker {
-        Walker { reads: Some(Patience::new(lesson, lab.now())), lab }
+    pub(crate) fn slow(lesson: &'l Lesson, lab: Lab) -> Walker<'l> {
+        Walker { patience: Some(Patience::new(lesson, lab.now())), ..Walker::quick(lesson, lab) }
     }
 
-    /// Walks through the lesson; what is wrong on the way. Who can't end a step goes no further.
-    pub(crate) fn walk(mut self, lesson: &Lesson) -> Vec<Finding> {
-        let (mut findings, mut session) = (Vec::new(), Session::new(lesson.clone(), BTreeSet::new()));
-        let (mut open, mut steps): (Option<&StepHead>, u32) = (None, 0);
-        for block in &lesson.blocks {
-            if let Block::Step(next) = block {
-                if let Some(finding) = open.and_then(|step| self.end(step, &mut session)) {
-                    findings.push(finding);
-                    return findings;
+    /// Does the remaining tasks as they are written.
+    pub(crate) fn finish(&mut self) -> Result<(), Blocked> {
+        while let Some((_, task)) = self.next_task()? {
+            self.complete(&task)?;
+        }
+        Ok(())
+    }
+
+    /// Reads on to the next task, ending steps and answering questions on the way; `None` at the end of the lesson.
+    pub(crate) fn next_task(&mut self) -> Result<Option<(&'l Block, Task)>, Blocked> {
+        self.next_task_with(|_| {})
+    }
+
+    /// As [`Walker::next_task`], and calls `opened` at the start of each step.
+    pub(crate) fn next_task_with(
+        &mut self,
+        mut opened: impl FnMut(&Self),
+    ) -> Result<Option<(&'l Block, Task)>, Blocked> {
+        while let Some(block) = self.lesson.blocks.get(self.position) {
+            self.position += 1;
+            match block {
+                Block::Step(_) => {
+                    self.next_step()?;
+                    opened(self);
                 }
-                open = Some(next);
-                if let Some(patience) = &mut self.reads {
-                    patience.opened(steps, self.lab.now());
+                Block::Predict { .. } => {
+                    self.patience.iter_mut().for_each(|patience| patience.answered(self.questions));
+                    self.questions += 1;
                 }
-                steps += 1;
+                Block::Run { .. } | Block::Find { .. } | Block::Type { .. } => {
+                    self.tasks += 1;
+                    return Ok(Some((block, self.session.tasks()[self.tasks as usize - 1].clone())));
+                }
+                _ => {}
             }
-            findings.extend(self.click(block));
-            session.look(&self.lab);
         }
-        findings.extend(open.and_then(|step| self.end(step, &mut session)));
-        findings
+        self.next_step().map(|()| None)
     }
 
-    /// Waits for the goals of a step; what is missing if that takes too long.
-    fn end(&mut self, step: &StepHead, session: &mut Session) -> Option<Finding> {
-        for _ in 0..PATIENCE_MS / 1000 {
-            session.look(&self.lab);
-            if step.goals.iter().all(|goal| session.done().contains(goal)) {
-                return None;
-            }
-            self.pass(1000);
-        }
-        let (goals, _) = session.look(&self.lab);
-        let open = goals.iter().filter(|goal| !goal.done && step.goals.contains(&goal.id));
-        let missing: Vec<String> = open.map(|goal| format!("{}: {}", goal.id, goal.missing)).collect();
-        let found =
-            || format!("who does what the step {:?} asks for does not end it: {}", step.name, missing.join("; "));
-        (!missing.is_empty()).then(|| Finding(found()))
+    fn next_step(&mut self) -> Result<(), Blocked> {
+        self.wait(|walker, _| walker.steps == 0 || walker.session.has_reached_step_goals()).map_err(|status| {
+            let goals = self.session.look(&self.lab).0.into_iter().filter(|goal| !goal.done);
+            let own = self.lesson.steps().nth(status.step as usize).map(|step| &step.goals[..]).unwrap_or_default();
+            let missing: Vec<String> = goals
+                .filter(|goal| own.contains(&goal.id))
+                .map(|goal| format!("{}: {}", goal.id, goal.missing))
+                .collect();
+            self.blocked(status, &format!("its tasks are done, but not its goals: {}", missing.join("; ")))
+        })?;
+        self.session.open_step(self.steps, &self.lab);
+        self.patience.iter_mut().for_each(|patience| patience.opened(self.steps, self.lab.now()));
+        self.steps += 1;
+        Ok(())
     }
 
-    /// Does what a block asks for, as its button does.
-    pub(crate) fn click(&mut self, block: &Block) -> Option<Finding> {
-        let (terminal, command) = match block {
-            Block::Run { terminal, command } | Block::Find { terminal, command, .. } => (*terminal, command),
-            Block::Type { terminal, line } => {
-                self.read();
-                self.take(&Step::Type(*terminal, line.clone()));
-                self.pass(LOOK_MS);
-                return None;
-            }
-            _ => return None,
-        };
-        self.read();
-        // Whoever goes on to the next command ends what still runs in that terminal.
-        self.take(&Step::Interrupt(terminal));
-        self.pass(500);
-        self.lab.take_chunks();
-        for line in command.lines() {
-            self.take(&Step::Type(terminal, line.to_owned()));
-            self.pass(LOOK_MS);
-        }
-        let text: String = self
-            .lab
-            .take_chunks()
-            .into_iter()
-            .filter(|chunk| chunk.terminal == terminal)
-            .map(|chunk| chunk.text)
-            .collect();
-        // What older versions took is shown on purpose: the line of our own says what to write today.
-        let is_old = text.lines().any(|line| line.starts_with("[ottla] --"));
-        let line = text.lines().find(|line| !is_old && BAD.iter().any(|bad| line.contains(bad)))?;
-        Some(Finding(format!("in the prose, {command:?} fails: {line}")))
-    }
-
-    fn read(&mut self) {
-        if self.reads.is_some() {
+    /// Does the current task as its button does, and waits until it is accepted.
+    pub(crate) fn complete(&mut self, task: &Task) -> Result<(), Blocked> {
+        if self.patience.is_some() {
             self.pass(READING_MS);
         }
+        let status = self.status();
+        if !self.is_done(&status) {
+            if task.is_input() {
+                let status = status.task.unwrap_or_default();
+                status.start_first.iter().for_each(|command| self.run(task.terminal, command, LOOK_MS));
+                self.take(&Step::Type(status.terminal.unwrap_or(task.terminal), task.text.clone()));
+                self.pass(LOOK_MS);
+            } else {
+                self.run(task.terminal, &task.text, LOOK_MS);
+            }
+        }
+        self.wait(Walker::is_done).map_err(|status| {
+            let state = status.task.clone().unwrap_or_default();
+            let why = match state.mistake {
+                Some(mistake) => format!("{mistake:?}"),
+                None if state.is_running => "it does not finish".to_owned(),
+                None => "it has no effect".to_owned(),
+            };
+            self.blocked(status, &format!("{:?} is not accepted: {why}", task.text))
+        })
     }
 
-    fn take(&mut self, step: &Step) {
-        for input in step.inputs(&self.lab) {
-            if let Some(patience) = &mut self.reads {
-                patience.stepped(&input, self.lab.now());
+    /// Whether the current task is done.
+    pub(crate) fn is_done(&self, status: &LessonStatus) -> bool {
+        status.done.contains(&self.task_number())
+    }
+
+    pub(crate) fn task_number(&self) -> u32 {
+        self.tasks - 1
+    }
+
+    /// Stops whatever runs in a terminal, and types a command there, waiting `ms` after each line.
+    pub(crate) fn run(&mut self, terminal: u32, command: &str, ms: u64) {
+        self.take(&Step::Interrupt(terminal));
+        self.pass(500);
+        for line in command.lines() {
+            self.take(&Step::Type(terminal, line.to_owned()));
+            self.pass(ms);
+        }
+    }
+
+    /// Waits until `test` holds; the status if the lesson gives up first, or never says anything.
+    pub(crate) fn wait(&mut self, test: impl Fn(&Self, &LessonStatus) -> bool) -> Result<(), Box<LessonStatus>> {
+        let mut status = self.status();
+        for _ in 0..=STUCK_MS / POLL_MS {
+            if test(self, &status) {
+                return Ok(());
             }
+            if status.is_stuck {
+                break;
+            }
+            self.pass(POLL_MS);
+            status = self.status();
+        }
+        Err(Box::new(status))
+    }
+
+    fn blocked(&self, status: Box<LessonStatus>, reason: &str) -> Blocked {
+        let name = self.lesson.steps().nth(status.step as usize).map_or("", |step| &step.name);
+        let is_missed = self.session.missed().iter().any(|(step, _)| *step == status.step);
+        Blocked { reason: format!("in step {name:?}, {reason}"), status, is_missed }
+    }
+
+    pub(crate) fn status(&mut self) -> LessonStatus {
+        self.session.look(&self.lab);
+        let is_held = self.patience.as_ref().is_some_and(|patience| patience.holds() == Some(WaitsFor::Step));
+        self.session.status(&self.lab, is_held)
+    }
+
+    pub(crate) fn take(&mut self, step: &Step) {
+        for input in step.inputs(&self.lab) {
+            self.patience.iter_mut().for_each(|patience| patience.stepped(&input, self.lab.now()));
             self.lab.apply(&input);
         }
     }
 
-    /// So much of the reader's time.
-    fn pass(&mut self, ms: u64) {
-        match &mut self.reads {
-            None => self.lab.run_for_ms(ms),
-            Some(patience) => (0..ms.div_ceil(1000)).for_each(|_| second(patience, &mut self.lab)),
+    /// Lets this much of the learner's time pass.
+    pub(crate) fn pass(&mut self, ms: u64) {
+        let Some(patience) = &mut self.patience else { return self.lab.run_for_ms(ms) };
+        for _ in 0..ms.div_ceil(POLL_MS) {
+            if patience.holds().is_some() {
+                return;
+            }
+            self.session.status(&self.lab, false);
+            patience.follow(&self.session);
+            let until = self.lab.now().plus_millis(POLL_MS);
+            patience.pass(&mut self.lab, until, |lab, until| lab.run_until(until));
+            patience.look(&self.lab);
         }
     }
 }

@@ -33,6 +33,6 @@ fn passages(block: &Block) -> Vec<String> {
         Block::Predict { question, because, .. } => vec![question.replace('`', ""), because.replace('`', "")],
         Block::Remember(text) => vec![text.clone()],
         Block::Step(step) => vec![step.name.clone()],
-        Block::Objective(_) | Block::Reference(_) | Block::Type { .. } => Vec::new(),
+        Block::Objective(_) | Block::Reference(_) | Block::Check(_) | Block::Type { .. } => Vec::new(),
     }
 }

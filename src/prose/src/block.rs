@@ -1,6 +1,6 @@
 //! The pieces that a lesson's text consists of. Serves page and lesson check; invariant: what is HTML here was written from markdown.
 
-use crate::{Place, Scene};
+use crate::{Place, Scene, TaskCheck};
 use serde::{Deserialize, Serialize};
 
 /// A piece of a lesson.
@@ -63,6 +63,8 @@ pub enum Block {
     Summary(String),
     /// The settings, commands and documentation that the lesson refers to.
     Reference(Reference),
+    /// How the task before it is judged.
+    Check(TaskCheck),
 }
 
 /// The settings, commands and documentation that a lesson refers to.

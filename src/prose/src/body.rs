@@ -163,6 +163,7 @@ fn block(name: &str, inner: &str) -> Result<Block, String> {
             Ok(Block::Predict { question, answers, correct, because, after })
         }
         "remember" => Ok(Block::Remember(inner.to_owned())),
+        "check" => toml::from_str(inner).map(Block::Check).map_err(|error| format!(":::check: {error}")),
         "objective" => Ok(Block::Objective(to_html(inner))),
         "summary" => Ok(Block::Summary(to_html(inner))),
         "reference" => reference(inner).map(Block::Reference),

@@ -1,5 +1,4 @@
-//! Whether a typed line does what a lesson asks for. Serves page and lesson sessions; invariant: a learner's own way of saying it counts, another command
-//! does not.
+//! The name of the program that a command line runs.
 
 /// The name of what a line runs, with or without `.sh` and folder.
 pub fn tool(line: &str) -> &str {
@@ -12,6 +11,7 @@ const ABOUT: [&str; 3] = ["--topic", "-t", "--group"];
 
 /// Whether a typed line does what `wanted` does: the same tool, on the same topic and group, with each switch that `wanted` has (`--create`,
 /// `--from-beginning`). Of `fault` the first word has to be the same.
+#[deprecated(note = "a task is judged by its effect: use `ottla_lesson::Session::status`")]
 pub fn does(typed: &str, wanted: &str) -> bool {
     let (tool, wanted) = (tool(wanted), wanted.lines().next().unwrap_or_default());
     if tool != self::tool(typed) {
@@ -50,6 +50,7 @@ fn value<'l>(line: &'l str, option: &str) -> Option<&'l str> {
 }
 
 #[cfg(test)]
+#[allow(deprecated)]
 mod tests {
     use super::*;
 

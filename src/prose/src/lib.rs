@@ -5,6 +5,7 @@
 
 mod block;
 mod body;
+mod check;
 mod course;
 mod deed;
 mod definitions;
@@ -13,8 +14,11 @@ mod scene;
 
 pub use block::{Block, DocLink, Given, Reference, StepHead};
 pub use body::blocks;
+pub use check::{Outcome, TaskCheck};
 pub use course::{Chapter, LearningPath, course, paths};
-pub use deed::{does, tool};
+#[allow(deprecated)]
+pub use deed::does;
+pub use deed::tool;
 pub use definitions::Definitions;
 pub use prose::{Prose, halves};
 pub use scene::{MARKS, Mark, PLACES, Place, PlaceError, Scene, Show};

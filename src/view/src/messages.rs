@@ -2,8 +2,8 @@
 //! engine state, only the last views it was sent.
 
 use crate::{
-    CommandMark, Comparison, Editing, EventLine, LabInput, LabView, ManualPage, Moment, Offers, OpenedExchange,
-    OtherRun, Question, Running, TerminalChunk, Trouble, Variation, Visit, Why, XrayView,
+    CommandMark, Comparison, Editing, EventLine, LabInput, LabView, LessonStatus, ManualPage, Moment, Offers,
+    OpenedExchange, OtherRun, Question, Running, TerminalChunk, Trouble, Variation, Visit, Why, XrayView,
 };
 use serde::{Deserialize, Serialize};
 
@@ -74,6 +74,18 @@ pub enum ToEngine {
     },
     /// Goes back to where the open step began: the lab, its programs and its terminals.
     TryAgain,
+    /// Goes back to where an earlier step of the lesson began.
+    GoBackTo {
+        /// The step, from 0.
+        step: u32,
+    },
+    /// Passes on progress that an earlier release stored in the window. It is ignored if the engine has its own.
+    ImportProgress {
+        /// The open step, from 0.
+        step: u32,
+        /// The completed tasks.
+        tasks: Vec<u32>,
+    },
     /// Looks at the lab as it was at this time, in microseconds; time stands there. From the newest moment on it is [`ToEngine::Now`].
     Visit {
         /// The time.
@@ -269,6 +281,8 @@ pub enum FromEngine {
     Events(Vec<EventLine>),
     /// The goals of the lesson as they stand.
     Goals(Vec<GoalRow>),
+    /// The learner's progress in the lesson, whenever it changes.
+    Progress(Box<LessonStatus>),
     /// The lab is as it was when the open step began; its terminals start empty, and their text follows.
     Again {
         /// How many terminals there are.

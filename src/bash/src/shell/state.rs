@@ -349,6 +349,16 @@ impl Shell {
         &self.cwd
     }
 
+    /// The exit status of the last command, as `$?` has it.
+    pub fn last_status(&self) -> u8 {
+        self.status
+    }
+
+    /// The value of a variable.
+    pub fn variable(&self, name: &str) -> Option<&str> {
+        self.variables.get(name)
+    }
+
     /// Whether the shell stands at its prompt: the next line typed is a command.
     pub fn at_prompt(&self) -> bool {
         self.interactive && self.waiting == Waiting::No && self.frames.is_empty()

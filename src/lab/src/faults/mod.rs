@@ -9,17 +9,37 @@ pub use order::{FaultOrder, Whom};
 
 use crate::{
     Lab,
-    protocol::{HostFaults, LinkAction, LinkRow, NodeAction, NodeState},
+    protocol::{HostFaults, LabInput, LinkAction, LinkRow, NodeAction, NodeState},
 };
 use ottla_world::{Fault, HostId};
 
 impl Lab {
+    /// Whether any node, disk, clock or link has a fault.
+    pub fn has_faults(&self) -> bool {
+        let is_faulty = |node: &i32| {
+            self.cluster.state(&self.world, *node) != NodeState::Running
+                || self.host_faults(*node) != HostFaults::default()
+        };
+        !self.link_rows().is_empty() || self.cluster.nodes.keys().any(is_faulty)
+    }
+
+    /// Whether the link from one node to another is cut, slow or lossy; 0 is the clients' machine.
+    pub fn has_link_fault(&self, from: i32, to: i32) -> bool {
+        self.link_rows().iter().any(|link| (link.from, link.to) == (from, to))
+    }
+
+    pub(crate) fn change_node(&mut self, node: i32, action: NodeAction) {
+        self.record_fault(LabInput::Node { node, action });
+        self.cluster.act(&mut self.world, node, action);
+    }
+
     /// Changes one direction of a link between two nodes; 0 is the laptop. Nothing happens if there is no such node.
     pub(crate) fn change_link(&mut self, from_node: i32, to_node: i32, action: LinkAction) {
         let (Some(from), Some(to)) = (self.cluster.host(from_node), self.cluster.host(to_node)) else { return };
         if from == to {
             return;
         }
+        self.record_fault(LabInput::Link { from: from_node, to: to_node, action });
         let faults = match action {
             LinkAction::Cut => vec![Fault::CutLink { from, to }],
             LinkAction::Heal => self.link_cures(from, to),
@@ -43,6 +63,7 @@ impl Lab {
 
     /// Ends every fault that is in effect.
     pub(crate) fn heal_all(&mut self) {
+        self.record_fault(LabInput::HealAll);
         for row in self.link_rows() {
             self.change_link(row.from, row.to, LinkAction::Heal);
         }
@@ -50,14 +71,14 @@ impl Lab {
         for node in nodes {
             let faults = self.host_faults(node);
             if (HostFaults { clock_skew_ms: 0, ..faults }) != HostFaults::default() {
-                self.cluster.act(&mut self.world, node, NodeAction::HealDisk);
+                self.change_node(node, NodeAction::HealDisk);
             }
             if faults.clock_skew_ms != 0 {
-                self.cluster.act(&mut self.world, node, NodeAction::SkewClock(0));
+                self.change_node(node, NodeAction::SkewClock(0));
             }
             match self.cluster.state(&self.world, node) {
-                NodeState::Paused => self.cluster.act(&mut self.world, node, NodeAction::Resume),
-                NodeState::Down | NodeState::NoPower => self.cluster.act(&mut self.world, node, NodeAction::Start),
+                NodeState::Paused => self.change_node(node, NodeAction::Resume),
+                NodeState::Down | NodeState::NoPower => self.change_node(node, NodeAction::Start),
                 NodeState::Running | NodeState::Stopping => {}
             }
         }

@@ -14,6 +14,8 @@ pub(crate) struct Deed {
     pub(super) at: Time,
     /// When the prompt was back.
     pub(super) ended: Option<Time>,
+    /// Its exit status then.
+    pub(super) status: Option<u8>,
     /// Lines typed while it ran, for its programs.
     pub(super) input: Vec<String>,
     /// What an editor that it started saved.
@@ -35,6 +37,7 @@ impl Deed {
             text: text.to_owned(),
             at,
             ended: None,
+            status: None,
             input: Vec::new(),
             saved: None,
             interrupted: None,

@@ -8,6 +8,7 @@ mod addresses;
 mod by_hand;
 mod deed;
 mod exchange;
+mod lines;
 mod reading;
 mod script;
 mod twin;
@@ -16,6 +17,7 @@ mod view;
 use crate::Cluster;
 use crate::protocol::CommandMark;
 pub(crate) use deed::Deed;
+pub use lines::CommandLine;
 use ottla_shell::Shell;
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
 use reading::Reading;
@@ -126,21 +128,21 @@ impl Xray {
                 continue;
             }
             let reading = reading.get_or_insert_with(|| Arc::new(Reading::of(world, cluster)));
-            self.end(open, world.now(), reading);
+            self.end(open, world.now(), shell.last_status(), reading);
             let history = shell.history();
             for text in &history[history.len().saturating_sub(new as usize)..] {
                 let begun = self.begin(terminal, text, world.now(), reading);
                 if shell.at_prompt() {
-                    self.end(begun, world.now(), reading);
+                    self.end(begun, world.now(), shell.last_status(), reading);
                 }
             }
         }
     }
 
-    fn end(&mut self, line: Option<u64>, at: Time, reading: &Arc<Reading>) {
+    fn end(&mut self, line: Option<u64>, at: Time, status: u8, reading: &Arc<Reading>) {
         if let Some(deed) = line.and_then(|line| self.deeds.get_mut(&line)) {
             let deed = Arc::make_mut(deed);
-            deed.ended = Some(at);
+            (deed.ended, deed.status) = (Some(at), Some(status));
             deed.after = Some(reading.clone());
         }
     }

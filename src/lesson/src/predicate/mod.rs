@@ -7,6 +7,7 @@
 
 mod addresses;
 mod cluster;
+mod commands;
 mod consuming;
 mod effects;
 mod elections;
@@ -141,6 +142,8 @@ concerns! {
     Transaction: transactions::TransactionPredicate,
     /// What was run and what it said.
     Tool: tools::ToolPredicate,
+    /// Commands that succeeded.
+    Command: commands::CommandPredicate,
     /// How things are at this moment.
     Present: present::PresentPredicate,
 }

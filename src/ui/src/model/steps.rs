@@ -2,9 +2,7 @@
 //! or an open question is seen, for it would tell what comes.
 
 use crate::{protocol::GoalRow, state::progress::LessonProgress};
-use ottla_prose::{Block, Place, Scene, StepHead, does};
-use ottla_view::{LabInput, LinkAction, NodeAction};
-use std::collections::BTreeSet;
+use ottla_prose::{Block, Place, Scene, StepHead};
 
 /// A lesson's text, by steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -78,6 +76,7 @@ impl StepRow {
                 Block::Remember(_) | Block::Summary(_) | Block::Reference(_) | Block::Production(_) => {
                     row.end.push(block.clone())
                 }
+                Block::Check(_) => {}
                 _ => {
                     let Some(step) = row.steps.last_mut() else { continue };
                     let mut piece = Piece { number: 0, block: block.clone() };
@@ -91,34 +90,6 @@ impl StepRow {
             }
         }
         row
-    }
-
-    /// The last command that was run in a terminal as the lesson asked for it.
-    pub fn last_command(&self, terminal: u32, deeds: &BTreeSet<u32>) -> Option<Block> {
-        let done = self
-            .steps
-            .iter()
-            .flat_map(|step| &step.pieces)
-            .filter(|piece| piece.is_deed() && deeds.contains(&piece.number));
-        let mut commands = done.filter_map(|piece| match &piece.block {
-            Block::Run { terminal: own, command } | Block::Find { terminal: own, command, .. } if *own == terminal => {
-                Some(Block::Run { terminal, command: command.clone() })
-            }
-            _ => None,
-        });
-        commands.next_back()
-    }
-
-    /// The step to which somebody has come who did all that, each with whether a program got it. Steps without anything to do are passed by.
-    pub fn reached_by(&self, deeds: &[(&LabInput, bool)]) -> usize {
-        /// So many steps in a row may have nothing to do.
-        const NEAR: usize = 3;
-        let mut at = 0;
-        for (input, reads) in deeds {
-            let asks_for_it = |step: &Step| step.done_by(input, *reads, &BTreeSet::new()).is_some();
-            at += self.steps[at..].iter().take(NEAR).position(asks_for_it).unwrap_or(0);
-        }
-        at
     }
 
     /// The scene of a step: its own, or that of the last one before it that has one.
@@ -149,11 +120,20 @@ impl StepRow {
 }
 
 impl Step {
-    /// What of it can be seen: everything up to the first thing that is not done, or to the first question without an answer.
+    /// The visible pieces: everything up to the first open task or question. After the last task, a sentence about the
+    /// diagram describes the step's result, so it and what follows wait for the step's goals. Marks such as `mark:waiting`
+    /// describe a passing state and are shown while they are drawn.
     pub fn seen(&self, stand: Stand<'_>) -> &[Piece] {
-        let open = self.pieces.iter().position(|piece| !stand.is_done(piece));
-        let end = open.map_or(self.pieces.len(), |open| open + 1);
-        &self.pieces[..end]
+        if let Some(open) = self.pieces.iter().position(|piece| !stand.is_done(piece)) {
+            return &self.pieces[..=open];
+        }
+        let has_goals = self.head.goals.iter().all(|goal| stand.is_reached(goal));
+        let after =
+            self.pieces.iter().rposition(|piece| piece.is_deed() || piece.is_question()).map_or(0, |last| last + 1);
+        let is_result =
+            |piece: &Piece| matches!(&piece.block, Block::Look { place, .. } if !place.as_str().starts_with("mark:"));
+        let result = self.pieces[after..].iter().position(is_result).filter(|_| !has_goals && after > 0);
+        &self.pieces[..result.map_or(self.pieces.len(), |result| after + result)]
     }
 
     /// Whether everything that it asks for is done, and its goals are reached.
@@ -177,54 +157,12 @@ impl Step {
     fn asks(&self, stand: Stand<'_>) -> bool {
         self.pieces.iter().any(|piece| piece.is_question() && !stand.is_done(piece))
     }
-
-    /// The thing to do that an input does, if it does one that is not done yet. `reads`: a program reads what is typed there.
-    pub fn done_by(&self, input: &LabInput, reads: bool, deeds: &BTreeSet<u32>) -> Option<u32> {
-        let open = || self.pieces.iter().filter(|piece| piece.is_deed() && !deeds.contains(&piece.number));
-        let typed = match input {
-            LabInput::Type { terminal, text } => {
-                let first = open().next()?;
-                let Block::Type { terminal: wanted, line } = &first.block else {
-                    return open().find(|piece| is_command(piece, text)).map(|piece| piece.number);
-                };
-                let said = terminal == wanted && (line == text || (reads && !text.trim().is_empty()));
-                return said.then_some(first.number);
-            }
-            other => as_typed(other)?,
-        };
-        open().find(|piece| is_command(piece, typed)).map(|piece| piece.number)
-    }
-}
-
-fn is_command(piece: &Piece, typed: &str) -> bool {
-    match &piece.block {
-        Block::Run { command, .. } | Block::Find { command, .. } => does(typed, command),
-        _ => false,
-    }
-}
-
-/// The command that does what was chosen from a menu.
-fn as_typed(input: &LabInput) -> Option<&'static str> {
-    Some(match input {
-        LabInput::Node { action, .. } => match action {
-            NodeAction::Kill => "fault kill",
-            NodeAction::Stop => "fault stop",
-            NodeAction::Pause => "fault pause",
-            NodeAction::Resume => "fault resume",
-            NodeAction::Start => "fault start",
-            NodeAction::PowerCut => "fault power-cut",
-            NodeAction::SkewClock(_) => "fault clock",
-            _ => "fault disk",
-        },
-        LabInput::Link { action: LinkAction::Heal, .. } | LabInput::HealAll => "fault heal",
-        LabInput::Link { .. } => "fault link",
-        _ => return None,
-    })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::collections::BTreeSet;
 
     fn row() -> StepRow {
         let deed = |line: &str| Block::Run { terminal: 0, command: line.into() };
@@ -287,6 +225,21 @@ mod tests {
     }
 
     #[test]
+    fn the_result_waits_for_the_goals() {
+        let look = |place: &str| Block::Look { place: Place::parse(place).unwrap(), text: String::new() };
+        let head = Block::Step(StepHead { goals: vec!["made".into()], ..StepHead::default() });
+        let task = Block::Run { terminal: 0, command: "ls".into() };
+        let row = StepRow::of(&[head, task, look("mark:waiting"), look("topic:a"), Block::Prose(String::new())]);
+        let progress = LessonProgress { deeds: BTreeSet::from([0]), ..LessonProgress::default() };
+        let seen = |done| {
+            let (id, text, missing) = ("made".to_owned(), String::new(), String::new());
+            let goals = [GoalRow { id, text, done, missing, hints: Vec::new(), more_hints: 0 }];
+            row.steps[0].seen(Stand { progress: Some(&progress), goals: &goals }).len()
+        };
+        assert_eq!((seen(false), seen(true)), (2, 4));
+    }
+
+    #[test]
     fn a_question_is_next_as_soon_as_nothing_else_is_told() {
         let deed = |line: &str| Block::Run { terminal: 0, command: line.into() };
         let ask = || Block::Predict {
@@ -329,26 +282,5 @@ mod tests {
         let offered: Vec<bool> = (0..4).map(|step| row.mends_everything(step)).collect();
         assert_eq!(offered, [true, false, false, true]);
         assert!(StepRow::default().mends_everything(0));
-    }
-
-    #[test]
-    fn what_was_typed_or_chosen_is_done() {
-        let row = row();
-        let line = |text: &str| LabInput::Type { terminal: 0, text: text.into() };
-        let none = BTreeSet::new();
-        assert_eq!(row.steps[0].done_by(&line("kafka-topics.sh --create --topic a"), false, &none), Some(0));
-        assert_eq!(row.steps[0].done_by(&line("hello"), false, &none), None);
-        let first = BTreeSet::from([0]);
-        assert_eq!(row.steps[0].done_by(&line("good day"), true, &first), Some(1), "the learner's own words");
-        assert_eq!(row.steps[0].done_by(&line("ls"), false, &first), None);
-        assert_eq!(row.steps[1].done_by(&LabInput::Node { node: 2, action: NodeAction::Kill }, false, &none), Some(2));
-        assert_eq!(row.steps[1].done_by(&LabInput::OpenTerminal, false, &none), None);
-        let (made, kill) = (line("kafka-topics.sh --create --topic a"), line("fault kill 1"));
-        let reached = [&[][..], &[(&made, false)], &[(&made, false), (&kill, false)]].map(|done| row.reached_by(done));
-        assert_eq!(reached, [0, 0, 1]);
-        let mend = Block::Run { terminal: 2, command: "fault link 1 3 heal".into() };
-        let mend = StepRow::of(&[Block::Step(StepHead::default()), mend]);
-        let heal = LabInput::Link { from: 1, to: 3, action: LinkAction::Heal };
-        assert_eq!(mend.steps[0].done_by(&heal, false, &none), Some(0));
     }
 }

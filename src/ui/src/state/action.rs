@@ -176,6 +176,8 @@ pub enum Action {
     AllSteps(bool),
     /// Back to where the open step began.
     TryAgain,
+    /// Goes back to the start of an earlier step.
+    GoBackTo(u32),
     /// Types a line for the program that runs in a terminal, as a lesson asks for it.
     Feed {
         /// Which terminal, from 0.

@@ -27,9 +27,7 @@ impl State {
     /// Takes what happened; gives what has to happen outside.
     pub fn apply(&mut self, action: Action) -> Vec<Effect> {
         let mut effects = self.change(action);
-        effects.extend(self.note_deeds(&effects));
-        self.follow();
-        self.note_progress();
+        effects.extend(self.branch_on_input(&effects));
         self.watch_fork();
         self.renew_marks();
         effects
@@ -96,7 +94,7 @@ impl State {
             Action::Predict { .. } | Action::Hint(_) | Action::ExportProgress | Action::ImportProgress(_) => {
                 self.course(action)
             }
-            Action::Step(_) | Action::AllSteps(_) | Action::TryAgain => self.go_step(&action),
+            Action::Step(_) | Action::AllSteps(_) | Action::TryAgain | Action::GoBackTo(_) => self.go_step(&action),
             Action::ReachedElsewhere(progress) => {
                 self.progress.make_mut().merge(&progress);
                 Vec::new()
@@ -238,7 +236,6 @@ impl State {
             }
             FromEngine::Running(running) => self.terminals.run(running),
             FromEngine::Past { terminals, others } => {
-                self.has_restarted = true;
                 self.terminals.recall(terminals, &past(&others));
             }
             FromEngine::Terminal(chunks) => self.terminals.print(chunks),
@@ -260,6 +257,7 @@ impl State {
                 events.drain(..events.len().saturating_sub(MOST_EVENTS));
                 return watch;
             }
+            FromEngine::Progress(status) => return self.hear_progress(*status),
             FromEngine::Goals(goals) => return self.goals(goals),
             FromEngine::Again { terminals } => return self.step_restarted(terminals),
             FromEngine::Missed(missed) => self.missed = missed,
@@ -380,14 +378,9 @@ impl State {
 
     fn see(&mut self, view: LabView) -> Vec<Effect> {
         self.vocabulary.renew(Vocabulary::of(&view));
-        if view.now_us < self.picture.now_us {
-            self.trail.cut(view.now_us);
-        }
         self.picture.renew(view);
         self.see_what_came();
-        if let Some(visit) = self.line.visit {
-            // A recorded run passes, and the lesson with it.
-            self.trail.look_at(Some((self.picture.now_us, visit.undone)), &self.lesson, &self.progress);
+        if self.line.visit.is_some() {
             return Vec::new();
         }
         self.moment()

@@ -298,15 +298,15 @@ fn progress_travels_as_a_file() {
 }
 
 #[test]
-fn a_lesson_begins_when_lab_and_text_are_there() {
+fn a_lesson_begins_when_its_lab_is_there() {
     let mut state = State::new(Some("first-records".into()), Kept::default());
     let asked = state.apply(Action::Route(Route::Lesson("acks".into())));
     assert!(asked.contains(&Effect::Host(HostRequest::Text { lesson: "acks".into() })), "{asked:?}");
     let begins =
         |effects: Vec<Effect>| effects.contains(&Effect::Host(HostRequest::Engine(ToEngine::Begin { step: 0 })));
-    assert!(!begins(state.apply(opened(Some("acks")))), "nobody knows its steps yet");
+    assert!(begins(state.apply(opened(Some("acks")))), "the engine knows the steps before the text arrives");
     assert_eq!(state.apply(text("first-records")), [], "that of the lesson before comes late");
-    assert!(begins(state.apply(text("acks"))));
+    assert!(!begins(state.apply(text("acks"))));
     assert!(begins(state.apply(opened(Some("acks")))));
     state.apply(Action::Host(HostEvent::Text { lesson: "acks".into(), text: None }));
     assert!(state.has_no_text);

@@ -2,8 +2,7 @@
 //! that was wanted, and what is done while the past is looked at begins a run of its own.
 
 use super::{
-    Effect, Engine, State, action::Action, apply::engine, notices::Told as Notice, steps::begin, terminal::Terminals,
-    watch::Untold,
+    Effect, Engine, State, action::Action, apply::engine, notices::Told as Notice, terminal::Terminals, watch::Untold,
 };
 use crate::{
     model::moments::{Mark, last},
@@ -68,16 +67,6 @@ impl Line {
             Told::Did { input, .. } => Some((moment.at_us, input)),
             _ => None,
         })
-    }
-
-    /// What was done until a moment, and whether a program got it.
-    pub fn deeds_until(&self, at_us: u64) -> Vec<(&LabInput, bool)> {
-        let past = self.moments.iter().take_while(|moment| moment.at_us <= at_us);
-        past.filter_map(|moment| match &moment.what {
-            Told::Did { input, reads } => Some((input, *reads)),
-            _ => None,
-        })
-        .collect()
     }
 
     /// The last thing that can be taken back.
@@ -160,7 +149,6 @@ impl State {
                 return vec![engine(ToEngine::Undo)];
             }
             Way::Run(run) => {
-                self.trail.go_on_with(run, &self.lesson, &mut self.progress);
                 self.line.asked_us = Some(at_us);
                 return vec![engine(ToEngine::GoOnWith { run })];
             }
@@ -192,7 +180,8 @@ impl State {
         self.line.left.get_or_insert(now);
         self.line.visit = Some(visit);
         self.picture.turn_to(at_us);
-        self.trail.look_at(Some((at_us, visit.undone)), &self.lesson, &self.progress);
+        self.trail.enter_history(&self.progress);
+        self.requested_step = None;
         if visit.undone {
             self.lay_back(at_us, true);
         }
@@ -208,7 +197,7 @@ impl State {
             }
             self.picture.turn_to(visit.now_us);
         }
-        self.trail.look_at(None, &self.lesson, &self.progress);
+        self.trail.past = None;
         self.arrive()
     }
 
@@ -218,7 +207,7 @@ impl State {
         self.terminals.look_back(false);
         (self.line.left, self.line.visit) = (None, None);
         self.clear_run_state();
-        self.trail.look_at(None, &self.lesson, &self.progress);
+        self.trail.past = None;
         self.events = Shared::default();
         let mut effects = self.answers();
         effects.extend(self.arrive());
@@ -230,7 +219,7 @@ impl State {
         self.clear_run_state();
         // The restart also ends a look at the history.
         (self.line.left, self.line.visit) = (None, None);
-        self.trail.look_at(None, &self.lesson, &self.progress);
+        self.trail.past = None;
         let mut effects = self.back(terminals);
         effects.extend(self.answers());
         effects
@@ -272,14 +261,14 @@ impl State {
         self.events.make_mut().retain(|event| event.at_us <= now_us);
         self.line.moments.retain(|moment| moment.at_us <= now_us);
         self.line.untold = None;
-        let went_on = self.trail.begin_run(now_us, &self.lesson, &mut self.progress);
+        self.trail.branch(&mut self.progress);
         self.moments_begin_at(now_us);
         self.go_on();
         if self.trail.theirs.is_none() {
             self.announce_fork(Notice::SecondRun);
         }
         let mut effects = self.answers();
-        effects.extend(went_on.then(|| begin(self.step())));
+        effects.extend(self.request_step());
         effects
     }
 
@@ -288,14 +277,12 @@ impl State {
         if self.line.visit.is_some() || self.engine != Engine::Running {
             return None;
         }
-        self.trail.leave();
         self.announce_fork(Notice::Shown);
         Some(engine(ToEngine::Part))
     }
 
     /// The other runs that there are.
     pub(super) fn hear_runs(&mut self, runs: Vec<OtherRun>) -> Vec<Effect> {
-        self.trail.number(&runs.iter().map(|run| run.id).collect::<Vec<_>>());
         let made = self.made(&runs);
         self.line.others = Shared::new(runs);
         made
@@ -305,11 +292,6 @@ impl State {
     pub(super) fn hear_line(&mut self, anew: bool, moments: Vec<Moment>) {
         if anew {
             self.line.moments.clear();
-        }
-        for moment in moments.iter().filter(|_| !anew) {
-            if let Told::Did { .. } = moment.what {
-                self.trail.done_at(moment.at_us);
-            }
         }
         for moment in moments {
             let place = self.line.moments.partition_point(|other| other.at_us <= moment.at_us);

@@ -8,7 +8,7 @@ use crate::{
     protocol::FromEngine,
     state::{Kept, action::Action, sample},
 };
-use ottla_view::{LabView, Running, TerminalChunk, TerminalStream};
+use ottla_view::{LabView, LessonStatus, Running, TerminalChunk, TerminalStream};
 
 const SECOND: u64 = 1_000_000;
 
@@ -92,56 +92,64 @@ fn what_was_taken_back_stands_at_its_prompt() {
     assert_eq!(travel(&mut State::new(None, Kept::default()), Way::Undo), [], "nothing was done");
 }
 
+fn verdict(step: u32, done: &[u32]) -> Action {
+    heard(FromEngine::Progress(Box::new(LessonStatus { step, done: done.to_vec(), ..LessonStatus::default() })))
+}
+
+/// The step and the number of completed tasks: as shown, and as saved.
+fn progress(state: &State) -> [(u32, usize); 2] {
+    [state.course_seen(), &state.progress]
+        .map(|course| &course.lessons["first-records"])
+        .map(|of| (of.step, of.deeds.len()))
+}
+
+#[test]
+fn only_the_engine_completes_a_task() {
+    let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3";
+    let mut state = state(&[create]);
+    assert_eq!(progress(&state), [(0, 0); 2]);
+    assert!(state.apply(verdict(0, &[0])).contains(&Effect::KeepProgress));
+    assert_eq!(asked(state.apply(Action::Step(1))), [ToEngine::Begin { step: 1 }]);
+    state.apply(verdict(0, &[0]));
+    assert_eq!(progress(&state), [(1, 1); 2], "a verdict that crossed the request is ignored");
+    state.apply(verdict(1, &[0, 1]));
+    assert_eq!((progress(&state), state.progress.lessons["first-records"].done), ([(1, 2); 2], false));
+    state.apply(heard(FromEngine::Progress(Box::new(LessonStatus {
+        step: 5,
+        is_completed: true,
+        ..LessonStatus::default()
+    }))));
+    assert!(state.progress.lessons["first-records"].done);
+}
+
 #[test]
 fn the_lesson_goes_back_and_its_progress_only_when_something_is_done() {
-    let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3";
-    let mut state = state(&["ls", create]);
-    let deeds = |progress: &crate::state::progress::Progress| progress.lessons["first-records"].deeds.len();
-    let now = deeds(&state.progress);
-    assert_eq!(now, 1);
-    state.apply(Action::Step(1));
-    let visit = |undone| Visit { now_us: 4_500_000, undone };
-    state.apply(visiting(3_500_000, visit(false)));
-    assert_eq!((state.step(), deeds(state.course_seen()), deeds(&state.progress)), (0, 0, now));
-    state.apply(visiting(4 * SECOND, visit(false)));
-    assert_eq!((state.step(), deeds(state.course_seen())), (0, now));
-    state.apply(visiting(4 * SECOND, visit(true)));
-    assert_eq!((state.step(), deeds(state.course_seen())), (0, 0), "the command was taken back");
+    let mut state = state(&["ls", "ls"]);
+    state.apply(verdict(0, &[0]));
+    state.apply(verdict(1, &[0]));
+    let visit = Visit { now_us: 4_500_000, undone: false };
+    state.apply(visiting(3_500_000, visit));
+    assert_eq!(state.apply(verdict(0, &[])), []);
+    assert_eq!(progress(&state), [(0, 0), (1, 1)]);
     state.apply(heard(FromEngine::BackNow));
-    assert_eq!((state.step(), deeds(state.course_seen())), (1, now));
+    assert_eq!(progress(&state), [(1, 1); 2]);
 
-    state.apply(visiting(3_500_000, visit(false)));
+    state.apply(visiting(3_500_000, visit));
+    state.apply(verdict(0, &[]));
     state.apply(heard(FromEngine::Running(vec![None::<Running>, None])));
     state.apply(Action::Line { terminal: 0, text: "pwd".into() });
     assert!(state.line.visit.is_none() && state.notices.all() == [Notice::SecondRun]);
-    assert_eq!((state.step(), deeds(&state.progress)), (0, 0));
-    // The first run has the learner's first way.
-    state.apply(heard(FromEngine::Begun));
-    let first = OtherRun {
-        id: 1,
-        from_us: 3_500_000,
-        to_us: 4_500_000,
-        did: None,
-        unlike: ottla_view::Unlike::Did,
-        acknowledged: 0,
-        lost: 0,
-        moments: Vec::new(),
-    };
-    state.apply(heard(FromEngine::OtherRuns(vec![first])));
-    assert_eq!(travel(&mut state, Way::Left), [ToEngine::GoOnWith { run: 1 }]);
-    assert_eq!((state.step(), deeds(&state.progress)), (1, now));
+    assert_eq!(progress(&state), [(0, 0); 2]);
 }
 
 #[test]
 fn what_is_shown_leaves_the_learners_run_as_it_is() {
-    let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3";
     let mut state = state(&[]);
     state.apply(heard(FromEngine::Running(vec![None::<Running>, None])));
-    let deeds = |state: &State| state.progress.lessons["first-records"].deeds.len();
-    let effects = asked(state.apply(Action::ShowHow { terminal: 0, command: create.into() }));
+    let effects = asked(state.apply(Action::ShowHow { terminal: 0, command: "ls".into() }));
     assert_eq!(effects[0], ToEngine::Part);
-    state.apply(Action::Typed { terminal: 0 });
-    assert_eq!((deeds(&state), state.notices.all()), (1, &[Notice::Shown][..]));
+    state.apply(verdict(0, &[0]));
+    assert_eq!((progress(&state), state.notices.all()), ([(0, 1); 2], &[Notice::Shown][..]));
     let (from_us, to_us) = (4 * SECOND, 4 * SECOND);
     let own = OtherRun {
         id: 1,
@@ -156,7 +164,8 @@ fn what_is_shown_leaves_the_learners_run_as_it_is() {
     state.apply(heard(FromEngine::OtherRuns(vec![own])));
     assert_eq!(travel(&mut state, Way::Left), [ToEngine::GoOnWith { run: 1 }]);
     state.apply(heard(FromEngine::GoesOnWith { terminals: 2 }));
-    assert_eq!((deeds(&state), state.notices.all()), (0, &[][..]));
+    state.apply(verdict(0, &[]));
+    assert_eq!((progress(&state), state.notices.all()), ([(0, 0); 2], &[][..]));
 }
 
 #[test]

@@ -195,10 +195,10 @@ pub struct State {
     pub page_keys: bool,
     /// The learner has opened a step while the cluster was starting.
     has_gone_on: bool,
-    /// The lab began before the lesson's text came: whether it was opened again.
-    has_begun: Option<bool>,
-    /// The lab was opened again: its programs ended before.
-    has_restarted: bool,
+    /// The engine's verdict on the open step.
+    pub status: Shared<ottla_view::LessonStatus>,
+    /// A step that the learner opened, until the engine confirms it.
+    requested_step: Option<u32>,
     /// Another lesson's lab was asked for and is not there yet.
     is_leaving: bool,
     /// A reference was asked for and is not there yet.
@@ -256,8 +256,8 @@ impl State {
             editing: Vec::new(),
             page_keys: false,
             has_gone_on: false,
-            has_begun: None,
-            has_restarted: false,
+            status: Shared::default(),
+            requested_step: None,
             is_leaving: false,
             awaits_manual: false,
             moments: watch::Moments::default(),

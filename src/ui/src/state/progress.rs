@@ -22,7 +22,7 @@ pub struct Progress {
 pub struct LessonProgress {
     /// Goals reached at once, at best.
     pub reached: u32,
-    /// All goals were reached.
+    /// The last step was finished.
     pub done: bool,
     /// Hints that were asked for.
     pub hints: u32,
@@ -55,7 +55,9 @@ impl Progress {
     pub fn standing(&self, lesson: &str) -> Standing {
         match self.lessons.get(lesson) {
             Some(progress) if progress.done => Standing::Done,
-            Some(progress) if progress.reached > 0 || !progress.answers.is_empty() => Standing::Begun,
+            Some(progress) if progress.reached > 0 || progress.step > 0 || !progress.answers.is_empty() => {
+                Standing::Begun
+            }
             _ => Standing::New,
         }
     }
@@ -64,13 +66,9 @@ impl Progress {
     pub fn goals(&mut self, lesson: &str, goals: &[GoalRow]) -> bool {
         let reached = goals.iter().filter(|goal| goal.done).count();
         let reached = u32::try_from(reached).unwrap_or(u32::MAX);
-        let all = !goals.is_empty() && goals.iter().all(|goal| goal.done);
-        let before = self.lessons.get(lesson).map_or((0, false), |progress| (progress.reached, progress.done));
-        let news = reached > before.0 || (all && !before.1);
+        let news = reached > self.lessons.get(lesson).map_or(0, |progress| progress.reached);
         if news {
-            let progress = self.of(lesson);
-            progress.reached = progress.reached.max(reached);
-            progress.done |= all;
+            self.of(lesson).reached = reached;
         }
         news
     }
@@ -126,6 +124,8 @@ mod tests {
         assert_eq!(progress.standing("a"), Standing::Begun);
         assert!(progress.goals("a", &[goal(true), goal(true)]));
         assert!(!progress.goals("a", &[goal(false), goal(false)]));
+        assert_eq!((progress.lessons["a"].reached, progress.standing("a")), (2, Standing::Begun), "steps remain");
+        progress.of("a").done = true;
         assert_eq!((progress.standing("a"), progress.standing("b")), (Standing::Done, Standing::New));
         assert_eq!(progress.done_of(["a", "b"].into_iter()), 1);
     }
@@ -134,6 +134,7 @@ mod tests {
     fn two_tabs_lose_nothing() {
         let (mut one, mut other) = (Progress::default(), Progress::default());
         one.goals("a", &[goal(true), goal(true)]);
+        one.of("a").done = true;
         one.of("b").answers.insert(0, 2);
         other.goals("a", &[goal(true), goal(false)]);
         other.of("b").answers.insert(0, 1);

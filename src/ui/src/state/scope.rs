@@ -16,7 +16,7 @@ impl State {
         self.said.clear();
         self.missed.clear();
         self.editing.clear();
-        self.has_restarted = false;
+        (self.status, self.requested_step) = Default::default();
         self.notices.end(Scope::Run);
     }
 

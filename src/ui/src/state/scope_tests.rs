@@ -98,7 +98,7 @@ fn a_resumed_run_is_not_presented_as_a_restart() {
     hear(&mut state, FromEngine::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 });
     let block = &state.terminals.all[0].buffer.blocks()[0];
     assert_eq!((block.past, block.lines[0].number, state.begun_us()), (false, Some(4), 2));
-    assert!(state.notices.all().is_empty() && !state.has_restarted);
+    assert!(state.notices.all().is_empty());
     hear(&mut state, FromEngine::Notice(recovered(false)));
     assert_eq!(state.notices.all(), [Told::RecoveredLesson(RecoveryReason::TooSlow)]);
 }

@@ -123,16 +123,6 @@ impl State {
         self.trail.theirs.is_some()
     }
 
-    /// The step to which somebody's run has come by the moment that is seen.
-    pub(super) fn follow(&mut self) {
-        let (Some(theirs), Some(lesson), true) = (&mut self.trail.theirs, &self.lesson, self.line.visit.is_some())
-        else {
-            return;
-        };
-        let step = self.steps.reached_by(&self.line.deeds_until(self.picture.now_us));
-        theirs.make_mut().of(lesson).step = u32::try_from(step).unwrap_or(0);
-    }
-
     /// The reader goes on from what they saw first.
     pub(super) fn go_on(&mut self) {
         if self.linked.says.take().is_some() {

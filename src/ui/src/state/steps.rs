@@ -1,5 +1,4 @@
-//! Which step of the lesson is open, and what of it is done. Serves `apply`; invariant: where a learner is stands in the course's progress, so that it is there
-//! again after a reload, and it begins anew with a fresh lab.
+//! The open step of the lesson. The engine decides on steps and tasks; this module shows and saves its verdicts.
 
 use super::{Effect, Engine, State, action::Action, apply::engine, progress::Progress};
 use crate::{
@@ -9,7 +8,7 @@ use crate::{
     shared::Shared,
 };
 use ottla_prose::Block;
-use ottla_view::{LabInput, envelope::decode};
+use ottla_view::{LessonStatus, envelope::decode};
 
 /// The id of the open step's element.
 pub const OPEN_STEP: &str = "open-step";
@@ -19,7 +18,7 @@ impl State {
     pub(super) fn read_lesson(&mut self) -> Option<Effect> {
         (self.blocks, self.steps) = (Shared::default(), Shared::default());
         self.missed.clear();
-        (self.all_steps, self.has_gone_on, self.has_no_text, self.has_begun) = (false, false, false, None);
+        (self.all_steps, self.has_gone_on, self.has_no_text) = (false, false, false);
         self.lesson.clone().map(|lesson| Effect::Host(HostRequest::Text { lesson }))
     }
 
@@ -32,7 +31,7 @@ impl State {
         self.has_no_text = blocks.is_empty();
         self.steps.renew(StepRow::of(&blocks));
         self.blocks.renew(blocks);
-        self.has_begun.take().map(|restored| self.lab_begins(restored)).unwrap_or_default()
+        Vec::new()
     }
 
     /// The course as it is seen: in the past as it was then.
@@ -59,20 +58,54 @@ impl State {
         progress.map_or(0, |progress| progress.step as usize).min(self.steps.steps.len())
     }
 
-    /// A lab is there: a fresh one has its learner at the beginning.
+    /// A lab has opened. A new one starts at the first step, and a restored one where the engine says.
     pub(super) fn lab_begins(&mut self, restored: bool) -> Vec<Effect> {
-        if self.blocks.is_empty() {
-            self.has_begun = Some(restored);
-        }
-        let Some(lesson) = self.lesson.clone().filter(|_| !self.steps.steps.is_empty()) else { return Vec::new() };
-        self.missed.clear();
-        // Who has gone on while the cluster started is left where they are.
+        let Some(lesson) = self.lesson.clone() else { return Vec::new() };
+        // A learner who went on while the cluster was starting stays where they are.
         let has_gone_on = std::mem::take(&mut self.has_gone_on);
-        if !restored && !has_gone_on {
+        let mut effects = Vec::new();
+        if restored {
+            let saved = self.course_now().lessons.get(&lesson).cloned().unwrap_or_default();
+            effects.push(engine(ToEngine::ImportProgress { step: saved.step, tasks: Vec::from_iter(saved.deeds) }));
+        } else if !has_gone_on {
             let progress = self.course_mut().of(&lesson);
             (progress.step, progress.deeds) = (0, Default::default());
         }
-        vec![begin(self.step()), Effect::KeepProgress]
+        if !restored || has_gone_on {
+            effects.extend(self.request_step());
+        }
+        effects.push(Effect::KeepProgress);
+        effects
+    }
+
+    /// Asks the engine to open the step that is shown.
+    pub(super) fn request_step(&mut self) -> Option<Effect> {
+        let step = self.course_now().lessons.get(self.lesson.as_ref()?).map_or(0, |progress| progress.step);
+        self.requested_step = Some(step);
+        Some(engine(ToEngine::Begin { step }))
+    }
+
+    /// Takes the engine's verdict.
+    pub(super) fn hear_progress(&mut self, status: LessonStatus) -> Vec<Effect> {
+        // A verdict that crossed the request for another step or lab is out of date.
+        let is_current = !self.is_leaving && self.requested_step.is_none_or(|step| step == status.step);
+        let Some(lesson) = self.lesson.clone().filter(|_| is_current) else { return Vec::new() };
+        self.requested_step = None;
+        let is_running =
+            |status: &LessonStatus| status.task.as_ref().filter(|task| task.is_running).map(|task| task.number);
+        let was_running = is_running(&self.status);
+        let progress = self.course_mut().of(&lesson);
+        let before = progress.clone();
+        (progress.step, progress.deeds) = (status.step, status.done.iter().copied().collect());
+        progress.done |= status.is_completed;
+        let is_changed = *progress != before;
+        let is_done_at_once = status.done.len() == before.deeds.len() + 1 && was_running != status.done.last().copied();
+        let has_started = is_running(&status).is_some() && is_running(&status) != was_running;
+        if self.line.visit.is_none() && (has_started || is_done_at_once) {
+            self.did();
+        }
+        self.status.renew(status);
+        if is_changed && self.line.visit.is_none() { vec![Effect::KeepProgress] } else { Vec::new() }
     }
 
     pub(super) fn go_step(&mut self, action: &Action) -> Vec<Effect> {
@@ -87,28 +120,14 @@ impl State {
                     // Who only reads in the past begins nothing.
                     return vec![Effect::Focus(OPEN_STEP)];
                 }
-                vec![Effect::KeepProgress, begin(step), Effect::Focus(OPEN_STEP)]
+                self.request_step().into_iter().chain([Effect::KeepProgress, Effect::Focus(OPEN_STEP)]).collect()
             }
             Action::AllSteps(all) => {
                 self.all_steps = *all;
                 Vec::new()
             }
-            Action::TryAgain => {
-                self.trail.leave();
-                let open = self.steps.steps.get(self.step());
-                let deeds: Vec<u32> = open
-                    .into_iter()
-                    .flat_map(|step| &step.pieces)
-                    .filter(|piece| piece.is_deed())
-                    .map(|piece| piece.number)
-                    .collect();
-                self.course_mut().of(&lesson).deeds.retain(|deed| !deeds.contains(deed));
-                vec![
-                    Effect::Host(HostRequest::Engine(ToEngine::TryAgain)),
-                    Effect::KeepProgress,
-                    Effect::Focus(OPEN_STEP),
-                ]
-            }
+            Action::TryAgain => vec![engine(ToEngine::TryAgain), Effect::Focus(OPEN_STEP)],
+            Action::GoBackTo(step) => vec![engine(ToEngine::GoBackTo { step: *step }), Effect::Focus(OPEN_STEP)],
             _ => Vec::new(),
         }
     }
@@ -124,13 +143,6 @@ impl State {
         self.moments_begin_anew()
     }
 
-    /// Terminals in which nothing runs since the cluster was started again with the page.
-    pub fn ended(&self) -> Vec<u32> {
-        let idle =
-            (0..).zip(&self.terminals.all).filter(|(_, terminal)| terminal.queue.is_idle()).map(|(index, _)| index);
-        if self.has_restarted { idle.collect() } else { Vec::new() }
-    }
-
     /// The answers that were given: time waits for none of them.
     pub(super) fn answers(&self) -> Vec<Effect> {
         let lesson = self.lesson.as_ref().and_then(|lesson| self.course_now().lessons.get(lesson));
@@ -139,39 +151,10 @@ impl State {
         answered.map(answer).collect()
     }
 
-    /// Looks among what the lab is given for what the open step asks for.
-    pub(super) fn note_deeds(&mut self, effects: &[Effect]) -> Vec<Effect> {
+    /// An input while the history is shown starts a new branch there.
+    pub(super) fn branch_on_input(&mut self, effects: &[Effect]) -> Vec<Effect> {
         let is_input = |effect: &Effect| matches!(effect, Effect::Host(HostRequest::Engine(ToEngine::Input(_))));
-        let mut more = if effects.iter().any(is_input) { self.begin_run() } else { Vec::new() };
-        more.extend(self.find_deeds(effects));
-        more
-    }
-
-    fn find_deeds(&mut self, effects: &[Effect]) -> Option<Effect> {
-        let inputs = effects.iter().filter_map(|effect| match effect {
-            Effect::Host(HostRequest::Engine(ToEngine::Input(input))) => Some(input),
-            _ => None,
-        });
-        let mut news = false;
-        for input in inputs {
-            let step = self.steps.steps.get(self.step())?;
-            let lesson = self.lesson.clone()?;
-            let deeds = &self.course_now().lessons.get(&lesson)?.deeds;
-            if let Some(deed) = step.done_by(input, self.reads(input), deeds) {
-                news |= self.course_mut().of(&lesson).deeds.insert(deed);
-            }
-        }
-        if news {
-            self.did();
-        }
-        news.then_some(Effect::KeepProgress)
-    }
-
-    /// Whether a program gets what is typed, and no shell.
-    fn reads(&self, input: &LabInput) -> bool {
-        let LabInput::Type { terminal, .. } = input else { return false };
-        let terminal = usize::try_from(*terminal).ok().and_then(|terminal| self.terminals.all.get(terminal));
-        terminal.is_some_and(|terminal| terminal.queue.running().is_some_and(|running| running.reads))
+        if effects.iter().any(is_input) { self.begin_run() } else { Vec::new() }
     }
 
     /// Whether the open step offers to mend everything at once. Before the lesson's text has come nobody knows whether there is something to be found.
@@ -188,18 +171,4 @@ impl State {
         let progress = self.lesson.as_ref().and_then(|lesson| progress.lessons.get(lesson));
         Stand { progress, goals: &self.goals }
     }
-
-    /// Notes how far the learner is, so that the lesson can go back.
-    pub(super) fn note_progress(&mut self) {
-        if self.line.visit.is_none()
-            && let Some(progress) = self.lesson.as_ref().and_then(|lesson| self.course_now().lessons.get(lesson))
-        {
-            let progress = progress.clone();
-            self.trail.note(self.picture.now_us, progress);
-        }
-    }
-}
-
-pub(super) fn begin(step: usize) -> Effect {
-    engine(ToEngine::Begin { step: u32::try_from(step).unwrap_or(0) })
 }

@@ -34,6 +34,7 @@ impl Engine {
     /// What follows the greeting of a run from an address: its moment.
     pub fn arrive_by_link(&mut self, arrival: Arrival) -> Vec<FromEngine> {
         let Arrival { at_us, says, lesson, compared } = arrival;
+        lesson.iter().for_each(|id| self.attach_lesson(id));
         let mut all = vec![FromEngine::Linked { says, lesson }];
         all.extend(self.screen.messages());
         if self.newest().is_astray() {
@@ -41,6 +42,7 @@ impl Engine {
         }
         all.extend(compared.map(|journal| self.compare_with(&journal)).unwrap_or_default());
         all.extend(self.visit(at_us));
+        all.extend(self.progress());
         all
     }
 

@@ -26,7 +26,7 @@ pub use times::left_key;
 use crate::store::{Keeper, Kept, StoreOp};
 use ottla_lab::{
     Lab, LabConfig, LabError,
-    protocol::{LabInput, LabView, Running, replicas},
+    protocol::{LabInput, LabView, LessonStatus, Running, replicas},
 };
 use ottla_lesson::{GoalState, Lesson, Patience, Session, WaitsFor};
 use ottla_view::messages::{FromEngine, GoalRow, Notice, ToEngine};
@@ -86,6 +86,7 @@ pub struct Engine {
     last_running: Vec<Option<Running>>,
     last_goals: Vec<GoalState>,
     last_missed: Vec<(u32, String)>,
+    last_status: Option<LessonStatus>,
     /// The past, and other runs.
     times: Times,
     /// What the whole program took when it was looked at last.
@@ -170,6 +171,7 @@ impl Engine {
             last_running: Vec::new(),
             last_goals: Vec::new(),
             last_missed: Vec::new(),
+            last_status: None,
             times: Times::default(),
             memory_bytes: 0,
             screen: Screen::default(),
@@ -232,7 +234,9 @@ impl Engine {
                 self.news(0)
             }
             ToEngine::Begin { step } => self.begin_step(*step),
-            ToEngine::TryAgain => self.try_again(),
+            ToEngine::TryAgain => self.restart_step(None),
+            ToEngine::GoBackTo { step } => self.restart_step(Some(*step)),
+            ToEngine::ImportProgress { step, tasks } => self.import_progress(*step, tasks),
             ToEngine::Play => {
                 self.patience.let_go(&self.lab);
                 self.set_clock(true, self.clock.speed())
@@ -450,6 +454,7 @@ impl Engine {
             all.extend(self.goals());
             self.patience.look(&self.lab);
         }
+        all.extend(self.progress());
         if self.waits != self.waits_for() {
             self.waits = self.waits_for();
             if self.waits.is_some() {

@@ -70,7 +70,7 @@ impl Engine {
     /// Shows another moment; gives the one that was shown.
     pub(super) fn show(&mut self, other: Snapshot) -> Snapshot {
         (self.last_running, self.last_goals, self.last_missed) = (Vec::new(), Vec::new(), Vec::new());
-        (self.waits, self.last_view) = (None, LabView::default());
+        (self.waits, self.last_view, self.last_status) = (None, LabView::default(), None);
         Snapshot {
             lab: std::mem::replace(&mut self.lab, other.lab),
             session: std::mem::replace(&mut self.session, other.session),

@@ -1,20 +1,36 @@
-//! Where the open step of a lesson began, to go back to. Serves the engine; invariant: what was done since is a run of its own, and kept.
+//! The steps and tasks of the open lesson. The engine alone decides on them, and sends the page each new verdict.
 
 use super::{AT_ONCE, Engine};
-use ottla_view::messages::FromEngine;
+use ottla_lesson::{Lesson, Session};
+use ottla_view::messages::{FromEngine, WaitsFor};
+use std::collections::BTreeSet;
 
 impl Engine {
-    /// The learner opens a step.
+    /// The learner opens a step. Paging through the steps while looking at the history changes nothing.
     pub(super) fn begin_step(&mut self, step: u32) -> Vec<FromEngine> {
-        if !self.times.is_away() {
-            self.mark_step_start(step);
+        if self.times.is_away() {
+            return Vec::new();
         }
-        Vec::new()
+        if let Some(session) = &mut self.session {
+            session.open_step(step, &self.lab);
+        }
+        self.mark_step_start(step);
+        // The page waits for a confirmation, even if nothing has changed.
+        self.last_status = None;
+        self.progress().into_iter().collect()
     }
 
-    /// Back to where the open step began.
-    pub(super) fn try_again(&mut self) -> Vec<FromEngine> {
-        if !self.rewind_to_step_start(None) {
+    /// Continues from the progress that an earlier release stored in the window, unless the engine has its own.
+    pub(super) fn import_progress(&mut self, step: u32, tasks: &[u32]) -> Vec<FromEngine> {
+        let Some(session) = &mut self.session else { return Vec::new() };
+        session.import(step, tasks, &self.lab);
+        let step = session.step();
+        self.begin_step(step)
+    }
+
+    /// Goes back to the start of `step`, or of the open step. What was done since stays available as another branch.
+    pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<FromEngine> {
+        if !self.rewind_to_step_start(step) {
             return Vec::new();
         }
         let mut all = vec![FromEngine::Again { terminals: self.terminals }];
@@ -23,5 +39,88 @@ impl Engine {
         all.extend(self.tell_runs());
         all.extend(self.news(AT_ONCE));
         all
+    }
+
+    /// Shows a lesson beside a shared run. A link has no record of the steps, so they are inferred from what was done.
+    pub(super) fn attach_lesson(&mut self, id: &str) {
+        self.session = Lesson::played(id).ok().map(|lesson| Session::new(lesson, BTreeSet::new()));
+        if let Some(session) = &mut self.session {
+            session.infer_progress(&self.lab);
+        }
+    }
+
+    /// The verdict on the moment that is shown, if it has changed.
+    pub(super) fn progress(&mut self) -> Option<FromEngine> {
+        let is_past = self.times.is_away();
+        if let Some(newest) = self.times.newest().and_then(|newest| newest.session.as_ref()) {
+            self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);
+        }
+        let is_held = !is_past && self.waits == Some(WaitsFor::Step);
+        // Until the page passes on what an earlier release stored, a verdict would overwrite it.
+        let session = self.session.as_mut().filter(|session| session.has_progress() || !self.restored || is_past)?;
+        let status = session.status(&self.lab, is_held);
+        self.patience.follow(session);
+        if self.last_status.as_ref() == Some(&status) {
+            return None;
+        }
+        self.last_status = Some(status.clone());
+        Some(FromEngine::Progress(Box::new(status)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ottla_view::{LabInput, messages::ToEngine};
+
+    const CREATE: &str =
+        "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --replication-factor 3";
+
+    /// The step and the completed tasks of the last verdict among the messages.
+    fn verdict(messages: Vec<FromEngine>) -> Option<(u32, Vec<u32>)> {
+        messages.into_iter().rev().find_map(|message| match message {
+            FromEngine::Progress(status) => Some((status.step, status.done)),
+            _ => None,
+        })
+    }
+
+    fn run(engine: &mut Engine, text: &str) -> Option<(u32, Vec<u32>)> {
+        let mut messages = engine.handle(&ToEngine::Input(LabInput::Type { terminal: 0, text: text.to_owned() }));
+        (0..30).for_each(|_| messages.extend(engine.tick(100_000)));
+        verdict(messages)
+    }
+
+    /// The first lesson with its second step open, and the time at which the first one opened.
+    fn second_step() -> (Engine, u64) {
+        let mut engine = Engine::open(Some("first-records"), None).unwrap();
+        engine.greeting();
+        engine.handle(&ToEngine::Begin { step: 0 });
+        let start_us = engine.lab().now().as_micros();
+        assert_eq!(run(&mut engine, &CREATE.replace('3', "4")), Some((0, vec![])));
+        assert_eq!(run(&mut engine, CREATE), Some((0, vec![0])));
+        assert_eq!(verdict(engine.handle(&ToEngine::Begin { step: 1 })), Some((1, vec![0])));
+        engine.tick(100_000);
+        (engine, start_us)
+    }
+
+    #[test]
+    fn the_history_shows_the_progress_of_its_moment() {
+        let (mut engine, start_us) = second_step();
+        assert_eq!(verdict(engine.handle(&ToEngine::Visit { at_us: start_us + 1_000_000 })), Some((0, vec![])));
+        assert_eq!(verdict(engine.handle(&ToEngine::Now)), Some((1, vec![0])));
+    }
+
+    #[test]
+    fn going_back_to_an_earlier_step_reopens_its_tasks() {
+        let (mut engine, _) = second_step();
+        assert_eq!(verdict(engine.handle(&ToEngine::GoBackTo { step: 0 })), Some((0, vec![])));
+        assert_eq!(run(&mut engine, CREATE), Some((0, vec![0])), "the topic is gone too");
+    }
+
+    #[test]
+    fn the_engines_progress_wins_over_the_windows() {
+        let (mut engine, _) = second_step();
+        let import = ToEngine::ImportProgress { step: 3, tasks: vec![0, 1, 2] };
+        assert_eq!(verdict(engine.handle(&import)), Some((1, vec![0])));
     }
 }

@@ -1,4 +1,4 @@
-//! A thing that a step asks for: a command to run, a line to type, a command to find. Serves steps; invariant: what runs is exactly what is read.
+//! A task of a step: a command to run, a line to type, or a command to work out.
 
 use super::run::{RunCommand, box_attributes, highlighted, highlighted_rest, run_button};
 use crate::{
@@ -7,17 +7,23 @@ use crate::{
     view::kit::{Button, Glyph, use_act},
 };
 use ottla_prose::{Block, Given};
+use ottla_view::TaskStatus;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A thing to do, or one that was done.
-pub fn deed(key: &str, block: &Block, done: bool, act: &Callback<Action>) -> Html {
+/// A task; `status` is the engine's verdict if it is the next one.
+pub fn deed(key: &str, block: &Block, done: bool, status: Option<&TaskStatus>, act: &Callback<Action>) -> Html {
     match block {
         block if done => did(key, block, act),
         Block::Run { terminal, command } => {
             html! { <RunCommand key={key} terminal={*terminal} command={command.clone()} /> }
         }
-        Block::Type { terminal, line } => type_line(key, *terminal, line, act),
+        Block::Type { terminal, line } => match status.and_then(|status| status.start_first.clone()) {
+            Some(command) => html! {
+                <div key={key} class="task-restart"><p>{ words::ENDED }</p><RunCommand terminal={*terminal} {command} /></div>
+            },
+            None => type_line(key, status.and_then(|status| status.terminal).unwrap_or(*terminal), line, act),
+        },
         Block::Find { terminal, command, given } => {
             html! { <Find key={key} terminal={*terminal} command={command.clone()} given={given.clone()} /> }
         }

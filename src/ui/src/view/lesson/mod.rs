@@ -2,6 +2,7 @@
 
 mod again;
 mod deed;
+mod feedback;
 mod goals;
 mod look;
 mod predict;
@@ -48,8 +49,8 @@ use yew::prelude::*;
 pub struct LessonPaneProps {
     /// The lesson's id; `None` is the sandbox.
     pub lesson: Option<String>,
-    /// Terminals whose programs ended with a reload, from 0.
-    pub ended: Vec<u32>,
+    /// The engine's verdict on the open step.
+    pub status: Shared<ottla_view::LessonStatus>,
     /// Its text; empty before it has come.
     pub blocks: Shared<Vec<Block>>,
     /// The text can't be had.
@@ -177,7 +178,7 @@ fn stepped(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<Acti
         goals: &props.goals,
         said: &props.said,
         waits: props.waits,
-        ended: &props.ended,
+        status: &props.status,
     };
     let finished = props.is_finished();
     let closing =

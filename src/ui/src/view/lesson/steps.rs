@@ -4,6 +4,7 @@
 use super::{
     block_html,
     deed::deed,
+    feedback::feedback,
     goals::goal_rows,
     look::Look,
     predict::{Question, predict},
@@ -19,8 +20,8 @@ use crate::{
     view::kit::{Button, Glyph, use_act},
 };
 use gloo_timers::callback::Interval;
-use ottla_prose::Block;
-use ottla_view::messages::WaitsFor;
+use ottla_prose::{Block, Place};
+use ottla_view::{LessonStatus, messages::WaitsFor};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -46,8 +47,8 @@ pub struct Steps<'p> {
     pub said: &'p [String],
     /// For what time waits.
     pub waits: Option<WaitsFor>,
-    /// Terminals whose programs ended with a reload, from 0.
-    pub ended: &'p [u32],
+    /// The engine's verdict on the open step.
+    pub status: &'p LessonStatus,
 }
 
 /// The steps.
@@ -75,7 +76,7 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
     let next = props.steps.steps.get(at + 1);
     let is_done = step.is_done(stand) && !props.all;
     let missed = props.missed.iter().find(|(missed, _)| *missed as usize == at && !is_done).map(|(_, why)| why);
-    let is_through = pieces.len() == step.pieces.len();
+    let is_through = step.pieces.iter().rposition(Piece::is_deed).is_none_or(|last| last < pieces.len());
     let goals: Vec<GoalRow> = props.goals.iter().filter(|goal| step.head.goals.contains(&goal.id)).cloned().collect();
     let onward = next.map_or_else(
         || words::FINISH.to_owned(),
@@ -93,6 +94,7 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
                     </div>
                 }
                 { for pieces.iter().enumerate().map(|(nth, piece)| piece_html(props, &format!("{at}-{nth}"), piece, act)) }
+                if !is_done && !props.all && props.status.step as usize == at { { feedback(props.status, props.steps, act) } }
                 if !goals.is_empty() && is_through && (!is_done || !step.pieces.iter().any(Piece::is_deed)) { { goal_rows(&goals, act) } }
                 if !is_done && !props.all { { said(props.said) } }
                 if is_done { <Next key={at} {onward} to={at + 1} /> }
@@ -104,10 +106,13 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
     }
 }
 
-/// The command that a line is for, if its program ended with a reload.
-fn program_gone(props: &Steps<'_>, block: &Block) -> Option<Block> {
-    let Block::Type { terminal, .. } = block else { return None };
-    props.ended.contains(terminal).then(|| props.steps.last_command(*terminal, &props.progress.deeds))?
+/// A place in the diagram, under the name that the learner chose for it.
+fn renamed(place: &Place, names: &[(String, String)]) -> Place {
+    let chosen = place.as_str().split_once(':').and_then(|(kind, own)| {
+        let (_, chosen) = names.iter().find(|(name, _)| name == own)?;
+        Place::parse(&format!("{kind}:{chosen}")).ok()
+    });
+    chosen.unwrap_or_else(|| place.clone())
 }
 
 /// The button's properties.
@@ -165,14 +170,13 @@ fn piece_html(props: &Steps<'_>, nth: &str, piece: &Piece, act: &Callback<Action
                 predict(key, &Question { lesson, number, question, answers, correct, because, chosen, waits }, act)
             }
         }
-        Block::Look { place, text } => html! { <Look {key} place={place.clone()} text={text.clone()} /> },
+        Block::Look { place, text } => {
+            html! { <Look {key} place={renamed(place, &props.status.names)} text={text.clone()} /> }
+        }
         Block::Run { .. } | Block::Type { .. } | Block::Find { .. } => {
-            let gone = program_gone(props, &piece.block);
-            if let Some(gone) = gone.filter(|_| !props.progress.deeds.contains(&piece.number)) {
-                return html! { <div {key}><p>{ words::ENDED }</p>{ deed("", &gone, false, act) }</div> };
-            }
             let done = !props.all && props.progress.deeds.contains(&piece.number);
-            deed(nth, &piece.block, done, act)
+            let status = props.status.task.as_ref().filter(|task| task.number == piece.number && !props.all);
+            deed(nth, &piece.block, done, status, act)
         }
         other => block_html(key, other),
     }

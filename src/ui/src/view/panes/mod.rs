@@ -44,7 +44,7 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
         <main id={COLUMN} class={classes!("panes", state.line.visit.is_some().then_some("is-past"))} ~style={sizes} data-current={layout.current.word()}
             data-steps={(!state.steps.steps.is_empty() || state.linked.says.is_some()).then_some("")}
             data-full={layout.full.map(Pane::word)}>
-            if let Some(says) = &state.linked.says { { arrival(state, act, says) } } else { <LessonPane lesson={state.lesson.clone()} ended={state.ended()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
+            if let Some(says) = &state.linked.says { { arrival(state, act, says) } } else { <LessonPane lesson={state.lesson.clone()} status={state.status.clone()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
                 progress={state.course_seen().clone()} commands={state.commands.clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
             { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
             if state.engine == Engine::Stopped {

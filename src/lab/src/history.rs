@@ -1,0 +1,187 @@
+//! The learner's actions in a lab and their outcomes: typed lines, the programs they started, and faults.
+//!
+//! Lessons judge tasks from this history. It is derived from the journal's inputs, so a replay rebuilds it.
+
+use crate::{Lab, programs::terminal_of, protocol::LabInput, xray::Xray};
+use ottla_shell::{
+    Shell,
+    files::{Files, resolve},
+};
+use ottla_world::{ExitStatus, Pid, Time, TraceEvent, World};
+use serde::{Deserialize, Serialize};
+use std::{collections::BTreeMap, sync::Arc};
+
+/// Older actions are dropped, except for programs that still run.
+const MAX_ACTIONS: usize = 2_000;
+
+/// The position of an action in a run. Ordering by time first keeps ids comparable across a recovery from disks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct ActionId {
+    /// Virtual time in microseconds.
+    pub at_us: u64,
+    /// Orders the actions of one instant.
+    pub number: u64,
+}
+
+impl ActionId {
+    /// When the action happened.
+    pub fn at(self) -> Time {
+        Time::from_micros(self.at_us)
+    }
+}
+
+/// Something the learner did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// A line typed in a terminal, for the shell or for a program.
+    Line(TypedLine),
+    /// A program started from a terminal.
+    Program(ProgramRun),
+    /// A fault, injected or healed by menu or with the `fault` command.
+    Fault(InjectedFault),
+}
+
+/// A line typed in a terminal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TypedLine {
+    /// The terminal, from 0.
+    pub terminal: u32,
+    /// The line's number in the run, for [`Lab::command_line`].
+    pub number: u64,
+    /// The text.
+    pub text: String,
+}
+
+/// One run of a program.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ProgramRun {
+    /// The process.
+    pub pid: Pid,
+    /// The terminal it was started from, from 0.
+    pub terminal: u32,
+    /// The number of the typed line that started it.
+    pub line: Option<u64>,
+    /// Its name and arguments after the shell's expansions, joined by spaces.
+    pub command: String,
+    /// When a server first answered it.
+    pub connected: Option<Time>,
+    /// When it ended, and its exit status.
+    pub exit: Option<(Time, u8)>,
+}
+
+/// A fault and the roles that its node had at that moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InjectedFault {
+    /// [`LabInput::Node`], [`LabInput::Link`] or [`LabInput::HealAll`].
+    pub input: LabInput,
+    /// Whether the node was the active controller.
+    pub was_controller: bool,
+    /// The partitions that the node led.
+    pub led: Vec<(String, i32)>,
+}
+
+/// The most recent actions. Checkpoints share the ones that no longer change.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct History {
+    actions: Arc<BTreeMap<ActionId, Arc<Action>>>,
+    running: BTreeMap<Pid, ActionId>,
+    unconnected: BTreeMap<Pid, ActionId>,
+    count: u64,
+}
+
+impl History {
+    pub(crate) fn push(&mut self, at: Time, action: Action) -> ActionId {
+        self.count += 1;
+        let id = ActionId { at_us: at.as_micros(), number: self.count };
+        let actions = Arc::make_mut(&mut self.actions);
+        actions.insert(id, Arc::new(action));
+        if actions.len() > MAX_ACTIONS {
+            let has_ended = |action: &Action| !matches!(action, Action::Program(ProgramRun { exit: None, .. }));
+            if let Some(oldest) = actions.iter().find(|(_, action)| has_ended(action)).map(|(id, _)| *id) {
+                actions.remove(&oldest);
+            }
+        }
+        id
+    }
+
+    pub(crate) fn observe(&mut self, world: &World, shells: &[Pid], xray: &Xray, event: &TraceEvent) {
+        match event {
+            TraceEvent::Started { at, pid, command, .. } if !shells.is_empty() => {
+                // A subshell only starts programs, and a launcher script keeps its process when it becomes the server.
+                if world.process::<Shell>(*pid).is_some() || self.running.contains_key(pid) {
+                    return;
+                }
+                let Some(terminal) = world.process_info(*pid).and_then(|info| terminal_of(world, shells, info)) else {
+                    return;
+                };
+                let (line, command) = (xray.line_of(*pid), command.clone());
+                let run = ProgramRun { pid: *pid, terminal, line, command, connected: None, exit: None };
+                let id = self.push(*at, Action::Program(run));
+                self.running.insert(*pid, id);
+                self.unconnected.insert(*pid, id);
+            }
+            TraceEvent::Delivered { at, to, .. } => {
+                if let Some(run) = self.unconnected.remove(to).and_then(|id| self.run_mut(id)) {
+                    run.connected = Some(*at);
+                }
+            }
+            TraceEvent::Exited { at, pid, status } => {
+                self.unconnected.remove(pid);
+                if let Some(run) = self.running.remove(pid).and_then(|id| self.run_mut(id)) {
+                    run.exit = Some((*at, status.map_or(137, ExitStatus::shell_code)));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn run_mut(&mut self, id: ActionId) -> Option<&mut ProgramRun> {
+        match Arc::make_mut(Arc::make_mut(&mut self.actions).get_mut(&id)?) {
+            Action::Program(run) => Some(run),
+            _ => None,
+        }
+    }
+}
+
+impl Lab {
+    /// The learner's actions after `after`, oldest first.
+    pub fn actions_after(&self, after: ActionId) -> impl DoubleEndedIterator<Item = (ActionId, &Action)> + Clone {
+        let first = ActionId { number: after.number + 1, ..after };
+        self.history.actions.range(first..).map(|(id, action)| (*id, &**action))
+    }
+
+    /// An id that is after every action so far and before every later one.
+    pub fn action_cursor(&self) -> ActionId {
+        ActionId { at_us: self.now().as_micros(), number: self.history.count }
+    }
+
+    /// The value of a variable in a terminal's shell.
+    pub fn shell_variable(&self, terminal: u32, name: &str) -> Option<&str> {
+        self.shell_of(terminal)?.variable(name)
+    }
+
+    /// The size of a file in bytes; a relative path starts at the terminal's working directory.
+    pub fn file_len(&self, terminal: u32, path: &str) -> Option<u64> {
+        let path = resolve(self.shell_of(terminal)?.cwd(), path);
+        Files::seen_from(&self.world, self.cluster.laptop()).len(&path)
+    }
+
+    fn shell_of(&self, terminal: u32) -> Option<&Shell> {
+        self.world.process(*self.shells.get(terminal as usize)?)
+    }
+
+    /// Records a fault that is about to be applied. Faults of a lesson's setup come before the terminals and are left out.
+    pub(crate) fn record_fault(&mut self, input: LabInput) {
+        if self.shells.is_empty() {
+            return;
+        }
+        let (was_controller, led) = match input {
+            LabInput::Node { node, .. } => (
+                self.activity.active_controller().is_some_and(|(active, _)| active == node),
+                crate::views::led_by(&self.world, &self.cluster, node),
+            ),
+            _ => (false, Vec::new()),
+        };
+        self.history.push(self.world.now(), Action::Fault(InjectedFault { input, was_controller, led }));
+    }
+}

@@ -1,0 +1,37 @@
+//! What became of typed lines: which ones the shell ran as commands, and which ones went to a running program.
+
+use super::Xray;
+use crate::{Lab, TypedLine};
+use ottla_world::{Pid, Time};
+
+/// The state of a line that the shell took as a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CommandLine {
+    /// Its exit status, once the prompt is back.
+    pub status: Option<u8>,
+    /// Whether Ctrl-C was pressed while it ran.
+    pub is_interrupted: bool,
+}
+
+impl Xray {
+    /// The typed line that started a running process.
+    pub(crate) fn line_of(&self, pid: Pid) -> Option<u64> {
+        self.programs.get(&pid).copied()
+    }
+}
+
+impl Lab {
+    /// The command that starts with the typed line of this number; `None` if no shell took that line.
+    pub fn command_line(&self, number: u64) -> Option<CommandLine> {
+        let command = self.xray.deeds.get(&number)?;
+        Some(CommandLine { status: command.status, is_interrupted: command.interrupted.is_some() })
+    }
+
+    /// The number of the command that had the terminal when `line` was typed at `at`, unless a shell took the line.
+    pub fn receiver_of(&self, line: &TypedLine, at: Time) -> Option<u64> {
+        let mut earlier = self.xray.deeds.range(..=line.number).rev();
+        let (number, command) = earlier.find(|(_, command)| command.terminal == line.terminal)?;
+        let was_running = command.interrupted.or(command.ended).is_none_or(|end| at < end);
+        (*number != line.number && was_running).then_some(*number)
+    }
+}

@@ -1,0 +1,223 @@
+//! Generated attempts that prove each task's verdict: wrong attempts are refused and explained, the learner's own way is
+//! accepted, and after a wrong attempt the lesson can be won or says where to go back to.
+
+use crate::{
+    Block, Finding, Given, Lesson, Step,
+    check::LOOK_MS,
+    task::{Arguments, Requirement, Task},
+    walk::{Blocked, Walker},
+};
+use ottla_lab::{FaultOrder, Lab, Whom, protocol::LabInput};
+use ottla_prose::Outcome;
+use ottla_view::LessonStatus;
+use ottla_world::Signal;
+
+/// The page has eight terminals, and lessons use the first four.
+const OTHER_TERMINALS: u32 = 4;
+
+/// Something wrong that a learner might do.
+enum Attempt {
+    /// Runs this command in the task's terminal.
+    Run(String),
+    /// Starts the task's command and presses Ctrl-C before it has finished.
+    Interrupt,
+    /// Types the task's command into a program that is running.
+    TypeIntoProgram,
+    /// Types this line into the task's program.
+    Line(String),
+    /// Stops the task's program, and types the line at the shell's prompt.
+    TypeIntoShell,
+}
+
+/// Checks every task of a lesson, starting from its freshly set up lab.
+pub(crate) fn check_attempts(lesson: &Lesson, mut lab: Lab) -> Vec<Finding> {
+    while (lab.running().len() as u32) < 2 * OTHER_TERMINALS {
+        lab.apply(&LabInput::OpenTerminal);
+    }
+    let mut findings = Vec::new();
+    if let Err(blocked) = own_way(Walker::quick(lesson, lab.clone())) {
+        let how = "with other terminals, option order, record text and free names";
+        findings.push(Finding(format!("{how}: {}", Finding::from(blocked).0)));
+    }
+    findings.extend(wrong_ways(Walker::quick(lesson, lab)).err());
+    findings
+}
+
+fn own_way(mut walker: Walker<'_>) -> Result<(), Blocked> {
+    while let Some((_, task)) = walker.next_task()? {
+        let terminal = (task.terminal + OTHER_TERMINALS) % (2 * OTHER_TERMINALS);
+        let mut text = task.text.clone();
+        match task.requirements.last() {
+            Some(Requirement::Input(input)) if !input.is_exact => {
+                text = format!("{}my own text {}", input.key().unwrap_or_default(), walker.lab.entries().len());
+            }
+            Some(Requirement::Program(program)) => {
+                if let Some(free) = program.free() {
+                    text = text.replace(&free.written, &free.written.replace(&free.value, "my-own-name"));
+                }
+                text = text.split_inclusive(['|', '&', ';', '\n']).map(reorder).collect();
+            }
+            _ => {}
+        }
+        walker.complete(&Task { terminal, text, ..task })?;
+    }
+    Ok(())
+}
+
+/// Reverses the long options of a simple command, unless it has subcommands or other positional arguments.
+fn reorder(part: &str) -> String {
+    let command = part.trim_end_matches(['|', '&', ';', '\n', ' ']);
+    let mut options: Vec<&str> = command.split(" --").collect();
+    let is_split_in_quotes = command.matches('\'').count() % 2 == 1;
+    if !Arguments::parse(command).has("") && !is_split_in_quotes {
+        options[1..].reverse();
+    }
+    options.join(" --") + &part[command.len()..]
+}
+
+/// Makes wrong attempts before every task. Where they have spoiled the lesson, it must say so, and going back to the step
+/// that it offers must repair it.
+fn wrong_ways(mut walker: Walker<'_>) -> Result<(), Finding> {
+    // The learner at the start of each step, and the first task that has not had its wrong attempts.
+    let mut step_starts: Vec<Walker<'_>> = Vec::new();
+    let mut untried = 0;
+    // The step that was restarted, if no wrong attempt has been made since.
+    let mut restarted = None;
+    loop {
+        let result = match walker.next_task_with(|start| step_starts.push(start.clone())) {
+            Ok(None) => return Ok(()),
+            Ok(Some((block, task))) => {
+                if walker.task_number() >= untried {
+                    (untried, restarted) = (walker.task_number() + 1, None);
+                    refuse(&mut walker, block, &task).map_err(|text| Finding(format!("{:?}: {text}", task.text)))?;
+                }
+                walker.complete(&task)
+            }
+            Err(blocked) => Err(blocked),
+        };
+        let Err(blocked) = result else { continue };
+        let Blocked { status, is_missed, .. } = &blocked;
+        let says_so = *is_missed || status.is_stuck || status.task.as_ref().is_some_and(|task| task.mistake.is_some());
+        let offered = status.go_back_to.unwrap_or(status.step) as usize;
+        if !says_so || restarted.is_some_and(|step| offered >= step) {
+            let reason = Finding::from(blocked).0;
+            return Err(Finding(format!(
+                "after wrong attempts the lesson cannot be won and offers no way back: {reason}"
+            )));
+        }
+        step_starts.truncate(offered + 1);
+        walker = step_starts[offered].clone();
+        restarted = Some(offered);
+    }
+}
+
+/// Makes each wrong attempt at the current task. None may be accepted, and each must get feedback.
+fn refuse(walker: &mut Walker<'_>, block: &Block, task: &Task) -> Result<(), String> {
+    for attempt in attempts(block, task, &walker.lab) {
+        let Some(name) = make(walker, task, &attempt) else { continue };
+        let is_explained = |status: &LessonStatus| {
+            let task = status.task.as_ref();
+            task.is_some_and(|task| !task.is_running && (task.mistake.is_some() || task.start_first.is_some()))
+        };
+        let waited = walker.wait(|walker, status| walker.is_done(status) || is_explained(status));
+        let status = walker.status();
+        if walker.is_done(&status) {
+            return Err(format!("{name} is accepted"));
+        }
+        if waited.is_err() && !status.is_stuck {
+            return Err(format!("{name} gets no feedback"));
+        }
+    }
+    Ok(())
+}
+
+fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
+    let mut all = vec![Attempt::TypeIntoProgram, Attempt::Run("no-such-command".to_owned())];
+    match &task.requirements[0] {
+        Requirement::Input(input) => {
+            let wrong = (input.is_exact || input.key().is_some()).then(|| Attempt::Line(format!("x{}", task.text)));
+            return wrong.into_iter().chain([Attempt::TypeIntoShell]).collect();
+        }
+        Requirement::Program(program) => {
+            let broken = |word: &str| match ottla_prose::tool(word) == program.wanted.program {
+                true => format!("{} --no-such-option ", word.trim_end()),
+                false => word.to_owned(),
+            };
+            all.push(Attempt::Run(task.text.split_inclusive([' ', '\n']).map(broken).collect()));
+            all.extend((program.outcome == Outcome::Success).then_some(Attempt::Interrupt));
+        }
+        Requirement::Faults(orders) => {
+            let is_meant = |id: &i32| {
+                orders.iter().any(|order| matches!(order, FaultOrder::Node(Whom::Node(node), _) if node == id))
+            };
+            let other =
+                lab.view().brokers.iter().map(|broker| broker.id).rfind(|id| !is_meant(id) && lab.node_is_alive(*id));
+            all.push(Attempt::Run("fault kill 999".to_owned()));
+            all.extend(other.map(|id| Attempt::Run(format!("fault power-cut {id}"))));
+        }
+        Requirement::Signal(signal) => {
+            let (command, arguments) = task.text.split_once(' ').unwrap_or_default();
+            let target =
+                arguments.strip_prefix('-').and_then(|rest| rest.split_once(' ')).map_or(arguments, |(_, rest)| rest);
+            let other = if signal.signal == Signal::Kill { "-TERM" } else { "-KILL" };
+            all.push(Attempt::Run(format!("{command} {other} {target}")));
+        }
+        Requirement::File(_) | Requirement::Shell(_) => {}
+    }
+    // Blanks come before attempts that change the cluster.
+    all.splice(2..2, wrong_blanks(block, task));
+    all
+}
+
+/// The command with its blank left empty, and with a slightly different answer.
+fn wrong_blanks(block: &Block, task: &Task) -> Vec<Attempt> {
+    let Block::Find { command, given: Given::AllBut(before, after) | Given::Blank { before, after, .. }, .. } = block
+    else {
+        return Vec::new();
+    };
+    let answer = &command[before.len()..command.len() - after.len()];
+    let takes_other = matches!(&task.requirements[0], Requirement::Program(program) if program.free().is_some());
+    let other = match answer.parse::<u64>() {
+        Ok(number) => (number + 1).to_string(),
+        Err(_) => format!("{answer}x"),
+    };
+    let answers = std::iter::once(String::new()).chain((!takes_other).then_some(other));
+    answers.map(|answer| Attempt::Run(format!("{before}{answer}{after}"))).collect()
+}
+
+/// Makes an attempt and returns its description; `None` if it does not apply.
+fn make(walker: &mut Walker<'_>, task: &Task, attempt: &Attempt) -> Option<String> {
+    let terminal = task.terminal;
+    Some(match attempt {
+        Attempt::Run(command) => {
+            walker.run(terminal, command, LOOK_MS / 4);
+            format!("the attempt {command:?}")
+        }
+        Attempt::Interrupt => {
+            let mut trial = walker.clone();
+            trial.run(terminal, task.text.lines().next()?, LOOK_MS / 4);
+            trial
+                .status()
+                .task
+                .filter(|status| status.is_running && trial.lab.running()[terminal as usize].is_some())?;
+            *walker = trial;
+            walker.take(&Step::Interrupt(terminal));
+            "an interrupted run".to_owned()
+        }
+        Attempt::TypeIntoProgram => {
+            walker.run(terminal, "cat", 100);
+            walker.take(&Step::Type(terminal, task.text.lines().next()?.to_owned()));
+            walker.pass(100);
+            "typing it into a running program".to_owned()
+        }
+        Attempt::Line(line) => {
+            walker.take(&Step::Type(terminal, line.clone()));
+            walker.pass(500);
+            format!("the line {line:?}")
+        }
+        Attempt::TypeIntoShell => {
+            walker.run(terminal, &task.text, 500);
+            "typing it at the shell's prompt".to_owned()
+        }
+    })
+}

@@ -1,0 +1,256 @@
+//! Judges runs of a Kafka tool or an application by their arguments and their outcome.
+
+use super::{
+    Attempts, Judgement, Met, Requirement, Task,
+    arguments::{ADDRESS, Argument, Arguments},
+    open, running,
+    script::{Call, calls},
+};
+use ottla_lab::{Action, ActionId, Lab, ProgramRun};
+use ottla_prose::{Outcome, TaskCheck};
+use ottla_view::Mistake;
+use ottla_world::Time;
+
+/// How long a program must survive its first response, which is when a broker would reject its settings.
+const SETTLE_MS: u64 = 300;
+/// After this long without a response the bootstrap address counts as unreachable.
+const CONNECT_MS: u64 = 2_000;
+/// The exit statuses of Ctrl-C and SIGTERM.
+const STOPPED: [u8; 2] = [130, 143];
+
+/// A program that must run.
+#[derive(Clone, Debug)]
+pub(crate) struct ProgramRequirement {
+    call: Call,
+    pub(crate) wanted: Arguments,
+    /// The arguments that the learner can see in the task.
+    shown: Vec<Argument>,
+    pub(crate) outcome: Outcome,
+    pub(crate) check: TaskCheck,
+    /// Options with which other tasks of the lesson run this program. Adding one changes the experiment.
+    contrasts: Vec<String>,
+    /// Values that the lesson already gave to the free option.
+    used_names: Vec<String>,
+    /// The lesson cannot declare expected failures, so its own command counts whatever the outcome.
+    is_lenient: bool,
+}
+
+impl ProgramRequirement {
+    pub(super) fn new(call: &Call, shown: Option<&str>, check: &TaskCheck) -> ProgramRequirement {
+        let wanted = Arguments::parse(&call.text());
+        let shown = calls(shown.unwrap_or_default()).into_iter().flat_map(|call| Arguments::parse(&call.text()).all);
+        ProgramRequirement {
+            outcome: check.expect.unwrap_or_else(|| usual_outcome(call, &wanted)),
+            shown: shown.collect(),
+            call: call.clone(),
+            wanted,
+            check: check.clone(),
+            contrasts: Vec::new(),
+            used_names: Vec::new(),
+            is_lenient: false,
+        }
+    }
+
+    pub(super) fn name(&self) -> &str {
+        &self.wanted.program
+    }
+
+    pub(crate) fn free(&self) -> Option<&Argument> {
+        self.wanted.get(Arguments::canonical(self.check.free.as_deref()?))
+    }
+
+    /// The runs of this program among `actions`.
+    pub(super) fn runs<'a>(
+        &self,
+        actions: impl DoubleEndedIterator<Item = (ActionId, &'a Action)>,
+    ) -> impl DoubleEndedIterator<Item = (ActionId, &'a ProgramRun)> {
+        actions.filter_map(|(id, action)| match action {
+            Action::Program(run) if ottla_prose::tool(&run.command) == self.name() => Some((id, run)),
+            _ => None,
+        })
+    }
+
+    pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
+        let mut last = open(None);
+        for (id, run) in self.runs(attempts.actions()) {
+            let is_early = id <= attempts.opened;
+            if is_early && run.exit.is_some() {
+                continue;
+            }
+            match self.judge_run(attempts.lab, id, run) {
+                Ok(met) => return Ok(met),
+                Err(status) if status.is_running || !is_early => last = Err(status),
+                Err(_) => {}
+            }
+        }
+        last
+    }
+
+    fn judge_run(&self, lab: &Lab, id: ActionId, run: &ProgramRun) -> Judgement {
+        let typed = Arguments::parse(&run.command);
+        if let Some(mistake) = self.compare(lab, run, &typed) {
+            // The program's own error says more than a comparison of arguments, unless an error is what the task wants.
+            let failure = failure(lab, run).filter(|_| self.outcome != Outcome::Failure);
+            let is_looping = self.call.is_in_loop && line_is_running(lab, run);
+            return if is_looping { running() } else { open(failure.or(Some(mistake))) };
+        }
+        let name = self.free().and_then(|own| Some((own.value.clone(), typed.get(&own.name)?.value.clone())));
+        let is_own_command = self.is_lenient && self.extra(&typed).next().is_none();
+        let is_over = run.exit.is_some() || lab.now() >= id.at().plus_millis(CONNECT_MS);
+        match self.outcome_of(lab, id.at(), run, &typed) {
+            Err(status) if !(is_own_command && is_over) => Err(status),
+            _ => Ok(Met { action: id, name }),
+        }
+    }
+
+    /// The first difference that matters between a run's arguments and the task's.
+    pub(super) fn compare(&self, lab: &Lab, run: &ProgramRun, typed: &Arguments) -> Option<Mistake> {
+        let wanted = Arguments::parse(&self.call.expand(|name| lab.shell_variable(run.terminal, name)));
+        for (argument, unexpanded) in wanted.all.iter().zip(&self.wanted.all) {
+            let (own, is_shown) = (typed.get(&argument.name), self.shown.contains(unexpanded));
+            let is_free = self.free() == Some(argument);
+            if let Some(own) = own.filter(|own| is_free && self.used_names.contains(&own.value)) {
+                return Some(Mistake::NameInUse(own.value.clone()));
+            }
+            let takes_any = is_free || (argument.name == ADDRESS && !self.check.exact);
+            // A task given in words may not mention how to format the output.
+            let is_optional = argument.is_cosmetic() && self.shown.is_empty();
+            if typed.cover(argument) || is_optional || (takes_any && own.is_some()) || self.lists_address(argument, own)
+            {
+                continue;
+            }
+            return Some(match own.filter(|_| !argument.name.is_empty()) {
+                Some(own) => Mistake::WrongArgument(own.written.clone()),
+                None if is_shown => Mistake::MissingArgument(argument.written.clone()),
+                None => Mistake::Incomplete,
+            });
+        }
+        // Any unknown option makes a tool fail, which must not pass for the failure that the task is about.
+        let matters = |extra: &&Argument| {
+            self.outcome == Outcome::Failure
+                || self.contrasts.contains(&extra.name)
+                || ["--help", "--version", "--dry-run"].contains(&&*extra.name)
+        };
+        self.extra(typed).find(matters).map(|extra| Mistake::ExtraArgument(extra.written.clone()))
+    }
+
+    /// Whether `own` is a list of bootstrap servers where the task wants one: any second address will do.
+    fn lists_address(&self, wanted: &Argument, own: Option<&Argument>) -> bool {
+        let is_list = |value: &str| value.split(',').filter(|address| !address.is_empty()).count() > 1;
+        wanted.name == ADDRESS && is_list(&wanted.value) && own.is_some_and(|own| is_list(&own.value))
+    }
+
+    fn extra<'a>(&self, typed: &'a Arguments) -> impl Iterator<Item = &'a Argument> {
+        typed.all.iter().filter(|own| !self.wanted.has(&own.name) && !own.is_cosmetic() && !own.is_default())
+    }
+
+    fn outcome_of(&self, lab: &Lab, started: Time, run: &ProgramRun, typed: &Arguments) -> Judgement {
+        let done = Ok(Met::default());
+        let survives = |from: Time, ms| run.exit.map_or(lab.now(), |(at, _)| at) >= from.plus_millis(ms);
+        let is_silent = run.connected.is_none() && survives(started, CONNECT_MS);
+        let is_server = self.name().ends_with("server-start");
+        let is_up = if is_server {
+            survives(started, CONNECT_MS)
+        } else {
+            run.connected.is_some_and(|at| survives(at, SETTLE_MS))
+        };
+        match (self.outcome, run.exit.map(|(_, status)| status)) {
+            (Outcome::Running, _) if is_up => done,
+            (Outcome::Unreachable, _) if is_silent => done,
+            (_, Some(status)) if STOPPED.contains(&status) && !is_silent && !self.has_produced_by_hand(lab, run) => {
+                open(Some(Mistake::Interrupted))
+            }
+            (_, _) if is_silent && typed.has(ADDRESS) => {
+                open(typed.get(ADDRESS).map(|address| Mistake::Unreachable(address.value.clone())))
+            }
+            (Outcome::Success, _) if self.has_produced_by_hand(lab, run) => done,
+            (_, None) => running(),
+            (Outcome::Failure | Outcome::Unreachable, Some(0)) => open(Some(Mistake::Succeeded)),
+            (Outcome::Failure, Some(_)) => done,
+            (_, Some(0)) => self.after_success(lab, run),
+            (_, Some(_)) => open(failure(lab, run).or(Some(Mistake::Interrupted))),
+        }
+    }
+
+    /// An exit status of 0 is not enough for a loop that has more to do, or for a producer, which only logs its errors.
+    fn after_success(&self, lab: &Lab, run: &ProgramRun) -> Judgement {
+        let line = run.line.and_then(|line| lab.command_line(line));
+        if line.is_some_and(|line| line.is_interrupted) && self.outcome == Outcome::Success {
+            open(Some(Mistake::Interrupted))
+        } else if self.call.is_in_loop && line_is_running(lab, run) {
+            running()
+        } else if self.is_piped_producer() && !has_produced(lab, run) {
+            open(Some(Mistake::NothingProduced))
+        } else {
+            Ok(Met::default())
+        }
+    }
+
+    fn is_piped_producer(&self) -> bool {
+        self.call.piped_from.is_some() && (self.name() == "kafka-console-producer" || self.wanted.has("-P"))
+    }
+
+    /// `echo record | producer` can also be done by typing the record into a producer.
+    fn has_produced_by_hand(&self, lab: &Lab, run: &ProgramRun) -> bool {
+        let is_one_record = self.call.piped_from.as_deref() == Some("echo") && !self.call.is_in_loop;
+        is_one_record && self.is_piped_producer() && has_produced(lab, run)
+    }
+}
+
+fn line_is_running(lab: &Lab, run: &ProgramRun) -> bool {
+    run.line.and_then(|line| lab.command_line(line)).is_some_and(|line| line.status.is_none())
+}
+
+fn has_produced(lab: &Lab, run: &ProgramRun) -> bool {
+    lab.activity().acknowledged().values().any(|batches| batches.iter().rev().any(|batch| batch.pid == run.pid))
+}
+
+/// The error with which a run ended by itself.
+pub(super) fn failure(lab: &Lab, run: &ProgramRun) -> Option<Mistake> {
+    let (_, status @ 1..128) = run.exit? else { return None };
+    let refusal = lab.activity().dealings().refusals().iter().rev().find(|refusal| refusal.pid == run.pid);
+    Some(Mistake::Failed { terminal: run.terminal, status, error: refusal.map(|refusal| refusal.error.clone()) })
+}
+
+/// Whether a command normally finishes, crashes on purpose, or runs until it is stopped.
+fn usual_outcome(call: &Call, arguments: &Arguments) -> Outcome {
+    let has_any = |options: &[&str]| options.iter().any(|option| arguments.has(option));
+    let keeps_running = match &*arguments.program {
+        "kafka-console-producer" => call.piped_from.is_none(),
+        "kafka-console-consumer" | "kafka-console-share-consumer" => !has_any(&["--max-messages", "--timeout-ms"]),
+        "order-producer" | "tweet-producer" => !arguments.has("--count"),
+        "order-processor" | "stream-processor" | "tweet-indexer" => true,
+        "kafka-server-start" | "zookeeper-server-start" => !arguments.has("-daemon"),
+        "kcat" => has_any(&["-C", "-G"]) && !has_any(&["-e", "-c"]),
+        _ => false,
+    };
+    if call.is_background {
+        Outcome::Running
+    } else if arguments.has("--crash-at") {
+        Outcome::Failure
+    } else if keeps_running {
+        Outcome::Running
+    } else {
+        Outcome::Success
+    }
+}
+
+/// Tells each program requirement how the lesson's other tasks use the same program.
+pub(super) fn compare_tasks(tasks: &mut [Task], is_lenient: bool) {
+    let requirements = tasks.iter_mut().flat_map(|task| &mut task.requirements);
+    let mut programs: Vec<&mut ProgramRequirement> = requirements
+        .filter_map(|requirement| match requirement {
+            Requirement::Program(program) => Some(&mut **program),
+            Requirement::Input(input) => Some(&mut *input.program),
+            _ => None,
+        })
+        .collect();
+    let all: Vec<Arguments> = programs.iter().map(|program| program.wanted.clone()).collect();
+    for program in &mut programs {
+        let others = all.iter().filter(|other| other.program == program.wanted.program).flat_map(|other| &other.all);
+        let same_option = |other: &&Argument| program.free().is_some_and(|own| own.name == other.name && own != *other);
+        program.used_names = others.clone().filter(same_option).map(|other| other.value.clone()).collect();
+        program.contrasts = others.filter(|other| !other.name.is_empty()).map(|other| other.name.clone()).collect();
+        program.is_lenient = is_lenient;
+    }
+}

@@ -1,0 +1,89 @@
+//! Flattens a line of bash into its simple commands.
+
+use ottla_lab::lang::{Command, Compound, Descriptor, List, Part, RedirectKind, Word, parse};
+
+/// Stands for a value that is known only when the command runs.
+pub(super) const UNKNOWN: char = '\0';
+
+/// A simple command and its place in the line.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Call {
+    words: Vec<Word>,
+    /// The program whose output is its input.
+    pub(super) piped_from: Option<String>,
+    pub(super) is_background: bool,
+    pub(super) is_in_loop: bool,
+    /// The file that its output is redirected to.
+    pub(super) writes: Option<String>,
+}
+
+impl Call {
+    /// The command line, with the values that `variable` knows.
+    pub(super) fn expand<'v>(&self, variable: impl Fn(&str) -> Option<&'v str>) -> String {
+        self.words.iter().map(|word| expand(word, &variable)).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The command line without the values of variables.
+    pub(super) fn text(&self) -> String {
+        self.expand(|_| None)
+    }
+
+    pub(super) fn program(&self) -> String {
+        ottla_prose::tool(&self.text()).to_owned()
+    }
+}
+
+fn expand<'v>(word: &Word, variable: &impl Fn(&str) -> Option<&'v str>) -> String {
+    let part = |part: &Part| match part {
+        Part::Literal { text, .. } => text.clone(),
+        Part::Variable { parameter, .. } => variable(&parameter.name).map_or(UNKNOWN.to_string(), str::to_owned),
+        _ => UNKNOWN.to_string(),
+    };
+    word.parts.iter().map(part).collect()
+}
+
+/// The simple commands of a script, without those in substitutions; none if it is not valid bash.
+pub(super) fn calls(script: &str) -> Vec<Call> {
+    let mut calls = Vec::new();
+    collect(&parse(script).unwrap_or_default(), &Call::default(), &mut calls);
+    calls
+}
+
+fn collect(list: &List, around: &Call, calls: &mut Vec<Call>) {
+    for item in list {
+        let rest = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
+        for pipeline in std::iter::once(&item.and_or.first).chain(rest) {
+            let mut call = Call { is_background: around.is_background || item.background, ..around.clone() };
+            for (command, text) in pipeline.commands.iter().zip(&pipeline.texts) {
+                collect_command(command, &call, calls);
+                call.piped_from = Some(ottla_prose::tool(text).to_owned());
+            }
+        }
+    }
+}
+
+fn collect_command(command: &Command, around: &Call, calls: &mut Vec<Call>) {
+    match command {
+        Command::Simple(simple) if !simple.words.is_empty() => {
+            let mut call = Call { words: simple.words.clone(), ..around.clone() };
+            for redirect in &simple.redirects {
+                match (&redirect.fd, &redirect.kind) {
+                    (Descriptor::Number(1), RedirectKind::Write(file) | RedirectKind::Append(file)) => {
+                        call.writes = Some(expand(file, &|_| None));
+                    }
+                    (_, RedirectKind::Read(_) | RedirectKind::Text(_)) => call.piped_from = Some("cat".to_owned()),
+                    _ => {}
+                }
+            }
+            calls.push(call);
+        }
+        Command::Compound { compound, .. } => match compound {
+            Compound::For { body, .. } | Compound::While { body, .. } | Compound::Count { body, .. } => {
+                collect(body, &Call { is_in_loop: true, ..around.clone() }, calls);
+            }
+            Compound::Group(body) | Compound::Subshell(body) => collect(body, around, calls),
+            _ => {}
+        },
+        _ => {}
+    }
+}

@@ -1,0 +1,77 @@
+//! Judges `kill` and `pkill` by what happened to the process.
+
+use super::{Attempts, Judgement, met, open, requirement::uses, running};
+use ottla_lab::{Action, ActionId};
+use ottla_prose::TaskCheck;
+use ottla_view::Mistake;
+use ottla_world::{ProcessState, Signal};
+
+/// How long a process may take to shut down after a signal.
+const SHUTDOWN_MS: u64 = 2_000;
+const KILLED: u8 = 137;
+
+/// A signal that a process must get.
+#[derive(Clone, Debug)]
+pub(crate) struct SignalRequirement {
+    pub(crate) signal: Signal,
+    /// Words in the command line of the process; any process, if there are none.
+    process: Vec<String>,
+}
+
+impl SignalRequirement {
+    pub(super) fn is_sent_by(program: &str) -> bool {
+        ["kill", "pkill", "killall"].contains(&program)
+    }
+
+    pub(super) fn new(arguments: &[&str], check: &TaskCheck) -> SignalRequirement {
+        let signal = arguments.iter().find_map(|word| Signal::parse(word.strip_prefix('-')?));
+        let process = check.process.iter().flat_map(|words| words.split_whitespace()).map(str::to_owned).collect();
+        SignalRequirement { signal: signal.unwrap_or(Signal::Terminate), process }
+    }
+
+    fn is_target(&self, command: &str) -> bool {
+        let has = |wanted: &String| {
+            ottla_prose::tool(command) == wanted || command.split([' ', '=']).any(|word| word == wanted)
+        };
+        self.process.iter().all(has)
+    }
+
+    pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
+        let lab = attempts.lab;
+        let sent = attempts.in_step().rev().find_map(|(id, action)| match action {
+            Action::Line(line) if lab.command_line(line.number).is_some() && uses(&line.text, "kill") => Some(id),
+            _ => None,
+        });
+        let targets =
+            lab.world().processes().filter(|info| info.host == lab.cluster().laptop() && self.is_target(&info.command));
+        let states: Vec<ProcessState> = targets.map(|info| info.state).collect();
+        let is_stopped = states.contains(&ProcessState::Stopped);
+        match self.signal {
+            Signal::Continue | Signal::Stop if !states.is_empty() && is_stopped == (self.signal == Signal::Stop) => {
+                return met(sent.unwrap_or(attempts.after));
+            }
+            Signal::Continue | Signal::Stop => {}
+            _ => {
+                if let Some(ended) = self.ended(attempts) {
+                    return met(sent.map_or(ended, |sent| sent.min(ended)));
+                }
+            }
+        }
+        match sent {
+            _ if states.is_empty() => open(Some(Mistake::ProcessGone)),
+            Some(sent) if lab.now() < sent.at().plus_millis(SHUTDOWN_MS) => running(),
+            _ => open(sent.map(|_| Mistake::WrongSignal)),
+        }
+    }
+
+    /// When a target ended in the way that the signal causes. Ctrl-C is as good as SIGTERM: both shut down cleanly.
+    fn ended(&self, attempts: Attempts<'_>) -> Option<ActionId> {
+        let mut commands = attempts.lab.activity().commands().iter().rev();
+        commands.find_map(|command| {
+            let (at, status) = command.ended.filter(|(at, _)| *at >= attempts.after.at())?;
+            let is_by_signal = status > 128 || !self.process.is_empty();
+            let is_right = is_by_signal && (status == KILLED) == (self.signal == Signal::Kill);
+            (is_right && self.is_target(&command.line)).then_some(ActionId { at_us: at.as_micros(), number: 0 })
+        })
+    }
+}

@@ -1,0 +1,85 @@
+//! The engine's verdict on a learner's progress in a lesson. Terminals, steps and tasks are counted from 0.
+
+use serde::{Deserialize, Serialize};
+
+/// A learner's progress at the moment that is shown.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct LessonStatus {
+    /// The open step; the number of steps once the lesson is finished.
+    pub step: u32,
+    /// The completed tasks.
+    pub done: Vec<u32>,
+    /// The next task of the open step.
+    pub task: Option<TaskStatus>,
+    /// Names that the learner chose, each after the lesson's own name that it replaces.
+    pub names: Vec<(String, String)>,
+    /// The open step has waited too long for its task or its goals.
+    pub is_stuck: bool,
+    /// An earlier step that may be the cause of a mistake or of being stuck.
+    pub go_back_to: Option<u32>,
+    /// The learner has finished the last step.
+    pub is_completed: bool,
+}
+
+/// The state of a task that is not done yet.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct TaskStatus {
+    /// The task's number in the lesson.
+    pub number: u32,
+    /// For a line of input: the terminal in which its program runs.
+    pub terminal: Option<u32>,
+    /// An attempt is under way.
+    pub is_running: bool,
+    /// What went wrong in the last attempt.
+    pub mistake: Option<Mistake>,
+    /// For a line of input whose program is not running: the command that starts it.
+    pub start_first: Option<String>,
+}
+
+/// Why an attempt does not complete its task.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Mistake {
+    /// The command ended with an error.
+    Failed {
+        /// Where its output is.
+        terminal: u32,
+        /// Its exit status.
+        status: u8,
+        /// The Kafka error with which a broker refused it.
+        #[serde(default)]
+        error: Option<String>,
+    },
+    /// The command was stopped before it finished.
+    Interrupted,
+    /// The command was expected to fail, and succeeded.
+    Succeeded,
+    /// No broker answers at this bootstrap address.
+    Unreachable(String),
+    /// The producer ended without an acknowledged record.
+    NothingProduced,
+    /// The line went to the program that runs in this terminal, not to the shell.
+    TerminalBusy(u32),
+    /// The command lacks this argument, which the task shows.
+    MissingArgument(String),
+    /// The command lacks an argument that the learner has to find.
+    Incomplete,
+    /// This argument has another value than the task asks for.
+    WrongArgument(String),
+    /// This argument changes what the command does.
+    ExtraArgument(String),
+    /// The task asks for a new name, and the lesson already uses this one.
+    NameInUse(String),
+    /// The record needs this key.
+    WrongKey(String),
+    /// The lesson depends on the exact text of this record.
+    WrongRecord,
+    /// Another fault was injected than the task asks for.
+    WrongFault,
+    /// The process did not get the signal that the task asks for.
+    WrongSignal,
+    /// The process that the task is about has ended.
+    ProcessGone,
+}
