@@ -4,10 +4,12 @@
 //! to findings, tested on text that breaks it, so that a rule that has stopped working fails too.
 mod floors;
 mod lessons;
+mod prose;
 mod rust;
 mod scrub;
 mod suites;
 mod text;
+mod vocabulary;
 
 use std::{
     fmt, fs, io,
@@ -78,6 +80,7 @@ fn check(root: &Path) -> io::Result<Vec<Finding>> {
     let mut findings = Vec::new();
     for source in &sources {
         findings.extend(text::check(source));
+        findings.extend(vocabulary::check(source));
         if source.path.ends_with(".rs") {
             findings.extend(rust::check(source));
         }
