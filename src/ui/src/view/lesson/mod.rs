@@ -84,6 +84,14 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
         let title = lesson.map_or(text::SANDBOX, |lesson| lesson.title);
         use_effect_with(title, |title| dom::set_title(&text::page_title(title)));
     }
+    // A completed task reveals the next one, often below the fold. A narrow pane would scroll past the text that explains it.
+    let progress = props.lesson.as_ref().and_then(|id| props.progress.lessons.get(id));
+    use_effect_with(progress.map_or(0, |progress| progress.deeds.len()), |done| {
+        let next = dom::element(OPEN_STEP).and_then(|step| step.query_selector(".command").ok()?);
+        if let Some(next) = next.filter(|_| *done > 0 && !dom::is_narrow()) {
+            dom::show(&next);
+        }
+    });
     let content = lesson.map_or_else(|| sandbox(&act), |lesson| lesson_html(props, lesson, &act));
     html! {
         <PaneFrame pane={Pane::Lesson} full={props.full}>

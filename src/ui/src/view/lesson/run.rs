@@ -81,7 +81,7 @@ pub fn RunCommand(props: &RunCommandProps) -> Html {
             <pre tabindex="0" role="group" aria-label={words::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
             <div class="command-foot">
                 { run_button(props.terminal, words::run(&props.command, props.terminal), Some(run)) }
-                <CopyButton text={props.command.clone()} label={words::COPY} short={msg!(command_copy)} class="is-quiet command-copy" />
+                <CopyButton text={props.command.clone()} label={words::COPY} short={msg!(command_copy)} class="command-copy" />
             </div>
         </div>
     }
