@@ -1,57 +1,46 @@
-// Starts the program in the window. If it cannot start, the page says so and what to do; the lesson's text stays readable.
+// Starts the front page, and the window's program once the address asks for the lab. `www/failure.js` reports a failed start.
+import { engineForWorker, loadChunk, loadEngine } from './engine-loader.js';
+import { reloadWithUpdate, showFailure } from './failure.js';
 import { showHome } from './home/main.js';
-import { prepare } from './later.js';
 import { fetchHalf, rest, start } from './program.js';
+import { storageSuffix } from './storage.js';
 import { textOf } from './texts.js';
 
-const root = document.documentElement;
+const isEmbedded = parent !== window;
 
-/** The window comes first, so that a slow line is all its own; while it is read and typed in, the engine follows. */
+/** Downloads the window, then the engine, then the engine's lazy chunk, so that each has a slow connection to itself. */
 async function boot() {
-  textOf().catch(() => {}); // whoever shows it hears of it
+  textOf().catch(() => {}); // The lesson pane reports a failure.
   const page = fetchHalf('window');
-  const engine = page.then(() => fetchHalf('engine'));
-  engine.catch(() => {}); // whoever starts a worker hears of it
-  await showHome(async () => [await engine]);
-  // For the window's program: the texts of lessons, and, each time it starts a worker, its script and the module that is the first message.
+  const engine = page.then(loadEngine);
+  const chunk = engine.then(loadChunk);
+  chunk.catch(() => {}); // Whatever needs the failed download reports it.
+  if (!isEmbedded) page.then(loadChunk).then(enableOffline).catch(console.warn);
+  const suffix = await storageSuffix();
+  // What the window's program imports; see `src/window/src/page.rs`.
   Object.assign(globalThis, {
+    ottlaStorageSuffix: suffix,
     ottlaWorker: () => new URL('./worker.js', import.meta.url).href,
     ottlaText: textOf,
-    ottlaEngine: () => engine.catch(() => fetchHalf('engine')),
+    ottlaEngine: async () => ({ engine: await engineForWorker(), suffix }),
+    ottlaEngineChunk: async () => ({ chunk: await loadChunk() }),
+    ottlaEngineFailed: (/** @type {string} */ reason) => showFailure('engine', reason),
+    ottlaReload: reloadWithUpdate,
   });
-  /** @type {(() => Promise<void>) | undefined} */
-  let follow;
-  await start(await page, (script) => { follow = prepare('window', script); });
-  await engine.catch(() => {});
+  await showHome(async () => [{ chunk: await chunk }, { engine: await engine, suffix }]);
+  await start(await page);
+  dispatchEvent(new Event('ottla-started'));
+}
+
+/** Registers the service worker. Called after the large files have arrived, so that it does not download them a second time. */
+async function enableOffline() {
   await rest();
-  follow?.().catch(console.warn); // whatever needs it asks again
+  const { keep } = await import('./offline.js');
+  await keep();
 }
 
-/** Once the engine runs all files are there, and none is fetched twice to be kept for offline use. */
-function keepLater() {
-  const watcher = new MutationObserver(() => {
-    if (root.dataset.engine !== 'running') return;
-    watcher.disconnect();
-    rest().then(() => import('./offline.js')).then(({ keep }) => keep()).catch(console.warn);
-  });
-  watcher.observe(root, { attributeFilter: ['data-engine'] });
-}
-
-/** @param {unknown} error */
-function tell(error) {
-  console.error(error);
-  const again = document.createElement('button');
-  again.className = 'button';
-  again.textContent = 'Load the page again';
-  again.addEventListener('click', () => location.reload());
-  const words = 'The cluster could not start: its files did not all arrive, or not of one version. ';
-  document.getElementById('boot-notice')?.replaceChildren(words, again);
-}
-
-// Where this can't work `able.js` has said why.
-if (root.dataset.engine !== 'none') {
-  // In a frame the page is a guest: it leaves nothing for offline use there.
-  if (parent === window) keepLater();
-  else import('./framed.js').catch(console.warn);
-  boot().catch(tell);
+// In a browser that cannot run the lab, `www/able.js` has explained why.
+if (document.documentElement.dataset.engine !== 'none') {
+  if (isEmbedded) import('./framed.js').catch(console.warn);
+  boot().catch((error) => showFailure('page', error));
 }

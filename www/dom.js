@@ -59,13 +59,13 @@ export function message(id, values = {}) {
 }
 
 /**
- * A JSON value from local storage, or `undefined` if it is missing or unreadable.
+ * A JSON value from this site's local storage, or `undefined` if it is missing or unreadable.
  * @param {string} key
  * @returns {any}
  */
 export function stored(key) {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? '') ?? undefined;
+    return JSON.parse(localStorage.getItem(key + (Reflect.get(globalThis, 'ottlaStorageSuffix') ?? '')) ?? '') ?? undefined;
   } catch {
     return undefined;
   }

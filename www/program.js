@@ -61,7 +61,7 @@ export async function start({ name, module }, prepare) {
  * @param {(query: string) => Promise<T>} load Gets what is added to the file's address.
  * @returns {Promise<T>}
  */
-async function twice(load) {
+export async function twice(load) {
   try {
     return await load('');
   } catch (error) {

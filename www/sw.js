@@ -8,11 +8,14 @@
  */
 const worker = /** @type {any} */ (self);
 const { build, files } = worker.SITE;
-const PREFIX = 'ottla-';
+const PAGE = new URL('./', location.href).href;
+/** Caches belong to the origin, so their names include the site's folder. */
+const PREFIX = `ottla:${new URL(PAGE).pathname}:`;
+/** Earlier releases named a cache `ottla-BUILD`, whichever folder it was for. */
+const LEGACY_PREFIX = 'ottla-';
 const CACHE = PREFIX + build;
 /** Servers send the same content whatever the browser says of itself. */
 const ANYHOW = { ignoreVary: true };
-const PAGE = new URL('./', location.href).href;
 
 /** Takes each file, or fails as a whole. */
 async function fill() {
@@ -48,6 +51,20 @@ async function answer(request) {
   return (await own.match(isPage ? PAGE : request, ANYHOW)) ?? (await caches.match(request, ANYHOW)) ?? fetch(request);
 }
 
+/** @returns {Promise<string[]>} The names of the caches that earlier releases filled for this site. */
+async function legacyCaches() {
+  const names = (await caches.keys()).filter((name) => name.startsWith(LEGACY_PREFIX));
+  const pages = await Promise.all(names.map((cacheName) => caches.match(PAGE, { ...ANYHOW, cacheName })));
+  return names.filter((_, index) => pages[index]);
+}
+
+async function install() {
+  const isFirst = !(await caches.keys()).some((name) => name.startsWith(PREFIX) && name !== CACHE);
+  await fill();
+  // A cached page of an earlier release cannot start once its files have left the server, so it can never ask for this update.
+  if (isFirst && (await legacyCaches()).length > 0) await worker.skipWaiting();
+}
+
 /**
  * Other builds go as soon as no page but this one is open. One that waits is not touched.
  * @param {string} page
@@ -55,12 +72,12 @@ async function answer(request) {
 async function tidy(page) {
   const pages = await worker.clients.matchAll({ includeUncontrolled: true });
   const { installing, waiting } = worker.registration;
-  if (installing || waiting || pages.some(({ id }) => id !== page)) return;
+  if (installing || waiting || pages.some(({ id, url }) => id !== page && url.startsWith(PAGE))) return;
   const old = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
-  await Promise.all(old.map((name) => caches.delete(name)));
+  await Promise.all([...old, ...await legacyCaches()].map((name) => caches.delete(name)));
 }
 
-worker.addEventListener('install', (event) => event.waitUntil(fill()));
+worker.addEventListener('install', (event) => event.waitUntil(install()));
 worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
 worker.addEventListener('fetch', (event) => {
   if (event.request.method === 'GET' && event.request.url.startsWith(PAGE)) event.respondWith(answer(event.request));

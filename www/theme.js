@@ -1,7 +1,12 @@
 // Applies the chosen theme. A blocking classic script, so that the first paint already has the right colours.
 document.documentElement.setAttribute('data-scripts', '');
 try {
-  const theme = new URLSearchParams(location.search).get('theme') ?? localStorage.getItem('ottla-theme');
+  // The storage suffix that `www/storage.js` has recorded for this site. That module is asynchronous, and static pages do not load it.
+  const site = new URL('./', /** @type {HTMLScriptElement} */ (document.currentScript).src).pathname;
+  const isOwner = (localStorage.getItem('ottla-owner') ?? site) === site && localStorage.getItem(`ottla-owner@${site}`) === null;
+  const suffix = isOwner ? '' : `@${site}`;
+  Object.assign(globalThis, { ottlaStorageSuffix: suffix });
+  const theme = new URLSearchParams(location.search).get('theme') ?? localStorage.getItem(`ottla-theme${suffix}`);
   if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;
 } catch {
   // Without local storage, the page follows the system's theme.

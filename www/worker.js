@@ -1,6 +1,6 @@
-// The engine's dedicated worker: the window hands it the engine's module as the first message.
-import { prepare } from './later.js';
-import { rest, start } from './program.js';
+// The engine's dedicated worker. The window posts the engine's module as the first message, and the lazy chunk as soon as it has it.
+import { downloadChunkSync, linkChunk } from './chunk.js';
+import { start } from './program.js';
 
 /**
  * Ends the worker with an error that the window hears of: it hears of none in promises.
@@ -16,16 +16,33 @@ addEventListener('unhandledrejection', (event) => {
   if (event.reason instanceof WebAssembly.RuntimeError) fail(event.reason);
 });
 
-addEventListener('message', async ({ data }) => {
-  /** @type {(() => Promise<void>) | undefined} */
-  let follow;
+/** @type {WebAssembly.Module | undefined} */
+let chunk;
+
+/**
+ * Called by the engine before its first lazy function.
+ * @param {import('./program.js').Program} script
+ */
+function link(script) {
   try {
-    await start(data, (script) => { follow = prepare('engine', script); });
+    linkChunk(script, chunk ?? downloadChunkSync());
+  } catch (cause) {
+    // The exception abandons the engine in the middle of a call, so the worker must end even if a promise swallows it.
+    const reason = `a part of the engine could not be downloaded (${cause})`;
+    postMessage(JSON.stringify({ Panicked: reason }));
+    fail(new Error(reason));
+    throw cause;
+  }
+}
+
+addEventListener('message', async ({ data }) => {
+  if (data?.chunk) chunk = data.chunk;
+  if (!data?.engine) return;
+  Object.assign(globalThis, { ottlaStorageSuffix: data.suffix });
+  try {
+    await start(data.engine, (script) => Object.assign(globalThis, { ottlaLinkChunk: () => link(script) }));
   } catch (error) {
     if (error instanceof Error && error.name === 'OtherBuild') postMessage('"OtherBuild"');
     else fail(error);
-    return;
   }
-  await rest();
-  follow?.().catch(console.warn); // whatever needs it asks again
-}, { once: true });
+});

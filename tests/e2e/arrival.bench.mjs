@@ -46,7 +46,7 @@ async function visit(network) {
   await page.locator(INPUT).press('Enter');
   await page.waitForFunction((answer) => document.querySelector('[role=log]').textContent.includes(answer), FIRST_ANSWER);
   const answer = await now();
-  const sent = new Map(site.sent); // what is fetched for later does not count
+  const sent = new Map([...site.sent].filter(([file]) => !file.startsWith('engine_lazy-'))); // the answer does not wait for the lazy chunk
   const text = await firstPaint_s(page);
   await context.close();
   site.close();

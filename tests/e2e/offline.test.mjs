@@ -72,6 +72,6 @@ test('a newer build is told, waits, and keeps the lab', async (t) => {
   await sees(page, 1, /^precious$/m);
   // What the former build was made of has gone.
   while ((await builds(page)).includes(before)) await page.waitForTimeout(100);
-  assert.deepEqual(await builds(page), ['ottla-newer']);
+  assert.deepEqual(await builds(page), ['ottla:/some/path/:newer']);
   assert.deepEqual(errors, []);
 });

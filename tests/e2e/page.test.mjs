@@ -31,7 +31,7 @@ test('a lesson is text before any program has run', async (t) => {
 test('a program that cannot be loaded is told, and the text stays', async (t) => {
   const prepare = (page) => page.route('**/window_bg-*.wasm*', (route) => route.abort());
   const { page } = await open(t, { ready: false, prepare });
-  await page.getByRole('status').filter({ hasText: 'could not start' }).waitFor();
+  await page.locator('[data-failure=page]').waitFor();
   assert.ok((await page.getByRole('region', { name: 'Lesson' }).innerText()).length > 200);
 });
 

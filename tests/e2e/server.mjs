@@ -20,8 +20,8 @@ async function content(file, accepted = '') {
 }
 
 /// Serves `dir` under `prefix` ('/' or '/some/path/'): the site must work under any. `site.dir` may change, `site.sent` has the bytes of each
-/// file that was sent.
-export function serve(dir, { port = 0, prefix = '/' } = {}) {
+/// file that was sent. `cacheControl` replaces the `Cache-Control` header of every file.
+export function serve(dir, { port = 0, prefix = '/', cacheControl } = {}) {
   const site = { dir, sent: new Map() };
   const server = createServer(async (request, response) => {
     const path = normalize(decodeURIComponent(new URL(request.url, 'http://x').pathname));
@@ -33,7 +33,7 @@ export function serve(dir, { port = 0, prefix = '/' } = {}) {
       site.sent.set(name, (site.sent.get(name) ?? 0) + body.length);
       const kept = /-[0-9a-f]{16}\.\w+$/.test(name) ? 'public, max-age=31536000, immutable' : 'no-store';
       const type = TYPES[extname(name)] ?? 'application/octet-stream';
-      response.writeHead(200, { 'content-type': type, 'cache-control': kept, ...headers }).end(body);
+      response.writeHead(200, { 'content-type': type, 'cache-control': cacheControl ?? kept, ...headers }).end(body);
     } catch {
       response.writeHead(404).end('not found');
     }

@@ -78,7 +78,11 @@ export async function open(t, { path = '#/lesson/first-records', ready = true, p
   const errors = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
-  page.on('requestfailed', (request) => errors.push(`failed: ${request.url()}`));
+  page.on('requestfailed', (request) => {
+    // Leaving the page cancels the background download of the engine's lazy chunk.
+    const isCancelled = request.url().includes('/engine_lazy-') && request.failure()?.errorText === 'net::ERR_ABORTED';
+    if (!isCancelled) errors.push(`failed: ${request.url()}`);
+  });
   page.on('request', (request) => {
     const local = request.url().startsWith(site.url) || request.url().startsWith('data:');
     if (!local) errors.push(`outside: ${request.url()}`);

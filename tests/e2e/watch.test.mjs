@@ -59,7 +59,7 @@ test('halves of two builds are not started: the right ones are fetched, once', a
     asked += 1;
     return route.fulfill({ contentType: 'text/javascript', body: old });
   });
-  const words = { window: 'The cluster could not start', engine: 'The site has been updated' };
+  const words = { window: 'Ottla could not start', engine: 'The site has been updated' };
   for (const [half, told] of Object.entries(words)) {
     old = (await readFile(`${DIST}/${await built(`${half}.js`)}`, 'utf8')).replace(/BUILD = '\w+'/, "BUILD = 'old'");
     asked = 0;
@@ -71,7 +71,7 @@ test('halves of two builds are not started: the right ones are fetched, once', a
     asked = 0;
     const { page: other } = await open(t, { prepare: cached(`**/${half}-*.js*`), ready: false });
     await other.getByText(told).first().waitFor();
-    await other.getByRole('button', { name: /Load the page again|Reload page|Restart engine/ }).first().waitFor();
+    await other.locator('[data-failure] button').waitFor();
     assert.ok(asked <= 4, `${half}: asked for ${asked} times`);
   }
 });

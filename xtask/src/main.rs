@@ -1,7 +1,6 @@
-//! The project's own commands: `cargo xtask serve`, `cargo xtask test` and their parts.
+//! The project's build and test commands: `cargo xtask serve`, `cargo xtask test` and their parts.
 //!
-//! It serves whoever works on the project, and the continuous integration. It keeps one promise: a fresh clone
-//! needs nothing but cargo (and npm for the end-to-end tests); what else is missing is installed when a command needs it.
+//! A fresh clone needs only cargo, and npm for the end-to-end tests. Each command installs whatever else it needs.
 mod clients;
 mod lint;
 mod process;
@@ -18,24 +17,37 @@ use process::{Result, parallel, root};
 use site::Profile;
 
 const USAGE: &str = "\
-cargo xtask serve [ADDR]   build the site quickly and serve it (127.0.0.1:8080); --release: as it is published; --watch: build again
-                           and reload the page when a source changes
-cargo xtask build          build the site into dist/, to be published; --quick: as serve builds it, not compressed
-                           set OTTLA_SITE_URL to the site's public address to get a sitemap and canonical links
-cargo xtask test           everything that must hold before a change is merged; --all: also what is slow and seldom breaks: each lesson
-                           played in Chromium, the tests in wasm, a lab on a real broker, the installs and 1,000 simulated runs
-cargo xtask test --clients real Kafka clients against our brokers, over TCP; --suites: clients' own tests
-cargo xtask test-native    formatting, lints and the native tests
-cargo xtask test-wasm      the root package, in headless Chromium
-cargo xtask bench-wasm     the same as optimized as the page, with figures of speed
-cargo xtask bench-page     how soon the page is there, here and on slow 4G, and what travels; --load: how it feels under load
-cargo xtask first-calls    note anew what the first step of a visit needs: the rest of the page travels later
-cargo xtask test-e2e       the built site, in headless Chromium, by Playwright; --quick: as serve builds it; FILES: those only
-cargo xtask tidy           the rules of the house: sizes, docs, directions between crates
-cargo xtask setup          only install what is missing
+Usage: cargo xtask COMMAND [OPTIONS]
+
+  serve [ADDRESS]      Build the site and serve it (default: 127.0.0.1:8080)
+    --release            Serve the release build, with its service worker
+    --watch              Rebuild and reload the page when a source file changes
+  build                Build the release site into dist/
+    --quick              Make a development build: faster, larger, not compressed
+  test                 Run the CI suite
+    --all                Also run the slow tests: every lesson in Chromium, WebKitGTK, the wasm tests,
+                         an exported lab on Apache Kafka, the installs and 1,000 simulation runs
+    --clients            Only run real Kafka clients against `ottla serve`
+    --suites             Only run those clients' own test suites
+  test-native          Check formatting and lints, and run the tests that need no browser
+  test-wasm            Run the root package's tests in headless Chromium
+  test-e2e [FILES]     Build the site and run the end-to-end tests, or only those in FILES
+    --quick              Test a development build
+  bench-wasm           Run the wasm tests with release optimizations and print their timings
+  bench-page           Measure load time and download size, locally and on slow 4G
+    --load               Measure responsiveness under load instead
+    --quick              Measure a development build
+  tidy                 Check the repository's rules: file sizes, doc comments, crate layering
+  setup                Install the wasm target, the npm packages and the browsers
+  first-calls          No longer needed; does nothing
+
+Set OTTLA_SITE_URL to the site's public address to build it with a sitemap and canonical links.
 ";
 
-/// The options that commands take, and whether they take words.
+const FIRST_CALLS: &str = "\
+`cargo xtask first-calls` is no longer needed: src/worker/lazy.rules chooses the engine's lazily loaded code by module path.";
+
+/// Each command, its options, and whether it takes positional arguments.
 const COMMANDS: [(&str, &[&str], bool); 12] = [
     ("setup", &[], false),
     ("build", &["--quick"], false),
@@ -57,7 +69,7 @@ fn main() -> ExitCode {
         print!("{USAGE}");
         return ExitCode::SUCCESS;
     }
-    match understood(&args).and_then(|()| dispatch(&args)) {
+    match validate(&args).and_then(|()| dispatch(&args)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("{error}");
@@ -66,16 +78,16 @@ fn main() -> ExitCode {
     }
 }
 
-/// Refuses what no command would look at.
-fn understood(args: &[String]) -> Result<()> {
+/// Rejects unknown commands, options and arguments.
+fn validate(args: &[String]) -> Result<()> {
     let Some((command, rest)) = args.split_first() else { return Err(USAGE.into()) };
-    let Some((_, options, takes_words)) = COMMANDS.iter().find(|(name, ..)| name == command) else {
-        return Err(format!("There is no command `{command}`.\n\n{USAGE}").into());
+    let Some((_, options, takes_arguments)) = COMMANDS.iter().find(|(name, ..)| name == command) else {
+        return Err(format!("Unknown command `{command}`.\n\n{USAGE}").into());
     };
-    let known = |arg: &String| if arg.starts_with('-') { options.contains(&arg.as_str()) } else { *takes_words };
+    let known = |arg: &String| if arg.starts_with('-') { options.contains(&arg.as_str()) } else { *takes_arguments };
     match rest.iter().find(|arg| !known(arg)) {
         Some(other) => {
-            Err(format!("`cargo xtask {command}` does not know `{other}`; `cargo xtask --help` lists all.").into())
+            Err(format!("`cargo xtask {command}` does not accept `{other}`. See `cargo xtask --help`.").into())
         }
         None => Ok(()),
     }
@@ -86,9 +98,11 @@ fn dispatch(args: &[String]) -> Result<()> {
     let words = || args.iter().skip(1).filter(|arg| !arg.starts_with("--"));
     let quick = || if has("--quick") { Profile::Page } else { Profile::Release };
     match args.first().map(String::as_str) {
-        Some("setup") => {
-            parallel(vec![Box::new(setup::wasm_target), Box::new(setup::node_packages), Box::new(setup::browser)])
-        }
+        Some("setup") => parallel(vec![
+            Box::new(setup::wasm_target),
+            Box::new(setup::node_packages),
+            Box::new(|| setup::browser().and_then(|()| setup::firefox()).and_then(|()| setup::webkit())),
+        ]),
         Some("build") => site::build(quick()).map(drop),
         Some("serve") => {
             let profile = if has("--release") { Profile::Release } else { Profile::Page };
@@ -96,13 +110,16 @@ fn dispatch(args: &[String]) -> Result<()> {
         }
         Some("test") if has("--clients") => clients::test(),
         Some("test") if has("--suites") => clients::suites(),
-        Some("test") if has("--all") => steps::all_of_it(),
-        Some("test") => steps::everything(),
+        Some("test") if has("--all") => steps::full_suite(),
+        Some("test") => steps::ci_suite(),
         Some("test-native") => steps::native(),
         Some("test-wasm") => steps::wasm(&[]),
         Some("bench-wasm") => steps::wasm(&["--profile", "site"]),
         Some("bench-page") => steps::page_bench(quick(), if has("--load") { "busy" } else { "arrival" }),
-        Some("first-calls") => steps::first_calls(),
+        Some("first-calls") => {
+            println!("{FIRST_CALLS}");
+            Ok(())
+        }
         Some("test-e2e") => steps::end_to_end(quick(), &words().cloned().collect::<Vec<_>>()),
         Some("tidy") => tidy::command(&root()),
         _ => Err(USAGE.into()),
@@ -111,19 +128,19 @@ fn dispatch(args: &[String]) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::understood;
+    use super::validate;
 
     #[test]
-    fn what_no_command_knows_is_refused() {
-        let told = |line: &str| {
+    fn unknown_commands_and_options_are_rejected() {
+        let error = |line: &str| {
             let args: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-            understood(&args).err().map(|error| error.to_string().lines().next().unwrap_or_default().to_owned())
+            validate(&args).err().map(|error| error.to_string().lines().next().unwrap_or_default().to_owned())
         };
-        assert_eq!(told("serve 127.0.0.1:9000 --release"), None);
-        assert_eq!(told("test-e2e --quick page.test.mjs"), None);
-        let serve = "`cargo xtask serve` does not know `--relase`; `cargo xtask --help` lists all.";
-        assert_eq!(told("serve --relase").as_deref(), Some(serve));
-        assert_eq!(told("srve").as_deref(), Some("There is no command `srve`."));
-        assert!(told("build dist").is_some() && told("").is_some());
+        assert_eq!(error("serve 127.0.0.1:9000 --release"), None);
+        assert_eq!(error("test-e2e --quick page.test.mjs"), None);
+        let serve = "`cargo xtask serve` does not accept `--relase`. See `cargo xtask --help`.";
+        assert_eq!(error("serve --relase").as_deref(), Some(serve));
+        assert_eq!(error("srve").as_deref(), Some("Unknown command `srve`."));
+        assert!(error("build dist").is_some() && error("").is_some());
     }
 }

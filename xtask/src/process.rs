@@ -29,9 +29,15 @@ pub fn target_dir() -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from)
 }
 
+/// The path of an executable that cargo built with the profile whose output folder is `folder`.
+pub fn executable(folder: &str, name: &str) -> PathBuf {
+    target_dir().join(folder).join(format!("{name}{}", env::consts::EXE_SUFFIX))
+}
+
 /// Whether `program` is on PATH.
 pub fn has(program: &str) -> bool {
-    env::split_paths(&env::var_os("PATH").unwrap_or_default()).any(|dir| dir.join(program).is_file())
+    let file = format!("{program}{}", env::consts::EXE_SUFFIX);
+    env::split_paths(&env::var_os("PATH").unwrap_or_default()).any(|dir| dir.join(&file).is_file())
 }
 
 /// Cargo with `args`, in the project's folder.

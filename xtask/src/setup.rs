@@ -8,7 +8,7 @@ use std::{
     sync::Mutex,
 };
 
-use crate::process::{Result, WASM, cargo, has, root, run, target_dir};
+use crate::process::{Result, WASM, cargo, executable, has, root, run};
 
 /// The folder of the end-to-end tests.
 pub fn end_to_end_dir() -> PathBuf {
@@ -26,7 +26,7 @@ pub fn wasm_target() -> Result<()> {
     run("rustup target", rustup.args(["target", "add", WASM]).current_dir(root()))
 }
 
-/// Playwright and axe-core, for the end-to-end tests.
+/// Playwright, Puppeteer and axe-core, for the end-to-end tests.
 pub fn node_packages() -> Result<()> {
     node_packages_in(&end_to_end_dir())
 }
@@ -51,6 +51,19 @@ pub fn browser() -> Result<()> {
         return Ok(());
     }
     debian_packages(&["chromium", "chromium-driver", "chromium-headless-shell"])
+}
+
+/// Installs Firefox, unless it is on PATH or `FIREFOX` names it.
+pub fn firefox() -> Result<()> {
+    if has("firefox-esr") || std::env::var_os("FIREFOX").is_some() { Ok(()) } else { debian_packages(&["firefox-esr"]) }
+}
+
+/// Installs WebKitGTK with its WebDriver, and the virtual display that it needs.
+pub fn webkit() -> Result<()> {
+    if ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(has) {
+        return Ok(());
+    }
+    debian_packages(&["webkit2gtk-driver", "xvfb", "xauth"])
 }
 
 /// Packages of Debian, by its package manager. One call at a time: it locks its files.
@@ -85,5 +98,5 @@ pub fn tools(args: &[&str]) -> Result<()> {
 /// Builds what runs the browser tests; gives its path.
 pub fn test_runner() -> Result<PathBuf> {
     tools(&["--bin", "test-runner", "--features", "test"])?;
-    Ok(target_dir().join("xtask/test-runner"))
+    Ok(executable("xtask", "test-runner"))
 }

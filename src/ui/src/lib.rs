@@ -14,7 +14,7 @@ mod state;
 mod text;
 mod view;
 
-pub use dom::offer_file;
+pub use dom::{keep::storage_name, offer_file};
 use host::{HostEvent, HostRequest};
 use state::action::Action;
 use web_sys::Element;

@@ -1,9 +1,5 @@
 //! The window's wasm module: its `init()` runs `main`.
 
-#[cfg(target_arch = "wasm32")]
-#[path = "../../worker/src/later.rs"]
-mod later;
-
 fn main() {
     #[cfg(target_arch = "wasm32")]
     {

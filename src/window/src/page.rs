@@ -11,6 +11,7 @@ use ottla_ui::{
     host::{HostEvent, HostRequest},
     protocol::{FromEngine, ToEngine},
 };
+use ottla_view::LabInput;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
@@ -32,6 +33,15 @@ extern "C" {
     /// The engine's module for a worker; `www/boot.js` has it.
     #[wasm_bindgen(js_name = ottlaEngine)]
     fn engine_module() -> Promise;
+    /// The engine's lazy chunk, once it has been downloaded. The promise never rejects.
+    #[wasm_bindgen(js_name = ottlaEngineChunk)]
+    fn engine_chunk() -> Promise;
+    /// Shows that the engine could not be started, with a Reload button.
+    #[wasm_bindgen(js_name = ottlaEngineFailed)]
+    fn show_start_failure(reason: &str);
+    /// Reloads the page, with the waiting update if there is one.
+    #[wasm_bindgen(js_name = ottlaReload)]
+    fn reload();
     /// The text of a lesson.
     #[wasm_bindgen(js_name = ottlaText)]
     fn lesson_text(lesson: &str) -> Promise;
@@ -56,6 +66,7 @@ struct Window {
     heard: Cell<bool>,
     /// The site has another build by now: only a page that is loaded again can start an engine.
     outdated: Cell<bool>,
+    persistence_requested: Cell<bool>,
 }
 
 thread_local! {
@@ -88,6 +99,10 @@ fn asked(request: HostRequest) {
             if let ToEngine::OpenLesson { lesson } = &message {
                 WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson));
             }
+            // The page opens terminals by itself; every other input comes from the learner.
+            if matches!(&message, ToEngine::Input(input) if *input != LabInput::OpenTerminal) {
+                protect_storage();
+            }
             match message {
                 // The worker that lists labs was not told whether it may open one.
                 ToEngine::OpenLesson { .. } if WINDOW.with(|window| window.given_up.get()) => open(false),
@@ -101,10 +116,7 @@ fn asked(request: HostRequest) {
             }
         }),
         HostRequest::TakeOver => spawn_local(claim(true)),
-        HostRequest::Restart if WINDOW.with(|window| window.outdated.get()) => {
-            // A window can always be loaded again.
-            drop(web_sys::window().map(|window| window.location().reload()));
-        }
+        HostRequest::Restart if WINDOW.with(|window| window.outdated.get()) => reload(),
         HostRequest::Restart => renew(),
         HostRequest::Renew => {
             send(&ToEngine::Hidden(true)); // it writes down all it has
@@ -115,21 +127,25 @@ fn asked(request: HostRequest) {
 
 /// Asks for the kept lab and opens it, or a lab in memory. Taken over, it is opened by a new worker: the old one's lab is another.
 async fn claim(take_over: bool) {
-    let lock = match tab_lock::claim(LOCK, take_over, lost).await {
+    let lock = match tab_lock::claim(&ottla_ui::storage_name(LOCK), take_over, lost).await {
         Claim::Granted(lock) => Some(lock),
         Claim::Taken => None,
     };
     let owned = lock.is_some();
     WINDOW.with(|window| *window.lock.borrow_mut() = lock);
     tell(HostEvent::Storage { owned });
-    if owned {
+    if take_over { renew() } else { open(false) }
+}
+
+/// Requests persistent storage at the learner's first input to a stored lab. Before that there is nothing to lose.
+fn protect_storage() {
+    if WINDOW.with(|window| window.lock.borrow().is_some() && !window.persistence_requested.replace(true)) {
         spawn_local(async {
             if persistence::ask().await {
                 tell(HostEvent::ForgetsSoon);
             }
         });
     }
-    if take_over { renew() } else { open(false) }
 }
 
 /// Another tab took the kept lab: from now on this one writes nothing, and what runs here goes on in memory.
@@ -167,6 +183,7 @@ fn spawn_engine() {
     match spawned {
         Ok(client) => {
             client.hand(engine_module());
+            client.hand(engine_chunk());
             WINDOW.with(|window| *window.engine.borrow_mut() = Some(client));
         }
         Err(error) => {
@@ -229,6 +246,7 @@ fn died(death: Death) {
         spawn_engine();
     } else {
         WINDOW.with(|window| window.engine.borrow_mut().take());
+        show_start_failure(&words);
     }
     // Now there is a worker again that hears what the page asks for.
     tell(HostEvent::Died { words, restarting, run });

@@ -1,11 +1,10 @@
-//! Asks the browser not to throw away what the page keeps. Serves the page; invariant: it asks once a visit, and a browser without an
-//! answer is left alone.
+//! Asks the browser to protect the stored labs from eviction.
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// Asks. True where the browser deletes all that a page keeps after seven days without a visit, and does not want to promise more.
+/// Requests persistent storage. Returns true if it was refused by WebKit, which deletes a site's data after seven days without a visit.
 pub async fn ask() -> bool {
     let Some(window) = web_sys::window() else { return false };
     let navigator: JsValue = window.navigator().into();

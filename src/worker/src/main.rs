@@ -1,7 +1,7 @@
 //! The worker's wasm module: its `init()` runs `main`.
 
 #[cfg(target_arch = "wasm32")]
-mod later;
+mod lazy;
 
 fn main() {
     #[cfg(target_arch = "wasm32")]

@@ -17,51 +17,27 @@ use crate::names::{File, hex};
 const SHRINKS: [&str; 7] = ["css", "html", "js", "json", "svg", "wasm", "webmanifest"];
 /// How far back a repetition may lie, in bits: the most that browsers take.
 const WINDOW: i32 = 24;
-/// How hard one tries.
-#[derive(Clone, Copy, Debug)]
-pub enum Effort {
-    /// For a site that is only tested.
-    Little,
-    /// For a site that is published.
-    Best,
-}
-
-impl Effort {
-    /// The quality of brotli.
-    fn brotli(self) -> i32 {
-        match self {
-            Effort::Little => 4,
-            Effort::Best => 11,
-        }
-    }
-
-    fn gzip(self) -> flate2::Compression {
-        match self {
-            Effort::Little => flate2::Compression::fast(),
-            Effort::Best => flate2::Compression::best(),
-        }
-    }
-}
+/// The highest quality of brotli.
+const QUALITY: i32 = 11;
 
 /// Writes `.br` and `.gz` beside each file that gets smaller; `cache` holds what was compressed before.
-pub fn beside(dir: &Path, files: &[File], cache: &Path, effort: Effort) -> anyhow::Result<()> {
+pub fn beside(dir: &Path, files: &[File], cache: &Path) -> anyhow::Result<()> {
     fs::create_dir_all(cache)?;
     let mut todo: Vec<&File> = files.iter().filter(|file| shrinks(&file.path)).collect();
     todo.sort_by_key(|file| std::cmp::Reverse(file.bytes.len())); // the longest work begins first
     let (next, failed) = (AtomicUsize::new(0), Mutex::new(Ok(())));
     let work = || {
         while let Some(file) = todo.get(next.fetch_add(1, Ordering::Relaxed)) {
-            let done = [("br", brotli as fn(&[u8], Effort) -> _), ("gz", gzip)].into_iter().try_for_each(
-                |(ending, compress)| {
+            let done =
+                [("br", brotli as fn(&[u8]) -> _), ("gz", gzip)].into_iter().try_for_each(|(ending, compress)| {
                     let kept = cache.join(format!("{}.{ending}", hex(&file.hash)));
                     if !kept.exists() {
                         let part = kept.with_extension("part");
-                        fs::write(&part, compress(&file.bytes, effort)?)?;
+                        fs::write(&part, compress(&file.bytes)?)?;
                         fs::rename(part, &kept)?;
                     }
                     fs::copy(kept, dir.join(format!("{}.{ending}", file.path))).map(drop)
-                },
-            );
+                });
             if done.is_err() {
                 *failed.lock().expect("nobody panics with it") = done;
             }
@@ -77,16 +53,16 @@ fn shrinks(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, ending)| SHRINKS.contains(&ending))
 }
 
-fn brotli(bytes: &[u8], effort: Effort) -> std::io::Result<Vec<u8>> {
-    let (quality, size_hint) = (effort.brotli(), bytes.len());
+fn brotli(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
+    let (quality, size_hint) = (QUALITY, bytes.len());
     let params = brotli::enc::BrotliEncoderParams { quality, lgwin: WINDOW, size_hint, ..Default::default() };
     let mut out = Vec::new();
     brotli::BrotliCompress(&mut &*bytes, &mut out, &params)?;
     Ok(out)
 }
 
-fn gzip(bytes: &[u8], effort: Effort) -> std::io::Result<Vec<u8>> {
-    let mut out = flate2::write::GzEncoder::new(Vec::new(), effort.gzip());
+fn gzip(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
+    let mut out = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
     out.write_all(bytes)?;
     out.finish()
 }

@@ -2,7 +2,7 @@
 //!
 //! Each function that the first module lacks has a place in the table. What stands there, and whatever the first module calls instead,
 //! is a stand-in: it has the rest loaded and goes on there. The rest puts its functions in their places when it starts.
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, bail};
 use walrus::{
@@ -12,19 +12,22 @@ use walrus::{
     passes::gc,
 };
 
-use crate::name::digits;
+use crate::rules::{Placement, Rules};
+
+/// A function of at most this many instructions is placed with its callers: a stub would be nearly as large.
+const SMALL: u64 = 40;
 
 /// The script's function that loads the rest, as `wasm-bindgen` names its import.
-const LOAD: &str = "__wbg_ottlaLater_";
+const LOAD: &str = "__wbg_ottlaLinkChunk_";
 /// The global that says that the rest is there.
 const LOADED: &str = "loaded";
 
 /// Under this name the rest imports from the first module.
 const FIRST: &str = "first";
 
-/// The module, and that of what is in `list`. It takes the module twice: a function has the same index in both.
-pub fn cut([mut first, mut rest]: [Module; 2], list: &HashSet<&str>) -> Result<(Vec<u8>, Vec<u8>)> {
-    let later = later(&first, list);
+/// The module, and that of what `rules` make lazy. It takes the module twice: a function has the same index in both.
+pub fn cut([mut first, mut rest]: [Module; 2], rules: &Rules) -> Result<(Vec<u8>, Vec<u8>)> {
+    let later = later(&first, rules);
     let table = first.tables.main_function_table()?.context("the module has no table of functions")?;
     let slots = slots(&mut first, table, &later)?;
     let loaded = first.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)));
@@ -38,18 +41,24 @@ pub fn cut([mut first, mut rest]: [Module; 2], list: &HashSet<&str>) -> Result<(
     Ok((first.emit_wasm(), rest.emit_wasm()))
 }
 
-/// Indices of the functions that the first module does without: those in `list`, and what nobody else needs.
-fn later(module: &Module, list: &HashSet<&str>) -> BTreeSet<usize> {
-    let is_listed = |function: &Function| digits(function).is_some_and(|digits| list.contains(digits.as_str()));
+/// Indices of the functions that move to the chunk: the lazy ones, and those that only they reach.
+fn later(module: &Module, rules: &Rules) -> BTreeSet<usize> {
+    let place = |function: &Function| function.name.as_deref().map_or(Placement::Eager, |name| rules.place(name));
+    let is_lazy = |function: &Function| {
+        matches!(&function.kind, FunctionKind::Local(local) if local.size() > SMALL)
+            && place(function) == Placement::Lazy
+    };
     let mut needed = BTreeSet::new();
     let mut found = exported(module);
-    found.extend(module.elements.iter().flat_map(|element| match &element.items {
+    // Any function in the table may be called indirectly, so it stays unless a rule says otherwise.
+    let in_table = module.elements.iter().flat_map(|element| match &element.items {
         ElementItems::Functions(functions) => functions.clone(),
         ElementItems::Expressions(..) => Vec::new(),
-    }));
+    });
+    found.extend(in_table.filter(|id| place(module.funcs.get(*id)) == Placement::Eager));
     while let Some(id) = found.pop() {
         let function = module.funcs.get(id);
-        if is_listed(function) || !needed.insert(id.index()) {
+        if is_lazy(function) || !needed.insert(id.index()) {
             continue;
         }
         if let FunctionKind::Local(local) = &function.kind {
@@ -247,12 +256,10 @@ fn share(first: &mut Module, rest: &Module) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::HashSet;
-
     use walrus::{ConstExpr, ElementItems, ElementKind, FunctionBuilder, FunctionId, Module, RefType, ir::Value};
 
     use super::cut;
-    use crate::name::digits;
+    use crate::rules::Rules;
 
     /// A function that does nothing, at length, and calls others.
     fn function(module: &mut Module, name: &str, called: &[FunctionId]) -> FunctionId {
@@ -271,11 +278,11 @@ mod tests {
     fn module() -> Module {
         let mut module = Module::default();
         let ty = module.types.add(&[], &[]);
-        let (load, _) = module.add_import_func("glue", "__wbg_ottlaLater_0123456789abcdef", ty);
+        let (load, _) = module.add_import_func("glue", "__wbg_ottlaLinkChunk_0123456789abcdef", ty);
         let shared = function(&mut module, "shared", &[]);
         let deep = function(&mut module, "deep", &[shared]);
-        let rare = function(&mut module, "rare", &[deep]);
-        let placed = function(&mut module, "placed", &[]);
+        let rare = function(&mut module, "app::rare", &[deep]);
+        let placed = function(&mut module, "core::ptr::drop_in_place::<app::Placed>", &[]);
         let main = function(&mut module, "main", &[shared, rare, load]);
         module.exports.add("main", main);
         let table = module.tables.add_local(false, 2, Some(2), RefType::FUNCREF);
@@ -287,10 +294,7 @@ mod tests {
 
     #[test]
     fn what_only_the_rest_needs_goes_with_it() -> anyhow::Result<()> {
-        let named = module();
-        let listed = named.funcs.iter().filter(|function| matches!(function.name.as_deref(), Some("rare" | "placed")));
-        let list: Vec<String> = listed.filter_map(digits).collect();
-        let (first, rest) = cut([module(), module()], &list.iter().map(String::as_str).collect::<HashSet<_>>())?;
+        let (first, rest) = cut([module(), module()], &Rules::parse("lazy app")?)?;
         let (first, rest) = (Module::from_buffer(&first)?, Module::from_buffer(&rest)?);
         // `rare`, `deep` and `placed`, and what says that they are there.
         assert_eq!(rest.funcs.iter_local().count(), 4);

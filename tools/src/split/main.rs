@@ -1,33 +1,28 @@
-//! `split FILE.wasm REST.wasm LATER.txt` divides a program's module: functions that a visitor's first step does without become a module of
-//! their own, which follows while people read. `split --mark FILE.wasm` lets a module note what is called, for that list.
+//! `split FILE.wasm CHUNK.wasm RULES` moves the functions that RULES marks as lazy out of FILE.wasm and into CHUNK.wasm.
 //!
-//! Serves `cargo xtask build` and `cargo xtask first-calls`. A function that the list does not know stays in the first module.
+//! `cargo xtask build` runs it on the engine, with `src/worker/lazy.rules`. The module must have demangled function names.
 mod cut;
-mod mark;
-mod name;
+mod rules;
 
-use std::{collections::HashSet, fs};
+use std::fs;
 
 use anyhow::{Context, Result, bail};
 use walrus::{Module, ModuleConfig};
 
+use rules::Rules;
+
 fn main() -> Result<()> {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    match args.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
-        ["--mark", file] => {
-            let mut module = read(file)?;
-            mark::mark(&mut module);
-            Ok(fs::write(file, module.emit_wasm())?)
-        }
-        [file, rest, list] => {
-            let list = fs::read_to_string(list).with_context(|| list.to_string())?;
-            let words = list.lines().filter(|line| !line.starts_with('#')).flat_map(str::split_whitespace);
-            let (first, later) = cut::cut([read(file)?, read(file)?], &words.collect::<HashSet<_>>())?;
-            fs::write(rest, later)?;
-            Ok(fs::write(file, first)?)
-        }
-        _ => bail!("split FILE.wasm REST.wasm LATER.txt, or split --mark FILE.wasm"),
+    let [file, chunk_file, rules_file] = args.as_slice() else { bail!("split FILE.wasm CHUNK.wasm RULES") };
+    let text = fs::read_to_string(rules_file).with_context(|| rules_file.clone())?;
+    let rules = Rules::parse(&text).with_context(|| rules_file.clone())?;
+    let module = read(file)?;
+    for path in rules.unused(module.funcs.iter().filter_map(|function| function.name.as_deref())) {
+        eprintln!("warning: {rules_file}: no function matches `{path}`");
     }
+    let (first, chunk) = cut::cut([module, read(file)?], &rules)?;
+    fs::write(chunk_file, chunk)?;
+    Ok(fs::write(file, first)?)
 }
 
 fn read(file: &str) -> Result<Module> {

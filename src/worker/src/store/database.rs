@@ -58,7 +58,9 @@ impl Store {
     /// # Errors
     /// `Unavailable` where the browser keeps nothing; `Blocked` while another tab holds an older version of it.
     pub async fn open() -> Result<Self> {
-        Self::open_named("ottla").await
+        // Sites that share an origin have separate databases; `www/worker.js` sets the suffix.
+        let suffix = js_sys::Reflect::get(&js_sys::global(), &"ottlaStorageSuffix".into()).ok();
+        Self::open_named(&format!("ottla{}", suffix.and_then(|suffix| suffix.as_string()).unwrap_or_default())).await
     }
 
     /// Opens a database of another name, for tests.

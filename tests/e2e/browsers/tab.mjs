@@ -1,0 +1,75 @@
+// What a learner does in a tab from `drivers.mjs`. Elements are selected by role and class, never by their wording.
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const TIMEOUT_MS = 90_000;
+const POLL_MS = 100;
+
+/** Retries `attempt` until it returns something truthy, and returns that. An exception counts as "not yet": the page may be loading. */
+export async function eventually(what, attempt) {
+  let cause;
+  for (const deadline = Date.now() + TIMEOUT_MS; Date.now() < deadline; await sleep(POLL_MS)) {
+    try {
+      const result = await attempt();
+      if (result) return result;
+    } catch (error) {
+      cause = error;
+    }
+  }
+  throw new Error(`timed out waiting until ${what}`, { cause });
+}
+
+/** The text of all elements that match a selector. */
+export const textOf = (tab, selector) => tab.evaluate(
+  (selector) => Array.from(document.querySelectorAll(selector), (element) => element.innerText).join('\n'),
+  selector,
+);
+
+export const exists = (tab, selector) => tab.evaluate((selector) => document.querySelector(selector) !== null, selector);
+
+export const waitFor = (tab, selector) => eventually(`${selector} appears`, () => exists(tab, selector));
+
+/** Waits until a terminal shows a line that matches a pattern. */
+export const waitForOutput = (tab, pattern) => eventually(
+  `a terminal shows ${pattern}`,
+  async () => pattern.test(await textOf(tab, '[role=log]')),
+);
+
+/** Loads an address as a new document, even if only its hash differs from the current one. */
+export async function visit(tab, url) {
+  await tab.goto('about:blank');
+  await tab.goto(url);
+}
+
+/** Runs a command in the first terminal, and waits for the expected output. */
+export async function run(tab, command, expected) {
+  await waitFor(tab, 'html[data-engine=running] #terminal-input-0');
+  await tab.enter('#terminal-input-0', command);
+  await waitForOutput(tab, expected);
+}
+
+/** Waits until this site's service worker has cached the whole site and controls the page. */
+export const waitUntilCached = (tab) => eventually('the service worker controls the page', () => tab.evaluate(() => {
+  const worker = navigator.serviceWorker.controller;
+  return worker?.state === 'activated' && worker.scriptURL === new URL('sw.js', location.href).href;
+}));
+
+/** The buttons that move a lesson forward, in order of preference. */
+const NEXT_ACTIONS = ['.answer', '.command-run', '.step-next'].map((button) => `.step.is-open ${button}`);
+
+/** Plays the open lesson to its end by its buttons. Each button is pressed once, and the next only after the lesson has advanced. */
+export async function finishLesson(tab) {
+  const look = () => tab.evaluate((actions) => {
+    const action = actions.find((selector) => document.querySelector(selector));
+    const done = ['.step.is-done', '.deed-done'].map((selector) => document.querySelectorAll(selector).length);
+    return { action, position: `${done} ${action}`, isFinished: document.querySelector('.step-end .onward') !== null };
+  }, NEXT_ACTIONS);
+  for (let last = { position: 'the start' }; !last.isFinished;) {
+    last = await eventually(`the lesson advances from ${last.position}`, async () => {
+      const now = await look();
+      if (now.isFinished) return now;
+      if (!now.action || now.position === last.position) return false;
+      await tab.click(now.action);
+      return now;
+    });
+  }
+}

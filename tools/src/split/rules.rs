@@ -1,0 +1,174 @@
+//! Rules that choose the lazily loaded functions by the crate and module paths in their demangled names.
+//!
+//! A rule is `lazy PATH` or `eager PATH`. It covers the path and everything inside it, and the longest matching rule wins.
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::{Result, bail};
+
+/// Where the rules put a function.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Placement {
+    /// No lazy path occurs in its name.
+    Eager,
+    /// It is defined under a lazy path. A direct call from eager code loads the chunk.
+    Lazy,
+    /// It is generic code instantiated with a lazy type, such as the destructor of an empty `Vec<LazyType>`. It is eager if eager code
+    /// calls it directly, and lazy otherwise.
+    WithCallers,
+}
+
+/// A parsed rule file.
+#[derive(Debug)]
+pub struct Rules {
+    is_lazy: BTreeMap<String, bool>,
+}
+
+impl Rules {
+    /// Parses a rule file. `#` starts a comment, and `a::{b, c}` stands for `a::b` and `a::c`.
+    pub fn parse(text: &str) -> Result<Self> {
+        let mut is_lazy = BTreeMap::new();
+        for (number, line) in (1..).zip(text.lines()) {
+            let rule = line.split('#').next().unwrap_or_default().trim();
+            let (lazy, pattern) = match rule.split_once(' ') {
+                None if rule.is_empty() => continue,
+                Some(("lazy", pattern)) => (true, pattern.trim()),
+                Some(("eager", pattern)) => (false, pattern.trim()),
+                _ => bail!("line {number}: expected `lazy PATH` or `eager PATH`"),
+            };
+            let (prefix, names) =
+                pattern.strip_suffix('}').and_then(|group| group.split_once('{')).unwrap_or(("", pattern));
+            for path in names.split(',').map(|name| format!("{prefix}{}", name.trim())) {
+                if !path.split("::").all(|segment| !segment.is_empty() && segment.chars().all(is_identifier)) {
+                    bail!("line {number}: `{path}` is not a path");
+                }
+                if is_lazy.insert(path.clone(), lazy).is_some() {
+                    bail!("line {number}: `{path}` already has a rule");
+                }
+            }
+        }
+        Ok(Self { is_lazy })
+    }
+
+    /// Places a function by its demangled name.
+    pub fn place(&self, name: &str) -> Placement {
+        match paths(name).iter().position(|path| self.is_lazy(path)) {
+            None => Placement::Eager,
+            Some(0) => Placement::Lazy,
+            Some(_) => Placement::WithCallers,
+        }
+    }
+
+    /// The rules that match none of these functions, usually because a module was renamed.
+    pub fn unused<'a>(&self, names: impl Iterator<Item = &'a str>) -> BTreeSet<&str> {
+        let mut unused: BTreeSet<&str> = self.is_lazy.keys().map(String::as_str).collect();
+        for path in names.flat_map(paths) {
+            for prefix in prefixes(&path) {
+                unused.remove(prefix);
+            }
+        }
+        unused
+    }
+
+    fn is_lazy(&self, path: &str) -> bool {
+        prefixes(path).find_map(|prefix| self.is_lazy.get(prefix)) == Some(&true)
+    }
+}
+
+fn is_identifier(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || letter == '_'
+}
+
+/// `a::b::c`, `a::b` and `a`.
+fn prefixes(path: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Some(path), |path| path.rsplit_once("::").map(|(parent, _)| parent))
+}
+
+/// The paths in a demangled name. The first is the function's own: `<a::T as b::Trait>::run` gives `a::T::run`, then `b::Trait`.
+fn paths(name: &str) -> Vec<String> {
+    let name = without_disambiguators(name);
+    let words = name.split(|letter| !is_identifier(letter) && letter != ':');
+    let is_path = |word: &&str| word.contains("::") && !word.starts_with(':');
+    let mut paths: Vec<String> = words.filter(is_path).map(|path| path.trim_end_matches(':').to_owned()).collect();
+    if let (Some(own), Some(method)) = (paths.first_mut(), method(&name)) {
+        *own = format!("{own}::{method}");
+    }
+    paths
+}
+
+/// The method in `<Type>::method` or `<Type as Trait>::method`.
+fn method(name: &str) -> Option<&str> {
+    let name = name.strip_prefix('<')?;
+    let mut depth = 1;
+    let (end, _) = name.char_indices().find(|&(at, letter)| {
+        match letter {
+            '<' => depth += 1,
+            '>' if !name[..at].ends_with('-') => depth -= 1,
+            _ => {}
+        }
+        depth == 0
+    })?;
+    name[end..].strip_prefix(">::")?.split(|letter| !is_identifier(letter)).next()
+}
+
+/// Removes the hash that follows a crate's name, as in `core[c5930c85a12de822]::fmt`.
+fn without_disambiguators(name: &str) -> String {
+    let mut parts = name.split('[');
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.split_once(']') {
+            Some((_, rest)) if plain.ends_with(is_identifier) => plain.push_str(rest),
+            _ => plain.extend(["[", part]),
+        }
+    }
+    plain
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Placement, Rules};
+
+    const RULES: &str = "
+        # Comments and blank lines are ignored.
+        lazy regex
+        lazy shell::{awk, jq}   # two modules
+        eager shell::awk::Program::new
+    ";
+
+    #[test]
+    fn the_longest_matching_rule_places_a_function() {
+        let rules = Rules::parse(RULES).unwrap();
+        for (name, placement) in [
+            ("regex[1f]::compile", Placement::Lazy),
+            ("regex_syntax[2e]::parse", Placement::Eager),
+            ("shell[3d]::jq::run::{closure#0}[2]", Placement::Lazy),
+            ("shell[3d]::jquery::run", Placement::Eager),
+            ("<shell[3d]::awk::Program>::run", Placement::Lazy),
+            ("<shell[3d]::awk::Program>::new", Placement::Eager),
+            ("<shell[3d]::awk::Program<fn() -> u8>>::new::{closure#1}", Placement::Eager),
+            ("<&[shell[3d]::awk::Value; 4] as core[c5]::fmt::Debug>::fmt", Placement::Lazy),
+            ("core[c5]::ptr::drop_in_place::<alloc[a1]::vec::Vec<shell[3d]::awk::Value>>", Placement::WithCallers),
+            ("memcpy", Placement::Eager),
+        ] {
+            assert_eq!(rules.place(name), placement, "{name}");
+        }
+    }
+
+    #[test]
+    fn rules_that_match_nothing_are_reported() {
+        let rules = Rules::parse(RULES).unwrap();
+        let unused = rules.unused(["regex[1f]::compile", "<shell[3d]::awk::Program>::new"].into_iter());
+        assert_eq!(Vec::from_iter(unused), ["shell::jq"]);
+    }
+
+    #[test]
+    fn malformed_rules_are_errors() {
+        for (text, error) in [
+            ("lazy a\nlater b", "line 2: expected `lazy PATH` or `eager PATH`"),
+            ("lazy", "line 1: expected `lazy PATH` or `eager PATH`"),
+            ("lazy a::*", "line 1: `a::*` is not a path"),
+            ("lazy a::{b, c}\neager a::c", "line 2: `a::c` already has a rule"),
+        ] {
+            assert_eq!(Rules::parse(text).unwrap_err().to_string(), error);
+        }
+    }
+}

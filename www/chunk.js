@@ -1,0 +1,30 @@
+// The engine's lazy chunk: the functions that `src/worker/lazy.rules` moves out of the engine's module.
+//
+// The window normally downloads the chunk and posts it to the worker; see `engine-loader.js`.
+
+export const CHUNK_URL = new URL('./engine_lazy.wasm', import.meta.url).href;
+
+/**
+ * Adds the chunk's functions to the running engine.
+ * @param {import('./program.js').Program} engine
+ * @param {WebAssembly.Module} chunk
+ */
+export function linkChunk({ BUILD, exported }, chunk) {
+  const [section] = WebAssembly.Module.customSections(chunk, 'build');
+  if (new TextDecoder().decode(section) !== BUILD) throw new Error(`${CHUNK_URL} does not belong to build ${BUILD}`);
+  new WebAssembly.Instance(chunk, { first: exported() });
+}
+
+/**
+ * Downloads the chunk while the worker blocks. This is the last resort, for a first visit on which the engine calls a lazy function before
+ * the window has the chunk: a call inside wasm cannot wait for a message.
+ * @returns {WebAssembly.Module}
+ */
+export function downloadChunkSync() {
+  const request = new XMLHttpRequest();
+  request.open('GET', CHUNK_URL, false);
+  request.responseType = 'arraybuffer';
+  request.send();
+  if (request.status !== 200) throw new Error(`${CHUNK_URL}: ${request.status}`);
+  return new WebAssembly.Module(request.response);
+}

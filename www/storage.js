@@ -1,0 +1,49 @@
+// Separates the data of Ottla sites that share an origin, such as `/a/` and `/b/`.
+//
+// A site appends a suffix to the names of its database, its Web Lock and its local storage keys. Earlier releases used no suffix, so one
+// site per origin adopts the plain names, and with them any existing data. Nothing is copied or deleted.
+
+const SITE = new URL('./', import.meta.url);
+/** The local storage key that holds the folder of the site with the plain names. */
+const OWNER_KEY = 'ottla-owner';
+/** The prefix of the caches of earlier releases; see `sw.js`. */
+const LEGACY_CACHE_PREFIX = 'ottla-';
+
+/** @type {Promise<string> | undefined} */
+let suffix;
+
+/** @returns {Promise<string>} This site's suffix: empty for the owner of the plain names, otherwise for example `@/b/`. */
+export function storageSuffix() {
+  // Where local storage is blocked or full, no owner can be recorded. The plain names keep existing data reachable.
+  suffix ??= ownsPlainNames().then((isOwner) => (isOwner ? '' : `@${SITE.pathname}`), () => '');
+  return suffix;
+}
+
+/** @returns {boolean} Whether this site's own service worker serves the page. That of a site in a parent folder does not count. */
+export function isServedOffline() {
+  try {
+    return navigator.serviceWorker?.controller?.scriptURL === new URL('./sw.js', SITE).href;
+  } catch {
+    return false; // A sandboxed frame may not read `navigator.serviceWorker`.
+  }
+}
+
+/** The first site to be opened becomes the owner, unless the existing data evidently belongs to another. */
+async function ownsPlainNames() {
+  // A site that has been given a suffix keeps it, even if the evidence disappears.
+  const suffixedKey = `${OWNER_KEY}@${SITE.pathname}`;
+  if (localStorage.getItem(suffixedKey) !== null) return false;
+  if (localStorage.getItem(OWNER_KEY) === null && await isLegacySiteElsewhere().catch(() => false)) {
+    localStorage.setItem(suffixedKey, SITE.pathname);
+    return false;
+  }
+  if (localStorage.getItem(OWNER_KEY) === null) localStorage.setItem(OWNER_KEY, SITE.pathname);
+  return localStorage.getItem(OWNER_KEY) === SITE.pathname;
+}
+
+/** Whether an earlier release was cached for offline use on this origin, but not from this folder. */
+async function isLegacySiteElsewhere() {
+  const names = (await caches.keys()).filter((name) => name.startsWith(LEGACY_CACHE_PREFIX));
+  const pages = await Promise.all(names.map((cacheName) => caches.match(SITE, { cacheName, ignoreVary: true })));
+  return names.length > 0 && !pages.some(Boolean);
+}
