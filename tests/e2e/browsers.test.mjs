@@ -1,0 +1,82 @@
+// The site opens in every browser: on a first visit, after a reload, from a shared link, offline and after a deployment.
+// Chromium and Firefox run in CI, and WebKitGTK in `cargo xtask test --all`.
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+import { buildOf, hasWaitingUpdate, nextBuild, serveUncached } from './browsers/deployment.mjs';
+import { chromium, firefox, webkit } from './browsers/drivers.mjs';
+import { eventually, exists, finishLesson, run, textOf, visit, waitFor, waitForOutput, waitUntilCached } from './browsers/tab.mjs';
+import { WHOLE } from './site.mjs';
+import { SERVER } from './terminal.mjs';
+
+const FIRST_LESSON = '#/lesson/first-records';
+
+/** Opens an address and runs a command that needs the brokers, and the engine's lazy chunk for `jq`. */
+async function answersAt(tab, url, topic) {
+  await visit(tab, url);
+  const command = `kafka-topics.sh ${SERVER} --create --topic ${topic} && echo 6 | jq '. * 70707'`;
+  await run(tab, command, new RegExp(`Created topic ${topic}\\.\\s+424242`));
+  if (url.includes('#/lesson/')) await waitFor(tab, '.step.is-open');
+  assert.equal(await exists(tab, '[data-failure]'), false);
+}
+
+/** Starts a server and a browser, and visits the first lesson. */
+async function firstVisit(t, start) {
+  const site = await serveUncached(t);
+  const tab = await start();
+  t.after(tab.close);
+  await tab.goto(site.url + FIRST_LESSON);
+  await waitFor(tab, 'html[data-engine=running] .step.is-open');
+  return { site, tab };
+}
+
+for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { webkit }) })) {
+  describe(name, () => {
+    test(`${name}: the first lesson, a reload and a shared link`, async (t) => {
+      const { tab } = await firstVisit(t, start);
+      await finishLesson(tab);
+      await waitForOutput(tab, /goodbye/);
+      await tab.click('.bar-share');
+      const link = await eventually('the link is shown', async () => /http\S+#\/run\/\S+/.exec(await textOf(tab, '.share-link'))?.[0]);
+
+      await waitUntilCached(tab);
+      await tab.reload();
+      await waitFor(tab, '.step-end .onward');
+      await eventually('the records are back', async () => (await textOf(tab, '.stage')).includes('goodbye'));
+
+      const recipient = await start();
+      t.after(recipient.close);
+      await recipient.goto(link);
+      await waitForOutput(recipient, /goodbye/);
+      await eventually('the records are shown', async () => (await textOf(recipient, '.stage')).includes('goodbye'));
+    });
+
+    test(`${name}: lessons that were never opened work after the server has stopped`, async (t) => {
+      const { site, tab } = await firstVisit(t, start);
+      await waitUntilCached(tab);
+      site.close();
+      await assert.rejects(fetch(site.url));
+      for (const [index, address] of ['#/lesson/rebalance', '#/lesson/zookeeper', 'index.html#/lesson/acks', '#/sandbox'].entries()) {
+        await answersAt(tab, site.url + address, `offline-${index}`);
+      }
+    });
+
+    test(`${name}: lessons work after a deployment has deleted the cached build's files`, async (t) => {
+      const { site, tab } = await firstVisit(t, start);
+      await waitUntilCached(tab);
+      const before = await buildOf(tab);
+      site.dir = await nextBuild(t);
+      assert.equal((await fetch(before)).status, 404);
+      for (const [index, address] of ['#/lesson/rebalance', '#/lesson/transactions'].entries()) {
+        await answersAt(tab, site.url + address, `deployed-${index}`);
+      }
+
+      // The browser activates the update by itself if it finds no tab open. Otherwise it waits for a Reload button.
+      if (await buildOf(tab) === before) {
+        await eventually('the update is waiting', () => hasWaitingUpdate(tab));
+        await tab.evaluate(() => { globalThis.ottlaReload(); });
+        await eventually('the next build is shown', async () => await buildOf(tab) !== before);
+      }
+      await answersAt(tab, `${site.url}#/lesson/groups`, 'updated');
+    });
+  });
+}
