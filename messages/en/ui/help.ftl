@@ -25,6 +25,7 @@ help-key-tables = Switch between the diagram and tables
 help-key-timeline = Expand the timeline to show the full history and other runs
 help-key-why = Why? Explain the first visible problem
 help-key-what-if = Start a what-if run: replay with one change and compare the outcomes
+help-key-search = Search lessons, terms, settings and errors
 help-key-lessons = Open the list of lessons
 help-key-panes = Go to the lesson, the cluster or the terminals
 help-key-arrows = On the timeline, go to the previous or next event. Home goes to the start and End to the present

@@ -1,5 +1,7 @@
 ## Header
 
+nav-home = Front page
+nav-search = Search
 nav-breadcrumb = Breadcrumb
 nav-lessons = Previous and next lesson
 nav-previous = Previous

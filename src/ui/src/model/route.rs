@@ -4,7 +4,7 @@
 /// What the address asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// No place in particular: the first lesson.
+    /// No lesson or tool. `www/route.js` shows the front page for such an address.
     Start,
     /// A lesson, by its id.
     Lesson(String),

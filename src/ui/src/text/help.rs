@@ -31,6 +31,7 @@ pub const PAGE_KEYS: &[(&str, &str)] = &[
     ("w", msg!(help_key_why)),
     ("d", msg!(help_key_what_if)),
     ("l", msg!(help_key_lessons)),
+    ("/", msg!(help_key_search)),
     ("1 2 3", msg!(help_key_panes)),
     ("\u{2190} \u{2192}", msg!(help_key_arrows)),
     ("Escape", msg!(help_key_escape)),

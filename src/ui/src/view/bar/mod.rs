@@ -10,7 +10,7 @@ mod settings;
 mod tool;
 
 use self::{
-    navigation::{brand, breadcrumb, neighbours},
+    navigation::{brand, breadcrumb, neighbours, search_button},
     run::run_controls,
 };
 use super::kit::{Button, Glyph};
@@ -28,6 +28,7 @@ pub fn top_bar(state: &State, act: &Callback<Action>) -> Html {
             { brand() }
             { breadcrumb(state.lesson.as_deref(), &state.progress, open(Dialog::Lessons)) }
             { for state.lesson.as_deref().map(neighbours) }
+            { search_button() }
             { run_controls(state, act) }
             <div class="bar-end">
                 <Button label={text::share::SHARE} glyph={Glyph::Send} words={text::share::SHARE} class="bar-share" disabled={state.engine != Engine::Running} on={act.reform(|_| Action::Share(None, true))} />

@@ -1,18 +1,29 @@
-//! The header's logo, breadcrumb and links to the neighbouring lessons.
+//! The header's logo, breadcrumb, search button and links to the neighbouring lessons.
 
-use crate::{course, messages::msg, model::route::Route, state::progress::Progress, text, view::kit::Glyph};
+use crate::{course, dom, messages::msg, model::route::Route, state::progress::Progress, text, view::kit::Glyph};
 use yew::prelude::*;
 
-/// The logo and the product's name.
+/// The logo and the product's name, which link to the front page. An embedded lab opens that page in a new tab.
 pub fn brand() -> Html {
+    let (href, target) = if dom::is_framed() { ("./", Some("_blank")) } else { ("#/", None) };
     html! {
-        <h1 class="bar-name">
+        <h1 class="bar-name"><a {href} {target} title={msg!(nav_home)}>
             <svg viewBox="0 0 32 32" width="28" height="28" aria-hidden="true">
                 <path d="M4 6h4v4H4zm6 0h4v4h-4zm6 0h4v4h-4zM4 14h4v4H4zm6 0h4v4h-4zm6 0h4v4h-4zm6 0h4v4h-4zM4 22h4v4H4zm6 0h4v4h-4z" />
                 <path d="M22 6h4v4h-4zm5 8h3v4h-3zM16 22h4v4h-4z" />
             </svg>
             <span>{ text::NAME }</span>
-        </h1>
+        </a></h1>
+    }
+}
+
+/// The button that opens search. `www/search/launch.js` handles its clicks.
+pub fn search_button() -> Html {
+    html! {
+        <button type="button" class="button is-quiet bar-search" data-search="" aria-haspopup="dialog" aria-keyshortcuts="/"
+            aria-label={msg!(nav_search)} title={msg!(nav_search)}>
+            { Glyph::Search }<span>{ msg!(nav_search) }</span>
+        </button>
     }
 }
 

@@ -32,6 +32,8 @@ pub enum Glyph {
     Crown,
     /// Settings.
     Gear,
+    /// Search.
+    Search,
     /// Reached.
     Check,
     /// Not reached yet.
@@ -72,6 +74,7 @@ impl Glyph {
             Self::Copy => "M6 5.5h7v8H6zM10 5.5v-3H3v8h3",
             Self::Bolt => "M9 1.5L3.5 9H8l-1 5.5L12.5 7H8z",
             Self::Crown => "M2.5 12.5h11l1-8-3.5 3L8 3 5 7.5l-3.5-3z",
+            Self::Search => "M11.5 7a4.5 4.5 0 1 1-9 0 4.5 4.5 0 0 1 9 0M10.5 10.5 14 14",
             Self::Gear => "M3 4.5h10M3 8h10M3 11.5h10M6 3v3M10.5 6.5v3M5 10v3",
             Self::Check => "M3 8.5l3.5 3.5L13 4.5",
             Self::Ring => "M8 3a5 5 0 1 0 .01 0z",
