@@ -2,7 +2,7 @@
 //! the wire.
 
 use super::{Verdict, done_if};
-use crate::Facts;
+use crate::{Facts, messages::msg};
 use ottla_lab::Command;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -29,14 +29,12 @@ impl AddressPredicate {
     pub(super) fn so(&self) -> String {
         use AddressPredicate as P;
         match self {
-            P::AskedEachBroker {} => "every broker was asked by its own address alone".to_owned(),
+            P::AskedEachBroker {} => msg!(goal_holds_asked_each_broker).to_owned(),
             P::ReadThroughAnotherBroker { topic } => {
-                format!("a consumer has read {topic} from another broker than the one it was told of")
+                msg!(goal_holds_read_through_another_broker, topic)
             }
-            P::OnlyDeadAddresses {} => "somebody has tried addresses of dead brokers alone".to_owned(),
-            P::ConnectedPastDeadAddress {} => {
-                "somebody was answered although the first address was that of a dead broker".to_owned()
-            }
+            P::OnlyDeadAddresses {} => msg!(goal_holds_only_dead_addresses).to_owned(),
+            P::ConnectedPastDeadAddress {} => msg!(goal_holds_connected_past_dead_address).to_owned(),
         }
     }
 
@@ -46,7 +44,7 @@ impl AddressPredicate {
                 let asked: BTreeSet<u16> = facts.alone().map(|(port, _)| port).collect();
                 let ports = facts.view.brokers.iter().map(|b| b.port).filter(|port| !asked.contains(port));
                 let left: Vec<String> = ports.map(|port| format!("localhost:{port}")).collect();
-                done_if(left.is_empty(), || format!("Nobody was answered by {} yet.", left.join(", ")))
+                done_if(left.is_empty(), || msg!(goal_bootstrap_unused, addresses = left.join(", ")))
             }
             AddressPredicate::ReadThroughAnotherBroker { topic } => {
                 let other = |(port, command): (u16, &Command)| {
@@ -54,20 +52,18 @@ impl AddressPredicate {
                     let read = facts.activity.reads().iter().any(|r| r.pid == command.pid && r.topic == *topic);
                     read && facts.activity.dealings().answered(command.pid).any(|id| broker(&id))
                 };
-                done_if(facts.alone().any(other), || {
-                    format!("No consumer has read {topic} from another broker than the one it was told of.")
-                })
+                done_if(facts.alone().any(other), || msg!(goal_bootstrap_same_broker, topic))
             }
             AddressPredicate::OnlyDeadAddresses {} => {
                 let dead = |c: &Command| !ports(c).is_empty() && ports(c).iter().all(|port| c.down.contains(port));
                 let tried = facts.activity.commands().iter().any(|c| dead(c) && !facts.was_answered(c));
-                done_if(tried, || "Nobody has tried the address of a dead broker alone.".to_owned())
+                done_if(tried, || msg!(goal_bootstrap_dead_untried).to_owned())
             }
             AddressPredicate::ConnectedPastDeadAddress {} => {
                 let past =
                     |c: &Command| ports(c).len() > 1 && ports(c).first().is_some_and(|port| c.down.contains(port));
                 let connected = facts.activity.commands().iter().any(|c| past(c) && facts.was_answered(c));
-                done_if(connected, || "No list of addresses that begins with a dead broker's was used.".to_owned())
+                done_if(connected, || msg!(goal_bootstrap_list_untried).to_owned())
             }
         }
     }
@@ -125,18 +121,22 @@ mod tests {
             &[
                 row(
                     "{ asked_each_broker = {} }",
-                    "Nobody was answered by localhost:9092, localhost:9093, localhost:9094 yet.",
+                    "Not yet used as the only bootstrap server: localhost:9092, localhost:9093, localhost:9094.",
                     "done",
                 ),
                 row(
                     r#"{ read_through_another_broker = { topic = "t" } }"#,
-                    "No consumer has read t from another broker than the one it was told of.",
+                    "No consumer has bootstrapped from one broker and read t from another yet.",
                     "done",
                 ),
-                row("{ only_dead_addresses = {} }", "Nobody has tried the address of a dead broker alone.", "done"),
+                row(
+                    "{ only_dead_addresses = {} }",
+                    "No client has been started with only a dead broker as its bootstrap server yet.",
+                    "done",
+                ),
                 row(
                     "{ connected_past_dead_address = {} }",
-                    "No list of addresses that begins with a dead broker's was used.",
+                    "No client has connected with a bootstrap list that starts with a dead broker yet.",
                     "done",
                 ),
             ],

@@ -1,7 +1,7 @@
 //! Brokers, leaders and what was done to them. Serves lessons; invariant: a fault counts by what the node led when it hit.
 
-use super::{Verdict, capital, counted, done_if, or_more, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::{
     Command,
     protocol::{BrokerCard, NodeState},
@@ -49,31 +49,31 @@ impl ClusterPredicate {
     pub(super) fn so(&self) -> String {
         use ClusterPredicate as P;
         match self {
-            P::LeaderKilled { topic } => format!("a broker was killed while it led a partition of {topic}"),
-            P::LeaderStopped { topic } => format!("a broker was stopped while it led a partition of {topic}"),
-            P::LeaderMoved { topic } => format!("a partition of {topic} has another leader than its first"),
-            P::BrokersUp { at_least } => format!("the cluster has {} up", or_more(*at_least, "broker")),
-            P::ServerStopped {} => "a server was stopped in good order".to_owned(),
+            P::LeaderKilled { topic } => msg!(goal_holds_leader_killed, topic),
+            P::LeaderStopped { topic } => msg!(goal_holds_leader_stopped, topic),
+            P::LeaderMoved { topic } => msg!(goal_holds_leader_moved, topic),
+            P::BrokersUp { at_least } => msg!(goal_holds_brokers_up, count = at_least),
+            P::ServerStopped {} => msg!(goal_holds_server_stopped).to_owned(),
             P::WrittenAfterLeaderKilled { topic, at_least } => {
-                format!("{topic} has {} from after its leader\u{2019}s death", or_more(*at_least, "record"))
+                msg!(goal_holds_written_after_leader_killed, count = at_least, topic)
             }
         }
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
-            ClusterPredicate::LeaderKilled { topic } => done_if(facts.leader_killed(topic).is_some(), || {
-                format!("No broker was killed while it led a partition of {topic}.")
-            }),
+            ClusterPredicate::LeaderKilled { topic } => {
+                done_if(facts.leader_killed(topic).is_some(), || msg!(goal_leader_not_killed, topic))
+            }
             ClusterPredicate::LeaderStopped { topic } => {
                 done_if(facts.leader_hit(topic, &[Signal::Terminate]).is_some(), || {
-                    format!("No broker was stopped while it led a partition of {topic}.")
+                    msg!(goal_leader_not_stopped, topic)
                 })
             }
             ClusterPredicate::BrokersUp { at_least } => {
                 let running = |card: &&BrokerCard| card.unfenced && card.state == NodeState::Running;
                 let up = facts.view.brokers.iter().filter(running).count() as u64;
-                done_if(up >= u64::from(*at_least), || counted(up, *at_least, "broker", "up"))
+                done_if(up >= u64::from(*at_least), || msg!(goal_brokers_running, count = up, wanted = at_least))
             }
             ClusterPredicate::ServerStopped {} => {
                 let signals =
@@ -83,16 +83,16 @@ impl ClusterPredicate {
                         && command.ended.is_some_and(|(_, code)| signals.contains(&code))
                 };
                 done_if(facts.activity.commands().iter().any(|command| stopped(&command)), || {
-                    "No server was stopped in good order.".to_owned()
+                    msg!(goal_server_not_stopped).to_owned()
                 })
             }
             ClusterPredicate::LeaderMoved { topic } => facts.leader_moved(topic),
             ClusterPredicate::WrittenAfterLeaderKilled { topic, at_least } => {
                 let Some(at) = facts.leader_killed(topic) else {
-                    return Verdict::Missing(format!("The leader of {topic} is still alive."));
+                    return Verdict::Missing(msg!(goal_leader_alive, topic));
                 };
                 let written = facts.written(topic, at);
-                let missing = || counted(written, *at_least, "record", "acknowledged since the leader died");
+                let missing = || msg!(goal_acknowledged_since_kill, count = written, wanted = at_least);
                 done_if(written >= u64::from(*at_least), missing)
             }
         }
@@ -122,11 +122,11 @@ impl Facts<'_> {
                 .partitions
                 .iter()
                 .map(|p| match p.leader {
-                    Some(id) => format!("partition {} still has leader {id}", p.partition),
-                    None => format!("partition {} has no leader", p.partition),
+                    Some(id) => msg!(goal_leader_unchanged, partition = p.partition, broker = id),
+                    None => msg!(goal_partition_leaderless, partition = p.partition),
                 })
                 .collect();
-            format!("{}.", capital(&leaders.join(", ")))
+            leaders.join(" ")
         })
     }
 }
@@ -150,24 +150,24 @@ mod tests {
             &[
                 row(
                     r#"{ leader_killed = { topic = "t" } }"#,
-                    "No broker was killed while it led a partition of t.",
+                    "No leader of a partition of t has been killed yet.",
                     "done",
                 ),
                 row(
                     r#"{ leader_stopped = { topic = "t" } }"#,
-                    "No broker was stopped while it led a partition of t.",
-                    "No broker was stopped while it led a partition of t.",
+                    "No leader of a partition of t has been shut down cleanly yet.",
+                    "No leader of a partition of t has been shut down cleanly yet.",
                 ),
-                row(r#"{ leader_moved = { topic = "t" } }"#, "There is no topic t yet.", "done"),
+                row(r#"{ leader_moved = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
                 row(r#"{ brokers_up = { at_least = 2 } }"#, "done", "done"),
                 row(
                     r#"{ server_stopped = {} }"#,
-                    "No server was stopped in good order.",
-                    "No server was stopped in good order.",
+                    "No server has been shut down cleanly yet.",
+                    "No server has been shut down cleanly yet.",
                 ),
                 row(
                     r#"{ written_after_leader_killed = { topic = "t", at_least = 1 } }"#,
-                    "The leader of t is still alive.",
+                    "The leader of t is still running.",
                     "done",
                 ),
             ],

@@ -1,8 +1,8 @@
 //! What reading costs and what it brings about: requests and waiting, work done twice, assignments foretold. Serves lessons;
 //! invariant: measured in the run, never taken from settings.
 
-use super::{Verdict, done_if, or_more};
-use crate::Facts;
+use super::{Verdict, done_if};
+use crate::{Facts, messages::msg};
 use ottla_lab::{Generation, Hold};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
@@ -67,14 +67,14 @@ impl ConsumingPredicate {
     pub(super) fn so(&self) -> String {
         use ConsumingPredicate as P;
         match self {
-            P::SeldomAndSoon { topic, .. } => format!("a consumer asks for {topic} seldom, and has its records soon"),
+            P::SeldomAndSoon { topic, .. } => msg!(goal_holds_seldom_and_soon, topic),
             P::BookedAgain { topic, at_least, .. } => {
-                format!("the ledger has {} of {topic} twice", or_more(*at_least, "order"))
+                msg!(goal_holds_booked_again, count = at_least, topic)
             }
             P::MostForetold { assignor, .. } => {
-                format!("it was foretold how many partitions {assignor} gives to one member")
+                msg!(goal_holds_most_foretold, assignor)
             }
-            P::MovesForetold { assignor, .. } => format!("it was foretold how many partitions {assignor} moves"),
+            P::MovesForetold { assignor, .. } => msg!(goal_holds_moves_foretold, assignor),
         }
     }
 
@@ -108,7 +108,7 @@ impl Facts<'_> {
     fn seldom_and_soon(&self, topic: &str, fetches: u64, within_ms: i64) -> Verdict {
         // Between the run's wall clock and its virtual time.
         let offset_ms = self.view.wall_ms - (self.view.now_us / 1000) as i64;
-        let mut missing = format!("No consumer has read {topic} for ten seconds yet.");
+        let mut missing = msg!(goal_fetches_not_measured, topic);
         for (pid, fetching) in self.activity.members().fetching() {
             let began_ms = fetching.first.as_millis() as i64 + offset_ms + SETTLED_MS;
             let took_ms = fetching.last.as_millis() - fetching.first.as_millis();
@@ -119,8 +119,7 @@ impl Facts<'_> {
             if in_ten_seconds <= fetches && latest <= within_ms {
                 return Verdict::Done;
             }
-            missing =
-                format!("Process {}: {in_ten_seconds} fetches in ten seconds, and a record waited {latest} ms.", pid.0);
+            missing = msg!(goal_fetches_measured, pid = pid.0, count = in_ten_seconds, latest);
         }
         Verdict::Missing(missing)
     }
@@ -136,8 +135,8 @@ impl Facts<'_> {
         let all = booked as u64 >= u64::from(orders);
         let fits = u32::try_from(twice).is_ok_and(|twice| wanted.contains(&twice));
         done_if(all && fits, || match all {
-            false => format!("{booked} of {orders} orders of {topic} are in the ledger, {twice} of them twice."),
-            true => format!("All orders of {topic} are in the ledger, {twice} of them twice."),
+            false => msg!(goal_orders_partly_booked, booked, orders, topic, twice),
+            true => msg!(goal_orders_all_booked, topic, twice),
         })
     }
 
@@ -156,8 +155,10 @@ impl Facts<'_> {
             written.find_map(|r| r.value.trim().strip_prefix(name)?.strip_prefix('=')?.trim().parse::<i64>().ok())
         };
         let mut missing = match said(Time::MAX) {
-            None => format!("Nothing is foretold of {assignor}: write {name}=NUMBER to {topic}."),
-            Some(number) => format!("{name}={number} is foretold. No group with {assignor} has {members} members yet."),
+            None => msg!(goal_prediction_missing, assignor, name, topic),
+            Some(number) => {
+                msg!(goal_prediction_pending, name, number, assignor, members)
+            }
         };
         let groups: BTreeSet<&str> = self.generations(assignor).map(|one| one.group.as_str()).collect();
         for group in groups {
@@ -165,10 +166,8 @@ impl Facts<'_> {
             let truth = truth(&now, &before);
             match said(at) {
                 Some(number) if number == truth => return Verdict::Done,
-                Some(number) => {
-                    missing = format!("{name}={number} was foretold, and it was another number in {group}.")
-                }
-                None => missing = format!("{group} had {members} members before anything was foretold of {assignor}."),
+                Some(number) => missing = msg!(goal_prediction_wrong, name, number, group),
+                None => missing = msg!(goal_prediction_late, group, members, assignor),
             }
         }
         Verdict::Missing(missing)
@@ -229,28 +228,28 @@ mod tests {
             &[
                 row(
                     r#"{ booked_again = { topic = "t", orders = 6, at_least = 4 } }"#,
-                    "0 of 6 orders of t are in the ledger, 0 of them twice.",
+                    "0 of 6 orders from t are in the ledger, 0 of them twice.",
                     "done",
                 ),
                 row(
                     r#"{ booked_again = { topic = "t", orders = 6, at_least = 1, at_most = 3 } }"#,
-                    "0 of 6 orders of t are in the ledger, 0 of them twice.",
-                    "All orders of t are in the ledger, 4 of them twice.",
+                    "0 of 6 orders from t are in the ledger, 0 of them twice.",
+                    "All orders from t are in the ledger, 4 of them twice.",
                 ),
                 row(
                     r#"{ most_foretold = { topic = "said", assignor = "range" } }"#,
-                    "Nothing is foretold of range: write range=NUMBER to said.",
+                    "There is no prediction for range yet. Produce range=NUMBER to said.",
                     "done",
                 ),
                 row(
                     r#"{ moves_foretold = { topic = "said", assignor = "range" } }"#,
-                    "Nothing is foretold of range: write range moves=NUMBER to said.",
-                    "Nothing is foretold of range: write range moves=NUMBER to said.",
+                    "There is no prediction for range yet. Produce range moves=NUMBER to said.",
+                    "There is no prediction for range yet. Produce range moves=NUMBER to said.",
                 ),
                 row(
                     r#"{ seldom_and_soon = { topic = "nothing", fetches = 1, within_ms = 1 } }"#,
-                    "No consumer has read nothing for ten seconds yet.",
-                    "No consumer has read nothing for ten seconds yet.",
+                    "No consumer has read nothing for 10 seconds yet.",
+                    "No consumer has read nothing for 10 seconds yet.",
                 ),
             ],
         );

@@ -1,8 +1,8 @@
 //! Effects outside Kafka: what processors booked in the ledger. Serves lessons on delivery; invariant: an effect counts if the ledger has
 //! it, whatever a processor says.
 
-use super::{Verdict, counted, done_if, or_more, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::Entry;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -50,35 +50,35 @@ impl EffectPredicate {
     pub(super) fn so(&self) -> String {
         use EffectPredicate as P;
         match self {
-            P::AllBooked { topic, .. } => format!("every order of {topic} is booked"),
-            P::BookedTwice { at_least } => format!("the ledger has {} more than once", or_more(*at_least, "record")),
+            P::AllBooked { topic, .. } => msg!(goal_holds_all_booked, topic),
+            P::BookedTwice { at_least } => msg!(goal_holds_booked_twice, count = at_least),
             P::RepeatsIgnored { at_least } => {
-                format!("the ledger has ignored {}", or_more(*at_least, "repeated order"))
+                msg!(goal_holds_repeats_ignored, count = at_least)
             }
             P::KilledBeforeCommit { group } => {
-                format!("a processor of {group} was killed between a booking and its commit")
+                msg!(goal_holds_killed_before_commit, group)
             }
             P::NeverBooked { topic, group, .. } => {
-                format!("{group} has committed an order of {topic} that nobody booked")
+                msg!(goal_holds_never_booked, group, topic)
             }
         }
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
-        let Some(book) = facts.lab.book() else { return Verdict::Missing("No ledger runs: ledger serve &".to_owned()) };
+        let Some(book) = facts.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
         match self {
             EffectPredicate::AllBooked { topic, at_least } => facts.all_booked(topic, *at_least),
             EffectPredicate::BookedTwice { at_least } => {
                 let twice = repeated(book.entries());
-                let missing = || counted(twice, *at_least, "record", "booked more than once");
+                let missing = || msg!(goal_booked_twice, count = twice, wanted = at_least);
                 done_if(twice >= u64::from(*at_least), missing)
             }
             EffectPredicate::RepeatsIgnored { at_least } => {
                 let (twice, ignored) = (repeated(book.entries()), book.ignored().len() as u64);
                 if twice > 0 {
-                    return Verdict::Missing(format!("{twice} booked more than once."));
+                    return Verdict::Missing(msg!(goal_ledger_has_duplicates, count = twice));
                 }
-                let missing = || counted(ignored, *at_least, "order", "came again and was ignored");
+                let missing = || msg!(goal_duplicates_ignored, count = ignored, wanted = at_least);
                 done_if(ignored >= u64::from(*at_least), missing)
             }
             EffectPredicate::KilledBeforeCommit { group } => facts.killed_before_commit(group),
@@ -124,10 +124,10 @@ impl Facts<'_> {
             .flat_map(|log| (log.log_start_offset..log.high_watermark).map(|offset| (log.partition, offset)))
             .collect();
         if (all.len() as u64) < u64::from(at_least) {
-            return Verdict::Missing(counted(all.len() as u64, at_least, "order", "written"));
+            return Verdict::Missing(msg!(goal_orders_produced, count = all.len() as u64, wanted = at_least));
         }
         let missing = all.iter().filter(|place| !booked.contains(place)).count();
-        done_if(missing == 0, || format!("{missing} of {} orders are not booked.", all.len()))
+        done_if(missing == 0, || msg!(goal_orders_unbooked, missing, total = all.len()))
     }
 
     /// Where the group is in a partition; 0 before its first commit.
@@ -140,13 +140,13 @@ impl Facts<'_> {
     fn killed_before_commit(&self, group: &str) -> Verdict {
         let killed = self.runs("order-processor", &[]).any(|run| matches!(run.ended, Some((_, KILLED))));
         if !killed {
-            return Verdict::Missing("No order-processor has died yet.".to_owned());
+            return Verdict::Missing(msg!(goal_processor_not_killed).to_owned());
         }
         let entries = self.lab.book().map_or(&[][..], |book| book.entries());
         let places = entries.iter().filter(|entry| entry.by == group).filter_map(|entry| place(&entry.record));
         let mut open = places.filter(|(topic, partition, offset)| *offset >= self.committed(group, topic, *partition));
         let alive = self.runs("order-processor", &[]).any(|run| run.ended.is_none());
-        done_if(!alive && open.next().is_some(), || "It did not die between a booking and its commit.".to_owned())
+        done_if(!alive && open.next().is_some(), || msg!(goal_processor_killed_elsewhere).to_owned())
     }
 
     fn never_booked(&self, topic: &str, group: &str, passed: bool) -> Verdict {
@@ -162,11 +162,11 @@ impl Facts<'_> {
         });
         let lost: Vec<(i32, i64)> = lost.collect();
         if lost.is_empty() {
-            return Verdict::Missing(format!("Every order that {group} committed is booked, or still in work."));
+            return Verdict::Missing(msg!(goal_no_order_skipped, group));
         }
         let later =
             |(partition, offset): &(i32, i64)| booked.range((*partition, offset + 1)..(*partition, i64::MAX)).next();
-        let missing = || format!("{group} has not gone on to a later order yet.");
+        let missing = || msg!(goal_no_later_order, group);
         done_if(!passed || lost.iter().any(|place| later(place).is_some()), missing)
     }
 }
@@ -175,7 +175,7 @@ impl Facts<'_> {
 mod tests {
     use crate::predicate::table::{Row, check};
 
-    const NONE: &str = "No ledger runs: ledger serve &";
+    const NONE: &str = "The ledger is not running. Start it with: ledger serve &";
 
     fn rows(all: &[(&'static str, &'static str)]) -> Vec<Row> {
         all.iter().map(|(when, after)| Row { when, before: NONE, after }).collect()
@@ -195,16 +195,16 @@ mod tests {
             &[&START[..], &steps].concat(),
             &rows(&[
                 ("{ all_booked = { topic = \"orders\", at_least = 3 } }", "done"),
-                ("{ all_booked = { topic = \"orders\", at_least = 4 } }", "3 of 4 orders written."),
+                ("{ all_booked = { topic = \"orders\", at_least = 4 } }", "3 of 4 orders produced."),
                 ("{ booked_twice = { at_least = 1 } }", "done"),
-                ("{ repeats_ignored = { at_least = 1 } }", "1 booked more than once."),
+                ("{ repeats_ignored = { at_least = 1 } }", "1 record was written to the ledger more than once."),
                 (
                     "{ killed_before_commit = { group = \"billing\" } }",
-                    "It did not die between a booking and its commit.",
+                    "The processor did not crash between writing to the ledger and committing the offset.",
                 ),
                 (
                     "{ never_booked = { topic = \"orders\", group = \"billing\" } }",
-                    "Every order that billing committed is booked, or still in work.",
+                    "Every order that group billing has committed is in the ledger or is still being processed.",
                 ),
             ]),
         );
@@ -216,12 +216,12 @@ mod tests {
         check(
             &[&START[..], &steps].concat(),
             &rows(&[
-                ("{ all_booked = { topic = \"orders\", at_least = 3 } }", "2 of 3 orders are not booked."),
-                ("{ booked_twice = { at_least = 1 } }", "0 of 1 record booked more than once."),
+                ("{ all_booked = { topic = \"orders\", at_least = 3 } }", "Orders not in the ledger yet: 2 of 3."),
+                ("{ booked_twice = { at_least = 1 } }", "0 of 1 record written to the ledger more than once."),
                 ("{ never_booked = { topic = \"orders\", group = \"billing\" } }", "done"),
                 (
                     "{ never_booked = { topic = \"orders\", group = \"billing\", passed = true } }",
-                    "billing has not gone on to a later order yet.",
+                    "Group billing has not processed a later order yet.",
                 ),
             ]),
         );
@@ -238,7 +238,7 @@ mod tests {
             &[&START[..], &steps].concat(),
             &rows(&[
                 ("{ repeats_ignored = { at_least = 3 } }", "done"),
-                ("{ booked_twice = { at_least = 1 } }", "0 of 1 record booked more than once."),
+                ("{ booked_twice = { at_least = 1 } }", "0 of 1 record written to the ledger more than once."),
             ]),
         );
     }

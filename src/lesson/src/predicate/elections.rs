@@ -1,8 +1,8 @@
 //! Elections of leaders and of controllers. Serves lessons; invariant: an election is unclean if it chose a replica that was
 //! neither in sync nor eligible by the metadata of the moment before.
 
-use super::{Verdict, capital, counted, done_if, or_more, replication::NOTED_MS, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, done_if, replication::NOTED_MS, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::{PartitionStep, protocol::NodeState};
 use ottla_world::{Fault, Signal, Time};
 use serde::Deserialize;
@@ -73,27 +73,24 @@ impl ElectionPredicate {
     pub(super) fn so(&self) -> String {
         use ElectionPredicate as P;
         match self {
-            P::LeaderChanges { topic, exactly } => format!("the leader of {topic} has changed exactly {exactly} times"),
-            P::WentLeaderless { topic } => format!("a partition of {topic} had no leader"),
+            P::LeaderChanges { topic, exactly } => msg!(goal_holds_leader_changes, topic, count = exactly),
+            P::WentLeaderless { topic } => msg!(goal_holds_went_leaderless, topic),
             P::UncleanElection { topic } => {
-                format!("a leader of {topic} was elected that was neither in sync nor eligible")
+                msg!(goal_holds_unclean_election, topic)
             }
-            P::CleanElection { topic } => format!("a partition of {topic} without a leader was given a complete one"),
+            P::CleanElection { topic } => msg!(goal_holds_clean_election, topic),
             P::AcknowledgedLost { topic, at_least } => {
-                format!("{topic} has lost {}", or_more(*at_least, "acknowledged record"))
+                msg!(goal_holds_acknowledged_lost, topic, count = at_least)
             }
             P::ReadSinceUncleanElection { topic, at_least } => {
-                let records = or_more(*at_least, "record");
-                format!("a consumer that came after the unclean election of {topic} has read {records}")
+                msg!(goal_holds_read_since_unclean_election, topic, count = at_least)
             }
-            P::TailTruncated { topic } => format!("a replica of {topic} has thrown away a part of its log"),
-            P::PreferredLeaderBack { topic } => format!("the first replicas of {topic} lead it again"),
-            P::ActiveControllerKilled {} => "the active controller was killed".to_owned(),
-            P::ControllerMoved {} => "another controller has become active".to_owned(),
-            P::ControllerMajorityDown {} => "the controllers have no majority".to_owned(),
-            P::CreateFailedWhileRecordsFlowed {} => {
-                "a topic could not be made while records went on being acknowledged".to_owned()
-            }
+            P::TailTruncated { topic } => msg!(goal_holds_tail_truncated, topic),
+            P::PreferredLeaderBack { topic } => msg!(goal_holds_preferred_leader_back, topic),
+            P::ActiveControllerKilled {} => msg!(goal_holds_active_controller_killed).to_owned(),
+            P::ControllerMoved {} => msg!(goal_holds_controller_moved).to_owned(),
+            P::ControllerMajorityDown {} => msg!(goal_holds_controller_majority_down).to_owned(),
+            P::CreateFailedWhileRecordsFlowed {} => msg!(goal_holds_create_failed_while_records_flowed).to_owned(),
         }
     }
 
@@ -102,38 +99,34 @@ impl ElectionPredicate {
         match self {
             P::LeaderChanges { topic, exactly } => {
                 let changes = facts.leader_changes(topic);
-                done_if(changes == u64::from(*exactly), || {
-                    format!("The leader of {topic} has changed {changes} times, not {exactly}.")
-                })
+                done_if(changes == u64::from(*exactly), || msg!(goal_leader_changes, topic, count = changes, exactly))
             }
             P::WentLeaderless { topic } => {
                 let without = facts.steps(topic).any(|s| s.after.leader.is_none());
-                done_if(without, || format!("Every partition of {topic} has always had a leader."))
+                done_if(without, || msg!(goal_never_leaderless, topic))
             }
-            P::UncleanElection { topic } => done_if(facts.unclean_at(topic).is_some(), || {
-                format!("Every leader of {topic} was in sync or eligible when it was elected.")
-            }),
-            P::CleanElection { topic } => done_if(facts.steps(topic).any(is_clean), || {
-                format!("No partition of {topic} that had no leader was given a complete one.")
-            }),
+            P::UncleanElection { topic } => {
+                done_if(facts.unclean_at(topic).is_some(), || msg!(goal_no_unclean_election, topic))
+            }
+            P::CleanElection { topic } => {
+                done_if(facts.steps(topic).any(is_clean), || msg!(goal_no_clean_election, topic))
+            }
             P::AcknowledgedLost { topic, at_least } => {
                 let lost = facts.ledger.lost_in(topic);
-                done_if(lost >= u64::from(*at_least), || counted(lost, *at_least, "acknowledged record", "lost"))
+                done_if(lost >= u64::from(*at_least), || msg!(goal_acknowledged_lost, count = lost, wanted = at_least))
             }
             P::ReadSinceUncleanElection { topic, at_least } => facts.read_since_unclean(topic, *at_least),
             P::TailTruncated { topic } => {
                 let truncated = facts.activity.truncations().iter().any(|t| t.from > t.to && t.topic == *topic);
-                done_if(truncated, || format!("No replica of {topic} has thrown away a part of its log."))
+                done_if(truncated, || msg!(goal_not_truncated, topic))
             }
             P::PreferredLeaderBack { topic } => facts.preferred_back(topic),
-            P::ActiveControllerKilled {} => {
-                done_if(facts.active_killed().is_some(), || facts.active("is still the active controller."))
-            }
+            P::ActiveControllerKilled {} => done_if(facts.active_killed().is_some(), || facts.still_active()),
             P::ControllerMoved {} => facts.controller_moved(),
             P::ControllerMajorityDown {} => {
                 let all = facts.view.controllers.len();
                 let running = facts.view.controllers.iter().filter(|c| c.state == NodeState::Running).count();
-                done_if(running * 2 <= all, || format!("{running} of {all} controllers run: a majority."))
+                done_if(running * 2 <= all, || msg!(goal_quorum_has_majority, running, all))
             }
             P::CreateFailedWhileRecordsFlowed {} => facts.create_failed_while_flowing(),
         }
@@ -185,13 +178,12 @@ impl Facts<'_> {
 
     fn read_since_unclean(&self, topic: &str, at_least: u32) -> Verdict {
         let Some(at) = self.unclean_at(topic) else {
-            return Verdict::Missing(format!("There was no unclean election of {topic} yet."));
+            return Verdict::Missing(msg!(goal_no_unclean_election, topic));
         };
         let since = self.activity.commands().iter().filter(|command| command.at.plus_millis(NOTED_MS) > at);
         let of = |pid| self.activity.reads().iter().filter(|r| r.pid == pid && r.topic == topic).count() as u64;
         let most = since.map(|command| of(command.pid)).max().unwrap_or(0);
-        let how = "read by a consumer that was started after the election";
-        done_if(most >= u64::from(at_least), || counted(most, at_least, "record", how))
+        done_if(most >= u64::from(at_least), || msg!(goal_read_since_election, count = most, wanted = at_least))
     }
 
     fn preferred_back(&self, topic: &str) -> Verdict {
@@ -199,15 +191,15 @@ impl Facts<'_> {
         let away =
             self.steps(topic).any(|s| s.after.leader.is_some() && s.after.leader != s.after.replicas.first().copied());
         if !away {
-            return Verdict::Missing(format!("The first replicas of {topic} have always led it."));
+            return Verdict::Missing(msg!(goal_preferred_never_left, topic));
         }
         let other = row.partitions.iter().find(|p| p.leader.is_none() || p.leader != p.replicas.first().copied());
         done_if(other.is_none(), || {
-            other.map_or_else(String::new, |p| {
-                let leader = p.leader.map_or_else(|| "nobody".to_owned(), |id| format!("broker {id}"));
-                capital(&format!("{leader} leads {topic}-{}, not broker {:?}.", p.partition, p.replicas.first()))
-                    .replace("Some(", "")
-                    .replace(')', "")
+            other.map_or_else(String::new, |p| match p.leader.zip(p.replicas.first()) {
+                Some((leader, preferred)) => {
+                    msg!(goal_leader_not_preferred, topic, partition = p.partition, leader, preferred)
+                }
+                None => msg!(goal_partition_leaderless, partition = p.partition),
             })
         })
     }
@@ -217,15 +209,18 @@ impl Facts<'_> {
         self.activity.node_faults().iter().filter(|f| dies(&f.fault)).find_map(|f| f.active_epoch)
     }
 
-    fn active(&self, what: &str) -> String {
+    fn still_active(&self) -> String {
         let active = self.activity.active_controller();
-        active.map_or_else(|| "No controller is active.".to_owned(), |(id, _)| format!("Controller {id} {what}"))
+        active.map_or_else(
+            || msg!(goal_no_active_controller).to_owned(),
+            |(id, _)| msg!(goal_controller_still_active, id),
+        )
     }
 
     fn controller_moved(&self) -> Verdict {
-        let Some(epoch) = self.active_killed() else { return Verdict::Missing(self.active("is alive and active.")) };
+        let Some(epoch) = self.active_killed() else { return Verdict::Missing(self.still_active()) };
         let moved = self.activity.active_controller().is_some_and(|(_, now)| now > epoch);
-        done_if(moved, || format!("No controller is active in an epoch after {epoch}."))
+        done_if(moved, || msg!(goal_no_new_controller, epoch))
     }
 
     fn create_failed_while_flowing(&self) -> Verdict {
@@ -238,8 +233,8 @@ impl Facts<'_> {
         let batches = || self.activity.acknowledged().values().flatten();
         let flowed = spans.iter().any(|(from, to)| batches().any(|b| b.asked_at > *from && b.at < *to));
         done_if(flowed, || match spans.is_empty() {
-            true => "No tool has given up on creating a topic.".to_owned(),
-            false => "A tool gave up on creating a topic, but no record was acknowledged while it waited.".to_owned(),
+            true => msg!(goal_create_not_failed).to_owned(),
+            false => msg!(goal_create_failed_idle).to_owned(),
         })
     }
 }
@@ -273,18 +268,18 @@ mod tests {
             &[
                 row(
                     r#"{ went_leaderless = { topic = "t" } }"#,
-                    "Every partition of t has always had a leader.",
+                    "No partition of t has been without a leader yet.",
                     "done",
                 ),
                 row(
                     r#"{ unclean_election = { topic = "t" } }"#,
-                    "Every leader of t was in sync or eligible when it was elected.",
+                    "t has not had an unclean leader election yet.",
                     "done",
                 ),
                 row(
                     r#"{ clean_election = { topic = "t" } }"#,
-                    "No partition of t that had no leader was given a complete one.",
-                    "No partition of t that had no leader was given a complete one.",
+                    "No leaderless partition of t has got a leader in a clean election yet.",
+                    "No leaderless partition of t has got a leader in a clean election yet.",
                 ),
                 row(
                     r#"{ acknowledged_lost = { topic = "t", at_least = 1 } }"#,
@@ -293,12 +288,12 @@ mod tests {
                 ),
                 row(
                     r#"{ read_since_unclean_election = { topic = "t", at_least = 1 } }"#,
-                    "There was no unclean election of t yet.",
+                    "t has not had an unclean leader election yet.",
                     "done",
                 ),
                 row(
                     r#"{ leader_changes = { topic = "t", exactly = 1 } }"#,
-                    "The leader of t has changed 0 times, not 1.",
+                    "The leader of t has changed 0 times; the goal is exactly 1.",
                     "done",
                 ),
             ],
@@ -319,13 +314,13 @@ mod tests {
             &[
                 row(
                     r#"{ clean_election = { topic = "t" } }"#,
-                    "No partition of t that had no leader was given a complete one.",
+                    "No leaderless partition of t has got a leader in a clean election yet.",
                     "done",
                 ),
                 row(
                     r#"{ unclean_election = { topic = "t" } }"#,
-                    "Every leader of t was in sync or eligible when it was elected.",
-                    "Every leader of t was in sync or eligible when it was elected.",
+                    "t has not had an unclean leader election yet.",
+                    "t has not had an unclean leader election yet.",
                 ),
             ],
         );
@@ -343,14 +338,18 @@ mod tests {
             "@ sleep 60",
             "@ start 11",
         ];
-        let majority = "1 of 1 controllers run: a majority.";
+        let majority = "1 of 1 controllers are running, which is still a majority.";
         check(
             &steps,
             &[
                 row("{ active_controller_killed = {} }", "Controller 11 is still the active controller.", "done"),
-                row("{ controller_moved = {} }", "Controller 11 is alive and active.", "done"),
+                row("{ controller_moved = {} }", "Controller 11 is still the active controller.", "done"),
                 row("{ controller_majority_down = {} }", majority, majority),
-                row("{ create_failed_while_records_flowed = {} }", "No tool has given up on creating a topic.", "done"),
+                row(
+                    "{ create_failed_while_records_flowed = {} }",
+                    "No attempt to create a topic has failed yet.",
+                    "done",
+                ),
             ],
         );
     }
@@ -376,12 +375,8 @@ mod tests {
         check(
             &steps,
             &[
-                row(
-                    r#"{ tail_truncated = { topic = "t" } }"#,
-                    "No replica of t has thrown away a part of its log.",
-                    "done",
-                ),
-                row(r#"{ preferred_leader_back = { topic = "t" } }"#, "There is no topic t yet.", "done"),
+                row(r#"{ tail_truncated = { topic = "t" } }"#, "No replica of t has truncated its log yet.", "done"),
+                row(r#"{ preferred_leader_back = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
             ],
         );
     }

@@ -1,7 +1,7 @@
 //! Where keys went. Serves lessons; invariant: a key's partition is read off the answers to its producers.
 
-use super::{Verdict, counted, done_if, or_more};
-use crate::Facts;
+use super::{Verdict, done_if};
+use crate::{Facts, messages::msg};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,13 +38,13 @@ impl KeyPredicate {
         use KeyPredicate as P;
         match self {
             P::KeyInPartitions { topic, at_least } => {
-                format!("one key of {topic} stands in {}", or_more(*at_least, "partition"))
+                msg!(goal_holds_key_in_partitions, count = at_least, topic)
             }
             P::PartitionsPredicted { topic, at_least } => {
-                format!("the partition was foretold of {} of {topic}", or_more(*at_least, "key"))
+                msg!(goal_holds_partitions_predicted, count = at_least, topic)
             }
             P::KeylessInPartitions { topic, at_least } => {
-                format!("{topic} has records without a key in {}", or_more(*at_least, "partition"))
+                msg!(goal_holds_keyless_in_partitions, count = at_least, topic)
             }
         }
     }
@@ -56,14 +56,16 @@ impl KeyPredicate {
                 let widest = places.iter().filter(|(key, _)| key.is_some()).max_by_key(|(_, places)| places.len());
                 let count = widest.map_or(0, |(_, places)| places.len() as u64);
                 done_if(count >= u64::from(*at_least), || match widest {
-                    Some((Some(key), places)) => format!("The key {key} stands in partition {places:?} only."),
-                    _ => format!("No record with a key was written to {topic} yet."),
+                    Some((Some(key), places)) => {
+                        msg!(goal_key_partitions, key, partitions = super::comma_separated(places))
+                    }
+                    _ => msg!(goal_no_keyed_record, topic),
                 })
             }
             KeyPredicate::PartitionsPredicted { topic, at_least } => facts.predicted(topic, *at_least),
             KeyPredicate::KeylessInPartitions { topic, at_least } => {
                 let count = facts.places_of_keys(topic).get(&None).map_or(0, |places| places.len() as u64);
-                done_if(count >= u64::from(*at_least), || counted(count, *at_least, "partition", "have such records"))
+                done_if(count >= u64::from(*at_least), || msg!(goal_keyless_partitions, count, wanted = at_least))
             }
         }
     }
@@ -88,7 +90,7 @@ impl Facts<'_> {
         let right = first.values().filter(|right| **right).count() as u64;
         done_if(right >= u64::from(at_least), || {
             let wrong = first.len() as u64 - right;
-            format!("{right} of {at_least} keys predicted, {wrong} wrong.")
+            msg!(goal_keys_predicted, right, wanted = at_least, wrong)
         })
     }
 }
@@ -119,18 +121,18 @@ mod tests {
             &[
                 row(
                     r#"{ key_in_partitions = { topic = "t", at_least = 2 } }"#,
-                    "No record with a key was written to t yet.",
+                    "No record with a key has been produced to t yet.",
                     "done",
                 ),
                 row(
                     r#"{ partitions_predicted = { topic = "t", at_least = 2 } }"#,
-                    "0 of 2 keys predicted, 0 wrong.",
-                    "1 of 2 keys predicted, 1 wrong.",
+                    "0 of 2 keys predicted correctly, 0 incorrectly.",
+                    "1 of 2 keys predicted correctly, 1 incorrectly.",
                 ),
                 row(
                     r#"{ keyless_in_partitions = { topic = "t", at_least = 1 } }"#,
-                    "0 of 1 partition have such records.",
-                    "0 of 1 partition have such records.",
+                    "Partitions that have records without a key: 0 of 1.",
+                    "Partitions that have records without a key: 0 of 1.",
                 ),
             ],
         );

@@ -2,7 +2,7 @@
 //! a cause is what a client was answered or a broker has noted.
 
 use super::{Verdict, done_if, topics::no_topic};
-use crate::Facts;
+use crate::{Facts, messages::msg};
 use ottla_lab::{RetiredBy, protocol::ReplicaStrip};
 use serde::Deserialize;
 
@@ -49,15 +49,15 @@ impl LogPredicate {
     pub(super) fn so(&self) -> String {
         use LogPredicate as P;
         match self {
-            P::LogStartsAt { topic, at_least } => format!("the log of {topic} begins at offset {at_least} or later"),
+            P::LogStartsAt { topic, at_least } => msg!(goal_holds_log_starts_at, topic, offset = at_least),
             P::BeginningDeleted { topic, at_least } => {
-                format!("the records of {topic} before offset {at_least} were deleted")
+                msg!(goal_holds_beginning_deleted, topic, offset = at_least)
             }
             P::StartMovedByRetention { topic, by: Retention::Time } => {
-                format!("retention.ms has moved the beginning of {topic}")
+                msg!(goal_holds_retention_time, topic)
             }
             P::StartMovedByRetention { topic, by: Retention::Size } => {
-                format!("retention.bytes has moved the beginning of {topic}")
+                msg!(goal_holds_retention_size, topic)
             }
         }
     }
@@ -68,7 +68,7 @@ impl LogPredicate {
                 let Some(start) = facts.leaders(topic).map(|r| r.log_start_offset).max() else {
                     return Verdict::Missing(no_topic(topic));
                 };
-                done_if(start >= i64::from(*at_least), || format!("The log of {topic} still begins at offset {start}."))
+                done_if(start >= i64::from(*at_least), || msg!(goal_log_start_unchanged, topic, start))
             }
             LogPredicate::BeginningDeleted { topic, at_least } => facts.beginning_deleted(topic, i64::from(*at_least)),
             LogPredicate::StartMovedByRetention { topic, by } => facts.start_moved_by_retention(topic, *by),
@@ -97,10 +97,10 @@ impl Facts<'_> {
             missing = match self.deleted_up_to(topic, log.partition) {
                 told if told >= at_least && start >= at_least && end > start => return Verdict::Done,
                 told if told >= at_least && start >= at_least => {
-                    format!("The log of {topic} begins at offset {start} and is empty: too much was deleted.")
+                    msg!(goal_log_emptied, topic, start)
                 }
-                0 => format!("The log of {topic} begins at offset {start}: nobody has deleted its beginning."),
-                _ => format!("The log of {topic} begins at offset {start}, not yet at {at_least}."),
+                0 => msg!(goal_log_not_deleted, topic, start),
+                _ => msg!(goal_log_start_too_low, topic, start, wanted = at_least),
             };
         }
         Verdict::Missing(missing)
@@ -123,9 +123,9 @@ impl Facts<'_> {
             }
             missing = match () {
                 () if start > 0 && start <= deleted => {
-                    format!("The log of {topic} begins at offset {start} because a client had its beginning deleted.")
+                    msg!(goal_log_start_by_client, topic, start)
                 }
-                () if start > 0 => format!("The log of {topic} begins at offset {start}, moved by another rule."),
+                () if start > 0 => msg!(goal_log_start_by_other_rule, topic, start),
                 () => self.oldest(topic, log.partition),
             };
         }
@@ -135,10 +135,10 @@ impl Facts<'_> {
     fn oldest(&self, topic: &str, partition: i32) -> String {
         let written = self.written_since_created(topic).filter(|r| r.partition == partition);
         match written.map(|r| r.timestamp_ms).min() {
-            None => format!("The log of {topic} is still empty."),
+            None => msg!(goal_log_empty, topic),
             Some(first) => {
                 let age = age(self.view.wall_ms.saturating_sub(first));
-                format!("The log of {topic} still begins at offset 0; its first record is {age} old.")
+                msg!(goal_log_oldest_record, topic, age)
             }
         }
     }
@@ -146,10 +146,12 @@ impl Facts<'_> {
 
 /// A duration in words, in its largest whole unit.
 fn age(ms: i64) -> String {
-    let units = [(86_400_000, "day"), (3_600_000, "hour"), (60_000, "minute"), (1000, "second")];
-    let (size, unit) = units.into_iter().find(|(size, _)| ms >= *size).unwrap_or((1000, "second"));
-    let count = ms.max(0) / size;
-    format!("{count} {unit}{}", if count == 1 { "" } else { "s" })
+    match ms.max(0) / 1000 {
+        seconds @ 86_400.. => msg!(goal_age_days, count = seconds / 86_400),
+        seconds @ 3600.. => msg!(goal_age_hours, count = seconds / 3600),
+        seconds @ 60.. => msg!(goal_age_minutes, count = seconds / 60),
+        seconds => msg!(goal_age_seconds, count = seconds),
+    }
 }
 
 #[cfg(test)]
@@ -170,20 +172,20 @@ mod tests {
             "[1] echo '{\"version\":1,\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"offset\":1}]}' > delete.json",
             "[1] kafka-delete-records.sh --bootstrap-server localhost:9092 --offset-json-file delete.json",
         ];
-        let row = |when, after| Row { when, before: "There is no topic t yet.", after };
+        let row = |when, after| Row { when, before: "Topic t does not exist yet.", after };
         check(
             &steps,
             &[
                 row(r#"{ log_starts_at = { topic = "t", at_least = 1 } }"#, "done"),
-                row(r#"{ log_starts_at = { topic = "t", at_least = 2 } }"#, "The log of t still begins at offset 1."),
+                row(r#"{ log_starts_at = { topic = "t", at_least = 2 } }"#, "The log start offset of t is still 1."),
                 row(r#"{ beginning_deleted = { topic = "t", at_least = 1 } }"#, "done"),
                 row(
                     r#"{ beginning_deleted = { topic = "t", at_least = 2 } }"#,
-                    "The log of t begins at offset 1, not yet at 2.",
+                    "The log start offset of t is 1; the goal is 2.",
                 ),
                 row(
                     r#"{ start_moved_by_retention = { topic = "t", by = "time" } }"#,
-                    "The log of t begins at offset 1 because a client had its beginning deleted.",
+                    "The log start offset of t is 1 because a client deleted records, not because of retention.",
                 ),
             ],
         );
@@ -197,18 +199,18 @@ mod tests {
             "[1] one",
             "@ sleep 700",
         ];
-        let row = |when, after| Row { when, before: "There is no topic t yet.", after };
+        let row = |when, after| Row { when, before: "Topic t does not exist yet.", after };
         check(
             &steps,
             &[
                 row(r#"{ start_moved_by_retention = { topic = "t", by = "time" } }"#, "done"),
                 row(
                     r#"{ start_moved_by_retention = { topic = "t", by = "size" } }"#,
-                    "The log of t begins at offset 1, moved by another rule.",
+                    "The log start offset of t is 1, but a different retention rule advanced it.",
                 ),
                 row(
                     r#"{ beginning_deleted = { topic = "t", at_least = 1 } }"#,
-                    "The log of t begins at offset 1: nobody has deleted its beginning.",
+                    "The log start offset of t is 1. No client has deleted records yet.",
                 ),
             ],
         );

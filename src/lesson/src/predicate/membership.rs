@@ -2,7 +2,7 @@
 //! members and coordinators said to each other, whatever tool the member is.
 
 use super::{Verdict, done_if};
-use crate::Facts;
+use crate::{Facts, messages::msg};
 use ottla_lab::{Hold, MemberDeed, MemberStep};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
@@ -70,22 +70,22 @@ impl MembershipPredicate {
     pub(super) fn so(&self) -> String {
         use MembershipPredicate as P;
         match self {
-            P::IdleMember { group, .. } => format!("a member of {group} has no partition"),
+            P::IdleMember { group, .. } => msg!(goal_holds_idle_member, group),
             P::StoodStill { group, at_least_ms } => {
-                format!("a member of {group} stood still for {at_least_ms} ms or longer")
+                msg!(goal_holds_stood_still, group, at_least_ms)
             }
-            P::MovedWithoutStopping { group } => format!("a partition of {group} has moved while a member read on"),
+            P::MovedWithoutStopping { group } => msg!(goal_holds_moved_without_stopping, group),
             P::TakenOverAfterSession { group } => {
-                format!("the partitions of a dead member of {group} were taken over when its session had ended")
+                msg!(goal_holds_taken_over_after_session, group)
             }
             P::TakenOverAtOnce { group } => {
-                format!("the partitions of a member that left {group} were taken over at once")
+                msg!(goal_holds_taken_over_at_once, group)
             }
-            P::LeftByItself { group } => format!("a living member has left {group} by itself"),
+            P::LeftByItself { group } => msg!(goal_holds_left_by_itself, group),
             P::RestartedWithoutRebalance { group } => {
-                format!("a static member of {group} came back in the same generation")
+                msg!(goal_holds_restarted_without_rebalance, group)
             }
-            P::TwinFenced { group } => format!("a member of {group} was fenced by a twin"),
+            P::TwinFenced { group } => msg!(goal_holds_twin_fenced, group),
         }
     }
 
@@ -102,13 +102,13 @@ impl MembershipPredicate {
                     let limit = step.at.plus_millis(ENDING_MS);
                     facts.lab.now() > limit && facts.ended(step.pid).is_none_or(|(at, _)| at > limit)
                 };
-                done_if(left.into_iter().any(went_on), || format!("No living member has left {group} by itself."))
+                done_if(left.into_iter().any(went_on), || msg!(goal_no_member_left, group))
             }
             MembershipPredicate::RestartedWithoutRebalance { group } => facts.restarted(group),
             MembershipPredicate::TwinFenced { group } => {
                 let fenced = MemberDeed::Refused("FENCED_INSTANCE_ID".to_owned());
                 done_if(facts.member_steps(group).any(|step| step.what == fenced), || {
-                    format!("No member of {group} was fenced by a twin.")
+                    msg!(goal_no_member_fenced, group)
                 })
             }
         }
@@ -151,14 +151,14 @@ impl<'a> Facts<'a> {
 
     fn idle_member(&self, group: &str, members: u32) -> Verdict {
         let Some(row) = self.view.groups.iter().find(|row| row.id == group) else {
-            return Verdict::Missing(format!("There is no group {group}."));
+            return Verdict::Missing(msg!(goal_no_group, group));
         };
         let (count, idle) = (row.members.len() as u64, row.members.iter().any(|member| member.assigned.is_empty()));
         let wanted = u64::from(members);
         done_if(row.state == "Stable" && count == wanted && idle, || match row.state.as_str() {
-            _ if count != wanted => format!("{group} has {count} of {members} members."),
-            "Stable" => format!("Every member of {group} has a partition."),
-            state => format!("{group} is not stable yet ({state})."),
+            _ if count != wanted => msg!(goal_group_size, group, count, members),
+            "Stable" => msg!(goal_no_idle_member, group),
+            state => msg!(goal_group_not_stable, group, state),
         })
     }
 
@@ -182,8 +182,8 @@ impl<'a> Facts<'a> {
             }
         }
         done_if(longest.is_some_and(|ms| ms >= at_least_ms), || match longest {
-            None => format!("No member of {group} has had to stop yet."),
-            Some(ms) => format!("The longest stop of a member of {group} was {ms} ms; longer ones are to be had."),
+            None => msg!(goal_no_rebalance_pause, group),
+            Some(ms) => msg!(goal_rebalance_pause_short, group, ms),
         })
     }
 
@@ -200,8 +200,8 @@ impl<'a> Facts<'a> {
             holds.iter().any(|hold| hold.from < began && hold.to.is_none_or(|to| to > over))
         };
         done_if(alive.iter().any(reads_on), || match alive.is_empty() {
-            true => format!("No partition has gone from one member of {group} to another yet."),
-            false => format!("Whenever a partition of {group} moved, every member had given up all it had."),
+            true => msg!(goal_no_partition_moved, group),
+            false => msg!(goal_rebalances_eager, group),
         })
     }
 
@@ -213,7 +213,7 @@ impl<'a> Facts<'a> {
     }
 
     fn taken_over_after_session(&self, group: &str) -> Verdict {
-        let mut missing = format!("No member of {group} was killed while it had a partition.");
+        let mut missing = msg!(goal_no_member_killed, group);
         for step in self.member_steps(group).filter(|step| step.what == MemberDeed::Ended(KILLED)) {
             let session_ms = self.activity.members().of(step.pid).map_or(0, |member| member.session_timeout_ms);
             let had = |hold: &&Hold| hold.pid == step.pid && hold.to == Some(step.at);
@@ -221,25 +221,25 @@ impl<'a> Facts<'a> {
                 continue;
             }
             let Some(taken) = self.taken_over(group, step.pid, step.at) else {
-                missing = format!("Nobody else in {group} has the dead member's partitions yet.");
+                missing = msg!(goal_not_reassigned, group);
                 continue;
             };
             let after_ms = taken.as_millis() - step.at.as_millis();
             if after_ms + HEARTBEAT_MS >= session_ms && after_ms <= session_ms + HEARTBEAT_MS {
                 return Verdict::Done;
             }
-            missing = format!("The dead member's partitions were taken over after {after_ms} ms.");
+            missing = msg!(goal_reassigned_after, after_ms);
         }
         Verdict::Missing(missing)
     }
 
     fn taken_over_at_once(&self, group: &str) -> Verdict {
-        let mut missing = format!("No member of {group} has left in good order.");
+        let mut missing = msg!(goal_no_clean_leave, group);
         for step in self.member_steps(group).filter(|step| step.what == MemberDeed::Left) {
             let ended = self.ended(step.pid).is_some_and(|(at, _)| at <= step.at.plus_millis(ENDING_MS));
             match self.taken_over(group, step.pid, step.at).filter(|_| ended) {
                 Some(taken) if taken <= step.at.plus_millis(HEARTBEAT_MS) => return Verdict::Done,
-                _ => missing = format!("Nobody in {group} took over within a heartbeat from the one that left."),
+                _ => missing = msg!(goal_not_reassigned_at_once, group),
             }
         }
         Verdict::Missing(missing)
@@ -263,9 +263,9 @@ impl<'a> Facts<'a> {
             }
         }
         Verdict::Missing(match (came_back, ended.is_empty()) {
-            (Some(instance), _) => format!("{instance} came back in another generation: its session had ended."),
-            (None, false) => format!("The static member of {group} that ended has not come back yet."),
-            (None, true) => format!("No member of {group} with a group.instance.id has ended yet."),
+            (Some(instance), _) => msg!(goal_static_member_late, instance),
+            (None, false) => msg!(goal_static_member_away, group),
+            (None, true) => msg!(goal_static_member_running, group),
         })
     }
 }
@@ -288,29 +288,33 @@ mod tests {
             &[
                 row(
                     r#"{ idle_member = { group = "g", members = 3 } }"#,
-                    "There is no group g.",
-                    "g has 2 of 3 members.",
+                    "Group g does not exist.",
+                    "Group g has 2 of 3 members.",
                 ),
                 row(
                     r#"{ idle_member = { group = "g", members = 2 } }"#,
-                    "There is no group g.",
-                    "Every member of g has a partition.",
+                    "Group g does not exist.",
+                    "Every member of group g has a partition assigned.",
                 ),
-                row(r#"{ taken_over_at_once = { group = "g" } }"#, "No member of g has left in good order.", "done"),
+                row(
+                    r#"{ taken_over_at_once = { group = "g" } }"#,
+                    "No member has left group g with a clean shutdown yet.",
+                    "done",
+                ),
                 row(
                     r#"{ taken_over_after_session = { group = "g" } }"#,
-                    "No member of g was killed while it had a partition.",
-                    "No member of g was killed while it had a partition.",
+                    "No member of group g has been killed while it had a partition assigned yet.",
+                    "No member of group g has been killed while it had a partition assigned yet.",
                 ),
                 row(
                     r#"{ moved_without_stopping = { group = "g" } }"#,
-                    "No partition has gone from one member of g to another yet.",
-                    "Whenever a partition of g moved, every member had given up all it had.",
+                    "No partition has moved from one member of group g to another yet.",
+                    "In every rebalance of group g so far, all members revoked all their partitions.",
                 ),
                 row(
                     r#"{ left_by_itself = { group = "g" } }"#,
-                    "No living member has left g by itself.",
-                    "No living member has left g by itself.",
+                    "No consumer has left group g while its process kept running yet.",
+                    "No consumer has left group g while its process kept running yet.",
                 ),
             ],
         );
@@ -325,14 +329,18 @@ mod tests {
             &[
                 row(
                     r#"{ restarted_without_rebalance = { group = "g" } }"#,
-                    "No member of g with a group.instance.id has ended yet.",
+                    "No member of group g with a group.instance.id has stopped yet.",
                     "done",
                 ),
-                row(r#"{ twin_fenced = { group = "g" } }"#, "No member of g was fenced by a twin.", "done"),
+                row(
+                    r#"{ twin_fenced = { group = "g" } }"#,
+                    "No member of group g has been fenced by another with the same group.instance.id yet.",
+                    "done",
+                ),
                 row(
                     r#"{ stood_still = { group = "g", at_least_ms = 1 } }"#,
-                    "No member of g has had to stop yet.",
-                    "No member of g has had to stop yet.",
+                    "No rebalance has paused a member of group g yet.",
+                    "No rebalance has paused a member of group g yet.",
                 ),
             ],
         );

@@ -32,7 +32,7 @@ mod tools;
 mod topics;
 mod transactions;
 
-use crate::Facts;
+use crate::{Facts, messages::msg};
 pub use logs::Retention;
 use serde::{
     Deserialize, Deserializer,
@@ -68,9 +68,9 @@ macro_rules! concerns {
                 }
             }
 
-            /// What is so while it holds, to follow other words. Of several of which one is enough those are told that hold.
+            /// Describes the predicate in whole sentences, assuming it holds. For `any`, only the members that hold are described.
             fn so(&self, facts: &Facts<'_>) -> String {
-                let told = |all: &[Predicate]| all.iter().map(|one| one.so(facts)).collect::<Vec<_>>().join(", and ");
+                let told = |all: &[Predicate]| all.iter().map(|one| one.so(facts)).collect::<Vec<_>>().join(" ");
                 match self {
                     $(Predicate::$name(one) => one.so(),)+
                     Predicate::All(all) => told(all),
@@ -78,7 +78,7 @@ macro_rules! concerns {
                         let hold = any.iter().filter(|one| one.verdict(facts).is_done()).cloned();
                         told(&hold.collect::<Vec<_>>())
                     }
-                    Predicate::Not(one) => format!("it is not so that {}", one.so(facts)),
+                    Predicate::Not(one) => msg!(goal_holds_not, state = one.so(facts)),
                 }
             }
         }
@@ -179,7 +179,7 @@ fn any_of(any: &[Predicate], facts: &Facts<'_>) -> Verdict {
 fn none_of(one: &Predicate, facts: &Facts<'_>) -> Verdict {
     match one {
         Predicate::Not(one) => one.verdict(facts),
-        one => done_if(!one.verdict(facts).is_done(), || format!("This must not be: {}.", one.so(facts))),
+        one => done_if(!one.verdict(facts).is_done(), || msg!(goal_forbidden, state = one.so(facts))),
     }
 }
 
@@ -216,27 +216,9 @@ fn done_if(done: bool, missing: impl FnOnce() -> String) -> Verdict {
     if done { Verdict::Done } else { Verdict::Missing(missing()) }
 }
 
-/// "2 of 3 records read."
-fn counted(have: u64, wanted: u32, thing: &str, how: &str) -> String {
-    format!("{have} of {wanted} {thing}{} {how}.", plural(wanted, thing))
-}
-
-/// "3 records or more".
-fn or_more(number: u32, thing: &str) -> String {
-    format!("{number} {thing}{} or more", plural(number, thing))
-}
-
-fn plural(number: u32, thing: &str) -> &'static str {
-    match number {
-        1 => "",
-        _ if thing.ends_with("ch") => "es",
-        _ => "s",
-    }
-}
-
-fn capital(text: &str) -> String {
-    let mut chars = text.chars();
-    chars.next().map_or_else(String::new, |c| c.to_uppercase().chain(chars).collect())
+/// Formats numbers as Kafka's tools do: `1,2,3`.
+fn comma_separated<'a>(numbers: impl IntoIterator<Item = &'a i32>) -> String {
+    numbers.into_iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }
 
 #[cfg(test)]

@@ -1,8 +1,8 @@
 //! Pipelines: what came out of a topic on the other side. Serves lessons on indexing, counting and dead letters; invariant: compared record by
 //! record with what the topic holds.
 
-use super::{Verdict, counted, done_if, or_more, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::LogRecord;
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
@@ -72,16 +72,16 @@ impl PipelinePredicate {
     pub(super) fn so(&self) -> String {
         use PipelinePredicate as P;
         match self {
-            P::Indexed { topic, index, .. } => format!("every record of {topic} is in {index} once"),
-            P::IndexedTwice { index } => format!("a post is in {index} twice"),
-            P::CountsRight { from, to, .. } => format!("{to} has the right counts of {from}"),
+            P::Indexed { topic, index, .. } => msg!(goal_holds_indexed, topic, index),
+            P::IndexedTwice { index } => msg!(goal_holds_indexed_twice, index),
+            P::CountsRight { from, to, .. } => msg!(goal_holds_counts_right, to, from),
             P::BookedOrKept { topic, dead_letters } => {
-                format!("every record of {topic} is booked, or kept in {dead_letters}")
+                msg!(goal_holds_booked_or_kept, topic, dead_letters)
             }
             P::ReadWhole { topic, readers, .. } => {
-                format!("all of {topic} was read by {} that came later", or_more(*readers, "program"))
+                msg!(goal_holds_read_whole, count = readers, topic)
             }
-            P::RestartedAfterKill { program, .. } => format!("{program} was killed and started again"),
+            P::RestartedAfterKill { program, .. } => msg!(goal_holds_restarted_after_kill, program),
         }
     }
 
@@ -92,7 +92,7 @@ impl PipelinePredicate {
             }
             PipelinePredicate::IndexedTwice { index } => {
                 let twice = facts.documents(index).values().filter(|(times, _)| *times > 1).count();
-                done_if(twice > 0, || format!("No post is in {index} twice."))
+                done_if(twice > 0, || msg!(goal_index_no_duplicate, index))
             }
             PipelinePredicate::CountsRight { from, to, at_least } => facts.counts_right(from, to, *at_least),
             PipelinePredicate::BookedOrKept { topic, dead_letters } => facts.booked_or_kept(topic, dead_letters),
@@ -100,9 +100,9 @@ impl PipelinePredicate {
             PipelinePredicate::RestartedAfterKill { program, with } => {
                 let mut runs = facts.runs(program, with).skip_while(|run| !matches!(run.ended, Some((_, KILLED))));
                 if runs.next().is_none() {
-                    return Verdict::Missing(format!("No {program} was killed yet."));
+                    return Verdict::Missing(msg!(goal_program_not_killed, program));
                 }
-                done_if(runs.next().is_some(), || format!("{program} was killed, and not started again."))
+                done_if(runs.next().is_some(), || msg!(goal_program_not_restarted, program))
             }
         }
     }
@@ -135,16 +135,13 @@ impl Facts<'_> {
         let missing = values.filter(|value| !documents.contains_key(*value)).count();
         let twice = documents.values().filter(|(times, _)| *times > 1).count();
         if (records.len() as u64) < u64::from(at_least) {
-            return Verdict::Missing(counted(records.len() as u64, at_least, "record", "written"));
+            return Verdict::Missing(msg!(goal_records_produced, count = records.len() as u64, wanted = at_least));
         }
         if missing > 0 || twice > 0 {
-            return Verdict::Missing(format!(
-                "{missing} of {} posts are not in {index}, {twice} are there twice.",
-                records.len()
-            ));
+            return Verdict::Missing(msg!(goal_index_incomplete, index, missing, total = records.len(), twice));
         }
         let came_again = documents.values().any(|(_, version)| *version > 1);
-        done_if(!again || came_again, || "Every post came once: nothing went wrong yet.".to_owned())
+        done_if(!again || came_again, || msg!(goal_index_no_redelivery).to_owned())
     }
 
     fn counts_right(&self, from: &str, to: &str, at_least: u32) -> Verdict {
@@ -156,15 +153,15 @@ impl Facts<'_> {
         let last = counts.iter().map(|(_, record)| (text(record.key.as_deref()), text(record.value.as_deref())));
         let found: BTreeMap<String, String> = last.collect();
         if (records.len() as u64) < u64::from(at_least) {
-            return Verdict::Missing(counted(records.len() as u64, at_least, "record", "written"));
+            return Verdict::Missing(msg!(goal_records_produced, count = records.len() as u64, wanted = at_least));
         }
         let wrong = wanted.iter().find(|(key, count)| found.get(*key) != Some(&count.to_string()));
         match wrong {
             None => Verdict::Done,
-            Some((key, count)) => {
-                let said = found.get(key).map_or("nothing", String::as_str);
-                Verdict::Missing(format!("{from} has {count} records of {key}; the last count says {said}."))
-            }
+            Some((key, count)) => Verdict::Missing(match found.get(key) {
+                Some(latest) => msg!(goal_count_wrong, from, count, key, latest),
+                None => msg!(goal_count_missing, from, count, key),
+            }),
         }
     }
 
@@ -173,20 +170,19 @@ impl Facts<'_> {
         let written = self.written(topic, Time::ZERO);
         let last = batches.flat_map(|(_, batches)| batches).map(|batch| batch.at).max().unwrap_or(Time::ZERO);
         if written < u64::from(at_least) {
-            return Verdict::Missing(counted(written, at_least, "record", "written"));
+            return Verdict::Missing(msg!(goal_records_produced, count = written, wanted = at_least));
         }
         let mut read: BTreeMap<Pid, u64> = BTreeMap::new();
         let reads = self.activity.reads().iter().filter(|read| read.topic == topic);
         reads.for_each(|one| *read.entry(one.pid).or_default() += 1);
         let late = self.activity.commands().iter().filter(|command| command.at > last);
         let whole = late.filter(|command| read.get(&command.pid) == Some(&written)).count() as u64;
-        let how = format!("that came later {} read all {written} records", if whole == 1 { "has" } else { "have" });
-        done_if(whole >= u64::from(readers), || counted(whole, readers, "program", &how))
+        done_if(whole >= u64::from(readers), || msg!(goal_read_whole, count = whole, wanted = readers, written))
     }
 
     fn booked_or_kept(&self, topic: &str, dead_letters: &str) -> Verdict {
         let Some(records) = self.records_of(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let Some(book) = self.lab.book() else { return Verdict::Missing("No ledger runs: ledger serve &".to_owned()) };
+        let Some(book) = self.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
         let kept = self.records_of(dead_letters).unwrap_or_default();
         let is_booked = |place: &str| book.entries().iter().any(|entry| entry.record == place);
         let is_kept = |record: &LogRecord| kept.iter().any(|(_, letter)| letter.value == record.value);
@@ -195,9 +191,9 @@ impl Facts<'_> {
         });
         let open = open.count();
         if kept.is_empty() {
-            return Verdict::Missing(format!("{dead_letters} holds nothing yet."));
+            return Verdict::Missing(msg!(goal_dead_letters_empty, dead_letters));
         }
-        done_if(open == 0, || format!("{open} records are neither booked nor kept in {dead_letters}."))
+        done_if(open == 0, || msg!(goal_records_unhandled, count = open, dead_letters))
     }
 }
 
@@ -226,28 +222,28 @@ mod tests {
             &[
                 row(
                     r#"{ indexed = { topic = "tweets", index = "posts", at_least = 20, again = true } }"#,
-                    "There is no topic tweets yet.",
+                    "Topic tweets does not exist yet.",
                     "done",
                 ),
                 row(
                     r#"{ indexed = { topic = "tweets", index = "more", at_least = 20 } }"#,
-                    "There is no topic tweets yet.",
-                    "0 of 20 posts are not in more, 20 are there twice.",
+                    "Topic tweets does not exist yet.",
+                    "Posts missing from index more: 0 of 20. Duplicates: 20.",
                 ),
                 row(
                     r#"{ indexed_twice = { index = "posts" } }"#,
-                    "No post is in posts twice.",
-                    "No post is in posts twice.",
+                    "Index posts contains no duplicate posts yet.",
+                    "Index posts contains no duplicate posts yet.",
                 ),
-                row(r#"{ indexed_twice = { index = "more" } }"#, "No post is in more twice.", "done"),
+                row(r#"{ indexed_twice = { index = "more" } }"#, "Index more contains no duplicate posts yet.", "done"),
                 row(
                     r#"{ read_whole = { topic = "tweets", at_least = 20, readers = 5 } }"#,
-                    "0 of 20 records written.",
-                    "4 of 5 programs that came later have read all 20 records.",
+                    "0 of 20 records produced.",
+                    "4 of 5 consumers started after the last record and read the whole topic (records: 20).",
                 ),
                 row(
                     r#"{ restarted_after_kill = { program = "tweet-indexer" } }"#,
-                    "No tweet-indexer was killed yet.",
+                    "tweet-indexer has not been killed yet.",
                     "done",
                 ),
             ],
@@ -260,14 +256,14 @@ mod tests {
             "[1] stream-processor --id a --from tweets --to right --count-by-key --count 20",
             "[1] stream-processor --id b --from tweets --to wrong --count-by-key --count 5",
         ];
-        let row = |when, after| Row { when, before: "There is no topic tweets yet.", after };
+        let row = |when, after| Row { when, before: "Topic tweets does not exist yet.", after };
         check(
             &[&TOPICS[..], &steps].concat(),
             &[
                 row(r#"{ counts_right = { from = "tweets", to = "right", at_least = 20 } }"#, "done"),
                 row(
                     r#"{ counts_right = { from = "tweets", to = "right", at_least = 21 } }"#,
-                    "20 of 21 records written.",
+                    "20 of 21 records produced.",
                 ),
             ],
         );
@@ -282,6 +278,6 @@ mod tests {
             "[1] order-processor --on-error dead-letter --count 4",
         ];
         let when = r#"{ booked_or_kept = { topic = "orders", dead_letters = "orders-dead-letters" } }"#;
-        check(&steps, &[Row { when, before: "There is no topic orders yet.", after: "done" }]);
+        check(&steps, &[Row { when, before: "Topic orders does not exist yet.", after: "done" }]);
     }
 }

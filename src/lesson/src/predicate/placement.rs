@@ -1,8 +1,8 @@
 //! Which broker holds what, and how that changes. Serves lessons; invariant: a topic that was deleted and made anew has not
 //! been moved.
 
-use super::{Verdict, done_if, or_more, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, comma_separated, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::{PartitionStep, protocol::PartitionRow};
 use ottla_world::Time;
 use serde::Deserialize;
@@ -56,14 +56,14 @@ impl PlacementPredicate {
     pub(super) fn so(&self) -> String {
         use PlacementPredicate as P;
         match self {
-            P::Placed { topic, replicas } => format!("the replicas of {topic} are on {replicas:?}"),
-            P::CreateRefused { error } => format!("a topic was refused with {error}"),
-            P::BrokerWithout { topic, .. } => format!("a broker holds nothing of {topic}"),
-            P::MovedAway { topic, from } => format!("{topic} has left the brokers {from:?}"),
+            P::Placed { topic, replicas } => msg!(goal_holds_placed, topic, assignment = assignment(replicas)),
+            P::CreateRefused { error } => msg!(goal_holds_create_refused, error),
+            P::BrokerWithout { topic, .. } => msg!(goal_holds_broker_without, topic),
+            P::MovedAway { topic, from } => msg!(goal_holds_moved_away, topic, brokers = comma_separated(from)),
             P::ReplicaAdded { topic, at_least } => {
-                format!("a partition of {topic} was given one more replica, and has {}", or_more(*at_least, "replica"))
+                msg!(goal_holds_replica_added, topic, count = at_least)
             }
-            P::MoveVerified { topic } => format!("the move of {topic} was verified"),
+            P::MoveVerified { topic } => msg!(goal_holds_move_verified, topic),
         }
     }
 
@@ -73,43 +73,60 @@ impl PlacementPredicate {
             PlacementPredicate::CreateRefused { error } => {
                 let mut refusals = facts.activity.dealings().refusals().iter();
                 let refused = refusals.any(|r| r.api == "CreateTopics" && r.error == *error);
-                done_if(refused, || format!("No topic was refused with {error}."))
+                done_if(refused, || msg!(goal_create_not_rejected, error))
             }
             PlacementPredicate::BrokerWithout { topic, partitions } => facts.broker_without(topic, *partitions),
             PlacementPredicate::MovedAway { topic, from } => {
                 let wanted = |p: &PartitionRow| !p.replicas.iter().any(|id| from.contains(id));
-                facts.moved(topic, "on the old brokers", wanted)
+                facts.moved(topic, wanted, |p| {
+                    msg!(
+                        goal_still_on_old_brokers,
+                        topic,
+                        partition = p.partition,
+                        replicas = comma_separated(&p.replicas)
+                    )
+                })
             }
             PlacementPredicate::ReplicaAdded { topic, at_least } => {
                 if !facts.moves(topic).any(|(_, before, after)| after.len() > before.len()) {
-                    return Verdict::Missing(format!("No partition of {topic} was given one more replica."));
+                    return Verdict::Missing(msg!(goal_no_replica_added, topic));
                 }
                 let wanted = |p: &PartitionRow| p.replicas.len() as u64 >= u64::from(*at_least);
-                facts.moved(topic, "short of replicas", wanted)
+                facts.moved(topic, wanted, |p| {
+                    msg!(goal_too_few_replicas, topic, partition = p.partition, replicas = comma_separated(&p.replicas))
+                })
             }
             PlacementPredicate::MoveVerified { topic } => facts.move_verified(topic),
         }
     }
 }
 
+/// Formats replicas as `--replica-assignment` takes them: `1:2,2:3`.
+fn assignment(replicas: &[Vec<i32>]) -> String {
+    let partition = |ids: &Vec<i32>| ids.iter().map(i32::to_string).collect::<Vec<_>>().join(":");
+    replicas.iter().map(partition).collect::<Vec<_>>().join(",")
+}
+
 impl Facts<'_> {
     fn placed(&self, topic: &str, replicas: &[Vec<i32>]) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
         let have: Vec<Vec<i32>> = row.partitions.iter().map(|p| p.replicas.clone()).collect();
-        done_if(have == replicas, || {
-            let of = |p: &Vec<i32>| p.iter().map(i32::to_string).collect::<Vec<_>>().join(":");
-            format!("{topic} is placed {}.", have.iter().map(of).collect::<Vec<_>>().join(","))
-        })
+        done_if(have == replicas, || msg!(goal_assignment_differs, topic, assignment = assignment(&have)))
     }
 
     fn broker_without(&self, topic: &str, partitions: u32) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
         if row.partitions.len() as u64 != u64::from(partitions) {
-            return Verdict::Missing(format!("{topic} has {} partitions, not {partitions}.", row.partitions.len()));
+            return Verdict::Missing(msg!(
+                goal_partition_count_differs,
+                topic,
+                count = row.partitions.len(),
+                wanted = partitions
+            ));
         }
         let holds = |id: i32| row.partitions.iter().any(|p| p.replicas.contains(&id));
         let without = self.view.brokers.iter().any(|b| !holds(b.id));
-        done_if(without, || format!("Every broker holds a part of {topic}."))
+        done_if(without, || msg!(goal_every_broker_has_replica, topic))
     }
 
     /// When replicas of the topic's partitions changed, from which, to which, once all was done.
@@ -131,33 +148,44 @@ impl Facts<'_> {
         moves.into_iter()
     }
 
-    fn moved(&self, topic: &str, how: &str, wanted: impl Fn(&PartitionRow) -> bool) -> Verdict {
+    fn moved(
+        &self,
+        topic: &str,
+        wanted: impl Fn(&PartitionRow) -> bool,
+        missing: impl Fn(&PartitionRow) -> String,
+    ) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
         if self.moves(topic).next().is_none() {
-            let at: Vec<String> = row.partitions.iter().map(|p| format!("{:?}", p.replicas)).collect();
-            return Verdict::Missing(format!("No reassignment of {topic} is complete: replicas {}.", at.join(", ")));
+            let current: Vec<Vec<i32>> = row.partitions.iter().map(|p| p.replicas.clone()).collect();
+            return Verdict::Missing(msg!(goal_not_reassigned_from, topic, assignment = assignment(&current)));
         }
         if let Some(p) = row.partitions.iter().find(|p| !wanted(p)) {
-            return Verdict::Missing(format!("{topic}-{} is {how}: replicas {:?}.", p.partition, p.replicas));
+            return Verdict::Missing(missing(p));
         }
         let behind = row.partitions.iter().find(|p| p.isr.len() < p.replicas.len());
         done_if(behind.is_none(), || {
             behind.map_or_else(String::new, |p| {
-                format!("{topic}-{} is under-replicated: {:?} of {:?} are in sync.", p.partition, p.isr, p.replicas)
+                msg!(
+                    goal_under_replicated,
+                    topic,
+                    partition = p.partition,
+                    replicas = comma_separated(&p.replicas),
+                    isr = comma_separated(&p.isr)
+                )
             })
         })
     }
 
     fn move_verified(&self, topic: &str) -> Verdict {
         let Some(at) = self.moves(topic).map(|(at, ..)| at).last() else {
-            return Verdict::Missing(format!("No reassignment of {topic} is complete."));
+            return Verdict::Missing(msg!(goal_no_reassignment, topic));
         };
         let verified = self.activity.commands().iter().any(|command| {
             let ended_well = command.ended.is_some_and(|(_, code)| code == 0);
             let verifies = command.line.split_whitespace().any(|word| word == "--verify");
             command.at > at && verifies && ended_well
         });
-        done_if(verified, || format!("The reassignment of {topic} was not verified since it is complete."))
+        done_if(verified, || msg!(goal_reassignment_unverified, topic))
     }
 }
 
@@ -185,23 +213,23 @@ mod tests {
             &[
                 row(
                     r#"{ create_refused = { error = "INVALID_REPLICATION_FACTOR" } }"#,
-                    "No topic was refused with INVALID_REPLICATION_FACTOR.",
+                    "No attempt to create a topic has failed with INVALID_REPLICATION_FACTOR yet.",
                     "done",
                 ),
-                row(r#"{ placed = { topic = "t", replicas = [[2, 3]] } }"#, "There is no topic t yet.", "done"),
+                row(r#"{ placed = { topic = "t", replicas = [[2, 3]] } }"#, "Topic t does not exist yet.", "done"),
                 row(
                     r#"{ placed = { topic = "t", replicas = [[3, 2]] } }"#,
-                    "There is no topic t yet.",
-                    "t is placed 2:3.",
+                    "Topic t does not exist yet.",
+                    "The current replica assignment of t is 2:3.",
                 ),
-                row(r#"{ broker_without = { topic = "t", partitions = 1 } }"#, "There is no topic t yet.", "done"),
-                row(r#"{ moved_away = { topic = "t", from = [1] } }"#, "There is no topic t yet.", "done"),
+                row(r#"{ broker_without = { topic = "t", partitions = 1 } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ moved_away = { topic = "t", from = [1] } }"#, "Topic t does not exist yet.", "done"),
                 row(
                     r#"{ replica_added = { topic = "t", at_least = 2 } }"#,
-                    "No partition of t was given one more replica.",
+                    "No partition of t has gained a replica yet.",
                     "done",
                 ),
-                row(r#"{ move_verified = { topic = "t" } }"#, "No reassignment of t is complete.", "done"),
+                row(r#"{ move_verified = { topic = "t" } }"#, "No reassignment of t has completed yet.", "done"),
             ],
         );
     }

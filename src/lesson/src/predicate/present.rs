@@ -1,8 +1,8 @@
 //! How things are at this moment: what runs, what is cut, who waits. Serves lessons that say where time waits; invariant: what
 //! was so and is so no more does not count.
 
-use super::{Verdict, counted, done_if, or_more, tools::called};
-use crate::Facts;
+use super::{Verdict, done_if, tools::command_line};
+use crate::{Facts, messages::msg};
 use ottla_lab::protocol::NodeState;
 use serde::Deserialize;
 
@@ -66,51 +66,49 @@ impl PresentPredicate {
     pub(super) fn so(&self) -> String {
         use PresentPredicate as P;
         match self {
-            P::LinkIsCut { from, to } => format!("the link from node {from} to node {to} is cut"),
-            P::NodeIsPaused { node } => format!("node {node} is paused"),
+            P::LinkIsCut { from, to } => msg!(goal_holds_link_is_cut, from, to),
+            P::NodeIsPaused { node } => msg!(goal_holds_node_is_paused, node),
             P::ToolRuns { tool, with, at_least } => {
-                let times = if *at_least > 1 { &format!("runs {at_least} times") } else { "runs" };
-                called(tool, with, times)
+                msg!(goal_holds_tool_runs, count = at_least, command = command_line(tool, with))
             }
             P::AnswersAwaited { topic, at_least } => {
-                format!("{topic} has {} without an answer", or_more(*at_least, "record"))
+                msg!(goal_holds_answers_awaited, count = at_least, topic)
             }
-            P::RecordsLogged { topic, at_least } => format!("the log of {topic} has {}", or_more(*at_least, "record")),
-            P::InSync { topic, broker } => format!("broker {broker} is in sync for {topic}"),
+            P::RecordsLogged { topic, at_least } => msg!(goal_holds_records_logged, topic, count = at_least),
+            P::InSync { topic, broker } => msg!(goal_holds_in_sync, broker, topic),
         }
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
-        let enough = |have: u64, at_least: u32, thing: &str, how: &str| {
-            done_if(have >= u64::from(at_least), || counted(have, at_least, thing, how))
-        };
         match self {
             PresentPredicate::LinkIsCut { from, to } => {
                 let cut = facts.view.links.iter().any(|link| link.cut && (link.from, link.to) == (*from, *to));
-                done_if(cut, || format!("The link from node {from} to node {to} is not cut."))
+                done_if(cut, || msg!(goal_link_not_cut, from, to))
             }
             PresentPredicate::NodeIsPaused { node } => {
                 let brokers = facts.view.brokers.iter().map(|card| (card.id, card.state));
                 let mut nodes = brokers.chain(facts.view.controllers.iter().map(|card| (card.id, card.state)));
-                done_if(nodes.any(|found| found == (*node, NodeState::Paused)), || {
-                    format!("Node {node} is not paused.")
-                })
+                done_if(nodes.any(|found| found == (*node, NodeState::Paused)), || msg!(goal_node_not_paused, node))
             }
             PresentPredicate::ToolRuns { tool, with, at_least } => {
                 let running = facts.runs(tool, with).filter(|command| command.ended.is_none()).count();
-                enough(running as u64, *at_least, tool, "running")
+                done_if(running as u64 >= u64::from(*at_least), || {
+                    msg!(goal_tool_instances, count = running, wanted = at_least, tool)
+                })
             }
             PresentPredicate::AnswersAwaited { topic, at_least } => {
-                enough(facts.unanswered(topic), *at_least, "record", "without an answer")
+                let count = facts.unanswered(topic);
+                done_if(count >= u64::from(*at_least), || msg!(goal_records_unacknowledged, count, wanted = at_least))
             }
             PresentPredicate::RecordsLogged { topic, at_least } => {
-                enough(facts.logged(topic), *at_least, "record", "in the log")
+                let count = facts.logged(topic);
+                done_if(count >= u64::from(*at_least), || msg!(goal_records_logged, count, wanted = at_least))
             }
             PresentPredicate::InSync { topic, broker } => {
                 let mut partitions = facts.topic(topic).into_iter().flat_map(|row| &row.partitions);
                 let held = |ids: &[i32]| ids.contains(broker);
                 let out = partitions.any(|row| held(&row.replicas) && !held(&row.isr));
-                done_if(!out, || format!("Broker {broker} is not in sync for {topic}."))
+                done_if(!out, || msg!(goal_not_in_isr, broker, topic))
             }
         }
     }
@@ -157,22 +155,30 @@ mod tests {
                 row("{ node_is_paused = { node = 3 } }", "Node 3 is not paused.", "done"),
                 row(
                     r#"{ tool_runs = { tool = "kafka-console-producer", with = ["t"] } }"#,
-                    "0 of 1 kafka-console-producer running.",
+                    "0 of 1 instance of kafka-console-producer running.",
                     "done",
                 ),
                 row(
                     r#"{ tool_runs = { tool = "kafka-topics" } }"#,
-                    "0 of 1 kafka-topics running.",
-                    "0 of 1 kafka-topics running.",
+                    "0 of 1 instance of kafka-topics running.",
+                    "0 of 1 instance of kafka-topics running.",
                 ),
-                row(r#"{ answers_awaited = { topic = "t" } }"#, "0 of 1 record without an answer.", "done"),
+                row(
+                    r#"{ answers_awaited = { topic = "t" } }"#,
+                    "0 of 1 record waiting for an acknowledgement.",
+                    "done",
+                ),
                 row(r#"{ records_logged = { topic = "t", at_least = 2 } }"#, "0 of 2 records in the log.", "done"),
                 row(r#"{ in_sync = { topic = "t", broker = 3 } }"#, "done", "done"),
-                row("{ not = { node_is_paused = { node = 3 } } }", "done", "This must not be: node 3 is paused."),
+                row(
+                    "{ not = { node_is_paused = { node = 3 } } }",
+                    "done",
+                    "The goal does not allow this: Node 3 is paused.",
+                ),
                 row(
                     r#"{ not = { any = [{ node_is_paused = { node = 2 } }, { all = [{ link_is_cut = { from = 1, to = 2 } }, { records_logged = { topic = "t", at_least = 2 } }] }] } }"#,
                     "done",
-                    "This must not be: the link from node 1 to node 2 is cut, and the log of t has 2 records or more.",
+                    "The goal does not allow this: The link from node 1 to node 2 is cut. The log of t has at least 2 records.",
                 ),
                 row(
                     "{ not = { not = { node_is_paused = { node = 2 } } } }",

@@ -1,8 +1,8 @@
 //! How far groups are: committed offsets, where a member goes on, lag. Serves lessons; invariant: what counts is what was committed
 //! and fetched, not what a tool printed.
 
-use super::{Verdict, counted, done_if, or_more};
-use crate::Facts;
+use super::{Verdict, done_if};
+use crate::{Facts, messages::msg};
 use ottla_lab::{MemberDeed, protocol::GroupRow};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
@@ -109,23 +109,23 @@ impl ProgressPredicate {
         use ProgressPredicate as P;
         match self {
             P::ResumedWhereCommitted { group } => {
-                format!("a member of {group} went on where another one had committed")
+                msg!(goal_holds_resumed_where_committed, group)
             }
             P::BeganByPolicy { topic, policy } => {
-                format!("a consumer of {topic} has begun by the policy {}", policy.name())
+                msg!(goal_holds_began_by_policy, topic, policy = policy.name())
             }
-            P::RefusedToGuess { topic } => format!("a consumer of {topic} has ended rather than guess where to begin"),
+            P::RefusedToGuess { topic } => msg!(goal_holds_refused_to_guess, topic),
             P::AskedOutOfRange { topic } => {
-                format!("a member has asked for an offset that the log of {topic} does not have")
+                msg!(goal_holds_asked_out_of_range, topic)
             }
-            P::CaughtUpByMoreMembers { group, .. } => format!("{group} has caught up with more members"),
-            P::CaughtUp { group } => format!("{group} is behind by nothing"),
-            P::ResetRefused { group } => format!("Kafka has refused to move the offsets of {group}"),
+            P::CaughtUpByMoreMembers { group, .. } => msg!(goal_holds_caught_up_by_more_members, group),
+            P::CaughtUp { group } => msg!(goal_holds_caught_up, group),
+            P::ResetRefused { group } => msg!(goal_holds_reset_refused, group),
             P::ResetAndReadFrom { group, topic, partition, offset } => {
-                format!("{group} was moved to offset {offset} of {topic}-{partition} and has read on there")
+                msg!(goal_holds_reset_and_read_from, group, offset, topic, partition)
             }
             P::GivenTwice { group, at_least } => {
-                format!("a second member of {group} was given {}", or_more(*at_least, "record"))
+                msg!(goal_holds_given_twice, count = at_least, group)
             }
         }
     }
@@ -139,21 +139,21 @@ impl ProgressPredicate {
                     MemberDeed::Reset { topic: of, timestamp_ms, .. } => of == topic && policy.asks_for(*timestamp_ms),
                     _ => false,
                 });
-                done_if(asked, || format!("No consumer of {topic} has begun by the policy {} yet.", policy.name()))
+                done_if(asked, || msg!(goal_reset_policy_unused, topic, policy = policy.name()))
             }
             ProgressPredicate::RefusedToGuess { topic } => facts.refused_to_guess(topic),
             ProgressPredicate::AskedOutOfRange { topic } => {
                 let mut steps = facts.activity.members().steps().iter();
                 let asked = steps.any(|step| matches!(&step.what, MemberDeed::OutOfRange(of, _) if of == topic));
-                done_if(asked, || format!("Every offset that a member asked for is in the log of {topic}."))
+                done_if(asked, || msg!(goal_no_out_of_range, topic))
             }
             ProgressPredicate::CaughtUpByMoreMembers { group, from } => facts.caught_up(group, i64::from(*from)),
             ProgressPredicate::CaughtUp { group } => {
                 let row = facts.view.groups.iter().find(|row| row.id == *group);
                 let lag = row.filter(|row| !row.committed.is_empty()).map(|row| Facts::lag(row, facts.view.now_us));
                 done_if(lag == Some(0), || match lag {
-                    Some(lag) => format!("{group} is {lag} records behind."),
-                    None => format!("{group} has committed nothing yet."),
+                    Some(lag) => msg!(goal_group_lag, group, lag),
+                    None => msg!(goal_no_commit, group),
                 })
             }
             ProgressPredicate::ResetRefused { group } => facts.reset_refused(group),
@@ -162,9 +162,7 @@ impl ProgressPredicate {
             }
             ProgressPredicate::GivenTwice { group, at_least } => {
                 let count = facts.given_twice(group);
-                done_if(count >= u64::from(*at_least), || {
-                    counted(count, *at_least, "record", "given to a second member")
-                })
+                done_if(count >= u64::from(*at_least), || msg!(goal_delivered_twice, count, wanted = at_least))
             }
         }
     }
@@ -194,8 +192,8 @@ impl Facts<'_> {
 
     fn resumed(&self, group: &str) -> Verdict {
         let mut missing = match self.member_steps(group).any(|step| matches!(step.what, MemberDeed::Committed(..))) {
-            true => format!("No second member of {group} has read on yet."),
-            false => format!("{group} has committed nothing yet."),
+            true => msg!(goal_not_resumed, group),
+            false => msg!(goal_no_commit, group),
         };
         for ((pid, topic, partition), offset) in self.activity.story().began() {
             let Some(joined) = self.joined_at(*pid).filter(|_| self.group_of(*pid) == Some(group)) else { continue };
@@ -205,8 +203,7 @@ impl Facts<'_> {
                 return Verdict::Done;
             }
             if has_ended {
-                missing =
-                    format!("The last member began at offset {offset} of {topic}-{partition}, not at {committed}.");
+                missing = msg!(goal_resumed_elsewhere, offset, topic, partition, committed);
             }
         }
         Verdict::Missing(missing)
@@ -222,7 +219,7 @@ impl Facts<'_> {
                 && !steps().any(|step| matches!(step.what, MemberDeed::Reset { .. }))
                 && !self.activity.members().fetching().contains_key(&command.pid)
         });
-        done_if(refused, || format!("No consumer of {topic} has refused to begin."))
+        done_if(refused, || msg!(goal_no_missing_offset_error, topic))
     }
 
     /// By how many records a group is behind, or was at a moment.
@@ -237,7 +234,7 @@ impl Facts<'_> {
 
     fn caught_up(&self, id: &str, from: i64) -> Verdict {
         let Some(group) = self.view.groups.iter().find(|row| row.id == id) else {
-            return Verdict::Missing(format!("There is no group {id}."));
+            return Verdict::Missing(msg!(goal_no_group, group = id));
         };
         let moments: BTreeSet<u64> = group.past.iter().flat_map(|past| past.points.iter().map(|(at, _)| *at)).collect();
         let worst = moments.into_iter().map(|at| (Self::lag(group, at), at)).max_by_key(|(lag, at)| (*lag, *at));
@@ -252,9 +249,9 @@ impl Facts<'_> {
         let (then, today) = (members(at_us), members(self.view.now_us));
         let is_small = now <= today as i64;
         done_if(most >= from && is_small && today > then, || match () {
-            () if most < from => format!("{id} is {now} records behind; it was never {from}."),
-            () if !is_small => format!("{id} is {now} records behind, with {today} members at work."),
-            () => format!("{id} has caught up, with no more members at work than when it was {most} records behind."),
+            () if most < from => msg!(goal_lag_too_small, group = id, lag = now, wanted = from),
+            () if !is_small => msg!(goal_lag_remains, group = id, lag = now, count = today),
+            () => msg!(goal_caught_up_without_members, group = id, most),
         })
     }
 
@@ -268,7 +265,7 @@ impl Facts<'_> {
                 |pid| self.member_steps(group).any(|s| s.pid == pid && matches!(s.what, MemberDeed::Committed(..)));
             active && run.ended.is_some() && !did(run.pid)
         });
-        done_if(refused, || format!("Nobody has tried to reset {group} while it had members."))
+        done_if(refused, || msg!(goal_reset_not_tried, group))
     }
 
     fn reset_and_read(&self, group: &str, place: (&str, i32), offset: i64) -> Verdict {
@@ -280,10 +277,7 @@ impl Facts<'_> {
             })
             .collect();
         let Some((_, last)) = resets.last() else {
-            return Verdict::Missing(format!(
-                "The offset of {group} in {}-{} was not moved by hand.",
-                place.0, place.1
-            ));
+            return Verdict::Missing(msg!(goal_offset_not_reset, group, topic = place.0, partition = place.1));
         };
         let began = self.activity.story().began().iter().any(|((pid, topic, partition), from)| {
             let after = |at: Time| resets.iter().any(|(reset, to)| *reset < at && *to == offset);
@@ -292,8 +286,8 @@ impl Facts<'_> {
                 && self.joined_at(*pid).is_some_and(after)
         });
         done_if(began, || match *last == offset {
-            true => format!("No member of {group} has read from offset {offset} on yet."),
-            false => format!("The offset of {group} in {}-{} was moved to {last}.", place.0, place.1),
+            true => msg!(goal_not_read_from_reset, group, offset),
+            false => msg!(goal_reset_elsewhere, group, topic = place.0, partition = place.1, last),
         })
     }
 
@@ -324,33 +318,41 @@ mod tests {
         check(
             &[CREATE, ORDERS, read, read, reset, read],
             &[
-                row(r#"{ resumed_where_committed = { group = "g" } }"#, "g has committed nothing yet.", "done"),
+                row(
+                    r#"{ resumed_where_committed = { group = "g" } }"#,
+                    "Group g has not committed any offsets yet.",
+                    "done",
+                ),
                 row(
                     r#"{ began_by_policy = { topic = "t", policy = "earliest" } }"#,
-                    "No consumer of t has begun by the policy earliest yet.",
+                    "No consumer of t has started with auto.offset.reset=earliest yet.",
                     "done",
                 ),
                 row(
                     r#"{ began_by_policy = { topic = "t", policy = "latest" } }"#,
-                    "No consumer of t has begun by the policy latest yet.",
-                    "No consumer of t has begun by the policy latest yet.",
+                    "No consumer of t has started with auto.offset.reset=latest yet.",
+                    "No consumer of t has started with auto.offset.reset=latest yet.",
                 ),
                 row(
                     r#"{ reset_and_read_from = { group = "g", topic = "t", partition = 0, offset = 2 } }"#,
-                    "The offset of g in t-0 was not moved by hand.",
+                    "The committed offset of group g for t-0 has not been reset yet.",
                     "done",
                 ),
                 row(
                     r#"{ reset_and_read_from = { group = "g", topic = "t", partition = 0, offset = 1 } }"#,
-                    "The offset of g in t-0 was not moved by hand.",
-                    "The offset of g in t-0 was moved to 2.",
+                    "The committed offset of group g for t-0 has not been reset yet.",
+                    "The committed offset of group g for t-0 was reset to 2, which is not the offset the goal asks for.",
                 ),
                 row(
                     r#"{ reset_refused = { group = "g" } }"#,
-                    "Nobody has tried to reset g while it had members.",
-                    "Nobody has tried to reset g while it had members.",
+                    "You have not tried to reset the offsets of group g while it has active members yet.",
+                    "You have not tried to reset the offsets of group g while it has active members yet.",
                 ),
-                row(r#"{ caught_up = { group = "g" } }"#, "g has committed nothing yet.", "g is 3 records behind."),
+                row(
+                    r#"{ caught_up = { group = "g" } }"#,
+                    "Group g has not committed any offsets yet.",
+                    "Group g has a lag of 3 records.",
+                ),
             ],
         );
     }

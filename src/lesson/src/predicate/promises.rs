@@ -1,8 +1,8 @@
 //! What became of promises to producers: kept, broken, kept twice. Serves lessons; invariant: judged by the guarantee ledger,
 //! which compares what a producer was told with the leader's log.
 
-use super::{Verdict, counted, done_if, or_more};
-use crate::Facts;
+use super::{Verdict, done_if};
+use crate::{Facts, messages::msg};
 use ottla_lab::HandedOver;
 use ottla_world::{Fault, Signal};
 use serde::Deserialize;
@@ -57,51 +57,49 @@ impl PromisePredicate {
         use PromisePredicate as P;
         match self {
             P::LostWithAcks { topic, acks, at_least } => {
-                format!("{topic} has lost {} with acks={acks}", or_more(*at_least, "acknowledged record"))
+                msg!(goal_holds_lost_with_acks, topic, count = at_least, acks)
             }
             P::KeptThroughFailover { topic, at_least } => {
-                format!("{} of {topic} outlived the broker that had it first", or_more(*at_least, "record"))
+                msg!(goal_holds_kept_through_failover, count = at_least, topic)
             }
-            P::Duplicated { topic, at_least } => format!("{topic} has {} twice", or_more(*at_least, "record")),
+            P::Duplicated { topic, at_least } => msg!(goal_holds_duplicated, topic, count = at_least),
             P::OutOfOrder { topic, at_least } => {
-                format!("{topic} has {} behind a later one", or_more(*at_least, "record"))
+                msg!(goal_holds_out_of_order, topic, count = at_least)
             }
             P::RepeatedWithoutHarm { topic, at_least } => {
-                format!("{topic} was sent {} again, and wrote nothing twice", or_more(*at_least, "batch"))
+                msg!(goal_holds_repeated_without_harm, count = at_least, topic)
             }
         }
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         use PromisePredicate as P;
-        let enough = |have: u64, at_least: u32, thing: &str, how: &str| {
-            done_if(have >= u64::from(at_least), || counted(have, at_least, thing, how))
+        let enough = |count: u64, wanted: u32, missing: &dyn Fn(u64) -> String| {
+            done_if(count >= u64::from(wanted), || missing(count))
         };
         match self {
             P::LostWithAcks { topic, acks, at_least } => {
-                let asked = if *acks == 1 { "acks=1".to_owned() } else { "acks=all".to_owned() };
+                let asked = if *acks == 1 { "1" } else { "all" };
                 let lost = facts.ledger.lost_with(topic, *acks);
-                enough(lost, *at_least, "record", &format!("lost that was acknowledged with {asked}"))
+                enough(lost, *at_least, &|count| msg!(goal_lost_with_acks, count, wanted = at_least, acks = asked))
             }
             P::KeptThroughFailover { topic, at_least } => match facts.ledger.lost_in(topic) {
-                0 => {
-                    let how = "acknowledged by another broker than the one that died with it";
-                    enough(facts.kept_through_failover(topic), *at_least, "record", how)
-                }
-                lost => Verdict::Missing(format!("{lost} acknowledged records of {topic} are gone.")),
+                0 => enough(facts.kept_through_failover(topic), *at_least, &|count| {
+                    msg!(goal_survived_failover, count, wanted = at_least)
+                }),
+                lost => Verdict::Missing(msg!(goal_records_lost, count = lost, topic)),
             },
-            P::Duplicated { topic, at_least } => {
-                enough(facts.ledger.duplicated_in(topic), *at_least, "record", "written twice")
-            }
-            P::OutOfOrder { topic, at_least } => {
-                enough(facts.ledger.out_of_order_in(topic), *at_least, "record", "written behind a later one")
-            }
+            P::Duplicated { topic, at_least } => enough(facts.ledger.duplicated_in(topic), *at_least, &|count| {
+                msg!(goal_duplicated, count, wanted = at_least)
+            }),
+            P::OutOfOrder { topic, at_least } => enough(facts.ledger.out_of_order_in(topic), *at_least, &|count| {
+                msg!(goal_out_of_order, count, wanted = at_least)
+            }),
             P::RepeatedWithoutHarm { topic, at_least } => match facts.ledger.duplicated_in(topic) {
-                0 => {
-                    let how = "sent again without being written again";
-                    enough(facts.ledger.repeated_without_harm(topic), *at_least, "batch", how)
-                }
-                twice => Verdict::Missing(format!("{twice} records of {topic} are written twice.")),
+                0 => enough(facts.ledger.repeated_without_harm(topic), *at_least, &|count| {
+                    msg!(goal_retried_safely, count, wanted = at_least)
+                }),
+                twice => Verdict::Missing(msg!(goal_has_duplicates, topic, count = twice)),
             },
         }
     }
@@ -157,8 +155,8 @@ mod tests {
             "@ sleep 12".into(),
         ];
         let steps: Vec<&str> = steps.iter().map(String::as_str).collect();
-        let lost = "0 of 1 record lost that was acknowledged with acks=1.";
-        let kept = "0 of 1 record acknowledged by another broker than the one that died with it.";
+        let lost = "0 of 1 record lost after being acknowledged with acks=1.";
+        let kept = "0 of 1 record acknowledged by a new leader after the old leader failed.";
         check(
             &steps,
             &[
@@ -167,12 +165,12 @@ mod tests {
                 row(
                     r#"{ kept_through_failover = { topic = "one", at_least = 1 } }"#,
                     kept,
-                    "1 acknowledged records of one are gone.",
+                    "1 acknowledged record of one was lost.",
                 ),
                 row(
                     r#"{ lost_with_acks = { topic = "all", acks = -1, at_least = 1 } }"#,
-                    "0 of 1 record lost that was acknowledged with acks=all.",
-                    "0 of 1 record lost that was acknowledged with acks=all.",
+                    "0 of 1 record lost after being acknowledged with acks=all.",
+                    "0 of 1 record lost after being acknowledged with acks=all.",
                 ),
             ],
         );
@@ -201,13 +199,13 @@ mod tests {
         let twice = r#"{ duplicated = { topic = "t", at_least = 1 } }"#;
         let once = r#"{ repeated_without_harm = { topic = "safe", at_least = 1 } }"#;
         let harm = r#"{ repeated_without_harm = { topic = "t", at_least = 1 } }"#;
-        let none = "0 of 1 batch sent again without being written again.";
+        let none = "0 of 1 batch retried without creating a duplicate.";
         check(
             &steps,
             &[
-                row(twice, "0 of 1 record written twice.", "done"),
+                row(twice, "0 of 1 record duplicated.", "done"),
                 row(once, none, "done"),
-                row(harm, none, "1 records of t are written twice."),
+                row(harm, none, "t contains 1 duplicate record."),
             ],
         );
     }

@@ -1,8 +1,8 @@
 //! From where consumers read, and in which order. Serves lessons; invariant: what counts is what a consumer asked for and
 //! was handed, by any tool.
 
-use super::{Verdict, counted, done_if, or_more};
-use crate::Facts;
+use super::{Verdict, done_if};
+use crate::{Facts, messages::msg};
 use ottla_lab::RecordSeen;
 use ottla_world::Pid;
 use serde::Deserialize;
@@ -78,26 +78,26 @@ impl ReadingPredicate {
         use ReadingPredicate as P;
         match self {
             P::ReadFromOffset { topic, partition, offset } => {
-                format!("a consumer has read {topic}-{partition} from offset {offset} on")
+                msg!(goal_holds_read_from_offset, topic, partition, offset)
             }
             P::SameOffsetRead { topic, offset, partitions } => {
-                format!("a record with offset {offset} was read from {} of {topic}", or_more(*partitions, "partition"))
+                msg!(goal_holds_same_offset_read, offset, count = partitions, topic)
             }
             P::ReadInAnotherOrder { topic } => {
-                format!("a consumer has read {topic} in another order than that of time")
+                msg!(goal_holds_read_in_another_order, topic)
             }
             P::KeyReadInOrder { topic, at_least } => {
-                format!("{} of one key of {topic} came in order", or_more(*at_least, "record"))
+                msg!(goal_holds_key_read_in_order, count = at_least, topic)
             }
-            P::OffsetForTimeFound { topic } => format!("an offset of {topic} was found by its time"),
+            P::OffsetForTimeFound { topic } => msg!(goal_holds_offset_for_time_found, topic),
             P::ReadFromTime { topic } => {
-                format!("a consumer has read {topic} from an offset on that was found by its time")
+                msg!(goal_holds_read_from_time, topic)
             }
             P::AppendTimeRead { topic, .. } => {
-                format!("a consumer has read a record of {topic} with a time of its broker")
+                msg!(goal_holds_append_time_read, topic)
             }
-            P::ReadFromMovedStart { topic } => format!("a consumer has read {topic} from where its log begins now"),
-            P::ReadFromSegment { topic } => format!("a consumer has read {topic} from where a later segment begins"),
+            P::ReadFromMovedStart { topic } => msg!(goal_holds_read_from_moved_start, topic),
+            P::ReadFromSegment { topic } => msg!(goal_holds_read_from_segment, topic),
         }
     }
 
@@ -109,9 +109,8 @@ impl ReadingPredicate {
             ReadingPredicate::SameOffsetRead { topic, offset, partitions } => {
                 let seen = facts.handed(topic).filter(|r| r.offset == i64::from(*offset));
                 let from: BTreeSet<i32> = seen.map(|r| r.partition).collect();
-                let what = format!("read from with a record at offset {offset}");
                 done_if(from.len() as u64 >= u64::from(*partitions), || {
-                    counted(from.len() as u64, *partitions, "partition", &what)
+                    msg!(goal_same_offset_read, offset, count = from.len(), wanted = partitions)
                 })
             }
             ReadingPredicate::ReadInAnotherOrder { topic } => facts.read_in_another_order(topic),
@@ -154,9 +153,9 @@ impl<'a> Facts<'a> {
             last = last.max(Some((*pid, *partition, *offset)));
         }
         Verdict::Missing(match last {
-            None => format!("No consumer has read {topic} yet."),
+            None => msg!(goal_topic_not_read, topic),
             Some((_, partition, offset)) => {
-                format!("The last consumer began to read partition {partition} of {topic} at offset {offset}.")
+                msg!(goal_read_from_elsewhere, offset, topic, partition)
             }
         })
     }
@@ -170,9 +169,9 @@ impl<'a> Facts<'a> {
         let off = |r: &&RecordSeen| own_time(r).map_or(0, |own| (r.timestamp_ms - own).abs());
         let most = stamped.iter().map(off).max();
         done_if(most.is_some_and(|most| most >= off_by_ms), || match most {
-            _ if self.handed(topic).next().is_none() => format!("No consumer has read {topic} yet."),
-            None => format!("All records read of {topic} bear the time of their producer (CreateTime)."),
-            Some(most) => format!("The broker's time of the records read is at most {most} ms from the producer's."),
+            _ if self.handed(topic).next().is_none() => msg!(goal_topic_not_read, topic),
+            None => msg!(goal_only_create_time, topic),
+            Some(most) => msg!(goal_append_time_close, most),
         })
     }
 
@@ -196,8 +195,8 @@ impl<'a> Facts<'a> {
             })
         };
         done_if(consumers.values().any(disorder), || match consumers.is_empty() {
-            true => format!("No consumer has read records of two partitions of {topic} yet."),
-            false => format!("What was read of {topic} came in the order of writing so far."),
+            true => msg!(goal_one_partition_read, topic),
+            false => msg!(goal_read_in_order, topic),
         })
     }
 
@@ -215,8 +214,8 @@ impl<'a> Facts<'a> {
             most = most.max(of_key.values().map(|(count, _)| *count).max().unwrap_or(0));
         }
         done_if(most >= u64::from(at_least), || match consumers.is_empty() {
-            true => format!("No consumer has read records of two partitions of {topic} yet."),
-            false => counted(most, at_least, "record", "of one key read in order"),
+            true => msg!(goal_one_partition_read, topic),
+            false => msg!(goal_key_read_in_order, count = most, wanted = at_least),
         })
     }
 
@@ -234,12 +233,12 @@ impl<'a> Facts<'a> {
         let last = asked().map(|t| t.timestamp_ms).next_back();
         let last = asked().filter(|t| Some(t.timestamp_ms) == last).max_by_key(|t| t.offset);
         done_if(self.found_by_time(topic).next().is_some(), || match last {
-            None => format!("No broker was asked which offset of {topic} belongs to a time."),
+            None => msg!(goal_no_timestamp_lookup, topic),
             Some(asked) if asked.offset.is_none() => {
-                format!("The time asked for ({}) lies after the last record of {topic}.", asked.timestamp_ms)
+                msg!(goal_timestamp_too_late, timestamp_ms = asked.timestamp_ms, topic)
             }
             Some(asked) => {
-                format!("The time asked for ({}) lies before the first record of {topic}.", asked.timestamp_ms)
+                msg!(goal_timestamp_too_early, timestamp_ms = asked.timestamp_ms, topic)
             }
         })
     }
@@ -264,22 +263,22 @@ mod tests {
             &[
                 row(
                     r#"{ read_in_another_order = { topic = "t" } }"#,
-                    "No consumer has read records of two partitions of t yet.",
+                    "No consumer has read records from two partitions of t yet.",
                     "done",
                 ),
                 row(
                     r#"{ key_read_in_order = { topic = "t", at_least = 2 } }"#,
-                    "No consumer has read records of two partitions of t yet.",
+                    "No consumer has read records from two partitions of t yet.",
                     "done",
                 ),
                 row(
                     r#"{ key_read_in_order = { topic = "t", at_least = 3 } }"#,
-                    "No consumer has read records of two partitions of t yet.",
-                    "2 of 3 records of one key read in order.",
+                    "No consumer has read records from two partitions of t yet.",
+                    "2 of 3 records with the same key read in order.",
                 ),
                 row(
                     r#"{ same_offset_read = { topic = "t", offset = 1, partitions = 2 } }"#,
-                    "0 of 2 partitions read from with a record at offset 1.",
+                    "Offset 1 has been read from 0 of 2 partitions.",
                     "done",
                 ),
             ],
@@ -302,22 +301,22 @@ mod tests {
                 row(
                     r#"{ read_from_offset = { topic = "t", partition = 0, offset = 0 } }"#,
                     "No consumer has read t yet.",
-                    "The last consumer began to read partition 0 of t at offset 1.",
+                    "The last consumer started at offset 1 of t-0.",
                 ),
                 row(
                     r#"{ offset_for_time_found = { topic = "t" } }"#,
-                    "No broker was asked which offset of t belongs to a time.",
-                    "The time asked for (1767225600000) lies before the first record of t.",
+                    "No offset of t has been looked up by timestamp yet.",
+                    "The timestamp 1767225600000 is not later than the first record of t.",
                 ),
                 row(
                     r#"{ append_time_read = { topic = "t" } }"#,
                     "No consumer has read t yet.",
-                    "All records read of t bear the time of their producer (CreateTime).",
+                    "All records read from t have the producer's timestamp (CreateTime).",
                 ),
                 row(
                     r#"{ read_from_segment = { topic = "t" } }"#,
                     "No consumer has read t yet.",
-                    "The last consumer began to read partition 0 of t at offset 1.",
+                    "The last consumer started at offset 1 of t-0.",
                 ),
             ],
         );
@@ -352,11 +351,11 @@ mod tests {
                 row(
                     r#"{ read_from_moved_start = { topic = "t" } }"#,
                     "No consumer has read t yet.",
-                    "The last consumer began to read partition 0 of t at offset 1.",
+                    "The last consumer started at offset 1 of t-0.",
                 ),
                 row(
                     r#"{ read_from_time = { topic = "t" } }"#,
-                    "No broker was asked which offset of t belongs to a time.",
+                    "No offset of t has been looked up by timestamp yet.",
                     "done",
                 ),
             ],

@@ -1,8 +1,8 @@
 //! What was written and read. Serves lessons; invariant: written is what a producer was told on the wire, read is what a
 //! consumer was handed.
 
-use super::{Verdict, counted, done_if, or_more, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_world::Time;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -56,16 +56,16 @@ impl RecordPredicate {
         use RecordPredicate as P;
         match self {
             P::RecordsWritten { topic, at_least } => {
-                format!("{topic} has {}", or_more(*at_least, "acknowledged record"))
+                msg!(goal_holds_records_written, topic, count = at_least)
             }
             P::KeyWritten { topic, key, at_least } => {
-                format!("{topic} has {} with the key {key}", or_more(*at_least, "record"))
+                msg!(goal_holds_key_written, topic, count = at_least, key)
             }
             P::RecordsRead { topic, at_least } => {
-                format!("one consumer has read {} of {topic}", or_more(*at_least, "record"))
+                msg!(goal_holds_records_read, count = at_least, topic)
             }
-            P::RecordsOnEveryPartition { topic, .. } => format!("every partition of {topic} has a record"),
-            P::NothingLost { topic, .. } => format!("no acknowledged record of {topic} is lost"),
+            P::RecordsOnEveryPartition { topic, .. } => msg!(goal_holds_records_on_every_partition, topic),
+            P::NothingLost { topic, .. } => msg!(goal_holds_nothing_lost, topic),
         }
     }
 
@@ -73,16 +73,18 @@ impl RecordPredicate {
         match self {
             RecordPredicate::RecordsWritten { topic, at_least } => {
                 let written = facts.written(topic, Time::ZERO);
-                done_if(written >= u64::from(*at_least), || counted(written, *at_least, "record", "acknowledged"))
+                done_if(written >= u64::from(*at_least), || {
+                    msg!(goal_records_acknowledged, count = written, wanted = at_least)
+                })
             }
             RecordPredicate::KeyWritten { topic, key, at_least } => {
                 let written = facts.written_since_created(topic).filter(|r| r.key.as_ref() == Some(key)).count() as u64;
-                let missing = || counted(written, *at_least, "record", &format!("with the key {key} acknowledged"));
+                let missing = || msg!(goal_key_acknowledged, count = written, wanted = at_least, key);
                 done_if(written >= u64::from(*at_least), missing)
             }
             RecordPredicate::RecordsRead { topic, at_least } => {
                 let read = facts.most_read(topic);
-                let missing = || counted(read, *at_least, "record", "read by one consumer");
+                let missing = || msg!(goal_records_read, count = read, wanted = at_least);
                 done_if(read >= u64::from(*at_least), missing)
             }
             RecordPredicate::RecordsOnEveryPartition { topic, partitions } => {
@@ -111,7 +113,12 @@ impl Facts<'_> {
     fn on_every_partition(&self, topic: &str, partitions: u32) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
         if (row.partitions.len() as u64) < u64::from(partitions) {
-            return Verdict::Missing(format!("{topic} has {} partitions of {partitions}.", row.partitions.len()));
+            return Verdict::Missing(msg!(
+                goal_too_few_partitions,
+                topic,
+                count = row.partitions.len(),
+                wanted = partitions
+            ));
         }
         let has_record = |partition: i32| {
             let replicas = self.view.brokers.iter().flat_map(|b| &b.replicas);
@@ -121,16 +128,16 @@ impl Facts<'_> {
         };
         let empty: Vec<String> =
             row.partitions.iter().map(|p| p.partition).filter(|p| !has_record(*p)).map(|p| p.to_string()).collect();
-        done_if(empty.is_empty(), || format!("No record yet on partition {}.", empty.join(", ")))
+        done_if(empty.is_empty(), || msg!(goal_partitions_empty, partitions = empty.join(", ")))
     }
 
     fn nothing_lost(&self, topic: &str, at_least: u32) -> Verdict {
         let written = self.written(topic, Time::ZERO);
         let lost = self.ledger.lost_in(topic);
         if lost > 0 {
-            return Verdict::Missing(format!("{lost} acknowledged records of {topic} are gone."));
+            return Verdict::Missing(msg!(goal_records_lost, count = lost, topic));
         }
-        done_if(written >= u64::from(at_least), || counted(written, at_least, "record", "acknowledged"))
+        done_if(written >= u64::from(at_least), || msg!(goal_records_acknowledged, count = written, wanted = at_least))
     }
 }
 
@@ -164,8 +171,8 @@ mod tests {
                 ),
                 row(
                     r#"{ records_on_every_partition = { topic = "t", partitions = 3 } }"#,
-                    "There is no topic t yet.",
-                    "t has 2 partitions of 3.",
+                    "Topic t does not exist yet.",
+                    "t has 2 partitions; it needs at least 3.",
                 ),
                 row(r#"{ nothing_lost = { topic = "t", at_least = 2 } }"#, "0 of 2 records acknowledged.", "done"),
             ],

@@ -1,8 +1,8 @@
 //! Followers, high watermarks and refused writes. Serves lessons; invariant: who left the in-sync replicas because it died is
 //! told apart from who was only slow.
 
-use super::{Verdict, counted, done_if, or_more, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, comma_separated, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::{Acknowledged, Waited};
 use ottla_world::{Fault, Signal, Time};
 use serde::Deserialize;
@@ -87,23 +87,23 @@ impl ReplicationPredicate {
     pub(super) fn so(&self) -> String {
         use ReplicationPredicate as P;
         match self {
-            P::FollowerLeftIsr { topic, .. } => format!("a living follower has left the Isr of {topic}"),
-            P::FollowerBackInIsr { topic, .. } => format!("a follower that had left the Isr of {topic} is back"),
-            P::AcknowledgedWith { topic, acks } => format!("a record of {topic} was acknowledged with acks={acks}"),
+            P::FollowerLeftIsr { topic, .. } => msg!(goal_holds_follower_left_isr, topic),
+            P::FollowerBackInIsr { topic, .. } => msg!(goal_holds_follower_back_in_isr, topic),
+            P::AcknowledgedWith { topic, acks } => msg!(goal_holds_acknowledged_with, topic, acks),
             P::WrittenWhileFollowerOut { topic, at_least } => {
-                format!("{topic} took {} while a living follower was out of the Isr", or_more(*at_least, "record"))
+                msg!(goal_holds_written_while_follower_out, topic, count = at_least)
             }
-            P::ReplicaDied { topic } => format!("a broker that holds {topic} has died"),
-            P::CopiedEverywhere { topic, .. } => format!("every replica of {topic} has all that its leader has"),
+            P::ReplicaDied { topic } => msg!(goal_holds_replica_died, topic),
+            P::CopiedEverywhere { topic, .. } => msg!(goal_holds_copied_everywhere, topic),
             P::WaitedAtHighWatermark { topic } => {
-                format!("a consumer of {topic} has waited for a record that was written already")
+                msg!(goal_holds_waited_at_high_watermark, topic)
             }
             P::ReadAfterWaiting { topic } => {
-                format!("a consumer of {topic} was given a record that it had to wait for")
+                msg!(goal_holds_read_after_waiting, topic)
             }
-            P::WriteRefused { topic, error } => format!("a write to {topic} was refused with {error}"),
+            P::WriteRefused { topic, error } => msg!(goal_holds_write_refused, topic, error),
             P::AcceptedAfterRefusal { topic, error } => {
-                format!("{topic} took a record after one was refused with {error}")
+                msg!(goal_holds_accepted_after_refusal, topic, error)
             }
         }
     }
@@ -113,24 +113,25 @@ impl ReplicationPredicate {
         match self {
             P::FollowerLeftIsr { topic, by_leader } => facts.follower_left(topic, *by_leader),
             P::FollowerBackInIsr { topic, by_leader } => facts.follower_back(topic, *by_leader),
-            P::AcknowledgedWith { topic, acks } => done_if(facts.acknowledged_with(topic, *acks), || {
-                format!("No record of {topic} was acknowledged to a producer with acks={acks}.")
-            }),
+            P::AcknowledgedWith { topic, acks } => {
+                done_if(facts.acknowledged_with(topic, *acks), || msg!(goal_not_acknowledged_with, topic, acks))
+            }
             P::WrittenWhileFollowerOut { topic, at_least } => {
                 let leaves = facts.leaves(topic);
                 let written: u64 = leaves.iter().map(|leave| facts.written_meanwhile(topic, leave)).sum();
-                let how = "acknowledged while a living follower was out of the Isr";
-                done_if(written >= u64::from(*at_least), || counted(written, *at_least, "record", how))
+                done_if(written >= u64::from(*at_least), || {
+                    msg!(goal_acknowledged_while_out, count = written, wanted = at_least)
+                })
             }
-            P::ReplicaDied { topic } => done_if(facts.replica_died(topic), || format!("All brokers of {topic} live.")),
+            P::ReplicaDied { topic } => done_if(facts.replica_died(topic), || msg!(goal_all_replicas_up, topic)),
             P::CopiedEverywhere { topic, at_least } => facts.copied_everywhere(topic, *at_least),
-            P::WaitedAtHighWatermark { topic } => done_if(!facts.waits(topic).is_empty(), || {
-                format!("No consumer of {topic} has waited for a record that was written already.")
-            }),
+            P::WaitedAtHighWatermark { topic } => {
+                done_if(!facts.waits(topic).is_empty(), || msg!(goal_no_wait_at_watermark, topic))
+            }
             P::ReadAfterWaiting { topic } => facts.read_after_waiting(topic),
-            P::WriteRefused { topic, error } => done_if(facts.refused_at(topic, error).is_some(), || {
-                format!("No write to {topic} was refused with {error}.")
-            }),
+            P::WriteRefused { topic, error } => {
+                done_if(facts.refused_at(topic, error).is_some(), || msg!(goal_not_rejected, topic, error))
+            }
             P::AcceptedAfterRefusal { topic, error } => facts.accepted_after_refusal(topic, error),
         }
     }
@@ -201,10 +202,16 @@ impl Facts<'_> {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
         let left = self.leaves(topic).iter().any(|leave| leave.by_leader || !by_leader);
         done_if(left, || {
-            let sets = row.partitions.iter().map(|p| format!("{}: {:?} of {:?}", p.partition, p.isr, p.replicas));
-            let how =
-                if by_leader { "been put out by its leader alone" } else { "left the Isr while its process lived" };
-            format!("No follower has {how}. In sync, by partition: {}.", sets.collect::<Vec<_>>().join("; "))
+            let isr = |p: &ottla_lab::protocol::PartitionRow| {
+                msg!(
+                    goal_partition_isr,
+                    partition = p.partition,
+                    replicas = comma_separated(&p.replicas),
+                    isr = comma_separated(&p.isr)
+                )
+            };
+            let missing = if by_leader { msg!(goal_no_follower_removed) } else { msg!(goal_no_follower_left) };
+            std::iter::once(missing.to_owned()).chain(row.partitions.iter().map(isr)).collect::<Vec<_>>().join(" ")
         })
     }
 
@@ -217,8 +224,10 @@ impl Facts<'_> {
         let mut leaves = self.leaves(topic);
         leaves.retain(|leave| leave.by_leader || !by_leader);
         done_if(leaves.iter().any(|leave| leave.returned.is_some()), || match leaves.last() {
-            Some(leave) => format!("Broker {} is still out of the Isr of {topic}-{}.", leave.node, leave.partition),
-            None => format!("No living follower has left the Isr of {topic} yet."),
+            Some(leave) => {
+                msg!(goal_follower_still_out, broker = leave.node, topic, partition = leave.partition)
+            }
+            None => msg!(goal_no_follower_left_topic, topic),
         })
     }
 
@@ -242,12 +251,12 @@ impl Facts<'_> {
             let end = p.leader.and_then(|leader| ends.get(&leader)).copied();
             let behind = p.replicas.iter().find(|id| end.is_none() || ends.get(id).copied() != end);
             if let Some(id) = behind.or_else(|| p.replicas.iter().find(|id| !p.isr.contains(id))) {
-                return Verdict::Missing(format!("Broker {id} does not have all of {topic}-{}.", p.partition));
+                return Verdict::Missing(msg!(goal_replica_behind, topic, partition = p.partition, broker = id));
             }
             most = most.max(end.unwrap_or(0));
         }
         let most = u64::try_from(most).unwrap_or(0);
-        done_if(most >= u64::from(at_least), || counted(most, at_least, "record", "on every replica"))
+        done_if(most >= u64::from(at_least), || msg!(goal_records_replicated, count = most, wanted = at_least))
     }
 
     /// Partition, high watermark and consumer of every wait for a record that was there.
@@ -274,9 +283,9 @@ impl Facts<'_> {
         };
         done_if(waits.iter().any(read), || match waits.first() {
             Some((partition, offset, _)) => {
-                format!("Nobody has read offset {offset} of {topic}-{partition} yet, for which a consumer waited.")
+                msg!(goal_awaited_record_unread, offset, topic, partition)
             }
-            None => format!("No consumer of {topic} has waited yet."),
+            None => msg!(goal_no_wait_at_watermark, topic),
         })
     }
 
@@ -287,13 +296,11 @@ impl Facts<'_> {
 
     fn accepted_after_refusal(&self, topic: &str, error: &str) -> Verdict {
         let Some(at) = self.refused_at(topic, error) else {
-            return Verdict::Missing(format!("No write to {topic} was refused with {error} yet."));
+            return Verdict::Missing(msg!(goal_not_rejected, topic, error));
         };
         let batches = self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic).flat_map(|(_, all)| all);
         let mut later = batches.filter(|b| b.at > at);
-        done_if(later.any(|b| b.acks == -1), || {
-            format!("Since the refusal no record of {topic} was acknowledged with acks=all.")
-        })
+        done_if(later.any(|b| b.acks == -1), || msg!(goal_not_accepted_since, topic))
     }
 }
 
@@ -326,21 +333,25 @@ mod tests {
         check(
             &steps,
             &[
-                row(r#"{ follower_left_isr = { topic = "t" } }"#, "There is no topic t yet.", "done"),
+                row(r#"{ follower_left_isr = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
                 row(
                     r#"{ follower_left_isr = { topic = "t", by_leader = true } }"#,
-                    "There is no topic t yet.",
-                    "No follower has been put out by its leader alone. In sync, by partition: 0: [1, 2, 3] of [1, 2, 3].",
+                    "Topic t does not exist yet.",
+                    "No leader has removed a lagging follower from the ISR yet. Partition 0 has replicas 1,2,3 and ISR 1,2,3.",
                 ),
                 row(
                     r#"{ follower_back_in_isr = { topic = "t" } }"#,
-                    "No living follower has left the Isr of t yet.",
+                    "No running follower has dropped out of the ISR of t yet.",
                     "done",
                 ),
-                row(refused, "No write to t was refused with NOT_ENOUGH_REPLICAS.", "done"),
-                row(accepted, "No write to t was refused with NOT_ENOUGH_REPLICAS yet.", "done"),
-                row(r#"{ copied_everywhere = { topic = "t", at_least = 1 } }"#, "There is no topic t yet.", "done"),
-                row(r#"{ replica_died = { topic = "t" } }"#, "All brokers of t live.", "All brokers of t live."),
+                row(refused, "No produce request to t has been rejected with NOT_ENOUGH_REPLICAS yet.", "done"),
+                row(accepted, "No produce request to t has been rejected with NOT_ENOUGH_REPLICAS yet.", "done"),
+                row(r#"{ copied_everywhere = { topic = "t", at_least = 1 } }"#, "Topic t does not exist yet.", "done"),
+                row(
+                    r#"{ replica_died = { topic = "t" } }"#,
+                    "All brokers with a replica of t are still running.",
+                    "All brokers with a replica of t are still running.",
+                ),
             ],
         );
     }
@@ -354,8 +365,16 @@ mod tests {
         check(
             &steps,
             &[
-                row(refused, "No write to t was refused with OUT_OF_ORDER_SEQUENCE_NUMBER.", "done"),
-                row(accepted, "No write to t was refused with OUT_OF_ORDER_SEQUENCE_NUMBER yet.", "done"),
+                row(
+                    refused,
+                    "No produce request to t has been rejected with OUT_OF_ORDER_SEQUENCE_NUMBER yet.",
+                    "done",
+                ),
+                row(
+                    accepted,
+                    "No produce request to t has been rejected with OUT_OF_ORDER_SEQUENCE_NUMBER yet.",
+                    "done",
+                ),
                 row(
                     r#"{ records_written = { topic = "t", at_least = 3 } }"#,
                     "0 of 3 records acknowledged.",
@@ -372,10 +391,14 @@ mod tests {
             &[
                 row(
                     r#"{ follower_back_in_isr = { topic = "t" } }"#,
-                    "No living follower has left the Isr of t yet.",
-                    "No living follower has left the Isr of t yet.",
+                    "No running follower has dropped out of the ISR of t yet.",
+                    "No running follower has dropped out of the ISR of t yet.",
                 ),
-                row(r#"{ replica_died = { topic = "t" } }"#, "All brokers of t live.", "done"),
+                row(
+                    r#"{ replica_died = { topic = "t" } }"#,
+                    "All brokers with a replica of t are still running.",
+                    "done",
+                ),
             ],
         );
     }
@@ -387,10 +410,10 @@ mod tests {
         let consume = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning";
         let waits = [CREATE, produce, consume, "[1] one", "@ cut 1 2", "[1] two", "@ sleep 2", "[2]^C", "@ heal 1 2"];
         let read = r#"{ read_after_waiting = { topic = "t" } }"#;
-        let unread = "Nobody has read offset 1 of t-0 yet, for which a consumer waited.";
-        check(&waits, &[row(read, "No consumer of t has waited yet.", unread)]);
+        let unread = "A consumer waited for offset 1 of t-0, but no consumer has read it yet.";
+        check(&waits, &[row(read, "No consumer of t has waited for a record above the high watermark yet.", unread)]);
         let steps = [&waits[..], &[consume]].concat();
-        check(&steps, &[row(read, "No consumer of t has waited yet.", "done")]);
+        check(&steps, &[row(read, "No consumer of t has waited for a record above the high watermark yet.", "done")]);
     }
 
     #[test]
@@ -403,33 +426,41 @@ mod tests {
         check(
             &steps,
             &[
-                row(r#"{ follower_left_isr = { topic = "t", by_leader = true } }"#, "There is no topic t yet.", "done"),
+                row(
+                    r#"{ follower_left_isr = { topic = "t", by_leader = true } }"#,
+                    "Topic t does not exist yet.",
+                    "done",
+                ),
                 row(
                     r#"{ written_while_follower_out = { topic = "t", at_least = 1 } }"#,
-                    "0 of 1 record acknowledged while a living follower was out of the Isr.",
+                    "0 of 1 record acknowledged while a running follower was out of the ISR.",
                     "done",
                 ),
                 row(
                     r#"{ acknowledged_with = { topic = "t", acks = 1 } }"#,
-                    "No record of t was acknowledged to a producer with acks=1.",
+                    "No record of t has been acknowledged with acks=1 yet.",
                     "done",
                 ),
                 row(
                     r#"{ acknowledged_with = { topic = "t", acks = -1 } }"#,
-                    "No record of t was acknowledged to a producer with acks=-1.",
-                    "No record of t was acknowledged to a producer with acks=-1.",
+                    "No record of t has been acknowledged with acks=-1 yet.",
+                    "No record of t has been acknowledged with acks=-1 yet.",
                 ),
                 row(
                     r#"{ follower_back_in_isr = { topic = "t", by_leader = true } }"#,
-                    "No living follower has left the Isr of t yet.",
+                    "No running follower has dropped out of the ISR of t yet.",
                     "done",
                 ),
                 row(
                     r#"{ waited_at_high_watermark = { topic = "t" } }"#,
-                    "No consumer of t has waited for a record that was written already.",
+                    "No consumer of t has waited for a record above the high watermark yet.",
                     "done",
                 ),
-                row(r#"{ read_after_waiting = { topic = "t" } }"#, "No consumer of t has waited yet.", "done"),
+                row(
+                    r#"{ read_after_waiting = { topic = "t" } }"#,
+                    "No consumer of t has waited for a record above the high watermark yet.",
+                    "done",
+                ),
             ],
         );
     }

@@ -1,8 +1,8 @@
 //! Segments on disk and what compaction left in them. Serves lessons; invariant: what counts is what lies on the leader's
 //! disk now.
 
-use super::{Verdict, counted, done_if, or_more, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::{LogRecord, RecordSeen};
 use ottla_world::Time;
 use serde::Deserialize;
@@ -46,13 +46,13 @@ impl SegmentPredicate {
         use SegmentPredicate as P;
         match self {
             P::SegmentsOnDisk { topic, at_least } => {
-                format!("the log of {topic} has {}", or_more(*at_least, "segment"))
+                msg!(goal_holds_segments_on_disk, topic, count = at_least)
             }
-            P::SegmentDumped { topic, file } => format!("a .{file} file of {topic} was printed with kafka-dump-log"),
+            P::SegmentDumped { topic, file } => msg!(goal_holds_segment_dumped, file, topic),
             P::Compacted { topic, at_least } => {
-                format!("compaction has taken {} out of {topic}", or_more(*at_least, "record"))
+                msg!(goal_holds_compacted, count = at_least, topic)
             }
-            P::TombstoneVanished { topic } => format!("a tombstone of {topic} is gone, with all that its key had"),
+            P::TombstoneVanished { topic } => msg!(goal_holds_tombstone_vanished, topic),
         }
     }
 
@@ -61,12 +61,12 @@ impl SegmentPredicate {
             SegmentPredicate::SegmentsOnDisk { topic, at_least } => {
                 let logs = facts.leaders(topic).map(|r| facts.lab.leader_segments(topic, r.partition).len() as u64);
                 let Some(most) = logs.max() else { return Verdict::Missing(no_topic(topic)) };
-                let missing = || counted(most, *at_least, "segment", &format!("in the log of {topic}"));
+                let missing = || msg!(goal_segments, count = most, wanted = at_least, topic);
                 done_if(most >= u64::from(*at_least), missing)
             }
-            SegmentPredicate::SegmentDumped { topic, file } => done_if(facts.segment_dumped(topic, file), || {
-                format!("No .{file} file of {topic} was printed with kafka-dump-log yet.")
-            }),
+            SegmentPredicate::SegmentDumped { topic, file } => {
+                done_if(facts.segment_dumped(topic, file), || msg!(goal_segment_not_dumped, file, topic))
+            }
             SegmentPredicate::Compacted { topic, at_least } => facts.compacted(topic, *at_least),
             SegmentPredicate::TombstoneVanished { topic } => facts.tombstone_vanished(topic),
         }
@@ -152,12 +152,12 @@ impl<'a> Facts<'a> {
             if let Some(record) = log.superseded() {
                 let key = record.key.as_ref().map(|k| String::from_utf8_lossy(k).into_owned()).unwrap_or_default();
                 let offset = record.offset;
-                return Verdict::Missing(format!("{key} still stands at offset {offset} and again after it."));
+                return Verdict::Missing(msg!(goal_key_not_compacted, key, offset));
             }
             let written = self.written_since_created(topic).filter(|r| r.partition == *partition);
             gone += written.filter(|r| log.lacks(r)).count() as u64;
         }
-        done_if(gone >= u64::from(at_least), || counted(gone, at_least, "record", "taken away by compaction"))
+        done_if(gone >= u64::from(at_least), || msg!(goal_records_compacted, count = gone, wanted = at_least))
     }
 
     fn tombstone_vanished(&self, topic: &str) -> Verdict {
@@ -165,7 +165,7 @@ impl<'a> Facts<'a> {
         if logs.is_empty() {
             return Verdict::Missing(no_topic(topic));
         }
-        let mut missing = format!("No record without a value was written to {topic} yet.");
+        let mut missing = msg!(goal_no_tombstone, topic);
         for tombstone in self.written_since_created(topic).filter(|r| r.is_tombstone) {
             let Some((_, log)) = logs.iter().find(|(partition, _)| *partition == tombstone.partition) else { continue };
             let key = tombstone.key.clone().unwrap_or_default();
@@ -174,12 +174,12 @@ impl<'a> Facts<'a> {
                 same && r.offset < tombstone.offset
             };
             missing = match log.records.iter().find(earlier) {
-                Some(r) => format!("{key} still stands at offset {}.", r.offset),
+                Some(r) => msg!(goal_key_still_present, key, offset = r.offset),
                 None if log.lacks(tombstone) => return Verdict::Done,
                 None if log.holds(tombstone.offset) => {
-                    format!("The record that deletes {key} still stands at offset {}.", tombstone.offset)
+                    msg!(goal_tombstone_still_present, key, offset = tombstone.offset)
                 }
-                None => format!("The log of {topic} begins at offset {}: not compaction moved it.", log.start),
+                None => msg!(goal_tombstone_not_compacted, topic, start = log.start),
             };
         }
         Verdict::Missing(missing)
@@ -207,31 +207,31 @@ mod tests {
         check(
             &steps,
             &[
-                row(r#"{ segments_on_disk = { topic = "t", at_least = 2 } }"#, "There is no topic t yet.", "done"),
+                row(r#"{ segments_on_disk = { topic = "t", at_least = 2 } }"#, "Topic t does not exist yet.", "done"),
                 row(
                     r#"{ segments_on_disk = { topic = "t", at_least = 3 } }"#,
-                    "There is no topic t yet.",
+                    "Topic t does not exist yet.",
                     "2 of 3 segments in the log of t.",
                 ),
                 row(
                     r#"{ segment_dumped = { topic = "t", file = "log" } }"#,
-                    "No .log file of t was printed with kafka-dump-log yet.",
+                    "You have not inspected a .log file of t with kafka-dump-log.sh yet.",
                     "done",
                 ),
                 row(
                     r#"{ segment_dumped = { topic = "t", file = "index" } }"#,
-                    "No .index file of t was printed with kafka-dump-log yet.",
-                    "No .index file of t was printed with kafka-dump-log yet.",
+                    "You have not inspected a .index file of t with kafka-dump-log.sh yet.",
+                    "You have not inspected a .index file of t with kafka-dump-log.sh yet.",
                 ),
                 row(
                     r#"{ tombstone_vanished = { topic = "t" } }"#,
-                    "There is no topic t yet.",
-                    "No record without a value was written to t yet.",
+                    "Topic t does not exist yet.",
+                    "No tombstone (a record with a null value) has been produced to t yet.",
                 ),
                 row(
                     r#"{ compacted = { topic = "t", at_least = 1 } }"#,
-                    "There is no topic t yet.",
-                    "0 of 1 record taken away by compaction.",
+                    "Topic t does not exist yet.",
+                    "0 of 1 record removed by compaction.",
                 ),
             ],
         );

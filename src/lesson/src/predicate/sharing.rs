@@ -1,7 +1,7 @@
 //! What share groups did with records (KIP-932). Serves lessons; invariant: what counts is what members acquired and how they acknowledged it.
 
-use super::{Verdict, counted, done_if, or_more};
-use crate::Facts;
+use super::{Verdict, done_if};
+use crate::{Facts, messages::msg};
 use ottla_lab::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord};
 use ottla_world::Pid;
 use serde::Deserialize;
@@ -43,13 +43,13 @@ impl SharingPredicate {
         use SharingPredicate as P;
         match self {
             P::PartitionShared { topic, members } => {
-                format!("a partition of {topic} is shared by {}", or_more(*members, "member"))
+                msg!(goal_holds_partition_shared, count = members, topic)
             }
-            P::Redelivered { topic } => format!("a record of {topic} was given back, and handed out again"),
+            P::Redelivered { topic } => msg!(goal_holds_redelivered, topic),
             P::GivenUp { topic, deliveries } => {
-                format!("a record of {topic} was given up after {deliveries} deliveries")
+                msg!(goal_holds_given_up, topic, count = deliveries)
             }
-            P::RecordRejected { topic } => format!("a member of a share group has refused a record of {topic}"),
+            P::RecordRejected { topic } => msg!(goal_holds_record_rejected, topic),
         }
     }
 
@@ -62,12 +62,7 @@ impl SharingPredicate {
                 }
                 let most = readers.values().map(BTreeSet::len).max().unwrap_or(0) as u64;
                 done_if(most >= u64::from(*members), || {
-                    counted(
-                        most,
-                        *members,
-                        "member",
-                        &format!("of a share group got records of a partition of {topic}"),
-                    )
+                    msg!(goal_partition_shared, count = most, wanted = members, topic)
                 })
             }
             SharingPredicate::Redelivered { topic } => {
@@ -77,14 +72,14 @@ impl SharingPredicate {
                 let mut released = facts.acknowledged(topic, AcknowledgeType::Released).peekable();
                 let is_none = released.peek().is_none();
                 done_if(released.any(again), || match is_none {
-                    true => format!("No member of a share group has given back a record of {topic}."),
-                    false => format!("Nobody has got the record of {topic} again that was given back."),
+                    true => msg!(goal_not_released, topic),
+                    false => msg!(goal_not_redelivered, topic),
                 })
             }
             SharingPredicate::GivenUp { topic, deliveries } => facts.given_up(topic, *deliveries),
             SharingPredicate::RecordRejected { topic } => {
                 let is_done = facts.acknowledged(topic, AcknowledgeType::Rejected).next().is_some();
-                done_if(is_done, || format!("No member of a share group has refused a record of {topic}."))
+                done_if(is_done, || msg!(goal_no_record_rejected, topic))
             }
         }
     }
@@ -113,8 +108,7 @@ impl<'a> Facts<'a> {
         let returned = returned.filter_map(|ack| last_of(ack).filter(|acquired| is_last(acquired, ack)));
         let most = returned.map(|acquired| u64::from(acquired.deliveries.unsigned_abs())).max().unwrap_or(0);
         done_if(most >= u64::from(deliveries), || {
-            let thing = if deliveries == 1 { "delivery" } else { "deliveries" };
-            format!("{most} of {deliveries} {thing} of a record of {topic} that was always given back.")
+            msg!(goal_delivery_attempts, count = most, wanted = deliveries, topic)
         })
     }
 }
@@ -143,23 +137,23 @@ mod tests {
             &[
                 row(
                     r#"{ partition_shared = { topic = "t", members = 2 } }"#,
-                    "0 of 2 members of a share group got records of a partition of t.",
+                    "0 of 2 share group members received records from the same partition of t.",
                     "done",
                 ),
                 row(
                     r#"{ redelivered = { topic = "t" } }"#,
-                    "No member of a share group has given back a record of t.",
+                    "No member of a share group has released a record of t yet.",
                     "done",
                 ),
                 row(
                     r#"{ given_up = { topic = "t", deliveries = 5 } }"#,
-                    "0 of 5 deliveries of a record of t that was always given back.",
-                    "2 of 5 deliveries of a record of t that was always given back.",
+                    "0 of 5 delivery attempts for a record of t that is released every time.",
+                    "2 of 5 delivery attempts for a record of t that is released every time.",
                 ),
                 row(
                     r#"{ record_rejected = { topic = "t" } }"#,
-                    "No member of a share group has refused a record of t.",
-                    "No member of a share group has refused a record of t.",
+                    "No member of a share group has rejected a record of t yet.",
+                    "No member of a share group has rejected a record of t yet.",
                 ),
             ],
         );

@@ -31,23 +31,31 @@ pub(super) fn lab() -> Lab {
 /// Takes the steps in a lab and compares the verdicts.
 pub(super) fn check(steps: &[&str], rows: &[Row]) {
     let mut lab = lab();
+    let mut mismatches = Vec::new();
+    let mut compare = |lab: &Lab, when: &str, expected: &str| {
+        let actual = verdict(lab, when);
+        if actual != expected {
+            mismatches.push(format!("{when}\n  expected {expected:?}\n  actual {actual:?}"));
+        }
+    };
     for row in rows {
-        assert_eq!(verdict(&lab, row.when), row.before, "before: {}", row.when);
+        compare(&lab, row.when, row.before);
     }
     for step in steps {
         Step::parse(step).unwrap().take(&mut lab);
         lab.run_for_ms(4000);
     }
     for row in rows {
-        assert_eq!(verdict(&lab, row.when), row.after, "after: {}", row.when);
+        compare(&lab, row.when, row.after);
         let opposite = verdict(&lab, &format!("{{ not = {} }}", row.when));
         if row.after == "done" {
-            let so = opposite.strip_prefix("This must not be: ").and_then(|rest| rest.strip_suffix('.'));
+            let so = opposite.strip_prefix("The goal does not allow this: ").and_then(|rest| rest.strip_suffix('.'));
             assert!(so.is_some_and(|so| !so.is_empty() && !so.ends_with('.')), "{}: {opposite}", row.when);
         } else {
             assert_eq!(opposite, "done", "not: {}", row.when);
         }
     }
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 fn verdict(lab: &Lab, when: &str) -> String {

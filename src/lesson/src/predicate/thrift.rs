@@ -1,7 +1,7 @@
 //! What writing cost: requests and bytes. Serves lessons; invariant: two ways are compared only if they wrote as much.
 
 use super::{Verdict, done_if};
-use crate::Facts;
+use crate::{Facts, messages::msg};
 use ottla_world::Pid;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,10 +55,10 @@ impl ThriftPredicate {
         use ThriftPredicate as P;
         match self {
             P::FewerRequests { topic, times, .. } => {
-                format!("one producer of {topic} needed {times} times fewer requests than another")
+                msg!(goal_holds_fewer_requests, topic, times)
             }
-            P::CodecsMeasured { codecs, .. } => format!("{} were measured", codecs.join(", ")),
-            P::BestCodecChosen { topic, .. } => format!("{topic} has the codec that leaves the fewest bytes"),
+            P::CodecsMeasured { codecs, .. } => msg!(goal_holds_codecs_measured, codecs = codecs.join(", ")),
+            P::BestCodecChosen { topic, .. } => msg!(goal_holds_best_codec_chosen, topic),
         }
     }
 
@@ -93,11 +93,14 @@ impl Facts<'_> {
         let best = pairs.max_by(|(a, b), (c, d)| (a.1 * d.1).cmp(&(c.1 * b.1)));
         match best {
             Some((most, fewest)) if most.1 >= fewest.1 * u64::from(times) => Verdict::Done,
-            Some((most, fewest)) => Verdict::Missing(format!(
-                "For {} records, one producer needed {} requests and one {}: not {times} times fewer.",
-                most.0, most.1, fewest.1
+            Some((most, fewest)) => Verdict::Missing(msg!(
+                goal_requests_compared,
+                records = most.0,
+                most = most.1,
+                fewest = fewest.1,
+                times
             )),
-            None => Verdict::Missing(format!("No producer has written {records} records to {topic} yet.")),
+            None => Verdict::Missing(msg!(goal_too_few_produced, count = records, topic)),
         }
     }
 
@@ -113,19 +116,17 @@ impl Facts<'_> {
         let is_measured = |codec: &&String| sizes.get(codec.as_str()).is_some_and(|(n, _)| *n >= u64::from(records));
         let missing: Vec<&str> = codecs.iter().filter(|codec| !is_measured(codec)).map(String::as_str).collect();
         if !missing.is_empty() {
-            return Err(format!("Not measured with {records} records yet: {}.", missing.join(", ")));
+            return Err(msg!(goal_codecs_unmeasured, count = records, codecs = missing.join(", ")));
         }
         let best = sizes.into_iter().min_by(|(_, a), (_, b)| (a.1 * b.0).cmp(&(b.1 * a.0)));
-        best.map(|(codec, _)| codec).ok_or_else(|| "Nothing was measured yet.".to_owned())
+        best.map(|(codec, _)| codec).ok_or_else(|| msg!(goal_no_codec_measured).to_owned())
     }
 
     fn chose(&self, topic: &str, best: &str) -> Verdict {
         let batches = self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic).flat_map(|(_, all)| all);
         match batches.max_by_key(|batch| batch.at).map(|batch| batch.codec) {
-            None => Verdict::Missing(format!("Nothing was written to {topic} yet.")),
-            Some(codec) => done_if(codec == best, || {
-                format!("The newest records of {topic} are compressed with {codec}; another codec left fewer bytes.")
-            }),
+            None => Verdict::Missing(msg!(goal_topic_empty, topic)),
+            Some(codec) => done_if(codec == best, || msg!(goal_codec_not_best, topic, codec)),
         }
     }
 }
@@ -150,18 +151,18 @@ mod tests {
             &[
                 row(
                     r#"{ fewer_requests = { topic = "t", times = 10, records = 40 } }"#,
-                    "No producer has written 40 records to t yet.",
+                    "No producer has sent 40 records to t yet.",
                     "done",
                 ),
                 row(
                     r#"{ best_codec_chosen = { topic = "t", measured = "t", codecs = ["none", "gzip"], records = 40 } }"#,
-                    "Not measured with 40 records yet: none, gzip.",
+                    "Codecs not yet measured with 40 records: none, gzip.",
                     "done",
                 ),
                 row(
                     r#"{ codecs_measured = { measured = "t", codecs = ["zstd"], records = 40 } }"#,
-                    "Not measured with 40 records yet: zstd.",
-                    "Not measured with 40 records yet: zstd.",
+                    "Codecs not yet measured with 40 records: zstd.",
+                    "Codecs not yet measured with 40 records: zstd.",
                 ),
             ],
         );

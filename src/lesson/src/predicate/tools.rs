@@ -1,7 +1,7 @@
 //! What was run. Serves lessons; invariant: a tool counts by its name with or without `.sh` and folder.
 
 use super::{Verdict, done_if};
-use crate::Facts;
+use crate::{Facts, messages::msg};
 use ottla_lab::Command;
 use serde::Deserialize;
 
@@ -39,38 +39,35 @@ impl ToolPredicate {
     pub(super) fn so(&self) -> String {
         use ToolPredicate as P;
         match self {
-            P::ToolRan { tool, with } => called(tool, with, "was run"),
-            P::ToolComplained { tool, of } => format!("{tool} has complained of {of:?}"),
-            P::ToolFailed { tool, with } => called(tool, with, "has failed"),
+            P::ToolRan { tool, with } => msg!(goal_holds_tool_ran, command = command_line(tool, with)),
+            P::ToolComplained { tool, of } => msg!(goal_holds_tool_complained, tool, text = of),
+            P::ToolFailed { tool, with } => msg!(goal_holds_tool_failed, command = command_line(tool, with)),
         }
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
-            ToolPredicate::ToolRan { tool, with } => {
-                done_if(facts.runs(tool, with).next().is_some(), || said(tool, with, "has not been run yet"))
-            }
+            ToolPredicate::ToolRan { tool, with } => done_if(facts.runs(tool, with).next().is_some(), || {
+                msg!(goal_tool_not_run, command = command_line(tool, with))
+            }),
             ToolPredicate::ToolComplained { tool, of } => {
                 let mut lines = facts.activity.complaints().iter().filter(|complaint| complaint.line.contains(of));
                 let done = lines.any(|complaint| facts.runs(tool, &[]).any(|run| run.pid == complaint.pid));
-                done_if(done, || format!("{tool} has not complained of {of:?}."))
+                done_if(done, || msg!(goal_tool_no_error, tool, text = of))
             }
             ToolPredicate::ToolFailed { tool, with } => {
                 let failed = |command: &Command| matches!(command.ended, Some((_, 1..BY_SIGNAL)));
-                done_if(facts.runs(tool, with).any(failed), || said(tool, with, "has not failed"))
+                done_if(facts.runs(tool, with).any(failed), || {
+                    msg!(goal_tool_not_failed, command = command_line(tool, with))
+                })
             }
         }
     }
 }
 
-fn said(tool: &str, with: &[String], what: &str) -> String {
-    format!("{}.", called(tool, with, what))
-}
-
-/// Something about a tool that is called with these words.
-pub(super) fn called(tool: &str, with: &[String], what: &str) -> String {
-    let words: Vec<&str> = std::iter::once(tool).chain(with.iter().map(String::as_str)).collect();
-    format!("{} {what}", words.join(" "))
+/// The tool's name followed by the arguments that a predicate requires.
+pub(super) fn command_line(tool: &str, with: &[String]) -> String {
+    std::iter::once(tool).chain(with.iter().map(String::as_str)).collect::<Vec<_>>().join(" ")
 }
 
 /// Exit codes from here on say which signal ended a program.
@@ -104,33 +101,33 @@ mod tests {
             &[
                 row(
                     r#"{ tool_ran = { tool = "kafka-topics", with = ["--list"] } }"#,
-                    "kafka-topics --list has not been run yet.",
+                    "You have not run kafka-topics --list yet.",
                     "done",
                 ),
                 row(
                     r#"{ tool_failed = { tool = "kafka-topics" } }"#,
-                    "kafka-topics has not failed.",
-                    "kafka-topics has not failed.",
+                    "kafka-topics has not failed yet.",
+                    "kafka-topics has not failed yet.",
                 ),
                 row(
                     r#"{ tool_failed = { tool = "kafka-console-consumer", with = ["--offset"] } }"#,
-                    "kafka-console-consumer --offset has not failed.",
+                    "kafka-console-consumer --offset has not failed yet.",
                     "done",
                 ),
                 row(
                     r#"{ tool_complained = { tool = "kafka-console-consumer", of = "partition is required" } }"#,
-                    "kafka-console-consumer has not complained of \"partition is required\".",
-                    "kafka-console-consumer has not complained of \"partition is required\".",
+                    "kafka-console-consumer has not printed an error containing \"partition is required\" yet.",
+                    "kafka-console-consumer has not printed an error containing \"partition is required\" yet.",
                 ),
                 row(
                     r#"{ tool_complained = { tool = "kafka-console-producer", of = "INVALID_TOPIC" } }"#,
-                    "kafka-console-producer has not complained of \"INVALID_TOPIC\".",
+                    "kafka-console-producer has not printed an error containing \"INVALID_TOPIC\" yet.",
                     "done",
                 ),
                 row(
                     r#"{ tool_ran = { tool = "kafka-topics", with = ["--describe"] } }"#,
-                    "kafka-topics --describe has not been run yet.",
-                    "kafka-topics --describe has not been run yet.",
+                    "You have not run kafka-topics --describe yet.",
+                    "You have not run kafka-topics --describe yet.",
                 ),
             ],
         );

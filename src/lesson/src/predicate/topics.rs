@@ -1,7 +1,7 @@
 //! What topics there are and how they are set. Serves lessons; invariant: topics are what the cluster's metadata says.
 
-use super::{Verdict, counted, done_if, or_more};
-use crate::Facts;
+use super::{Verdict, done_if};
+use crate::{Facts, messages::msg};
 use ottla_lab::protocol::TopicRow;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -52,41 +52,51 @@ impl TopicPredicate {
     pub(super) fn so(&self) -> String {
         use TopicPredicate as P;
         match self {
-            P::TopicExists { topic } => format!("there is a topic {topic}"),
-            P::TopicHasPartitions { topic, at_least } => format!("{topic} has {}", or_more(*at_least, "partition")),
-            P::TopicReplicated { topic, at_least } => {
-                format!("every partition of {topic} has {}", or_more(*at_least, "replica"))
+            P::TopicExists { topic } => msg!(goal_holds_topic_exists, topic),
+            P::TopicHasPartitions { topic, at_least } => {
+                msg!(goal_holds_topic_has_partitions, topic, count = at_least)
             }
-            P::MadeByWriting { at_least } => format!("writing has made {}", or_more(*at_least, "topic")),
-            P::AskedInVain {} => "a program has ended without the topic that it asked for".to_owned(),
-            P::TopicSetting { topic, key, value } => format!("{key} of {topic} is {value}"),
+            P::TopicReplicated { topic, at_least } => {
+                msg!(goal_holds_topic_replicated, topic, count = at_least)
+            }
+            P::MadeByWriting { at_least } => msg!(goal_holds_made_by_writing, count = at_least),
+            P::AskedInVain {} => msg!(goal_holds_asked_in_vain).to_owned(),
+            P::TopicSetting { topic, key, value } => {
+                msg!(goal_holds_topic_setting, topic, key, value)
+            }
         }
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             TopicPredicate::TopicExists { topic } => done_if(facts.topic(topic).is_some(), || no_topic(topic)),
-            TopicPredicate::TopicHasPartitions { topic, at_least } => {
-                facts.counted(topic, *at_least, |row| (row.partitions.len() as u64, "partition"))
+            TopicPredicate::TopicHasPartitions { topic, at_least } => facts.counted(
+                topic,
+                *at_least,
+                |row| row.partitions.len(),
+                |count| msg!(goal_too_few_partitions, topic, count, wanted = at_least),
+            ),
+            TopicPredicate::TopicReplicated { topic, at_least } => {
+                let replicas = |row: &TopicRow| row.partitions.iter().map(|p| p.replicas.len()).min().unwrap_or(0);
+                facts.counted(topic, *at_least, replicas, |count| {
+                    msg!(goal_replication_factor_low, topic, count, wanted = at_least)
+                })
             }
-            TopicPredicate::TopicReplicated { topic, at_least } => facts.counted(topic, *at_least, |row| {
-                (row.partitions.iter().map(|p| p.replicas.len() as u64).min().unwrap_or(0), "replica")
-            }),
             TopicPredicate::MadeByWriting { at_least } => {
                 let made = facts.made_by_writing();
-                done_if(made >= u64::from(*at_least), || counted(made, *at_least, "topic", "made by writing to it"))
+                done_if(made >= u64::from(*at_least), || {
+                    msg!(goal_topics_auto_created, count = made, wanted = at_least)
+                })
             }
-            TopicPredicate::AskedInVain {} => done_if(facts.asked_in_vain(), || {
-                "No program has ended without the topic that it asked for.".to_owned()
-            }),
+            TopicPredicate::AskedInVain {} => done_if(facts.asked_in_vain(), || msg!(goal_no_unknown_topic).to_owned()),
             TopicPredicate::TopicSetting { topic, key, value } => {
                 if facts.topic(topic).is_none() {
                     return Verdict::Missing(no_topic(topic));
                 }
                 let set = facts.lab.topic_setting(topic, key);
                 done_if(set.as_ref() == Some(value), || match &set {
-                    Some(other) => format!("{key} of {topic} is {other}."),
-                    None => format!("{topic} does not set {key} itself."),
+                    Some(other) => msg!(goal_topic_config_differs, topic, key, value = other),
+                    None => msg!(goal_topic_config_unset, key, topic),
                 })
             }
         }
@@ -95,7 +105,7 @@ impl TopicPredicate {
 
 /// What is missing while a topic is not there.
 pub(super) fn no_topic(topic: &str) -> String {
-    format!("There is no topic {topic} yet.")
+    msg!(goal_no_topic, topic)
 }
 
 impl Facts<'_> {
@@ -120,10 +130,16 @@ impl Facts<'_> {
         asked.any(|(pid, topics)| ended(*pid) && topics.iter().any(|topic| self.topic(topic).is_none()))
     }
 
-    fn counted(&self, topic: &str, wanted: u32, count: impl Fn(&TopicRow) -> (u64, &'static str)) -> Verdict {
+    fn counted(
+        &self,
+        topic: &str,
+        wanted: u32,
+        count: impl Fn(&TopicRow) -> usize,
+        missing: impl Fn(usize) -> String,
+    ) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let (have, thing) = count(row);
-        done_if(have >= u64::from(wanted), || format!("{topic} has {have} {thing}s of at least {wanted}."))
+        let have = count(row);
+        done_if(have as u64 >= u64::from(wanted), || missing(have))
     }
 }
 
@@ -145,26 +161,38 @@ mod tests {
         check(
             &steps,
             &[
-                row("{ made_by_writing = { at_least = 1 } }", "0 of 1 topic made by writing to it.", "done"),
-                row("{ asked_in_vain = {} }", "No program has ended without the topic that it asked for.", "done"),
-                row(r#"{ topic_exists = { topic = "t" } }"#, "There is no topic t yet.", "done"),
-                row(r#"{ topic_has_partitions = { topic = "t", at_least = 2 } }"#, "There is no topic t yet.", "done"),
+                row(
+                    "{ made_by_writing = { at_least = 1 } }",
+                    "0 of 1 topic created automatically by a producer.",
+                    "done",
+                ),
+                row(
+                    "{ asked_in_vain = {} }",
+                    "No client has asked for a missing topic and exited without it yet.",
+                    "done",
+                ),
+                row(r#"{ topic_exists = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
+                row(
+                    r#"{ topic_has_partitions = { topic = "t", at_least = 2 } }"#,
+                    "Topic t does not exist yet.",
+                    "done",
+                ),
                 row(
                     r#"{ topic_has_partitions = { topic = "t", at_least = 3 } }"#,
-                    "There is no topic t yet.",
-                    "t has 2 partitions of at least 3.",
+                    "Topic t does not exist yet.",
+                    "t has 2 partitions; it needs at least 3.",
                 ),
                 row(
                     r#"{ topic_setting = { topic = "t", key = "retention.ms", value = "5000" } }"#,
-                    "There is no topic t yet.",
+                    "Topic t does not exist yet.",
                     "done",
                 ),
                 row(
                     r#"{ topic_setting = { topic = "t", key = "cleanup.policy", value = "compact" } }"#,
-                    "There is no topic t yet.",
-                    "t does not set cleanup.policy itself.",
+                    "Topic t does not exist yet.",
+                    "cleanup.policy is not set on topic t.",
                 ),
-                row(r#"{ topic_replicated = { topic = "t", at_least = 3 } }"#, "There is no topic t yet.", "done"),
+                row(r#"{ topic_replicated = { topic = "t", at_least = 3 } }"#, "Topic t does not exist yet.", "done"),
             ],
         );
     }

@@ -1,8 +1,8 @@
 //! Transactions: what they hide, how they end, whether everything came through once. Serves lessons; invariant: read off the leaders' logs,
 //! and off what consumers were handed.
 
-use super::{Verdict, counted, done_if, topics::no_topic};
-use crate::Facts;
+use super::{Verdict, done_if, topics::no_topic};
+use crate::{Facts, messages::msg};
 use ottla_lab::protocol::{Fate, RecordCell, ReplicaStrip};
 use ottla_world::Pid;
 use serde::Deserialize;
@@ -61,27 +61,27 @@ impl TransactionPredicate {
     pub(super) fn so(&self) -> String {
         use TransactionPredicate as P;
         match self {
-            P::OpenTransactionHides { topic } => format!("a record of {topic} waits behind an open transaction"),
-            P::NothingHangs { topic } => format!("nothing of {topic} waits behind an open transaction"),
-            P::UncommittedRead { topic } => format!("a consumer was given a record of {topic} that is not committed"),
-            P::TransactionAborted { topic } => format!("a transaction of {topic} was aborted, and none is open"),
-            P::AbortedSkipped { topic } => format!("a consumer of {topic} has passed over an aborted transaction"),
-            P::CopiedOnce { from, to, .. } => format!("every record of {from} stands in {to} once"),
-            P::CopiedTwice { from, to } => format!("a record of {from} stands in {to} twice"),
+            P::OpenTransactionHides { topic } => msg!(goal_holds_open_transaction_hides, topic),
+            P::NothingHangs { topic } => msg!(goal_holds_nothing_hangs, topic),
+            P::UncommittedRead { topic } => msg!(goal_holds_uncommitted_read, topic),
+            P::TransactionAborted { topic } => msg!(goal_holds_transaction_aborted, topic),
+            P::AbortedSkipped { topic } => msg!(goal_holds_aborted_skipped, topic),
+            P::CopiedOnce { from, to, .. } => msg!(goal_holds_copied_once, from, to),
+            P::CopiedTwice { from, to } => msg!(goal_holds_copied_twice, from, to),
         }
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             TransactionPredicate::OpenTransactionHides { topic } => {
-                done_if(facts.hides(topic), || format!("No record of {topic} waits behind an open transaction."))
+                done_if(facts.hides(topic), || msg!(goal_nothing_blocked, topic))
             }
             TransactionPredicate::NothingHangs { topic } => facts.nothing_hangs(topic),
             TransactionPredicate::UncommittedRead { topic } => {
                 let loose: BTreeSet<(i32, i64)> = facts.with_fate(topic, |fate| fate != Fate::Committed).collect();
                 let mut reads = facts.activity.reads().iter().filter(|read| read.topic == *topic);
                 done_if(reads.any(|read| loose.contains(&(read.partition, read.offset))), || {
-                    format!("No consumer was given a record of {topic} that is not committed.")
+                    msg!(goal_no_uncommitted_read, topic)
                 })
             }
             TransactionPredicate::TransactionAborted { topic } => facts.transaction_aborted(topic),
@@ -89,7 +89,7 @@ impl TransactionPredicate {
             TransactionPredicate::CopiedOnce { from, to, at_least } => facts.copied_once(from, to, *at_least),
             TransactionPredicate::CopiedTwice { from, to } => {
                 let twice = facts.copies(from, to).values().any(|times| *times > 1);
-                done_if(twice, || format!("No record of {from} stands in {to} twice."))
+                done_if(twice, || msg!(goal_no_duplicate_output, from, to))
             }
         }
     }
@@ -132,18 +132,16 @@ impl Facts<'_> {
         };
         match self.leading(topic).find_map(waits) {
             None => Verdict::Done,
-            Some((partition, offset)) => Verdict::Missing(format!(
-                "What was written to {topic}-{partition} from offset {offset} on waits for a transaction to end."
-            )),
+            Some((partition, offset)) => Verdict::Missing(msg!(goal_blocked_by_transaction, topic, partition, offset)),
         }
     }
 
     fn transaction_aborted(&self, topic: &str) -> Verdict {
         if self.with_fate(topic, |fate| fate == Fate::Open).next().is_some() {
-            return Verdict::Missing(format!("A transaction in {topic} is still open."));
+            return Verdict::Missing(msg!(goal_transaction_open, topic));
         }
         let aborted = self.with_fate(topic, |fate| fate == Fate::Aborted).next();
-        done_if(aborted.is_some(), || format!("No transaction in {topic} was aborted."))
+        done_if(aborted.is_some(), || msg!(goal_no_transaction_aborted, topic))
     }
 
     fn aborted_skipped(&self, topic: &str) -> Verdict {
@@ -159,7 +157,7 @@ impl Facts<'_> {
                     read.iter().filter(of).any(|at| at.1 < *offset) && read.iter().filter(of).any(|at| at.1 > *offset)
                 })
         });
-        done_if(skipped, || format!("No consumer of {topic} has passed over aborted records yet."))
+        done_if(skipped, || msg!(goal_aborted_not_skipped, topic))
     }
 
     /// How often each record of a topic stands among the committed ones of another, by key and value.
@@ -186,10 +184,10 @@ impl Facts<'_> {
         let (once, twice) =
             (copies.values().filter(|times| **times == 1).count(), copies.values().filter(|times| **times > 1).count());
         if twice > 0 {
-            return Verdict::Missing(format!("{twice} records of {from} stand in {to} more than once."));
+            return Verdict::Missing(msg!(goal_duplicate_output, count = twice, from, to));
         }
         let all = once == copies.len() && once as u64 >= u64::from(at_least);
-        done_if(all, || counted(once as u64, at_least.max(copies.len() as u32), "record", &format!("copied to {to}")))
+        done_if(all, || msg!(goal_records_forwarded, count = once, wanted = at_least.max(copies.len() as u32), to))
     }
 }
 
@@ -209,23 +207,23 @@ mod tests {
         let row = |when, before, after| Row { when, before, after };
         let hides = row(
             r#"{ open_transaction_hides = { topic = "t" } }"#,
-            "No record of t waits behind an open transaction.",
+            "No record of t is blocked by an open transaction yet.",
             "done",
         );
         let read = row(
             r#"{ uncommitted_read = { topic = "t" } }"#,
-            "No consumer was given a record of t that is not committed.",
+            "No consumer has received an uncommitted record from t yet.",
             "done",
         );
         let aborted = row(
             r#"{ transaction_aborted = { topic = "t" } }"#,
-            "No transaction in t was aborted.",
-            "A transaction in t is still open.",
+            "No transaction on t has been aborted yet.",
+            "A transaction on t is still open.",
         );
         let hangs = row(
             r#"{ nothing_hangs = { topic = "t" } }"#,
-            "There is no topic t yet.",
-            "What was written to t-0 from offset 1 on waits for a transaction to end.",
+            "Topic t does not exist yet.",
+            "An open transaction holds the last stable offset of t-0 at 1.",
         );
         check(&steps, &[hides, read, aborted, hangs]);
         let mut ended = steps.to_vec();
@@ -234,18 +232,19 @@ mod tests {
             "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning --max-messages 2 --isolation-level read_committed",
             "@ sleep 5",
         ]);
-        let aborted = row(r#"{ transaction_aborted = { topic = "t" } }"#, "No transaction in t was aborted.", "done");
+        let aborted =
+            row(r#"{ transaction_aborted = { topic = "t" } }"#, "No transaction on t has been aborted yet.", "done");
         let skipped = row(
             r#"{ aborted_skipped = { topic = "t" } }"#,
-            "No consumer of t has passed over aborted records yet.",
+            "No consumer of t has skipped aborted records yet.",
             "done",
         );
         let once = row(
             r#"{ copied_once = { from = "t", to = "t", at_least = 4 } }"#,
-            "There is no topic t yet.",
-            "2 of 4 records copied to t.",
+            "Topic t does not exist yet.",
+            "2 of 4 records written to t.",
         );
-        let hangs = row(r#"{ nothing_hangs = { topic = "t" } }"#, "There is no topic t yet.", "done");
+        let hangs = row(r#"{ nothing_hangs = { topic = "t" } }"#, "Topic t does not exist yet.", "done");
         check(&ended, &[aborted, skipped, once, hangs]);
     }
 }

@@ -1,0 +1,129 @@
+goal-holds-asked-each-broker = Each broker has been used as the only bootstrap server.
+goal-holds-read-through-another-broker = A consumer bootstrapped from one broker and read { $topic } from another.
+goal-holds-only-dead-addresses = A client was started with only dead brokers as bootstrap servers.
+goal-holds-connected-past-dead-address = A client connected although its first bootstrap server was down.
+goal-bootstrap-unused = Not yet used as the only bootstrap server: { $addresses }.
+goal-bootstrap-same-broker = No consumer has bootstrapped from one broker and read { $topic } from another yet.
+goal-bootstrap-dead-untried = No client has been started with only a dead broker as its bootstrap server yet.
+goal-bootstrap-list-untried = No client has connected with a bootstrap list that starts with a dead broker yet.
+goal-holds-leader-killed = A broker was killed while it was the leader of a partition of { $topic }.
+goal-holds-leader-stopped = A broker was shut down while it was the leader of a partition of { $topic }.
+goal-holds-leader-moved = A partition of { $topic } has a new leader.
+goal-holds-brokers-up = { $count ->
+    [one] At least { $count } broker is running.
+   *[other] At least { $count } brokers are running.
+}
+goal-holds-server-stopped = A server was shut down cleanly.
+goal-holds-written-after-leader-killed = { $count ->
+    [one] At least { $count } record was acknowledged after the leader of { $topic } was killed.
+   *[other] At least { $count } records were acknowledged after the leader of { $topic } was killed.
+}
+goal-leader-not-killed = No leader of a partition of { $topic } has been killed yet.
+goal-leader-not-stopped = No leader of a partition of { $topic } has been shut down cleanly yet.
+goal-brokers-running = { $wanted ->
+    [one] { $count } of { $wanted } broker running.
+   *[other] { $count } of { $wanted } brokers running.
+}
+goal-server-not-stopped = No server has been shut down cleanly yet.
+goal-leader-alive = The leader of { $topic } is still running.
+goal-acknowledged-since-kill = { $wanted ->
+    [one] { $count } of { $wanted } record acknowledged since the leader was killed.
+   *[other] { $count } of { $wanted } records acknowledged since the leader was killed.
+}
+goal-leader-unchanged = The leader of partition { $partition } is still broker { $broker }.
+goal-partition-leaderless = Partition { $partition } has no leader.
+goal-holds-leader-changes = { $count ->
+    [one] The leader of { $topic } has changed exactly { $count } time.
+   *[other] The leader of { $topic } has changed exactly { $count } times.
+}
+goal-holds-went-leaderless = A partition of { $topic } had no leader.
+goal-holds-unclean-election = { $topic } had an unclean leader election.
+goal-holds-clean-election = A leaderless partition of { $topic } got a leader in a clean election.
+goal-holds-acknowledged-lost = { $count ->
+    [one] { $topic } has lost at least { $count } acknowledged record.
+   *[other] { $topic } has lost at least { $count } acknowledged records.
+}
+goal-holds-read-since-unclean-election = { $count ->
+    [one] A consumer started after the unclean leader election of { $topic } has read at least { $count } record.
+   *[other] A consumer started after the unclean leader election of { $topic } has read at least { $count } records.
+}
+goal-holds-tail-truncated = A replica of { $topic } has truncated its log.
+goal-holds-preferred-leader-back = The preferred replicas of { $topic } are its leaders again.
+goal-holds-active-controller-killed = The active controller was killed.
+goal-holds-controller-moved = Another controller has become active.
+goal-holds-controller-majority-down = The controller quorum has lost its majority.
+goal-holds-create-failed-while-records-flowed = Creating a topic failed while records were still being acknowledged.
+goal-leader-changes = { $count ->
+    [one] The leader of { $topic } has changed { $count } time; the goal is exactly { $exactly }.
+   *[other] The leader of { $topic } has changed { $count } times; the goal is exactly { $exactly }.
+}
+goal-never-leaderless = No partition of { $topic } has been without a leader yet.
+goal-no-unclean-election = { $topic } has not had an unclean leader election yet.
+goal-no-clean-election = No leaderless partition of { $topic } has got a leader in a clean election yet.
+goal-acknowledged-lost = { $wanted ->
+    [one] { $count } of { $wanted } acknowledged record lost.
+   *[other] { $count } of { $wanted } acknowledged records lost.
+}
+goal-not-truncated = No replica of { $topic } has truncated its log yet.
+goal-quorum-has-majority = { $running } of { $all } controllers are running, which is still a majority.
+goal-read-since-election = { $wanted ->
+    [one] { $count } of { $wanted } record read by a consumer started after the election.
+   *[other] { $count } of { $wanted } records read by a consumer started after the election.
+}
+goal-preferred-never-left = Leadership of { $topic } has not moved away from the preferred replicas yet.
+goal-leader-not-preferred = The leader of { $topic }-{ $partition } is broker { $leader }, but the preferred replica is on broker { $preferred }.
+goal-no-active-controller = There is no active controller.
+goal-controller-still-active = Controller { $id } is still the active controller.
+goal-no-new-controller = No controller has been elected since epoch { $epoch }.
+goal-create-not-failed = No attempt to create a topic has failed yet.
+goal-create-failed-idle = Creating a topic failed, but no record was acknowledged while the tool was waiting.
+goal-holds-placed = The replica assignment of { $topic } is { $assignment }.
+goal-holds-create-refused = Creating a topic failed with { $error }.
+goal-holds-broker-without = A broker has no replica of { $topic }.
+goal-holds-moved-away = { $topic } was moved off these brokers: { $brokers }.
+goal-holds-replica-added = A partition of { $topic } gained a replica and now has at least { $count }.
+goal-holds-move-verified = The reassignment of { $topic } was verified.
+goal-create-not-rejected = No attempt to create a topic has failed with { $error } yet.
+goal-still-on-old-brokers = { $topic }-{ $partition } still has a replica on an old broker (Replicas: { $replicas }).
+goal-no-replica-added = No partition of { $topic } has gained a replica yet.
+goal-too-few-replicas = { $topic }-{ $partition } has too few replicas (Replicas: { $replicas }).
+goal-assignment-differs = The current replica assignment of { $topic } is { $assignment }.
+goal-partition-count-differs = { $count ->
+    [one] { $topic } has { $count } partition; the goal is exactly { $wanted }.
+   *[other] { $topic } has { $count } partitions; the goal is exactly { $wanted }.
+}
+goal-every-broker-has-replica = Every broker has a replica of { $topic }.
+goal-not-reassigned-from = No reassignment of { $topic } has completed yet. Its replica assignment is { $assignment }.
+goal-under-replicated = { $topic }-{ $partition } is under-replicated (Replicas: { $replicas }; ISR: { $isr }).
+goal-no-reassignment = No reassignment of { $topic } has completed yet.
+goal-reassignment-unverified = The reassignment of { $topic } has completed, but you have not run --verify since.
+goal-holds-link-is-cut = The link from node { $from } to node { $to } is cut.
+goal-holds-node-is-paused = Node { $node } is paused.
+goal-holds-tool-runs = { $count ->
+    [one] At least { $count } instance of { $command } is running.
+   *[other] At least { $count } instances of { $command } are running.
+}
+goal-holds-answers-awaited = { $count ->
+    [one] At least { $count } record sent to { $topic } is waiting for an acknowledgement.
+   *[other] At least { $count } records sent to { $topic } are waiting for an acknowledgement.
+}
+goal-holds-records-logged = { $count ->
+    [one] The log of { $topic } has at least { $count } record.
+   *[other] The log of { $topic } has at least { $count } records.
+}
+goal-holds-in-sync = Broker { $broker } is in the ISR of { $topic }.
+goal-link-not-cut = The link from node { $from } to node { $to } is not cut.
+goal-node-not-paused = Node { $node } is not paused.
+goal-tool-instances = { $wanted ->
+    [one] { $count } of { $wanted } instance of { $tool } running.
+   *[other] { $count } of { $wanted } instances of { $tool } running.
+}
+goal-records-unacknowledged = { $wanted ->
+    [one] { $count } of { $wanted } record waiting for an acknowledgement.
+   *[other] { $count } of { $wanted } records waiting for an acknowledgement.
+}
+goal-records-logged = { $wanted ->
+    [one] { $count } of { $wanted } record in the log.
+   *[other] { $count } of { $wanted } records in the log.
+}
+goal-not-in-isr = Broker { $broker } is not in the ISR of { $topic }.

@@ -1,0 +1,50 @@
+goal-holds-seldom-and-soon = A consumer of { $topic } sends few fetch requests and still receives records quickly.
+goal-holds-booked-again = { $count ->
+    [one] The ledger has duplicate entries for at least { $count } order from { $topic }.
+   *[other] The ledger has duplicate entries for at least { $count } orders from { $topic }.
+}
+goal-holds-most-foretold = You predicted the largest number of partitions that { $assignor } assigns to one member.
+goal-holds-moves-foretold = You predicted how many partitions { $assignor } moves.
+goal-fetches-not-measured = No consumer has read { $topic } for 10 seconds yet.
+goal-fetches-measured = { $count ->
+    [one] Process { $pid } sent { $count } fetch request in 10 seconds, and the highest record latency was { $latest } ms.
+   *[other] Process { $pid } sent { $count } fetch requests in 10 seconds, and the highest record latency was { $latest } ms.
+}
+goal-orders-partly-booked = { $booked } of { $orders } orders from { $topic } are in the ledger, { $twice } of them twice.
+goal-orders-all-booked = All orders from { $topic } are in the ledger, { $twice } of them twice.
+goal-prediction-missing = There is no prediction for { $assignor } yet. Produce { $name }=NUMBER to { $topic }.
+goal-prediction-pending = You predicted { $name }={ $number }. No group that uses { $assignor } has { $members } members yet.
+goal-prediction-wrong = You predicted { $name }={ $number }, but group { $group } got a different result.
+goal-prediction-late = Group { $group } already had { $members } members before you made a prediction for { $assignor }.
+goal-holds-read-from-offset = A consumer read { $topic }-{ $partition } starting at offset { $offset }.
+goal-holds-same-offset-read = { $count ->
+    [one] Offset { $offset } was read from at least { $count } partition of { $topic }.
+   *[other] Offset { $offset } was read from at least { $count } partitions of { $topic }.
+}
+goal-holds-read-in-another-order = A consumer received the records of { $topic } in a different order than they were produced.
+goal-holds-key-read-in-order = { $count ->
+    [one] At least { $count } record of { $topic } with the same key arrived in order.
+   *[other] At least { $count } records of { $topic } with the same key arrived in order.
+}
+goal-holds-offset-for-time-found = An offset of { $topic } was looked up by timestamp.
+goal-holds-read-from-time = A consumer read { $topic } starting at an offset that was looked up by timestamp.
+goal-holds-append-time-read = A consumer read a record of { $topic } with a LogAppendTime timestamp.
+goal-holds-read-from-moved-start = A consumer read { $topic } from its new log start offset.
+goal-holds-read-from-segment = A consumer read { $topic } from the base offset of a later segment.
+goal-same-offset-read = { $wanted ->
+    [one] Offset { $offset } has been read from { $count } of { $wanted } partition.
+   *[other] Offset { $offset } has been read from { $count } of { $wanted } partitions.
+}
+goal-topic-not-read = No consumer has read { $topic } yet.
+goal-read-from-elsewhere = The last consumer started at offset { $offset } of { $topic }-{ $partition }.
+goal-only-create-time = All records read from { $topic } have the producer's timestamp (CreateTime).
+goal-append-time-close = The broker's timestamps on the records read differ from the producer's by only { $most } ms at most.
+goal-one-partition-read = No consumer has read records from two partitions of { $topic } yet.
+goal-read-in-order = So far, consumers have received the records of { $topic } in the order they were produced.
+goal-key-read-in-order = { $wanted ->
+    [one] { $count } of { $wanted } record with the same key read in order.
+   *[other] { $count } of { $wanted } records with the same key read in order.
+}
+goal-no-timestamp-lookup = No offset of { $topic } has been looked up by timestamp yet.
+goal-timestamp-too-late = The timestamp { $timestamp_ms } is later than the last record of { $topic }.
+goal-timestamp-too-early = The timestamp { $timestamp_ms } is not later than the first record of { $topic }.

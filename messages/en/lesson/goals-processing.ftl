@@ -1,0 +1,90 @@
+goal-holds-all-booked = Every order from { $topic } is in the ledger.
+goal-holds-booked-twice = { $count ->
+    [one] The ledger has duplicate entries for at least { $count } record.
+   *[other] The ledger has duplicate entries for at least { $count } records.
+}
+goal-holds-repeats-ignored = { $count ->
+    [one] The ledger has ignored at least { $count } duplicate order.
+   *[other] The ledger has ignored at least { $count } duplicate orders.
+}
+goal-holds-killed-before-commit = A processor in group { $group } was killed after it wrote to the ledger and before it committed the offset.
+goal-holds-never-booked = Group { $group } committed the offset of an order from { $topic } that is not in the ledger.
+goal-ledger-not-running = The ledger is not running. Start it with: ledger serve &
+goal-booked-twice = { $wanted ->
+    [one] { $count } of { $wanted } record written to the ledger more than once.
+   *[other] { $count } of { $wanted } records written to the ledger more than once.
+}
+goal-ledger-has-duplicates = { $count ->
+    [one] { $count } record was written to the ledger more than once.
+   *[other] { $count } records were written to the ledger more than once.
+}
+goal-duplicates-ignored = { $wanted ->
+    [one] { $count } of { $wanted } duplicate order ignored by the ledger.
+   *[other] { $count } of { $wanted } duplicate orders ignored by the ledger.
+}
+goal-orders-produced = { $wanted ->
+    [one] { $count } of { $wanted } order produced.
+   *[other] { $count } of { $wanted } orders produced.
+}
+goal-orders-unbooked = Orders not in the ledger yet: { $missing } of { $total }.
+goal-processor-not-killed = No order-processor has crashed yet.
+goal-processor-killed-elsewhere = The processor did not crash between writing to the ledger and committing the offset.
+goal-no-order-skipped = Every order that group { $group } has committed is in the ledger or is still being processed.
+goal-no-later-order = Group { $group } has not processed a later order yet.
+goal-holds-indexed = Every record of { $topic } is in index { $index } exactly once.
+goal-holds-indexed-twice = Index { $index } contains a duplicate post.
+goal-holds-counts-right = { $to } has the correct counts for { $from }.
+goal-holds-booked-or-kept = Every record of { $topic } is either in the ledger or in the dead-letter topic { $dead_letters }.
+goal-holds-read-whole = { $count ->
+    [one] At least { $count } consumer that started later read all of { $topic }.
+   *[other] At least { $count } consumers that started later read all of { $topic }.
+}
+goal-holds-restarted-after-kill = { $program } was killed and restarted.
+goal-index-no-duplicate = Index { $index } contains no duplicate posts yet.
+goal-program-not-killed = { $program } has not been killed yet.
+goal-program-not-restarted = { $program } was killed but has not been restarted yet.
+goal-records-produced = { $wanted ->
+    [one] { $count } of { $wanted } record produced.
+   *[other] { $count } of { $wanted } records produced.
+}
+goal-index-incomplete = Posts missing from index { $index }: { $missing } of { $total }. Duplicates: { $twice }.
+goal-index-no-redelivery = No post has been delivered a second time yet.
+goal-count-wrong = { $count ->
+    [one] { $from } has { $count } record with the key { $key }, but the latest count is { $latest }.
+   *[other] { $from } has { $count } records with the key { $key }, but the latest count is { $latest }.
+}
+goal-count-missing = { $count ->
+    [one] { $from } has { $count } record with the key { $key }, but there is no count for that key yet.
+   *[other] { $from } has { $count } records with the key { $key }, but there is no count for that key yet.
+}
+goal-read-whole = { $wanted ->
+    [one] { $count } of { $wanted } consumer started after the last record and read the whole topic (records: { $written }).
+   *[other] { $count } of { $wanted } consumers started after the last record and read the whole topic (records: { $written }).
+}
+goal-dead-letters-empty = The dead-letter topic { $dead_letters } is still empty.
+goal-records-unhandled = { $count ->
+    [one] { $count } record is neither in the ledger nor in { $dead_letters }.
+   *[other] { $count } records are neither in the ledger nor in { $dead_letters }.
+}
+goal-holds-open-transaction-hides = An open transaction is blocking a record of { $topic }.
+goal-holds-nothing-hangs = No open transaction is blocking records of { $topic }.
+goal-holds-uncommitted-read = A consumer received an uncommitted record from { $topic }.
+goal-holds-transaction-aborted = A transaction on { $topic } was aborted, and none is open.
+goal-holds-aborted-skipped = A consumer of { $topic } skipped the records of an aborted transaction.
+goal-holds-copied-once = Every record of { $from } is in { $to } exactly once.
+goal-holds-copied-twice = A record of { $from } is duplicated in { $to }.
+goal-nothing-blocked = No record of { $topic } is blocked by an open transaction yet.
+goal-no-uncommitted-read = No consumer has received an uncommitted record from { $topic } yet.
+goal-no-duplicate-output = No record of { $from } is duplicated in { $to } yet.
+goal-blocked-by-transaction = An open transaction holds the last stable offset of { $topic }-{ $partition } at { $offset }.
+goal-transaction-open = A transaction on { $topic } is still open.
+goal-no-transaction-aborted = No transaction on { $topic } has been aborted yet.
+goal-aborted-not-skipped = No consumer of { $topic } has skipped aborted records yet.
+goal-duplicate-output = { $count ->
+    [one] { $count } record of { $from } is duplicated in { $to }.
+   *[other] { $count } records of { $from } are duplicated in { $to }.
+}
+goal-records-forwarded = { $wanted ->
+    [one] { $count } of { $wanted } record written to { $to }.
+   *[other] { $count } of { $wanted } records written to { $to }.
+}

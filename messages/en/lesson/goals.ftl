@@ -1,0 +1,32 @@
+# Goal status. Each message tells the learner why a goal is not met yet.
+# A message named goal-holds-* describes a condition that is true; it is shown when a goal forbids that condition.
+
+goal-holds-not = This is not true: { $state }
+goal-forbidden = The goal does not allow this: { $state }
+goal-holds-tool-ran = You ran { $command }.
+goal-holds-tool-complained = { $tool } printed an error containing "{ $text }".
+goal-holds-tool-failed = { $command } failed.
+goal-tool-not-run = You have not run { $command } yet.
+goal-tool-no-error = { $tool } has not printed an error containing "{ $text }" yet.
+goal-tool-not-failed = { $command } has not failed yet.
+goal-holds-topic-exists = Topic { $topic } exists.
+goal-holds-topic-has-partitions = { $count ->
+    [one] { $topic } has at least { $count } partition.
+   *[other] { $topic } has at least { $count } partitions.
+}
+goal-holds-topic-replicated = { $topic } has a replication factor of at least { $count }.
+goal-holds-made-by-writing = { $count ->
+    [one] At least { $count } topic was created automatically by producing to it.
+   *[other] At least { $count } topics were created automatically by producing to them.
+}
+goal-holds-asked-in-vain = A client exited without finding the topic it asked for.
+goal-holds-topic-setting = { $topic } has { $key }={ $value }.
+goal-replication-factor-low = { $topic } has a replication factor of { $count }; it needs at least { $wanted }.
+goal-topics-auto-created = { $wanted ->
+    [one] { $count } of { $wanted } topic created automatically by a producer.
+   *[other] { $count } of { $wanted } topics created automatically by a producer.
+}
+goal-no-unknown-topic = No client has asked for a missing topic and exited without it yet.
+goal-topic-config-differs = { $topic } currently has { $key }={ $value }.
+goal-topic-config-unset = { $key } is not set on topic { $topic }.
+goal-no-topic = Topic { $topic } does not exist yet.
