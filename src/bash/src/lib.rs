@@ -7,4 +7,15 @@ pub mod lang;
 pub mod shell;
 mod small;
 
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
+use crate::messages::msg;
+
 pub use small::{FIND_TESTS, SMALL_TOOLS, flags_of, quoted};
+
+/// The error for a feature of bash that this shell does not implement.
+fn unsupported(feature: &str) -> String {
+    msg!(unsupported_feature, feature)
+}

@@ -8,6 +8,10 @@ pub mod manual;
 mod old;
 mod tools;
 
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
 pub use apps::{Book, Document, Documents, Entry, Index, LedgerServer, SERVICES, SearchServer};
 pub use java::stack_trace;
 pub use old::{TOOLS_2_8, TOOLS_3_9};

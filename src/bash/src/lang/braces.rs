@@ -2,6 +2,7 @@
 //! expanded later stays in one piece.
 
 use super::{Word, ast::Part};
+use crate::messages::msg;
 use ottla_command::pad;
 
 /// Words that one brace expansion may give, at most, and the letters that are written on the way to them.
@@ -27,9 +28,7 @@ pub fn expand_braces(word: &Word) -> Vec<Word> {
 
 /// What is said of a word that stands for too many.
 pub(crate) fn too_many_words(word: &Word) -> Option<String> {
-    let refusal = || {
-        format!("[ottla] braces for more than {MAX_WORDS} words, or very long ones: not part of this shell; use seq")
-    };
+    let refusal = || msg!(unsupported_braces, limit = MAX_WORDS);
     (has_brace(word) && expanded(word).is_none()).then(refusal)
 }
 

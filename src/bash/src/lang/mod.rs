@@ -54,7 +54,7 @@ pub enum SyntaxError {
     #[error("syntax error: unexpected end of file")]
     Document(String),
     /// A construct of bash that this shell leaves out.
-    #[error("[ottla] {0}: not part of this shell")]
+    #[error("{}", crate::unsupported(_0))]
     Unsupported(String),
     /// More nesting than anybody types.
     #[error("commands are nested too deeply")]

@@ -69,7 +69,7 @@ fn errors_in_the_words_of_bash() {
         ("a > | b", "syntax error near unexpected token `|'"),
         ("echo $(", "unexpected EOF while looking for matching `)'"),
         (")", "syntax error near unexpected token `)'"),
-        ("coproc a", "[ottla] coproc: not part of this shell"),
+        ("coproc a", "[ottla] coproc is not supported by this shell. See docs/compatibility.md."),
         ("a=(1 2", "syntax error: unexpected end of file"),
         ("a =(1 2)", "syntax error near unexpected token `('"),
         ("f() echo", "syntax error near unexpected token `echo'"),

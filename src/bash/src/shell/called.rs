@@ -42,7 +42,7 @@ fn flag(options: &mut ShellOptions, known: &mut Options, flag: &str) -> Result<(
     match set {
         Set::Done => options.flags.push(flag.to_owned()),
         Set::LeftOut => {
-            return Err(Answer { text: format!("{name}: [ottla] {flag}: not part of this shell\n"), code: 2 });
+            return Err(Answer { text: format!("{name}: {}\n", crate::unsupported(flag)), code: 2 });
         }
         Set::Unknown => return Err(Answer { text: format!("{name}: {flag}: invalid option\n"), code: 2 }),
     }

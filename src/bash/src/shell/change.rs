@@ -5,7 +5,10 @@ use super::{
     parameter::{Field, MAX_TEXT},
     trace::shown,
 };
-use crate::lang::{Place, fixed_length, matches_glob, unescape};
+use crate::{
+    lang::{Place, fixed_length, matches_glob, unescape},
+    messages::msg,
+};
 
 /// What is done with each text.
 pub(super) enum Change {
@@ -18,7 +21,7 @@ pub(super) enum Change {
 
 /// Letters that patterns of any length are tried on, at most.
 const MAX_MATCHED: usize = 10_000;
-const TOO_LONG: &str = "[ottla] a pattern with * on so long a text: not part of this shell";
+const TOO_LONG: &str = msg!(unsupported_long_pattern);
 
 impl Change {
     pub(super) fn of(&self, value: &str) -> Result<String, String> {

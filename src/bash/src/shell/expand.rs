@@ -7,7 +7,10 @@ use super::{
     results::{Piping, Results, Stop},
     state::Shell,
 };
-use crate::lang::{Part, Redirect, RedirectKind, Word, has_glob};
+use crate::{
+    lang::{Part, Redirect, RedirectKind, Word, has_glob},
+    messages::msg,
+};
 use ottla_command::{files::Files, sink::name_pipe};
 use ottla_world::Context;
 
@@ -118,7 +121,7 @@ impl Shell {
                 self.status = output.status;
                 output.text.clone()
             }
-            Part::FileFor { .. } => return Err(Stop::from("[ottla] >(...) in such a place: not part of this shell")),
+            Part::FileFor { .. } => return Err(Stop::from(msg!(unsupported_process_substitution))),
             Part::Arithmetic { text } => self.sum_of(text, results)?.to_string(),
         })
     }

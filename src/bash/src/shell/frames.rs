@@ -11,7 +11,10 @@ use super::{
     streams::Streams,
     variables::Variable,
 };
-use crate::lang::{AndOr, Arm, Command, Compound, Connector, List, Part, Word};
+use crate::{
+    lang::{AndOr, Arm, Command, Compound, Connector, List, Part, Word},
+    messages::msg,
+};
 use ottla_command::{program::Invocation, sink::forget_pipes};
 use ottla_world::{Context, Ends, Fd, Time};
 use std::{collections::VecDeque, sync::Arc};
@@ -257,7 +260,7 @@ impl Shell {
     fn step_count(&mut self, cx: &mut Context<'_>, sums: Arc<[Word; 3]>, body: Arc<List>, begun: bool) {
         let mut sum = |word: &Word| match self.sum_of(word, &mut Results::new(&[])) {
             Err(Stop::Run(_) | Stop::Begin { .. } | Stop::Connect(..)) => {
-                Err("[ottla] $(...) in a loop's sum: not part of this shell".to_owned())
+                Err(msg!(unsupported_loop_substitution).to_owned())
             }
             Err(Stop::Command(why) | Stop::Line(why) | Stop::Script(why)) => Err(why),
             Ok(value) => Ok(value),

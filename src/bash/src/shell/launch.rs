@@ -11,11 +11,14 @@ use super::{
     streams::{Stdin, Streams},
     trace::shown,
 };
-use crate::lang::{
-    After, AndOr, Arm, Assigned, Command, Compound, Item, List, Pipeline, Redirect, RedirectKind, Simple, Term, Word,
-    expand_braces, is_variable_name, matches_glob,
-};
 use crate::small::reads_as_it_comes;
+use crate::{
+    lang::{
+        After, AndOr, Arm, Assigned, Command, Compound, Item, List, Pipeline, Redirect, RedirectKind, Simple, Term,
+        Word, expand_braces, is_variable_name, matches_glob,
+    },
+    messages::msg,
+};
 use ottla_world::{Context, Input, Sink, SpawnSpec};
 use std::{collections::VecDeque, sync::Arc};
 
@@ -405,7 +408,7 @@ impl Shell {
             true => Some(at),
             false => match self.choose(&text, &arms, at, &mut Results::new(&[])) {
                 Ok(chosen) => chosen,
-                Err(_) => return self.complain(cx, "[ottla] $(...) behind ;;&: not part of this shell"),
+                Err(_) => return self.complain(cx, msg!(unsupported_case_substitution)),
             },
         };
         let Some((at, arm)) = chosen.and_then(|at| Some((at, arms.get(at)?))) else { return };

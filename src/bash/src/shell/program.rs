@@ -110,7 +110,7 @@ impl Shell {
     /// Says that this shell leaves a command of bash out.
     pub(super) fn refuse(&mut self, cx: &mut Context<'_>, name: &str, streams: Streams) {
         let old = std::mem::replace(&mut self.streams, streams);
-        self.complain(cx, format!("[ottla] {name}: not part of this shell"));
+        self.complain(cx, crate::unsupported(name));
         self.streams = old;
         self.status = 2;
     }

@@ -7,8 +7,11 @@ use super::{
     state::Shell,
     streams::{End, Stdin, Streams},
 };
-use crate::lang::{Descriptor, Part, Redirect, RedirectKind, Word};
 use crate::small::device;
+use crate::{
+    lang::{Descriptor, Part, Redirect, RedirectKind, Word},
+    messages::msg,
+};
 use ottla_command::{
     files::{Files, has_place, is_directory, resolve},
     sink::{is_stdin, sink_of},
@@ -107,9 +110,7 @@ impl Shell {
                 }
                 let data = Files::of(cx).read_all(&resolve(&self.cwd, &name)).unwrap_or_default();
                 if !data.is_empty() && !name.starts_with("/dev/") {
-                    return Err(Stop::Command(format!(
-                        "[ottla] <> {name}, which has a content: not part of this shell"
-                    )));
+                    return Err(Stop::Command(msg!(unsupported_read_write, name)));
                 }
                 let output = Some(self.open(cx, &name, true, streams, results)?);
                 Ok(Some(End { input: self.inputs.open(data), output }))
@@ -142,7 +143,7 @@ impl Shell {
         };
         let end = streams.end(other).ok_or_else(|| Stop::Command(format!("{number}: Bad file descriptor")))?;
         if moves {
-            return Err(Stop::Command(format!("[ottla] >&{text}: not part of this shell")));
+            return Err(Stop::Command(msg!(unsupported_move_descriptor, text)));
         }
         Ok(Some(end))
     }

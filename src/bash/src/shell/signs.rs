@@ -1,7 +1,7 @@
 //! Quotes, dashes and blanks as documents and phones write them. Serves typing errors; invariant: signs that may well be meant, within
 //! straight quotes or within a word, are passed over.
 
-use crate::lang::SyntaxError;
+use crate::{lang::SyntaxError, messages::msg};
 
 const DOUBLE: &[char] = &['\u{201c}', '\u{201d}', '\u{201e}', '\u{201f}', '\u{2033}'];
 const SINGLE: &[char] = &['\u{2018}', '\u{2019}', '\u{201a}', '\u{201b}', '\u{2032}'];
@@ -13,20 +13,14 @@ const BLANKS: &[char] = &['\u{a0}', '\u{2007}', '\u{2009}', '\u{202f}', '\u{3000
 pub(super) fn hint(command: &str) -> Option<String> {
     let found = outside_quotes(command);
     let first = |signs: &[char]| found.iter().copied().find(|sign| signs.contains(sign));
-    let kinds = [
-        first(DOUBLE).map(|sign| (format!("curly quotes ({sign})"), "\"")),
-        first(SINGLE).map(|sign| (format!("curly quotes ({sign})"), "'")),
-        first(DASHES).map(|sign| (format!("a long dash ({sign})"), "- or --")),
-        first(BLANKS).map(|_| ("a blank that parts no words".to_owned(), "a plain blank")),
+    let problems = [
+        first(DOUBLE).map(|sign| msg!(unsupported_curly_quotes, sign, quote = '"')),
+        first(SINGLE).map(|sign| msg!(unsupported_curly_quotes, sign, quote = '\'')),
+        first(DASHES).map(|sign| msg!(unsupported_long_dash, sign)),
+        first(BLANKS).map(|_| msg!(unsupported_special_space).to_owned()),
     ];
-    let (signs, instead): (Vec<String>, Vec<&str>) = kinds.into_iter().flatten().unzip();
-    let line = || {
-        let (signs, instead) = (signs.join(" and "), instead.join(" and "));
-        format!(
-            "[ottla] This line has {signs}, as documents and phones write them. The shell wants {instead} instead.\n"
-        )
-    };
-    (!signs.is_empty()).then(line)
+    let problems: Vec<String> = problems.into_iter().flatten().collect();
+    (!problems.is_empty()).then(|| format!("[ottla] {}\n", problems.join(" ")))
 }
 
 /// The lab's own line where a quote stays open that a curly one was to close.
@@ -34,7 +28,7 @@ pub(super) fn still_open(error: &SyntaxError, line: &str) -> Option<String> {
     let SyntaxError::Unclosed(quote @ ('"' | '\'')) = error else { return None };
     let curly = if *quote == '"' { DOUBLE } else { SINGLE };
     let sign = line.chars().find(|sign| curly.contains(sign))?;
-    Some(format!("[ottla] The quote {quote} is still open: {sign} does not close it. Ctrl-C, and type it anew.\n"))
+    Some(msg!(unsupported_open_quote, quote, sign) + "\n")
 }
 
 /// The signs of a command that stand where a shell looks for its own.
@@ -70,13 +64,16 @@ mod tests {
     #[test]
     fn signs_that_were_not_meant_are_named() {
         let named = [
-            ("kafka-topics.sh –list", "a long dash (–),"),
-            ("kafka-topics.sh --create —-topic a", "a long dash (—),"),
-            ("kafka-topics.sh -–list", "a long dash (–),"),
-            ("echo “a b” | grep c", "curly quotes (“),"),
-            ("grep ‘a b’ f", "curly quotes (‘),"),
-            ("kafka-topics.sh\u{a0}--list", "a blank that parts no words,"),
-            ("kafka-topics.sh –topic “a”", "curly quotes (“) and a long dash (–),"),
+            ("kafka-topics.sh –list", "a typographic dash (–)."),
+            ("kafka-topics.sh --create —-topic a", "a typographic dash (—)."),
+            ("kafka-topics.sh -–list", "a typographic dash (–)."),
+            ("echo “a b” | grep c", "curly quotes (“)."),
+            ("grep ‘a b’ f", "curly quotes (‘)."),
+            ("kafka-topics.sh\u{a0}--list", "a non-breaking or other special space."),
+            (
+                "kafka-topics.sh –topic “a”",
+                "curly quotes (“). Replace them with \". This line contains a typographic dash (–).",
+            ),
         ];
         for (command, words) in named {
             let line = hint(command).unwrap_or_default();

@@ -455,9 +455,9 @@ fn a_long_document_and_a_shell_in_the_shell() {
 /// Below what bash and the tool say stands a line of the lab's own, once; nothing stands there that was meant.
 #[test]
 fn signs_of_documents_are_named_below_the_error() {
-    let dash = "[ottla] This line has a long dash (\u{2013}), as documents and phones write them. The shell wants - or -- instead.\n";
-    let quotes = dash.replace("a long dash (\u{2013})", "curly quotes (\u{201c})").replace("- or --", "\"");
-    let open = "[ottla] The quote \" is still open: \u{201d} does not close it. Ctrl-C, and type it anew.\n";
+    let dash = "[ottla] This line contains a typographic dash (\u{2013}). Replace it with - or --.\n";
+    let quotes = "[ottla] This line contains curly quotes (\u{201c}). Replace them with \".\n";
+    let open = "[ottla] The quote \" is still open, because the curly quote \u{201d} does not close it. Press Ctrl-C and retype the line.\n";
     let steps: [(&str, String); 9] = [
         ("grep \u{2013}x nofile", format!("grep: nofile: No such file or directory\n{dash}$ ")),
         ("", "$ ".to_owned()),

@@ -5,7 +5,10 @@ use super::{
     frames::Frame,
     state::{Shell, Waiting},
 };
-use crate::lang::{parse, parse_at};
+use crate::{
+    lang::{parse, parse_at},
+    messages::msg,
+};
 use ottla_world::{Context, Fd, Signal};
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -128,7 +131,7 @@ impl Shell {
             match parsed(word) {
                 Some(name) if command == "-" => drop(self.traps.commands.remove(&name)),
                 Some(name) if name == "DEBUG" => {
-                    self.complain(cx, "[ottla] trap ... DEBUG: not part of this shell");
+                    self.complain(cx, msg!(unsupported_trap_debug));
                     code = 2;
                 }
                 Some(name) => self.traps.put(&name, command.to_owned()),

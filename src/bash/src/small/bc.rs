@@ -9,6 +9,7 @@ use super::{
     filter::{Failure, Filter, Parsed},
     io::Io,
 };
+use crate::messages::msg;
 use functions::{Function, Local};
 use std::collections::BTreeMap;
 
@@ -176,7 +177,7 @@ impl Runner<'_> {
 
     fn charge(&mut self) -> Result<()> {
         self.steps += 1;
-        if self.steps > MAX_STEPS { Err(Stop::Wrong("too much work: given up".into())) } else { Ok(()) }
+        if self.steps > MAX_STEPS { Err(Stop::Wrong(msg!(unsupported_bc_work).into())) } else { Ok(()) }
     }
 
     /// All statements up to the end of the text.
@@ -229,7 +230,7 @@ impl Runner<'_> {
                 self.at += word.len();
             }
             "continue" | "read" | "limits" | "warranty" => {
-                return Err(Stop::Wrong(format!("{word} is not part of this bc")));
+                return Err(Stop::Wrong(msg!(unsupported_in_tool, feature = word, tool = "bc")));
             }
             _ => {
                 self.silent = false;

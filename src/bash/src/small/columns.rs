@@ -31,7 +31,7 @@ pub fn nl(args: &[String]) -> Parsed<Nl> {
     }
     let width = number(&args, 'w', 6, "line number field width")?;
     if width > MAX_WIDTH as i64 {
-        return Err(Failure::new(1, super::beyond(MAX_WIDTH, "columns")));
+        return Err(Failure::new(1, super::beyond(MAX_WIDTH, super::Limit::Columns)));
     }
     let width = width.max(1) as usize;
     let (step, first) =

@@ -6,6 +6,7 @@ use super::{
     io::Io,
     split::size,
 };
+use crate::messages::msg;
 use ottla_command::files::resolve;
 
 /// `dd`.
@@ -38,7 +39,7 @@ pub fn dd(args: &[String]) -> Parsed<Dd> {
             Some(("status", level @ ("none" | "noxfer" | "progress"))) => level.clone_into(&mut dd.status),
             Some(("iflag", "fullblock")) => {}
             Some(("conv" | "seek" | "ibs" | "obs" | "cbs" | "iflag" | "oflag", _)) => {
-                return Err(Failure::new(1, format!("[ottla] {arg}: not part of this dd")));
+                return Err(Failure::new(1, msg!(unsupported_dd_operand, arg)));
             }
             _ => return Err(Failure::new(1, try_help(format!("unrecognized operand {}", marked(arg)), "dd"))),
         }

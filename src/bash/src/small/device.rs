@@ -26,7 +26,7 @@ pub(super) fn block(name: &str, rng: &mut Rng) -> Vec<u8> {
 
 /// What is said when it has been read for too long.
 pub(super) fn too_much(name: &str) -> String {
-    super::beyond((MAX_BLOCKS as usize * BLOCK_BYTES) >> 20, &format!("MiB of {name}"))
+    super::beyond((MAX_BLOCKS as usize * BLOCK_BYTES) >> 20, super::Limit::DeviceMib(name))
 }
 
 /// A line with a random UUID.

@@ -138,7 +138,7 @@ impl Dump {
         let skip = number(args, if args.value('s').is_some() { 's' } else { 'j' }, 0)?;
         let row = number(args, 'w', 16)?.max(1);
         if row > MAX_ROW {
-            return Err(super::beyond(MAX_ROW, "bytes in a row"));
+            return Err(super::beyond(MAX_ROW, super::Limit::RowBytes));
         }
         Ok(Dump {
             kinds: kinds.into_iter().map(wide).collect(),
@@ -237,7 +237,9 @@ fn formats(text: &str) -> Result<Vec<Format>, String> {
         let number = |text: &str| if text.is_empty() { Ok(1) } else { text.parse().map_err(|_| bad()) };
         let text = String::from_utf8_lossy(&super::escape::plain(inner, super::escape::TR)).into_owned();
         let (times, size): (usize, usize) = (number(times)?, number(size)?);
-        if let Some(refusal) = refusal_of(&text).or((times > MAX_TIMES).then(|| super::beyond(MAX_TIMES, "times"))) {
+        if let Some(refusal) =
+            refusal_of(&text).or((times > MAX_TIMES).then(|| super::beyond(MAX_TIMES, super::Limit::Repetitions)))
+        {
             return Err(refusal);
         }
         if !(1..=8).contains(&size) {

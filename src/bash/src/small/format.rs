@@ -74,7 +74,7 @@ impl Directive {
 
     /// What is said if it asks for more than there is room for.
     pub fn refusal(&self) -> Option<String> {
-        self.cut_to.map(|most| super::beyond(most, "columns"))
+        self.cut_to.map(|most| super::beyond(most, super::Limit::Columns))
     }
 
     /// Whether the letter asks for a number.
@@ -166,7 +166,7 @@ impl Directive {
 /// What is said if there is no room for it.
 pub fn dated(ms: i64, format: &str) -> Result<String, String> {
     match calendar::is_too_wide(format) {
-        true => Err(super::beyond(calendar::MAX_WIDTH, "columns")),
+        true => Err(super::beyond(calendar::MAX_WIDTH, super::Limit::Columns)),
         false => Ok(DateTime::from_millis(ms).format(format)),
     }
 }

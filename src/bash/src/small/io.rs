@@ -57,7 +57,7 @@ impl<'a, 'w> Io<'a, 'w> {
     pub fn is_full(&mut self) -> bool {
         let is_full = self.out.len() > MAX_BYTES;
         if is_full {
-            self.error(super::beyond(MAX_BYTES, "bytes"));
+            self.error(super::beyond(MAX_BYTES, super::Limit::Bytes));
         }
         is_full
     }

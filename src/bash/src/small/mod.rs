@@ -13,6 +13,7 @@ mod columns;
 mod curves;
 mod cut;
 mod dd;
+
 pub mod device;
 mod diff;
 mod dump;
@@ -66,7 +67,7 @@ use pages::page_of;
 pub use printf::{echo, printf, quoted};
 pub use regex::{Dialect, Flags, Regex};
 
-use crate::shell::script_process;
+use crate::{messages::msg, shell::script_process};
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
     program::{Invocation, Program},
@@ -89,106 +90,90 @@ const fn tool(name: &'static str, summary: &'static str, start: fn(&'static str,
 
 /// The small tools, by name.
 const TOOLS: &[Tool] = &[
-    tool("awk", "compute over the fields of each line", |_, call| awk::start(call)),
-    tool("base64", "bytes as text, and back with -d", |name, call| filter::start(name, base64::base64, call)),
-    tool("basename", "print the last part of a path", |name, call| once::start(name, show::basename, call)),
-    tool("bash", "run a script in a shell of its own", |_, call| script(call)),
-    tool("bc", "compute with numbers of any length", |name, call| filter::start(name, bc::bc, call)),
-    tool("cat", "print files, or standard input", |name, call| filter::start(name, text::cat, call)),
-    tool("chmod", "change who may read, write and run a file: chmod +x script.sh", |name, call| {
-        once::start(name, mode::chmod, call)
-    }),
-    tool("cmp", "say where two files differ first", |name, call| filter::start(name, two::cmp, call)),
-    tool("column", "make columns of words", |name, call| filter::start(name, lines::column, call)),
-    tool("comm", "compare two sorted files line by line", |name, call| filter::start(name, two::comm, call)),
-    tool("cp", "copy files", |name, call| once::start(name, manage::cp, call)),
-    tool("cut", "print chosen columns of each line", |name, call| filter::start(name, cut::cut, call)),
-    tool("date", "print the date of the lab", |name, call| once::start(name, show::date, call)),
-    tool("dd", "copy so many blocks: dd if=/dev/urandom bs=1k count=4", |name, call| filter::start(name, dd::dd, call)),
-    tool("diff", "show where two files differ", |name, call| filter::start(name, diff::diff, call)),
-    tool("dirname", "print a path without its last part", |name, call| once::start(name, show::dirname, call)),
-    tool("du", "show how much stands in directories", |name, call| once::start(name, look::du, call)),
-    tool("edit", "edit a file, as nano", |_, call| edit::start(call)),
-    tool("egrep", "the same as grep -E", |name, call| filter::start(name, grep::egrep, call)),
-    tool("env", "print the exported variables, or run a command with more of them", |name, call| {
-        launcher::start(name, launcher::env, call)
-    }),
-    tool("expand", "make blanks of tabs", |name, call| filter::start(name, columns::expand, call)),
-    tool("expr", "compute from the words of a command line", |name, call| once::start(name, expr::expr, call)),
-    tool("fault", "break something in the lab, or mend it; fault --help says what", |_, call| fault::start(call)),
-    tool("fgrep", "the same as grep -F", |name, call| filter::start(name, grep::fgrep, call)),
-    tool("find", "list files by name, kind and size", |_, call| find::start(call)),
-    tool("fold", "break long lines", |name, call| filter::start(name, columns::fold, call)),
-    tool("grep", "print the lines that match a pattern", |name, call| filter::start(name, grep::grep, call)),
-    tool("hd", "show bytes as numbers and letters", |name, call| filter::start(name, dump::hd, call)),
-    tool("head", "print the first lines", ends::start_head),
-    tool("hexdump", "show bytes as numbers; -C with letters", |name, call| filter::start(name, dump::hexdump, call)),
-    tool("join", "join the lines of two sorted files by a field", |name, call| filter::start(name, two::join, call)),
-    tool("jps", "list the Java processes: brokers, controllers, tools", |name, call| {
-        once::start(name, processes::jps, call)
-    }),
-    tool("jq", "pick from JSON: .a.b, .[], select(.x > 1)", |_, call| jq::start(call)),
-    tool("less", "print files", |name, call| filter::start(name, text::cat, call)),
-    tool("ls", "list files", |name, call| once::start(name, look::ls, call)),
-    tool("man", "show what a command takes; of a Kafka tool with examples", |name, call| {
-        once::start(name, show::man, call)
-    }),
-    tool("md5sum", "print or check MD5 sums", |name, call| filter::start(name, sums::md5sum, call)),
-    tool("mkdir", "make a directory", |name, call| once::start(name, manage::mkdir, call)),
-    tool("mktemp", "make a file or directory with a name of its own", |name, call| {
-        once::start(name, make::mktemp, call)
-    }),
-    tool("mv", "rename or move files", |name, call| once::start(name, manage::mv, call)),
-    tool("nano", "edit a file", |_, call| edit::start(call)),
-    tool("nc", "say something to a port, and print what comes back", |_, call| nc::start(call)),
-    tool("nl", "number lines", |name, call| filter::start(name, columns::nl, call)),
-    tool("nohup", "run a command whose output goes to a file", |name, call| {
-        launcher::start(name, launcher::nohup, call)
-    }),
-    tool("numfmt", "write numbers with units, and back", |name, call| filter::start(name, numfmt::numfmt, call)),
-    tool("od", "show bytes as numbers; -c as letters", |name, call| filter::start(name, dump::od, call)),
-    tool("paste", "join lines side by side", |name, call| filter::start(name, lines::paste, call)),
-    tool("pgrep", "find processes by name, or with -f by their command line", |name, call| {
-        once::start(name, processes::pgrep, call)
-    }),
-    tool("pkill", "signal processes by name: pkill -9 -f client.id=two", |name, call| {
-        once::start(name, processes::pkill, call)
-    }),
-    tool("ps", "list processes", |name, call| once::start(name, processes::ps, call)),
-    tool("readlink", "print a whole path with -f", |name, call| once::start(name, make::realpath, call)),
-    tool("realpath", "print a whole path", |name, call| once::start(name, make::realpath, call)),
-    tool("rev", "print each line backwards", |name, call| filter::start(name, lines::rev, call)),
-    tool("rm", "remove files", |name, call| once::start(name, manage::rm, call)),
-    tool("rmdir", "remove empty directories", |name, call| once::start(name, manage::rmdir, call)),
-    tool("sed", "edit each line: s/old/new/, 5q, 2,3p, /x/d", |name, call| filter::start(name, sed::sed, call)),
-    tool("seq", "print numbers in sequence", |name, call| once::start(name, show::seq, call)),
-    tool("sh", "run a script in a shell of its own", |_, call| script(call)),
-    tool("sha1sum", "print or check SHA-1 sums", |name, call| filter::start(name, sums::sha1sum, call)),
-    tool("sha256sum", "print or check SHA-256 sums", |name, call| filter::start(name, sums::sha256sum, call)),
-    tool("sha512sum", "print or check SHA-512 sums", |name, call| filter::start(name, sums::sha512sum, call)),
-    tool("shuf", "put lines into a random order", |name, call| filter::start(name, shuf::shuf, call)),
-    tool("sleep", "wait for some seconds", |_, call| sleep::start(call)),
-    tool("sort", "sort lines", |name, call| filter::start(name, sort::sort, call)),
-    tool("split", "cut a file into pieces", |name, call| filter::start(name, split::split, call)),
-    tool("stat", "show what is known of a file", |name, call| once::start(name, make::stat, call)),
-    tool("tac", "print the last line first", |name, call| filter::start(name, lines::tac, call)),
-    tool("tail", "print the last lines; -f goes on as the file grows", ends::start_tail),
-    tool("tee", "write standard input to a file and on", |name, call| filter::start(name, text::tee, call)),
-    tool("timeout", "run a command and end it after some seconds", |_, call| timeout::start(call)),
-    tool("touch", "make an empty file", |name, call| once::start(name, manage::touch, call)),
-    tool("tr", "replace or delete characters", |name, call| filter::start(name, tr::tr, call)),
-    tool("truncate", "cut a file to a length, or fill it up", |name, call| once::start(name, make::truncate, call)),
-    tool("uname", "print the name of the system", |name, call| once::start(name, show::uname, call)),
-    tool("uniq", "drop repeated lines", |name, call| filter::start(name, uniq::uniq, call)),
-    tool("uuidgen", "print a random UUID", |name, call| once::start(name, device::uuidgen, call)),
-    tool("vi", "edit a file, as nano", |_, call| edit::start(call)),
-    tool("watch", "run a command every two seconds", |_, call| watch::start(call)),
-    tool("wc", "count lines, words and bytes", |name, call| filter::start(name, wc::wc, call)),
-    tool("which", "print where a command is", |name, call| once::start(name, show::which, call)),
-    tool("whoami", "print who you are", |name, call| once::start(name, show::whoami, call)),
-    tool("xargs", "run a command with arguments from standard input", |_, call| xargs::start(call)),
-    tool("xxd", "show bytes as numbers", |name, call| filter::start(name, xxd::xxd, call)),
-    tool("yes", "print a line again and again", |_, call| yes::start(call)),
+    tool("awk", msg!(summary_awk), |_, call| awk::start(call)),
+    tool("base64", msg!(summary_base64), |name, call| filter::start(name, base64::base64, call)),
+    tool("basename", msg!(summary_basename), |name, call| once::start(name, show::basename, call)),
+    tool("bash", msg!(summary_bash), |_, call| script(call)),
+    tool("bc", msg!(summary_bc), |name, call| filter::start(name, bc::bc, call)),
+    tool("cat", msg!(summary_cat), |name, call| filter::start(name, text::cat, call)),
+    tool("chmod", msg!(summary_chmod), |name, call| once::start(name, mode::chmod, call)),
+    tool("cmp", msg!(summary_cmp), |name, call| filter::start(name, two::cmp, call)),
+    tool("column", msg!(summary_column), |name, call| filter::start(name, lines::column, call)),
+    tool("comm", msg!(summary_comm), |name, call| filter::start(name, two::comm, call)),
+    tool("cp", msg!(summary_cp), |name, call| once::start(name, manage::cp, call)),
+    tool("cut", msg!(summary_cut), |name, call| filter::start(name, cut::cut, call)),
+    tool("date", msg!(summary_date), |name, call| once::start(name, show::date, call)),
+    tool("dd", msg!(summary_dd), |name, call| filter::start(name, dd::dd, call)),
+    tool("diff", msg!(summary_diff), |name, call| filter::start(name, diff::diff, call)),
+    tool("dirname", msg!(summary_dirname), |name, call| once::start(name, show::dirname, call)),
+    tool("du", msg!(summary_du), |name, call| once::start(name, look::du, call)),
+    tool("edit", msg!(summary_edit), |_, call| edit::start(call)),
+    tool("egrep", msg!(summary_egrep), |name, call| filter::start(name, grep::egrep, call)),
+    tool("env", msg!(summary_env), |name, call| launcher::start(name, launcher::env, call)),
+    tool("expand", msg!(summary_expand), |name, call| filter::start(name, columns::expand, call)),
+    tool("expr", msg!(summary_expr), |name, call| once::start(name, expr::expr, call)),
+    tool("fault", msg!(summary_fault), |_, call| fault::start(call)),
+    tool("fgrep", msg!(summary_fgrep), |name, call| filter::start(name, grep::fgrep, call)),
+    tool("find", msg!(summary_find), |_, call| find::start(call)),
+    tool("fold", msg!(summary_fold), |name, call| filter::start(name, columns::fold, call)),
+    tool("grep", msg!(summary_grep), |name, call| filter::start(name, grep::grep, call)),
+    tool("hd", msg!(summary_hd), |name, call| filter::start(name, dump::hd, call)),
+    tool("head", msg!(summary_head), ends::start_head),
+    tool("hexdump", msg!(summary_hexdump), |name, call| filter::start(name, dump::hexdump, call)),
+    tool("join", msg!(summary_join), |name, call| filter::start(name, two::join, call)),
+    tool("jps", msg!(summary_jps), |name, call| once::start(name, processes::jps, call)),
+    tool("jq", msg!(summary_jq), |_, call| jq::start(call)),
+    tool("less", msg!(summary_less), |name, call| filter::start(name, text::cat, call)),
+    tool("ls", msg!(summary_ls), |name, call| once::start(name, look::ls, call)),
+    tool("man", msg!(summary_man), |name, call| once::start(name, show::man, call)),
+    tool("md5sum", msg!(summary_md5sum), |name, call| filter::start(name, sums::md5sum, call)),
+    tool("mkdir", msg!(summary_mkdir), |name, call| once::start(name, manage::mkdir, call)),
+    tool("mktemp", msg!(summary_mktemp), |name, call| once::start(name, make::mktemp, call)),
+    tool("mv", msg!(summary_mv), |name, call| once::start(name, manage::mv, call)),
+    tool("nano", msg!(summary_nano), |_, call| edit::start(call)),
+    tool("nc", msg!(summary_nc), |_, call| nc::start(call)),
+    tool("nl", msg!(summary_nl), |name, call| filter::start(name, columns::nl, call)),
+    tool("nohup", msg!(summary_nohup), |name, call| launcher::start(name, launcher::nohup, call)),
+    tool("numfmt", msg!(summary_numfmt), |name, call| filter::start(name, numfmt::numfmt, call)),
+    tool("od", msg!(summary_od), |name, call| filter::start(name, dump::od, call)),
+    tool("paste", msg!(summary_paste), |name, call| filter::start(name, lines::paste, call)),
+    tool("pgrep", msg!(summary_pgrep), |name, call| once::start(name, processes::pgrep, call)),
+    tool("pkill", msg!(summary_pkill), |name, call| once::start(name, processes::pkill, call)),
+    tool("ps", msg!(summary_ps), |name, call| once::start(name, processes::ps, call)),
+    tool("readlink", msg!(summary_readlink), |name, call| once::start(name, make::realpath, call)),
+    tool("realpath", msg!(summary_realpath), |name, call| once::start(name, make::realpath, call)),
+    tool("rev", msg!(summary_rev), |name, call| filter::start(name, lines::rev, call)),
+    tool("rm", msg!(summary_rm), |name, call| once::start(name, manage::rm, call)),
+    tool("rmdir", msg!(summary_rmdir), |name, call| once::start(name, manage::rmdir, call)),
+    tool("sed", msg!(summary_sed), |name, call| filter::start(name, sed::sed, call)),
+    tool("seq", msg!(summary_seq), |name, call| once::start(name, show::seq, call)),
+    tool("sh", msg!(summary_sh), |_, call| script(call)),
+    tool("sha1sum", msg!(summary_sha1sum), |name, call| filter::start(name, sums::sha1sum, call)),
+    tool("sha256sum", msg!(summary_sha256sum), |name, call| filter::start(name, sums::sha256sum, call)),
+    tool("sha512sum", msg!(summary_sha512sum), |name, call| filter::start(name, sums::sha512sum, call)),
+    tool("shuf", msg!(summary_shuf), |name, call| filter::start(name, shuf::shuf, call)),
+    tool("sleep", msg!(summary_sleep), |_, call| sleep::start(call)),
+    tool("sort", msg!(summary_sort), |name, call| filter::start(name, sort::sort, call)),
+    tool("split", msg!(summary_split), |name, call| filter::start(name, split::split, call)),
+    tool("stat", msg!(summary_stat), |name, call| once::start(name, make::stat, call)),
+    tool("tac", msg!(summary_tac), |name, call| filter::start(name, lines::tac, call)),
+    tool("tail", msg!(summary_tail), ends::start_tail),
+    tool("tee", msg!(summary_tee), |name, call| filter::start(name, text::tee, call)),
+    tool("timeout", msg!(summary_timeout), |_, call| timeout::start(call)),
+    tool("touch", msg!(summary_touch), |name, call| once::start(name, manage::touch, call)),
+    tool("tr", msg!(summary_tr), |name, call| filter::start(name, tr::tr, call)),
+    tool("truncate", msg!(summary_truncate), |name, call| once::start(name, make::truncate, call)),
+    tool("uname", msg!(summary_uname), |name, call| once::start(name, show::uname, call)),
+    tool("uniq", msg!(summary_uniq), |name, call| filter::start(name, uniq::uniq, call)),
+    tool("uuidgen", msg!(summary_uuidgen), |name, call| once::start(name, device::uuidgen, call)),
+    tool("vi", msg!(summary_vi), |_, call| edit::start(call)),
+    tool("watch", msg!(summary_watch), |_, call| watch::start(call)),
+    tool("wc", msg!(summary_wc), |name, call| filter::start(name, wc::wc, call)),
+    tool("which", msg!(summary_which), |name, call| once::start(name, show::which, call)),
+    tool("whoami", msg!(summary_whoami), |name, call| once::start(name, show::whoami, call)),
+    tool("xargs", msg!(summary_xargs), |_, call| xargs::start(call)),
+    tool("xxd", msg!(summary_xxd), |name, call| filter::start(name, xxd::xxd, call)),
+    tool("yes", msg!(summary_yes), |_, call| yes::start(call)),
 ];
 
 /// What the shell does by itself and what other programs start, as in `xargs echo`.
@@ -278,7 +263,37 @@ fn script(call: &Invocation) -> Program {
     Program { process, reads_stdin, startup_us: STARTUP_US }
 }
 
-/// What is said at a bound that the real tool has not: nothing is cut short in silence.
-pub(crate) fn beyond(most: usize, what: &str) -> String {
-    format!("[ottla] more than {most} {what}: there is no room for that here")
+/// What a limit of [`beyond`] counts.
+#[derive(Clone, Copy)]
+pub(crate) enum Limit<'a> {
+    Bytes,
+    Columns,
+    Commands,
+    DeviceMib(&'a str),
+    Files,
+    FilesWithoutSuffixLength,
+    HeldBytes,
+    Lines,
+    NameLength,
+    Numbers,
+    Repetitions,
+    RowBytes,
+}
+
+/// The error for exceeding a limit that the real tool does not have, so that output is never truncated silently.
+pub(crate) fn beyond(limit: usize, what: Limit<'_>) -> String {
+    match what {
+        Limit::Bytes => msg!(limit_bytes, limit),
+        Limit::Columns => msg!(limit_columns, limit),
+        Limit::Commands => msg!(limit_commands, limit),
+        Limit::DeviceMib(device) => msg!(limit_device, limit, device),
+        Limit::Files => msg!(limit_files, limit),
+        Limit::FilesWithoutSuffixLength => msg!(limit_suffixes, limit),
+        Limit::HeldBytes => msg!(limit_held_bytes, limit),
+        Limit::Lines => msg!(limit_lines, limit),
+        Limit::NameLength => msg!(limit_name, limit),
+        Limit::Numbers => msg!(limit_numbers, limit),
+        Limit::Repetitions => msg!(limit_repetitions, limit),
+        Limit::RowBytes => msg!(limit_row, limit),
+    }
 }

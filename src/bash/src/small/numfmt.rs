@@ -34,7 +34,7 @@ pub fn numfmt(args: &[String]) -> Parsed<Numfmt> {
     let padding = args.value('p').and_then(|padding| padding.parse::<i64>().ok()).map_or(0, i64::unsigned_abs);
     let format = args.value('F').and_then(|format| Directive::read(format.split_once('%')?.1, &mut || 0));
     if padding > MAX_WIDTH as u64 || format.is_some_and(|(directive, _)| directive.refusal().is_some()) {
-        return Err(Failure::new(1, super::beyond(MAX_WIDTH, "columns")));
+        return Err(Failure::new(1, super::beyond(MAX_WIDTH, super::Limit::Columns)));
     }
     let header = args.value('H').map_or(0, |count| count.parse().unwrap_or(1));
     let numbers = std::mem::take(&mut args.operands);

@@ -148,7 +148,7 @@ fn push_format(
         out.extend(escaped(&rest[..at], escape::PRINTF, "\"'?").0);
         rest = &rest[at + 1..];
         if out.len() > MAX_PRINTED {
-            errors.push(super::beyond(MAX_PRINTED, "bytes"));
+            errors.push(super::beyond(MAX_PRINTED, super::Limit::Bytes));
             return false;
         }
         if let Some(after) = rest.strip_prefix('%') {

@@ -10,7 +10,7 @@ use super::{
     once::args,
     real,
 };
-use crate::shell;
+use crate::{messages::msg, shell};
 use ottla_command::{
     catalogue::path_of,
     files::{Files, resolve},
@@ -65,7 +65,7 @@ pub fn date(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     };
     let zone = invocation.env.variables.get("TZ").filter(|zone| !args.has('u') && !is_utc(zone));
     let shown = match zone {
-        Some(zone) => Err(format!("[ottla] TZ={zone}: there is no other zone than UTC here; unset TZ, or use -u")),
+        Some(zone) => Err(msg!(unsupported_time_zone, zone)),
         None => dated(millis, format),
     };
     shown.map(|text| io.line(text)).map_err(|text| io.error(text)).map_or(1, |()| 0)
@@ -185,7 +185,8 @@ fn print_numbers(io: &mut Io<'_, '_>, texts: impl Iterator<Item = String>, betwe
     let (mut bytes, mut code) = (0, 0);
     for (nth, text) in texts.enumerate() {
         if nth > MAX_NUMBERS || bytes > MAX_BYTES {
-            let (most, what) = if nth > MAX_NUMBERS { (MAX_NUMBERS, "numbers") } else { (MAX_BYTES, "bytes") };
+            let (most, what) =
+                if nth > MAX_NUMBERS { (MAX_NUMBERS, super::Limit::Numbers) } else { (MAX_BYTES, super::Limit::Bytes) };
             io.error(super::beyond(most, what));
             code = 1;
             break;

@@ -32,7 +32,7 @@ pub fn shuf(args: &[String]) -> Parsed<Shuf> {
         let (first, last) =
             numbers.ok_or_else(|| Failure::new(1, format!("invalid input range: {}", marked(range))))?;
         if last - first >= MAX_NUMBERS {
-            return Err(Failure::new(1, super::beyond(MAX_NUMBERS as usize, "numbers")));
+            return Err(Failure::new(1, super::beyond(MAX_NUMBERS as usize, super::Limit::Numbers)));
         }
         lines = (first..=last).map(|number| number.to_string().into_bytes()).collect();
     }
@@ -57,7 +57,7 @@ impl Filter for Shuf {
         let count = self.args.value('n').and_then(|n| n.parse().ok()).unwrap_or(usize::MAX);
         let repeats = self.args.has('r') && !self.lines.is_empty();
         if repeats && self.args.value('n').is_some() && count > MAX_NUMBERS as usize {
-            io.error(super::beyond(MAX_NUMBERS as usize, "lines"));
+            io.error(super::beyond(MAX_NUMBERS as usize, super::Limit::Lines));
             return 1;
         }
         for _ in 0..if repeats { count.min(MAX_NUMBERS as usize) } else { count.min(self.lines.len()) } {

@@ -68,7 +68,7 @@ pub fn split(args: &[String]) -> Parsed<Split> {
     };
     let length = args.value('a').and_then(|a| a.parse().ok()).filter(|length| *length > 0).unwrap_or(2);
     if length > MAX_NAME {
-        return Err(Failure::new(1, super::beyond(MAX_NAME, "letters in a name")));
+        return Err(Failure::new(1, super::beyond(MAX_NAME, super::Limit::NameLength)));
     }
     let mut operands = std::mem::take(&mut args.operands).into_iter();
     let file = operands.next().into_iter().collect();
@@ -117,14 +117,14 @@ impl Filter for Split {
             }
         };
         if pieces.len() > MAX_PIECES {
-            io.error(super::beyond(MAX_PIECES, "files"));
+            io.error(super::beyond(MAX_PIECES, super::Limit::Files));
             return 1;
         }
         for (at, piece) in pieces.into_iter().enumerate() {
             let Some(name) = self.name(at) else {
                 io.error(match self.args.has('a') {
                     true => "output file suffixes exhausted".to_owned(),
-                    false => super::beyond(at, "files without -a"),
+                    false => super::beyond(at, super::Limit::FilesWithoutSuffixLength),
                 });
                 return 1;
             };

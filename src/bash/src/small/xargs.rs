@@ -41,7 +41,7 @@ pub fn start(invocation: &Invocation) -> Program {
 const MAX_RUNS: usize = 10_000;
 
 fn has_room(runs: usize) -> Result<(), String> {
-    if runs > MAX_RUNS { Err(super::beyond(MAX_RUNS, "commands")) } else { Ok(()) }
+    if runs > MAX_RUNS { Err(super::beyond(MAX_RUNS, super::Limit::Commands)) } else { Ok(()) }
 }
 
 /// The words of the input: quotes and backslashes keep blanks, as in the original.

@@ -3,6 +3,7 @@
 
 use crate::{
     java::{self, Kind, OptionSpec, Parsed, flag, required_arg},
+    messages::msg,
     tools::{Clients, Main, Tool},
 };
 use ottla_client::JavaError;
@@ -44,22 +45,14 @@ pub struct About {
 }
 
 /// `--help`.
-pub const HELP: OptionSpec = flag("help", "Print this.");
+pub const HELP: OptionSpec = flag("help", msg!(app_help));
 /// `--bootstrap-server`.
 pub const BOOTSTRAP: OptionSpec =
-    required_arg("bootstrap-server", Kind::String, "HOST:PORT", "The Kafka brokers to begin with.")
-        .or("localhost:9092");
+    required_arg("bootstrap-server", Kind::String, "HOST:PORT", msg!(app_bootstrap_server)).or("localhost:9092");
 /// `--config`.
-pub const CONFIG: OptionSpec =
-    required_arg("config", Kind::String, "FILE", "A .properties file with settings of its Kafka clients.");
+pub const CONFIG: OptionSpec = required_arg("config", Kind::String, "FILE", msg!(app_config));
 /// `--property`.
-pub const PROPERTY: OptionSpec = required_arg(
-    "property",
-    Kind::String,
-    "NAME=VALUE",
-    "One such setting; may be given again and again. With consumer. or producer. before its name it is for that client \
-     only.",
-);
+pub const PROPERTY: OptionSpec = required_arg("property", Kind::String, "NAME=VALUE", msg!(app_property));
 
 /// An application as a program.
 #[derive(Clone, Debug)]
@@ -102,7 +95,7 @@ impl<A: App> AppMain<A> {
             return tool.exit(0);
         }
         let known = |parsed: Parsed| match parsed.operands.iter().find(|word| !words.contains(&word.as_str())) {
-            Some(word) => Err(format!("what is {word:?}? Options begin with --")),
+            Some(word) => Err(msg!(app_unexpected_argument, word)),
             None => Ok(parsed),
         };
         match parsed.and_then(known).and_then(|parsed| A::start(tool, &parsed)) {
@@ -111,7 +104,7 @@ impl<A: App> AppMain<A> {
                 self.input(tool, &Input::Start);
             }
             Err(message) => {
-                tool.eprintln(format!("{name}: {message}\nSee {name} --help"));
+                tool.eprintln(msg!(app_usage_error, name, message));
                 tool.exit(1);
             }
         }
@@ -132,7 +125,7 @@ pub fn explained(error: &JavaError) -> String {
 /// Not such a number.
 pub fn number(parsed: &Parsed, name: &str, default: u64) -> Result<u64, String> {
     let Some(text) = parsed.value(name).map_err(|error| explained(&error))? else { return Ok(default) };
-    text.parse().map_err(|_| format!("--{name} wants a whole number, not {text:?}"))
+    text.parse().map_err(|_| msg!(app_not_a_number, name, text))
 }
 
 /// The text of an option, or its default.
@@ -151,5 +144,5 @@ pub fn choice<T: Copy>(parsed: &Parsed, name: &str, choices: &[(&str, T)]) -> Re
     let given = text(parsed, name)?;
     let names: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();
     let found = choices.iter().find(|(word, _)| *word == given).map(|(_, choice)| *choice);
-    found.ok_or_else(|| format!("--{name} is one of {}, not {given:?}", names.join(", ")))
+    found.ok_or_else(|| msg!(app_not_a_choice, name, choices = names.join(", "), given))
 }

@@ -3,6 +3,7 @@
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, required_arg},
+    messages::msg,
     tools::Tool,
 };
 use std::ops::RangeInclusive;
@@ -29,13 +30,7 @@ pub const POINTS: [(&str, Point); 4] = [
 ];
 
 /// `--crash-at`.
-pub const CRASH_AT: OptionSpec = required_arg(
-    "crash-at",
-    Kind::String,
-    "POINT[:N]",
-    "End as by kill -9 at the Nth record (without N the first) that comes to this point: before-processing, \
-     after-processing, before-commit, after-commit.",
-);
+pub const CRASH_AT: OptionSpec = required_arg("crash-at", Kind::String, "POINT[:N]", msg!(app_crash_at));
 
 /// A crash that was asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,12 +52,12 @@ impl Crash {
         }
         let (name, number) = text.split_once(':').unwrap_or((&text, "1"));
         let record = number.parse().ok().filter(|number| *number > 0);
-        let record = record.ok_or_else(|| format!("--crash-at {name} wants the number of a record, not {number:?}"))?;
+        let record = record.ok_or_else(|| msg!(app_crash_record, name, number))?;
         match POINTS.iter().find(|(known, _)| *known == name) {
             Some((_, point)) => Ok(Some(Crash { point: *point, record })),
             None => {
                 let names: Vec<&str> = POINTS.iter().map(|(name, _)| *name).collect();
-                Err(format!("--crash-at knows {}, not {name:?}", names.join(", ")))
+                Err(msg!(app_crash_point, points = names.join(", "), name))
             }
         }
     }
@@ -83,7 +78,7 @@ impl Crash {
             return false;
         };
         let name = POINTS.iter().find(|(_, known)| *known == point).map_or("", |(name, _)| name);
-        tool.eprintln(format!("CRASH {name}, record {}", crash.record));
+        tool.eprintln(msg!(app_crashed, name, record = crash.record));
         tool.crash();
         true
     }

@@ -19,6 +19,7 @@ pub use search::{Document, Documents, Index, SearchServer};
 
 use crate::{
     java::OptionSpec,
+    messages::msg,
     tools::{JavaProcess, STARTUP_US},
 };
 use app::{About, App, AppMain};
@@ -41,14 +42,14 @@ pub const SERVICES: &[&str] = &["ledger serve", "search-index"];
 
 /// The applications, by name.
 pub const COMMANDS: &[CommandInfo] = &[
-    info("curl", "ask a service over HTTP: ledger, search index"),
-    info("ledger", "print the external ledger that order-processor books in"),
-    info("order-processor", "read orders in a group and book each in the ledger; it can be made to crash"),
-    info("order-producer", "write orders, or any text, at a pace"),
-    info("search-index", "run a small search index on port 9200; ask it with curl"),
-    info("stream-processor", "read one topic, write another: filter, pick fields, count by key"),
-    info("tweet-indexer", "read posts in a group and write them into the search index"),
-    info("tweet-producer", "write posts to a topic at a pace"),
+    info("curl", msg!(app_summary_curl)),
+    info("ledger", msg!(app_summary_ledger)),
+    info("order-processor", msg!(app_summary_order_processor)),
+    info("order-producer", msg!(app_summary_order_producer)),
+    info("search-index", msg!(app_summary_search_index)),
+    info("stream-processor", msg!(app_summary_stream_processor)),
+    info("tweet-indexer", msg!(app_summary_tweet_indexer)),
+    info("tweet-producer", msg!(app_summary_tweet_producer)),
 ];
 
 /// The applications; each explains itself with `--help`.

@@ -2,7 +2,7 @@
 //! client has is refused, and what is given wins over what the application would choose.
 
 use super::app::{explained, text};
-use crate::{java::Parsed, java::parse_properties, tools::Tool};
+use crate::{java::Parsed, java::parse_properties, messages::msg, tools::Tool};
 use ottla_wire::config::{ConfigKind, config_key};
 use std::collections::BTreeMap;
 
@@ -18,19 +18,19 @@ impl ClientSettings {
     pub fn read(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<ClientSettings, String> {
         let mut given = BTreeMap::new();
         for path in parsed.values("config") {
-            let file = tool.read_file(path).ok_or_else(|| format!("there is no file {path}"))?;
+            let file = tool.read_file(path).ok_or_else(|| msg!(app_no_file, path))?;
             given.extend(parse_properties(&file));
         }
         for pair in parsed.values("property") {
             let split = pair.split_once('=');
-            let (name, value) = split.ok_or_else(|| format!("--property wants NAME=VALUE, not {pair:?}"))?;
+            let (name, value) = split.ok_or_else(|| msg!(app_bad_property, pair))?;
             given.insert(name.trim().to_owned(), value.trim().to_owned());
         }
         if parsed.has("bootstrap-server") || !given.contains_key("bootstrap.servers") {
             given.insert("bootstrap.servers".to_owned(), text(parsed, "bootstrap-server")?);
         }
         match given.keys().find(|name| !is_known(name)) {
-            Some(name) => Err(format!("no Kafka client has a setting {name}")),
+            Some(name) => Err(msg!(app_unknown_property, name)),
             None => Ok(ClientSettings(given)),
         }
     }

@@ -7,6 +7,7 @@ pub use texts::Example;
 
 use crate::{
     java::{Argument, OptionSpec},
+    messages::msg,
     tools::{self, Syntax},
 };
 use texts::{TEXTS, Text};
@@ -134,34 +135,35 @@ impl Page {
 
     /// Its lines.
     pub fn lines(&self) -> Vec<String> {
-        let mut out = vec!["NAME".to_owned(), format!("    {} - {}", self.name, self.summary)];
+        let mut out = vec![msg!(manual_heading_name).to_owned(), format!("    {} - {}", self.name, self.summary)];
         let head = |out: &mut Vec<String>, title: &str| out.extend([String::new(), title.to_owned()]);
-        head(&mut out, "SYNOPSIS");
+        head(&mut out, msg!(manual_heading_synopsis));
         out.extend(self.synopsis.iter().map(|call| format!("    {call}")));
-        head(&mut out, "DESCRIPTION");
+        head(&mut out, msg!(manual_heading_description));
         out.extend(wrapped(self.about, 4));
         for section in &self.sections {
             match section.command {
-                "" => head(&mut out, "OPTIONS"),
+                "" => head(&mut out, msg!(manual_heading_options)),
                 command => {
-                    head(&mut out, &format!("OPTIONS OF {command}"));
+                    head(&mut out, &msg!(manual_heading_command, command));
                     out.extend(wrapped(section.about, 4));
                 }
             }
             for option in &section.options {
                 out.push(format!("    {}", option.written()));
-                let default =
-                    if option.default.is_empty() { String::new() } else { format!(" (default: {})", option.default) };
-                let text = format!("{}{default}", option.description);
+                let text = match option.default {
+                    "" => option.description.to_owned(),
+                    value => msg!(manual_option_with_default, description = option.description, value),
+                };
                 out.extend(text.lines().flat_map(|line| wrapped(line, 8)));
             }
         }
-        head(&mut out, "EXAMPLES");
+        head(&mut out, msg!(manual_heading_examples));
         for example in self.examples {
             out.extend(wrapped(example.does, 4));
             out.push(format!("        {}", example.line));
         }
-        head(&mut out, "SEE ALSO");
+        head(&mut out, msg!(manual_heading_see_also));
         out.extend(wrapped(&self.see.join(", "), 4));
         out
     }
@@ -202,9 +204,10 @@ mod tests {
     #[test]
     fn a_page_as_man_prints_it() {
         let text = page("kafka-cluster.sh").unwrap().lines().join("\n");
-        assert!(text.starts_with("NAME\n    kafka-cluster - show the cluster's id"), "{text}");
+        assert!(text.starts_with("NAME\n    kafka-cluster - show the cluster ID"), "{text}");
         assert!(
-            text.contains("\nOPTIONS OF unregister\n") && text.contains("\n    --id, -i <Integer>\n        The id of"),
+            text.contains("\nOPTIONS FOR unregister\n")
+                && text.contains("\n    --id, -i <Integer>\n        The broker ID."),
             "{text}"
         );
     }

@@ -1,6 +1,8 @@
 //! What the reference says of each tool beyond its options: a sentence or two, examples, kin. Serves the reference; invariant: each example
 //! runs on a cluster with a topic `orders` and a group `billing`.
 
+use crate::messages::msg;
+
 /// A command line and what it does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
@@ -31,342 +33,357 @@ const fn run(line: &'static str, does: &'static str) -> Example {
 pub const TEXTS: &[Text] = &[
     Text {
         name: "kafka-acls",
-        about: "Gives and takes rights: who may read, write or change what. The brokers have to have an authorizer; without one they refuse every question about rights.",
-        examples: &[run("kafka-acls.sh --help", "Show the options; the brokers of a lab have no authorizer.")],
+        about: msg!(manual_kafka_acls_about),
+        examples: &[run("kafka-acls.sh --help", msg!(manual_kafka_acls_example))],
         see: &["kafka-configs"],
     },
     Text {
         name: "kafka-broker-api-versions",
-        about: "Asks each broker which requests it understands, and in which versions. Clients do the same when they connect.",
+        about: msg!(manual_kafka_broker_api_versions_about),
         examples: &[run(
             "kafka-broker-api-versions.sh --bootstrap-server localhost:9092 | grep Produce",
-            "Which versions of Produce requests do brokers take?",
+            msg!(manual_kafka_broker_api_versions_example),
         )],
         see: &["kafka-features"],
     },
     Text {
         name: "kafka-client-metrics",
-        about: "Says which clients are to send which of their metrics to the brokers, and how often.",
+        about: msg!(manual_kafka_client_metrics_about),
         examples: &[
             run(
                 "kafka-client-metrics.sh --bootstrap-server localhost:9092 --alter --name all --metrics org.apache.kafka.producer. --interval 30000",
-                "Ask producers for their metrics twice a minute.",
+                msg!(manual_kafka_client_metrics_example),
             ),
-            run("kafka-client-metrics.sh --bootstrap-server localhost:9092 --describe", "Show what is asked for."),
+            run(
+                "kafka-client-metrics.sh --bootstrap-server localhost:9092 --describe",
+                msg!(manual_kafka_client_metrics_example_2),
+            ),
         ],
         see: &["kafka-configs"],
     },
     Text {
         name: "kafka-cluster",
-        about: "Tells the id of a cluster and where its brokers are, and forgets a broker that will not come back.",
+        about: msg!(manual_kafka_cluster_about),
         examples: &[
-            run("kafka-cluster.sh cluster-id --bootstrap-server localhost:9092", "Show the cluster's id."),
+            run("kafka-cluster.sh cluster-id --bootstrap-server localhost:9092", msg!(manual_kafka_cluster_example)),
             run(
                 "kafka-cluster.sh list-endpoints --bootstrap-server localhost:9092 --include-fenced-brokers",
-                "Show the brokers, those that are down too.",
+                msg!(manual_kafka_cluster_example_2),
             ),
         ],
         see: &["kafka-metadata-quorum", "kafka-broker-api-versions"],
     },
     Text {
         name: "kafka-configs",
-        about: "Shows and changes settings while the cluster runs: of topics, brokers and groups, and the quotas of users, clients and addresses. For request_percentage each request counts as a tenth of a millisecond of a broker's thread, and each byte as a millionth.",
+        about: msg!(manual_kafka_configs_about),
         examples: &[
             run(
                 "kafka-configs.sh --bootstrap-server localhost:9092 --alter --topic orders --add-config retention.ms=3600000",
-                "Keep the records of a topic for an hour.",
+                msg!(manual_kafka_configs_example),
             ),
             run(
                 "kafka-configs.sh --bootstrap-server localhost:9092 --describe --topic orders",
-                "Show what was set for a topic.",
+                msg!(manual_kafka_configs_example_2),
             ),
             run(
                 "kafka-configs.sh --bootstrap-server localhost:9092 --describe --broker 1 --all",
-                "Show all settings of a broker, with where each comes from.",
+                msg!(manual_kafka_configs_example_3),
             ),
             run(
                 "kafka-configs.sh --bootstrap-server localhost:9092 --alter --client-defaults --add-config producer_byte_rate=100000",
-                "Hold back clients that send more than 100 kB a second.",
+                msg!(manual_kafka_configs_example_4),
             ),
         ],
         see: &["kafka-topics", "kafka-features"],
     },
     Text {
         name: "kafka-console-consumer",
-        about: "Prints the records of a topic, and goes on as new ones come. With --group it is a member of that group and goes on where the group was.",
+        about: msg!(manual_kafka_console_consumer_about),
         examples: &[
             run(
                 "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning --max-messages 5",
-                "Print the first five records.",
+                msg!(manual_kafka_console_consumer_example),
             ),
             run(
                 "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --partition 0 --offset 2 --max-messages 1 --formatter-property print.offset=true --formatter-property print.key=true",
-                "Print one record, with its offset and its key.",
+                msg!(manual_kafka_console_consumer_example_2),
             ),
         ],
         see: &["kafka-console-producer", "kafka-consumer-groups", "kcat"],
     },
     Text {
         name: "kafka-console-producer",
-        about: "Sends each line of its input to a topic. Ctrl-D ends it.",
+        about: msg!(manual_kafka_console_producer_about),
         examples: &[
             run(
                 "echo hello | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic orders",
-                "Send one record.",
+                msg!(manual_kafka_console_producer_example),
             ),
             run(
                 "echo 'ada:one coffee' | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic orders --reader-property parse.key=true --reader-property key.separator=:",
-                "Send a record with a key.",
+                msg!(manual_kafka_console_producer_example_2),
             ),
         ],
         see: &["kafka-console-consumer", "kcat"],
     },
     Text {
         name: "kafka-console-share-consumer",
-        about: "Prints records as a member of a share group: its members take turns record by record, and each record is acknowledged by itself.",
+        about: msg!(manual_kafka_console_share_consumer_about),
         examples: &[run(
             "kafka-console-share-consumer.sh --bootstrap-server localhost:9092 --topic orders --group packers --timeout-ms 2000",
-            "Read until nothing comes for two seconds.",
+            msg!(manual_kafka_console_share_consumer_example),
         )],
         see: &["kafka-share-groups", "kafka-console-consumer"],
     },
     Text {
         name: "kafka-consumer-groups",
-        about: "Shows what groups have read and how far they lag, and moves their offsets. A group's offsets can be moved only while it has no members.",
+        about: msg!(manual_kafka_consumer_groups_about),
         examples: &[
-            run("kafka-consumer-groups.sh --bootstrap-server localhost:9092 --list", "List the groups."),
+            run(
+                "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --list",
+                msg!(manual_kafka_consumer_groups_example),
+            ),
             run(
                 "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group billing",
-                "Show offsets and lag of a group.",
+                msg!(manual_kafka_consumer_groups_example_2),
             ),
             run(
                 "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group billing --topic orders --reset-offsets --to-earliest --dry-run",
-                "See what it would be to begin anew; with --execute it is done.",
+                msg!(manual_kafka_consumer_groups_example_3),
             ),
         ],
         see: &["kafka-groups", "kafka-get-offsets", "kafka-share-groups"],
     },
     Text {
         name: "kafka-consumer-perf-test",
-        about: "Reads so many records as fast as it can and tells how long that took.",
+        about: msg!(manual_kafka_consumer_perf_test_about),
         examples: &[run(
             "kafka-consumer-perf-test.sh --bootstrap-server localhost:9092 --topic orders --num-records 5",
-            "Read five records.",
+            msg!(manual_kafka_consumer_perf_test_example),
         )],
         see: &["kafka-producer-perf-test"],
     },
     Text {
         name: "kafka-delete-records",
-        about: "Moves the beginning of partitions forward: records before it can't be read again.",
+        about: msg!(manual_kafka_delete_records_about),
         examples: &[run(
             "echo '{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":1}]}' > before.json; kafka-delete-records.sh --bootstrap-server localhost:9092 --offset-json-file before.json",
-            "Delete the first record of a partition.",
+            msg!(manual_kafka_delete_records_example),
         )],
         see: &["kafka-get-offsets", "kafka-configs"],
     },
     Text {
         name: "kafka-dump-log",
-        about: "Prints what stands in the files of a log on a broker's disk: batches, records, indexes, snapshots.",
+        about: msg!(manual_kafka_dump_log_about),
         examples: &[run(
             "kafka-dump-log.sh --files ../node-1/orders-0/00000000000000000000.log --print-data-log",
-            "Print the records in a segment.",
+            msg!(manual_kafka_dump_log_example),
         )],
         see: &["kafka-log-dirs", "kafka-get-offsets"],
     },
     Text {
         name: "kafka-e2e-latency",
-        about: "Sends one record after the other and waits for each to come out at a consumer: how long that takes is what a user feels.",
+        about: msg!(manual_kafka_e2e_latency_about),
         examples: &[run(
             "kafka-e2e-latency.sh --bootstrap-server localhost:9092 --topic latency --num-records 100 --producer-acks all --record-size 100",
-            "Measure a hundred records that all replicas have to have.",
+            msg!(manual_kafka_e2e_latency_example),
         )],
         see: &["kafka-producer-perf-test", "kafka-consumer-perf-test"],
     },
     Text {
         name: "kafka-features",
-        about: "Shows which features a cluster has switched on, and raises or lowers their levels, as after an upgrade of all brokers.",
+        about: msg!(manual_kafka_features_about),
         examples: &[
-            run("kafka-features.sh --bootstrap-server localhost:9092 describe", "Show the levels."),
-            run(
-                "kafka-features.sh version-mapping --release-version 4.0-IV3",
-                "Show the levels that belong to a release.",
-            ),
+            run("kafka-features.sh --bootstrap-server localhost:9092 describe", msg!(manual_kafka_features_example)),
+            run("kafka-features.sh version-mapping --release-version 4.0-IV3", msg!(manual_kafka_features_example_2)),
         ],
         see: &["kafka-broker-api-versions", "kafka-storage"],
     },
     Text {
         name: "kafka-get-offsets",
-        about: "Shows where partitions begin and end, or which offset belongs to a time.",
+        about: msg!(manual_kafka_get_offsets_about),
         examples: &[
-            run("kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders", "Show the ends."),
+            run(
+                "kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders",
+                msg!(manual_kafka_get_offsets_example),
+            ),
             run(
                 "kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders --time earliest",
-                "Show the beginnings.",
+                msg!(manual_kafka_get_offsets_example_2),
             ),
         ],
         see: &["kafka-consumer-groups", "kafka-delete-records"],
     },
     Text {
         name: "kafka-groups",
-        about: "Lists groups of every kind: classic and new consumer groups, share groups, streams groups.",
-        examples: &[run(
-            "kafka-groups.sh --bootstrap-server localhost:9092 --list",
-            "List all groups with type and protocol.",
-        )],
+        about: msg!(manual_kafka_groups_about),
+        examples: &[run("kafka-groups.sh --bootstrap-server localhost:9092 --list", msg!(manual_kafka_groups_example))],
         see: &["kafka-consumer-groups", "kafka-share-groups"],
     },
     Text {
         name: "kafka-leader-election",
-        about: "Has leaders elected anew: preferred ones after brokers came back, or unclean ones where no replica in sync is left and lost records are accepted.",
+        about: msg!(manual_kafka_leader_election_about),
         examples: &[run(
             "kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type preferred --all-topic-partitions",
-            "Give each partition back to its first replica.",
+            msg!(manual_kafka_leader_election_example),
         )],
         see: &["kafka-topics", "kafka-reassign-partitions"],
     },
     Text {
         name: "kafka-log-dirs",
-        about: "Shows how large the replicas on brokers' disks are, as JSON.",
+        about: msg!(manual_kafka_log_dirs_about),
         examples: &[run(
             "kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --topic-list orders",
-            "Show the sizes of one topic's replicas.",
+            msg!(manual_kafka_log_dirs_example),
         )],
         see: &["kafka-dump-log", "kafka-reassign-partitions"],
     },
     Text {
         name: "kafka-metadata-quorum",
-        about: "Shows the quorum of the controllers, which keep the cluster's metadata: who leads, and how far the others are.",
+        about: msg!(manual_kafka_metadata_quorum_about),
         examples: &[
-            run("kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --status", "Show who leads."),
+            run(
+                "kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --status",
+                msg!(manual_kafka_metadata_quorum_example),
+            ),
             run(
                 "kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --replication --human-readable",
-                "Show how far each replica is.",
+                msg!(manual_kafka_metadata_quorum_example_2),
             ),
         ],
         see: &["kafka-cluster"],
     },
     Text {
         name: "kafka-producer-perf-test",
-        about: "Sends many records as fast as it may and tells rates and latencies.",
+        about: msg!(manual_kafka_producer_perf_test_about),
         examples: &[run(
             "kafka-producer-perf-test.sh --bootstrap-server localhost:9092 --topic orders --num-records 1000 --record-size 100 --throughput 500",
-            "Send a thousand records, 500 a second.",
+            msg!(manual_kafka_producer_perf_test_example),
         )],
         see: &["kafka-consumer-perf-test"],
     },
     Text {
         name: "kafka-reassign-partitions",
-        about: "Moves replicas to other brokers. A plan is a file; --generate proposes one, --execute carries it out, --verify tells how far it is.",
+        about: msg!(manual_kafka_reassign_partitions_about),
         examples: &[
             run(
                 "echo '{\"version\":1,\"topics\":[{\"topic\":\"orders\"}]}' > topics.json; kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --topics-to-move-json-file topics.json --broker-list 1,2,3 --generate",
-                "Propose how a topic's replicas could be spread anew.",
+                msg!(manual_kafka_reassign_partitions_example),
             ),
-            run("kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --list", "Show what is under way."),
+            run(
+                "kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --list",
+                msg!(manual_kafka_reassign_partitions_example_2),
+            ),
         ],
         see: &["kafka-topics", "kafka-leader-election"],
     },
     Text {
         name: "kafka-run-class",
-        about: "Starts a tool by the name of its class, as the scripts themselves do. Old instructions name classes that are gone.",
+        about: msg!(manual_kafka_run_class_about),
         examples: &[run(
             "kafka-run-class.sh org.apache.kafka.tools.GetOffsetShell --bootstrap-server localhost:9092 --topic orders",
-            "The same as kafka-get-offsets.sh.",
+            msg!(manual_kafka_run_class_example),
         )],
         see: &["kafka-get-offsets"],
     },
     Text {
         name: "kafka-server-start",
-        about: "Starts a server with the settings of a file: a broker, a controller, or both in one. Its directories have to be formatted before.",
+        about: msg!(manual_kafka_server_start_about),
         examples: &[run(
             "kafka-server-start.sh -daemon config/server.properties",
-            "Start a server behind the terminal.",
+            msg!(manual_kafka_server_start_example),
         )],
         see: &["kafka-server-stop", "kafka-storage"],
     },
     Text {
         name: "kafka-server-stop",
-        about: "Tells the servers of this machine to stop: leaders move away first.",
+        about: msg!(manual_kafka_server_stop_about),
         examples: &[run(
             "kafka-server-start.sh -daemon config/server.properties; sleep 5; kafka-server-stop.sh",
-            "Start a server and stop it again.",
+            msg!(manual_kafka_server_stop_example),
         )],
         see: &["kafka-server-start"],
     },
     Text {
         name: "kafka-share-groups",
-        about: "Shows where share groups begin and who their members are, and has a group begin elsewhere.",
-        examples: &[run("kafka-share-groups.sh --bootstrap-server localhost:9092 --list", "List the share groups.")],
+        about: msg!(manual_kafka_share_groups_about),
+        examples: &[run(
+            "kafka-share-groups.sh --bootstrap-server localhost:9092 --list",
+            msg!(manual_kafka_share_groups_example),
+        )],
         see: &["kafka-console-share-consumer", "kafka-groups"],
     },
     Text {
         name: "kafka-storage",
-        about: "Formats the directories of a server before its first start. A server starts only on directories with its cluster's id.",
-        examples: &[run("kafka-storage.sh random-uuid", "Make up an id for a new cluster.")],
+        about: msg!(manual_kafka_storage_about),
+        examples: &[run("kafka-storage.sh random-uuid", msg!(manual_kafka_storage_example))],
         see: &["kafka-features"],
     },
     Text {
         name: "kafka-streams-groups",
-        about: "Shows groups whose coordinator gives tasks to Kafka Streams applications. Brokers of a lab have no such groups.",
+        about: msg!(manual_kafka_streams_groups_about),
         examples: &[run(
             "kafka-streams-groups.sh --bootstrap-server localhost:9092 --list",
-            "List the streams groups.",
+            msg!(manual_kafka_streams_groups_example),
         )],
         see: &["kafka-groups"],
     },
     Text {
         name: "kafka-topics",
-        about: "Creates, lists, describes, changes and deletes topics.",
+        about: msg!(manual_kafka_topics_about),
         examples: &[
             run(
                 "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic payments --partitions 3 --replication-factor 3",
-                "Create a topic with three partitions, three copies of each.",
+                msg!(manual_kafka_topics_example),
             ),
             run(
                 "kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders",
-                "Show leaders and replicas of a topic.",
+                msg!(manual_kafka_topics_example_2),
             ),
             run(
                 "kafka-topics.sh --bootstrap-server localhost:9092 --describe --under-replicated-partitions",
-                "Show partitions with replicas out of sync.",
+                msg!(manual_kafka_topics_example_3),
             ),
         ],
         see: &["kafka-configs", "kafka-reassign-partitions", "kafka-get-offsets"],
     },
     Text {
         name: "kafka-transactions",
-        about: "Shows transactions and who writes to a partition, finds transactions that nobody will end, and ends them.",
-        examples: &[run("kafka-transactions.sh --bootstrap-server localhost:9092 list", "List the transactions.")],
+        about: msg!(manual_kafka_transactions_about),
+        examples: &[run(
+            "kafka-transactions.sh --bootstrap-server localhost:9092 list",
+            msg!(manual_kafka_transactions_example),
+        )],
         see: &["kafka-producer-perf-test"],
     },
     Text {
         name: "kafka-verifiable-consumer",
-        about: "Reads as a member of a group and tells each step as a line of JSON, for tests.",
+        about: msg!(manual_kafka_verifiable_consumer_about),
         examples: &[run(
             "kafka-verifiable-consumer.sh --bootstrap-server localhost:9092 --topic orders --group-id checkers --max-messages 3",
-            "Read three records.",
+            msg!(manual_kafka_verifiable_consumer_example),
         )],
         see: &["kafka-verifiable-producer"],
     },
     Text {
         name: "kafka-verifiable-producer",
-        about: "Sends numbers and tells the answer to each as a line of JSON, for tests.",
+        about: msg!(manual_kafka_verifiable_producer_about),
         examples: &[run(
             "kafka-verifiable-producer.sh --bootstrap-server localhost:9092 --topic orders --max-messages 3",
-            "Send three records.",
+            msg!(manual_kafka_verifiable_producer_example),
         )],
         see: &["kafka-verifiable-consumer"],
     },
     Text {
         name: "kcat",
-        about: "Produces, consumes and lists with librdkafka, the C client. It places keys otherwise than Kafka's own tools: with another hash.",
+        about: msg!(manual_kcat_about),
         examples: &[
-            run("kcat -b localhost:9092 -L -t orders", "Show a topic's partitions."),
+            run("kcat -b localhost:9092 -L -t orders", msg!(manual_kcat_example)),
             run(
                 "kcat -b localhost:9092 -C -t orders -o beginning -e -f '%p/%o %k: %s\\n'",
-                "Print all records, then end.",
+                msg!(manual_kcat_example_2),
             ),
-            run("echo 'ada:tea' | kcat -b localhost:9092 -P -t orders -K :", "Send a record with a key."),
+            run("echo 'ada:tea' | kcat -b localhost:9092 -P -t orders -K :", msg!(manual_kcat_example_3)),
         ],
         see: &["kafka-console-producer", "kafka-console-consumer"],
     },

@@ -4,9 +4,9 @@
 use super::options::CONFIGS;
 use super::topics::config_json;
 use super::znodes::{Answers, Round, ZnodeCommand, json};
-use crate::java::Parsed;
 use crate::tools::Tool;
 use crate::tools::configs::{Refusal, added, deleted};
+use crate::{java::Parsed, messages::msg};
 use ottla_client::{JavaError, Level, LogLine};
 use ottla_wire::{
     KafkaVersion,
@@ -197,7 +197,7 @@ impl Configs {
             return Err(format!("Invalid config(s): {}", unknown.join(",")));
         }
         if added.keys().any(|name| name.starts_with(SCRAM)) {
-            return Err("[ottla] a password would stand in ZooKeeper for nothing: there is no SASL here.".to_owned());
+            return Err(msg!(hint_scram).to_owned());
         }
         if self.kind == "topics" && !children(answers.get(2)).contains(&self.name) {
             let args = tool.invocation.args.join(" ");

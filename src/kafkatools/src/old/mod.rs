@@ -18,7 +18,10 @@ pub(crate) use options::forget_later;
 pub(crate) use renamed::{parse, table};
 pub(crate) use words::{logs, release, said, warning};
 
-use crate::tools::{self, AdminMain, JavaProcess, STARTUP_US, plain};
+use crate::{
+    messages::msg,
+    tools::{self, AdminMain, JavaProcess, STARTUP_US, plain},
+};
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
     program::{Invocation, Program},
@@ -27,16 +30,22 @@ use ottla_wire::KafkaVersion;
 use znodes::ZnodeMain;
 
 const COMMANDS: &[CommandInfo] = &[START, STOP, SHELL];
-const START: CommandInfo =
-    CommandInfo { name: "zookeeper-server-start", summary: "start a ZooKeeper server", kind: CommandKind::Kafka };
-const STOP: CommandInfo =
-    CommandInfo { name: "zookeeper-server-stop", summary: "stop the ZooKeeper servers", kind: CommandKind::Kafka };
+const START: CommandInfo = CommandInfo {
+    name: "zookeeper-server-start",
+    summary: msg!(summary_zookeeper_server_start_about),
+    kind: CommandKind::Kafka,
+};
+const STOP: CommandInfo = CommandInfo {
+    name: "zookeeper-server-stop",
+    summary: msg!(summary_zookeeper_server_stop_about),
+    kind: CommandKind::Kafka,
+};
 const SHELL: CommandInfo =
-    CommandInfo { name: "zookeeper-shell", summary: "show and change what ZooKeeper keeps", kind: CommandKind::Kafka };
+    CommandInfo { name: "zookeeper-shell", summary: msg!(summary_zookeeper_shell_about), kind: CommandKind::Kafka };
 const COMMANDS_2_8: &[CommandInfo] = &[
     CommandInfo {
         name: "kafka-preferred-replica-election",
-        summary: "give partitions back to their preferred leaders",
+        summary: msg!(summary_kafka_preferred_replica_election_about),
         kind: CommandKind::Kafka,
     },
     START,

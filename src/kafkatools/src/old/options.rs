@@ -1,10 +1,13 @@
 //! Options that tools had otherwise: what they were called, what was taken away since, what has come. Serves old command lines and their help;
 //! invariant: a table is today's but for what is said here.
 
-use crate::java::{Kind, OptionSpec, flag, required_arg};
 use crate::tools::{
     configs, console_consumer, console_producer, consumer_groups, dump_log, get_offsets, leader_election, perf,
     reassign, topics,
+};
+use crate::{
+    java::{Kind, OptionSpec, flag, required_arg},
+    messages::msg,
 };
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use std::{collections::BTreeMap, sync::LazyLock};
@@ -65,8 +68,7 @@ pub(super) const TEST_NAMES: &[(&str, &str)] = &[
     ("producer.config", "command-config"),
 ];
 
-const BROKER_LIST: OptionSpec =
-    required_arg("broker-list", Kind::String, "broker-list", "DEPRECATED: the old name of --bootstrap-server.");
+const BROKER_LIST: OptionSpec = required_arg("broker-list", Kind::String, "broker-list", msg!(old_broker_list));
 /// Today's option by its old name.
 fn once(today: &[OptionSpec], name: &'static str, old: &'static str) -> OptionSpec {
     let option = today.iter().find(|option| option.name == name).copied();
@@ -77,7 +79,7 @@ fn once(today: &[OptionSpec], name: &'static str, old: &'static str) -> OptionSp
 pub(super) static REASSIGN: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let since = ["bootstrap-controller", "disallow-replication-factor-change"];
     let shown = "Server(s) to use for bootstrapping";
-    let server = required_arg("bootstrap-server", Kind::String, shown, "Brokers of the cluster.");
+    let server = required_arg("bootstrap-server", Kind::String, shown, msg!(option_bootstrap));
     changed(reassign::TABLE, &since, &[server, ZOOKEEPER_URLS])
 });
 
@@ -85,21 +87,20 @@ pub(super) static REASSIGN: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
 pub(super) static PREFERRED: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let text = |name, shown, what| required_arg(name, Kind::String, shown, what);
     vec![
-        text("admin.config", "config file", "A file with settings for the admin API client."),
-        text("bootstrap-server", "host:port", "Brokers of the cluster."),
-        flag("help", "Print usage information."),
+        text("admin.config", "config file", msg!(option_admin_config)),
+        text("bootstrap-server", "host:port", msg!(option_bootstrap)),
+        flag("help", msg!(option_help)),
         text(
             "path-to-json-file",
             "list of partitions for which preferred replica leader election needs to be triggered",
-            "The partitions; all if there is no file.",
+            msg!(old_path_to_json_file),
         ),
-        flag("version", "Display Kafka version."),
+        flag("version", msg!(option_version)),
         ZOOKEEPER_URLS,
     ]
 });
 
-const ZOOKEEPER_URLS: OptionSpec =
-    required_arg("zookeeper", Kind::String, "urls", "DEPRECATED: ZooKeeper's servers, as host:port.");
+const ZOOKEEPER_URLS: OptionSpec = required_arg("zookeeper", Kind::String, "urls", msg!(old_zookeeper));
 
 fn producer_names() -> [OptionSpec; 6] {
     let once = |name, old| once(console_producer::TABLE, name, old);
@@ -124,21 +125,21 @@ fn consumer_names() -> [OptionSpec; 4] {
 }
 
 const KEY_DESERIALIZER: OptionSpec =
-    required_arg("key-deserializer", Kind::String, "deserializer for key", "The class that reads keys.");
+    required_arg("key-deserializer", Kind::String, "deserializer for key", msg!(option_key_deserializer));
 const PARTITION_MEMORY: OptionSpec = required_arg(
     "max-partition-memory-bytes",
     Kind::Integer,
     "memory in bytes per partition",
-    "The size of the buffer for the records of one partition.",
+    msg!(old_max_partition_memory_bytes),
 )
 .or("16384");
 
 /// kafka-topics of 2.8.
 pub(super) static TOPICS_2_8: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let with = [
-        flag("disable-rack-aware", "Brokers' racks do not count."),
-        flag("force", "Nothing is asked."),
-        required_arg("zookeeper", Kind::String, "hosts", "DEPRECATED: ZooKeeper's servers, in place of a broker."),
+        flag("disable-rack-aware", msg!(old_disable_rack_aware)),
+        flag("force", msg!(option_force)),
+        required_arg("zookeeper", Kind::String, "hosts", msg!(old_zookeeper_2)),
     ];
     changed(topics::TABLE, &["partition-size-limit-per-response", "topic-id"], &with)
 });
@@ -146,21 +147,16 @@ pub(super) static TOPICS_2_8: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
 /// kafka-configs beside ZooKeeper.
 pub(super) static CONFIGS: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let with = [
-        required_arg(
-            "zk-tls-config-file",
-            Kind::String,
-            "ZooKeeper TLS configuration",
-            "How to reach ZooKeeper by TLS.",
-        ),
-        required_arg("zookeeper", Kind::String, "urls", "DEPRECATED. ZooKeeper's servers, in place of a broker."),
+        required_arg("zk-tls-config-file", Kind::String, "ZooKeeper TLS configuration", msg!(old_zk_tls_config_file)),
+        required_arg("zookeeper", Kind::String, "urls", msg!(old_zookeeper_3)),
     ];
-    changed(configs::TABLE, &["client-metrics", "group"], &[&with[..], &[flag("force", "Nothing is asked.")]].concat())
+    changed(configs::TABLE, &["client-metrics", "group"], &[&with[..], &[flag("force", msg!(option_force))]].concat())
 });
 
 fn producer_2_8() -> Vec<OptionSpec> {
     let of = |name, kind| OptionSpec { kind, ..once(console_producer::TABLE, name, name) };
     let own = [
-        required_arg("batch-size", Kind::Integer, "size", "Records in a batch; nothing goes by it.").or("200"),
+        required_arg("batch-size", Kind::Integer, "size", msg!(old_batch_size)).or("200"),
         OptionSpec { kind: Kind::Long, ..PARTITION_MEMORY },
         of("request-required-acks", Kind::String).or("1"),
         of("retry-backoff-ms", Kind::Integer),
@@ -170,11 +166,11 @@ fn producer_2_8() -> Vec<OptionSpec> {
 }
 
 fn consumer_2_8() -> Vec<OptionSpec> {
-    let formatter = required_arg("formatter", Kind::String, "class", "The class that prints records.");
+    let formatter = required_arg("formatter", Kind::String, "class", msg!(option_formatter));
     let own = [
         formatter.or("kafka.tools.DefaultMessageFormatter"),
-        required_arg("timeout-ms", Kind::Integer, "timeout_ms", "End when nothing has come for so long."),
-        required_arg("whitelist", Kind::String, "whitelist", "A regular expression of topics."),
+        required_arg("timeout-ms", Kind::Integer, "timeout_ms", msg!(option_timeout_ms)),
+        required_arg("whitelist", Kind::String, "whitelist", msg!(option_include)),
     ];
     let without = [CONSUMER_SINCE, &["formatter-config", "include"]].concat();
     changed(console_consumer::TABLE, &without, &[&consumer_names()[..], &own].concat())
@@ -188,42 +184,32 @@ fn consumer_3_9() -> Vec<OptionSpec> {
 
 fn groups(without: &[&str]) -> Vec<OptionSpec> {
     let server =
-        required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster.");
+        required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required));
     changed(consumer_groups::TABLE, without, &[server, once(consumer_groups::TABLE, "timeout", "timeout").or("5000")])
 }
 
 fn consumer_perf() -> Vec<OptionSpec> {
-    let ignored = |name| required_arg(name, Kind::Integer, "count", "DEPRECATED: nothing goes by it.");
+    let ignored = |name| required_arg(name, Kind::Integer, "count", msg!(option_ignored));
     let with = [
         BROKER_LIST,
         once(perf::TABLE, "command-config", "consumer.config"),
         once(perf::TABLE, "num-records", "messages"),
         ignored("num-fetch-threads").or("1"),
         ignored("threads").or("10"),
-        required_arg("topic", Kind::String, "topic", "REQUIRED: the topic to read."),
+        required_arg("topic", Kind::String, "topic", msg!(old_topic)),
     ];
     changed(perf::TABLE, &["command-config", "command-property", "include", "num-records"], &with)
 }
 
 fn offsets_2_8() -> Vec<OptionSpec> {
-    let ignored = |name, shown| required_arg(name, Kind::Integer, shown, "DEPRECATED: nothing goes by it.");
+    let ignored = |name, shown| required_arg(name, Kind::Integer, shown, msg!(option_ignored));
     vec![
-        required_arg(
-            "broker-list",
-            Kind::String,
-            "hostname:port,...,hostname:port",
-            "REQUIRED: brokers of the cluster.",
-        ),
+        required_arg("broker-list", Kind::String, "hostname:port,...,hostname:port", msg!(option_bootstrap_required)),
         ignored("max-wait-ms", "ms").or("1000"),
         ignored("offsets", "count").or("1"),
-        required_arg(
-            "partitions",
-            Kind::String,
-            "partition ids",
-            "Numbers of partitions, parted by commas; all without it.",
-        ),
-        required_arg("time", Kind::Long, "timestamp/-1(latest)/-2(earliest)", "Which offset.").or("-1"),
-        required_arg("topic", Kind::String, "topic", "REQUIRED: the topic."),
+        required_arg("partitions", Kind::String, "partition ids", msg!(option_partitions)),
+        required_arg("time", Kind::Long, "timestamp/-1(latest)/-2(earliest)", msg!(old_time)).or("-1"),
+        required_arg("topic", Kind::String, "topic", msg!(old_topic_2)),
     ]
 }
 
@@ -235,7 +221,7 @@ fn offsets_3_9() -> Vec<OptionSpec> {
 
 fn reassign_3_9() -> Vec<OptionSpec> {
     let server = once(&REASSIGN, "bootstrap-server", "bootstrap-server");
-    changed(&REASSIGN, &["zookeeper"], &[OptionSpec { description: "REQUIRED: brokers of the cluster.", ..server }])
+    changed(&REASSIGN, &["zookeeper"], &[OptionSpec { description: msg!(option_bootstrap_required), ..server }])
 }
 
 fn topics_3_9() -> Vec<OptionSpec> {
@@ -246,7 +232,7 @@ fn topics_3_9() -> Vec<OptionSpec> {
 }
 
 fn election() -> Vec<OptionSpec> {
-    let file = required_arg("admin.config", Kind::String, "config file", "A file with settings of the admin client.");
+    let file = required_arg("admin.config", Kind::String, "config file", msg!(option_admin_config));
     changed(leader_election::TABLE, &["command-config"], &[file])
 }
 

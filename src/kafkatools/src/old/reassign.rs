@@ -3,9 +3,12 @@
 
 use super::options::REASSIGN;
 use super::znodes::{Answers, Round, ZnodeCommand, json, names};
-use crate::java::{self, Parsed, required};
 use crate::tools::Tool;
 use crate::tools::reassign::{Plan, brokers, check, propose, read, topics, write};
+use crate::{
+    java::{self, Parsed, required},
+    messages::msg,
+};
 use ottla_client::{JavaError, TopicPartition};
 use ottla_zookeeper::{Answer, CreateMode, Request};
 use std::collections::BTreeSet;
@@ -146,7 +149,7 @@ impl Reassign {
             return Ok(refuse(tool, EXISTING));
         }
         if self.parsed.long("throttle")?.unwrap_or(-1) >= 0 {
-            return Ok(refuse(tool, "[ottla] --throttle works with --bootstrap-server localhost:9092 only."));
+            return Ok(refuse(tool, msg!(hint_throttle)));
         }
         let absent = |kind: &str, text: String| Err(JavaError::new(format!("kafka.admin.{kind}"), text));
         if let Some(partition) = self.plan.keys().find(|partition| !now.contains_key(partition)) {

@@ -2,7 +2,10 @@
 //! versions are those it told itself.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, Parsed, flag, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, required_arg},
+    messages::msg,
+};
 use ottla_client::{AdminRequest, AdminResponse, JavaError, Node};
 use ottla_wire::{
     KafkaVersion,
@@ -13,15 +16,15 @@ use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("bootstrap-server", Kind::String, "server(s) to use for bootstrapping", "REQUIRED: brokers to ask."),
     required_arg(
-        "command-config",
+        "bootstrap-server",
         Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
+        "server(s) to use for bootstrapping",
+        msg!(option_bootstrap_required),
     ),
-    flag("help", "Print usage information."),
-    flag("version", "Display Kafka version."),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    flag("help", msg!(option_help)),
+    flag("version", msg!(option_version)),
 ];
 
 /// The APIs for clients of Kafka 4.3 (Kafka: `ApiKeys.clientApis`), as ranges of their numbers.

@@ -2,40 +2,28 @@
 //! there as long as it has a setting.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg, throwable};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg, throwable},
+    messages::msg,
+};
 use ottla_client::{AdminRequest, AdminResponse, AlterConfigOp, ConfigResource, ConfigResourceType, JavaError};
 use std::collections::{BTreeMap, VecDeque};
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("alter", "Change a subscription, or make one."),
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster."),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
-    ),
-    flag("delete", "Delete a subscription."),
-    flag("describe", "Show the settings of subscriptions."),
-    flag("generate-name", "With --alter: a random name."),
-    flag("help", "Print usage information."),
-    required_arg(
-        "interval",
-        Kind::String,
-        "push interval",
-        "How often clients send, in milliseconds.\nEmpty: as by default.",
-    ),
-    flag("list", "List the subscriptions."),
-    required_arg(
-        "match",
-        Kind::String,
-        "k1=v1,k2=v2",
-        "Which clients. They are told apart by:\n\tclient_id\n\tclient_instance_id\n\tclient_software_name\n\tclient_software_version\n\tclient_source_address\n\tclient_source_port",
-    ),
-    required_arg("metrics", Kind::String, "m1,m2", "What the names of the wanted metrics begin with."),
-    required_arg("name", Kind::String, "name", "The subscription."),
-    flag("version", "Display Kafka version."),
+    flag("alter", msg!(client_metrics_alter)),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    flag("delete", msg!(client_metrics_delete)),
+    flag("describe", msg!(client_metrics_describe)),
+    flag("generate-name", msg!(client_metrics_generate_name)),
+    flag("help", msg!(option_help)),
+    required_arg("interval", Kind::String, "push interval", msg!(client_metrics_interval)),
+    flag("list", msg!(client_metrics_list)),
+    required_arg("match", Kind::String, "k1=v1,k2=v2", msg!(client_metrics_match)),
+    required_arg("metrics", Kind::String, "m1,m2", msg!(client_metrics_metrics)),
+    required_arg("name", Kind::String, "name", msg!(client_metrics_name)),
+    flag("version", msg!(option_version)),
 ];
 const ABOUT: &str = "This tool helps to manipulate and describe client metrics configurations.";
 const ACTIONS: [&str; 4] = ["alter", "delete", "describe", "list"];

@@ -4,49 +4,52 @@ use super::{
     admin::{AdminCommand, AdminTool, Answer, Step},
     sub_commands::{admin_config, read},
 };
-use crate::java::{
-    Kind, OptionSpec,
-    argparse::{Arguments, CommandSpec, GroupSpec, HELP, command, exactly_one},
-    flag, required_arg, stack_trace,
+use crate::{
+    java::{
+        Kind, OptionSpec,
+        argparse::{Arguments, CommandSpec, GroupSpec, HELP, command, exactly_one},
+        flag, required_arg, stack_trace,
+    },
+    messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, Node};
 
 const LOGGER: &str = "org.apache.kafka.clients.admin.KafkaAdminClient";
-const SERVER: OptionSpec = required_arg("bootstrap-server", Kind::String, "", "Brokers to connect to.").letter("b");
+const SERVER: OptionSpec = required_arg("bootstrap-server", Kind::String, "", msg!(option_bootstrap)).letter("b");
 const CONTROLLER: OptionSpec =
-    required_arg("bootstrap-controller", Kind::String, "", "Controllers to connect to instead.").letter("C");
-const CONFIG: OptionSpec = required_arg("config", Kind::String, "", "(DEPRECATED) The old name of --command-config.");
+    required_arg("bootstrap-controller", Kind::String, "", msg!(option_bootstrap_controller)).letter("C");
+const CONFIG: OptionSpec = required_arg("config", Kind::String, "", msg!(option_old_command_config));
 const COMMAND_CONFIG: OptionSpec =
-    required_arg("command-config", Kind::String, "", "A file with settings of the admin client.").letter("c");
+    required_arg("command-config", Kind::String, "", msg!(option_admin_config)).letter("c");
 const CONNECTION: &[GroupSpec] = &[exactly_one(&["bootstrap-server", "bootstrap-controller"])];
 
 /// Commands and options.
 pub const TOOL: CommandSpec = command("kafka-cluster", "The Kafka cluster tool.", &[HELP]).commands(&[
-    command("cluster-id", "Show the id of the cluster.", &[HELP, SERVER, CONTROLLER, CONFIG, COMMAND_CONFIG])
+    command("cluster-id", msg!(cluster_cluster_id), &[HELP, SERVER, CONTROLLER, CONFIG, COMMAND_CONFIG])
         .groups(CONNECTION),
     command(
         "unregister",
-        "Take a broker that is gone off the list.",
+        msg!(cluster_unregister),
         &[
             HELP,
             SERVER,
             CONTROLLER,
             CONFIG,
             COMMAND_CONFIG,
-            required_arg("id", Kind::Integer, "", "The id of the broker.").letter("i").needed(),
+            required_arg("id", Kind::Integer, "", msg!(cluster_id)).letter("i").needed(),
         ],
     )
     .groups(CONNECTION),
     command(
         "list-endpoints",
-        "Show where brokers or controllers are.",
+        msg!(cluster_list_endpoints),
         &[
             HELP,
             SERVER,
             CONTROLLER,
             CONFIG,
             COMMAND_CONFIG,
-            flag("include-fenced-brokers", "Show brokers that are fenced, too."),
+            flag("include-fenced-brokers", msg!(cluster_include_fenced_brokers)),
         ],
     )
     .groups(CONNECTION),

@@ -2,7 +2,10 @@
 //! changes nothing for the others.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, flag, hash_set_order, json, partition_hash, required, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, flag, hash_set_order, json, partition_hash, required, required_arg},
+    messages::msg,
+};
 use ottla_client::{AdminRequest, AdminResponse, JavaError, TopicPartition};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -13,22 +16,12 @@ pub const TABLE: &[OptionSpec] = &[
         "bootstrap-server",
         Kind::String,
         "server(s) to use for bootstrapping",
-        "REQUIRED: brokers of the cluster.",
+        msg!(option_bootstrap_required),
     ),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file path",
-        "A file with settings of the admin client.",
-    ),
-    flag("help", "Print usage information."),
-    required_arg(
-        "offset-json-file",
-        Kind::String,
-        "Offset json file path",
-        "REQUIRED: a file such as\n{\"partitions\":\n [{\"topic\": \"foo\", \"partition\": 1, \"offset\": 1}],\n \"version\":1\n}\nAll records before the offset go; -1 is the high watermark.",
-    ),
-    flag("version", "Display Kafka version."),
+    required_arg("command-config", Kind::String, "command config property file path", msg!(option_admin_config)),
+    flag("help", msg!(option_help)),
+    required_arg("offset-json-file", Kind::String, "Offset json file path", msg!(delete_records_offset_json_file)),
+    flag("version", msg!(option_version)),
 ];
 
 /// kafka-delete-records.

@@ -1,29 +1,26 @@
 //! kafka-groups (Kafka's `GroupsCommand`): groups of every kind. Serves the shell; invariant: the order of the rows is the brokers'.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
+    messages::msg,
+};
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use ottla_command::pad;
 use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster.")
-        .needed(),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
-    ),
-    flag("consumer", "Only consumer groups."),
-    required_arg("group-type", Kind::String, "type", "Only groups of this type: classic, consumer, share, streams."),
-    flag("help", "Print usage information."),
-    flag("list", "List the groups."),
-    required_arg("protocol", Kind::String, "protocol", "Only groups with this protocol."),
-    flag("share", "Only share groups."),
-    flag("streams", "Only streams groups."),
-    flag("version", "Display Kafka version."),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)).needed(),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    flag("consumer", msg!(groups_consumer)),
+    required_arg("group-type", Kind::String, "type", msg!(groups_group_type)),
+    flag("help", msg!(option_help)),
+    flag("list", msg!(groups_list)),
+    required_arg("protocol", Kind::String, "protocol", msg!(groups_protocol)),
+    flag("share", msg!(groups_share)),
+    flag("streams", msg!(groups_streams)),
+    flag("version", msg!(option_version)),
 ];
 const LOGGER: &str = "org.apache.kafka.tools.GroupsCommand";
 const TYPES: [&str; 4] = ["classic", "consumer", "share", "streams"];

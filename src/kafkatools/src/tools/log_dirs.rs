@@ -2,7 +2,10 @@
 //! none.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Kind, OptionSpec, flag, hash_set_order, partition_hash, required, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, flag, hash_set_order, partition_hash, required, required_arg},
+    messages::msg,
+};
 use ottla_client::{AdminRequest, AdminResponse, Each, JavaError, LogDir};
 use ottla_wire::{
     KafkaVersion,
@@ -16,19 +19,14 @@ pub const TABLE: &[OptionSpec] = &[
         "bootstrap-server",
         Kind::String,
         "The server (s) to use for bootstrapping",
-        "REQUIRED: brokers of the cluster.",
+        msg!(option_bootstrap_required),
     ),
-    required_arg("broker-list", Kind::String, "Broker list", "Only these brokers, as 0,1,2. (default: )"),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "Admin client property file",
-        "A file with settings of the admin client.",
-    ),
-    flag("describe", "Show the directories of brokers and what is in them."),
-    flag("help", "Print usage information."),
-    required_arg("topic-list", Kind::String, "Topic list", "Only these topics, as a,b. (default: )").or(""),
-    flag("version", "Display Kafka version."),
+    required_arg("broker-list", Kind::String, "Broker list", msg!(log_dirs_broker_list)),
+    required_arg("command-config", Kind::String, "Admin client property file", msg!(option_admin_config)),
+    flag("describe", msg!(log_dirs_describe)),
+    flag("help", msg!(option_help)),
+    required_arg("topic-list", Kind::String, "Topic list", msg!(log_dirs_topic_list)).or(""),
+    flag("version", msg!(option_version)),
 ];
 
 /// kafka-log-dirs.

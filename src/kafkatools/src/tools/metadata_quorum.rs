@@ -6,16 +6,19 @@ use super::{
     sub_commands::{admin_config, read},
     table::table,
 };
-use crate::java::{
-    Kind,
-    argparse::{Arguments, CommandSpec, GroupSpec, HELP, Rule, command, exactly_one},
-    flag, required_arg,
+use crate::{
+    java::{
+        Kind,
+        argparse::{Arguments, CommandSpec, GroupSpec, HELP, Rule, command, exactly_one},
+        flag, required_arg,
+    },
+    messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, QuorumInfo, QuorumReplica};
 use ottla_wire::java::{uuid_from_text, uuid_text};
 
 /// What a cluster with fixed voters answers.
-const FIXED: &str = "The controllers of this lab do not change: only describe is there";
+const FIXED: &str = msg!(quorum_fixed);
 
 /// Commands and options.
 pub const TOOL: CommandSpec = command(
@@ -23,36 +26,38 @@ pub const TOOL: CommandSpec = command(
     "This tool describes kraft metadata quorum status.",
     &[
         HELP,
-        required_arg("bootstrap-server", Kind::String, "", "Brokers to connect to."),
-        required_arg("bootstrap-controller", Kind::String, "", "Controllers to connect to instead."),
-        required_arg("command-config", Kind::String, "", "A file with settings of the admin client."),
+        required_arg("bootstrap-server", Kind::String, "", msg!(option_bootstrap)),
+        required_arg("bootstrap-controller", Kind::String, "", msg!(option_bootstrap_controller)),
+        required_arg("command-config", Kind::String, "", msg!(option_admin_config)),
     ],
 )
 .groups(&[exactly_one(&["bootstrap-server", "bootstrap-controller"])])
 .commands(&[
     command(
         "describe",
-        "Show the quorum of the controllers.",
+        msg!(quorum_describe),
         &[
             HELP,
-            flag("status", "Show who leads and how far the others are."),
-            flag("replication", "Show each replica of the metadata log."),
-            flag("human-readable", "With --replication: how long ago, instead of times."),
+            flag("status", msg!(quorum_status)),
+            flag("replication", msg!(quorum_replication)),
+            flag("human-readable", msg!(quorum_human_readable)),
         ],
     )
     .groups(&[
         GroupSpec { title: "Status", options: &["status"], rule: Rule::Any },
         GroupSpec { title: "Replication", options: &["replication", "human-readable"], rule: Rule::Any },
     ]),
-    command("add-controller", "Make a controller a voter.", &[HELP, flag("dry-run", "Only show what would be done.")]),
+    command("add-controller", msg!(quorum_add_controller), &[HELP, flag("dry-run", msg!(option_dry_run))]),
     command(
         "remove-controller",
-        "Take a controller out of the voters.",
+        msg!(quorum_remove_controller),
         &[
             HELP,
-            required_arg("controller-id", Kind::Integer, "", "The id of the controller.").letter("i").needed(),
-            required_arg("controller-directory-id", Kind::String, "", "The id of its directory.").letter("d").needed(),
-            flag("dry-run", "Only show what would be done."),
+            required_arg("controller-id", Kind::Integer, "", msg!(quorum_controller_id)).letter("i").needed(),
+            required_arg("controller-directory-id", Kind::String, "", msg!(quorum_controller_directory_id))
+                .letter("d")
+                .needed(),
+            flag("dry-run", msg!(option_dry_run)),
         ],
     ),
 ]);

@@ -7,6 +7,7 @@ mod admin;
 mod broker_api_versions;
 mod client_metrics;
 mod cluster;
+
 pub mod configs;
 pub mod console_consumer;
 pub mod console_producer;
@@ -41,6 +42,7 @@ mod verifiable;
 use crate::{
     java::{OptionSpec, argparse::CommandSpec},
     manual,
+    messages::msg,
 };
 pub(crate) use admin::{AdminCommand, AdminMain, AdminTool, Answer, Step};
 use ottla_command::{
@@ -58,39 +60,39 @@ const fn info(name: &'static str, summary: &'static str) -> CommandInfo {
 
 /// Kafka's tools, by name without `.sh`.
 pub const COMMANDS: &[CommandInfo] = &[
-    info("kafka-acls", "show and change who may do what"),
-    info("kafka-broker-api-versions", "show which requests brokers understand"),
-    info("kafka-client-metrics", "choose which metrics clients send"),
-    info("kafka-cluster", "show the cluster's id and its brokers, take a broker off the list"),
-    info("kafka-configs", "show and change settings of topics, brokers and groups, and quotas"),
-    info("kafka-console-consumer", "read records of a topic and print them"),
-    info("kafka-console-producer", "send each line to a topic"),
-    info("kafka-console-share-consumer", "read records as one of many members of a share group, and acknowledge each"),
-    info("kafka-consumer-groups", "list, describe, reset and delete consumer groups"),
-    info("kafka-consumer-perf-test", "measure how fast records are read"),
-    info("kafka-delete-records", "delete the records before an offset"),
-    info("kafka-dump-log", "print what stands in the files of a log"),
-    info("kafka-e2e-latency", "measure how long a record takes to its consumer"),
-    info("kafka-features", "show and change the cluster's features"),
-    info("kafka-get-offsets", "show where partitions begin and end"),
-    info("kafka-groups", "list groups of every kind"),
-    info("kafka-leader-election", "elect leaders of partitions"),
-    info("kafka-log-dirs", "show the sizes of replicas"),
-    info("kafka-metadata-quorum", "show the quorum of the controllers"),
-    info("kafka-producer-perf-test", "send many records and measure how fast that goes"),
-    info("kafka-reassign-partitions", "move partitions between brokers"),
-    info("kafka-run-class", "start a tool by the name of its class"),
-    info("kafka-server-start", "start a server: a broker, a controller, or both in one"),
-    info("kafka-server-stop", "tell the servers of this machine to stop"),
-    info("kafka-share-groups", "list, describe, reset and delete share groups"),
-    info("kafka-storage", "format the directories of a new server"),
-    info("kafka-streams-groups", "list, describe, reset and delete groups of Kafka Streams"),
-    info("kafka-topics", "create, list, describe, change and delete topics"),
-    info("kafka-transactions", "show transactions and their producers, end those that hang"),
-    info("kafka-verifiable-consumer", "read records and tell each step as JSON"),
-    info("kafka-verifiable-producer", "send numbers and tell each answer as JSON"),
-    info("kafkacat", "the old name of kcat"),
-    info("kcat", "produce, consume and list, as librdkafka does it"),
+    info("kafka-acls", msg!(summary_kafka_acls)),
+    info("kafka-broker-api-versions", msg!(summary_kafka_broker_api_versions)),
+    info("kafka-client-metrics", msg!(summary_kafka_client_metrics)),
+    info("kafka-cluster", msg!(summary_kafka_cluster)),
+    info("kafka-configs", msg!(summary_kafka_configs)),
+    info("kafka-console-consumer", msg!(summary_kafka_console_consumer)),
+    info("kafka-console-producer", msg!(summary_kafka_console_producer)),
+    info("kafka-console-share-consumer", msg!(summary_kafka_console_share_consumer)),
+    info("kafka-consumer-groups", msg!(summary_kafka_consumer_groups)),
+    info("kafka-consumer-perf-test", msg!(summary_kafka_consumer_perf_test)),
+    info("kafka-delete-records", msg!(summary_kafka_delete_records)),
+    info("kafka-dump-log", msg!(summary_kafka_dump_log)),
+    info("kafka-e2e-latency", msg!(summary_kafka_e2e_latency)),
+    info("kafka-features", msg!(summary_kafka_features)),
+    info("kafka-get-offsets", msg!(summary_kafka_get_offsets)),
+    info("kafka-groups", msg!(summary_kafka_groups)),
+    info("kafka-leader-election", msg!(summary_kafka_leader_election)),
+    info("kafka-log-dirs", msg!(summary_kafka_log_dirs)),
+    info("kafka-metadata-quorum", msg!(summary_kafka_metadata_quorum)),
+    info("kafka-producer-perf-test", msg!(summary_kafka_producer_perf_test)),
+    info("kafka-reassign-partitions", msg!(summary_kafka_reassign_partitions)),
+    info("kafka-run-class", msg!(summary_kafka_run_class)),
+    info("kafka-server-start", msg!(summary_kafka_server_start)),
+    info("kafka-server-stop", msg!(summary_kafka_server_stop)),
+    info("kafka-share-groups", msg!(summary_kafka_share_groups)),
+    info("kafka-storage", msg!(summary_kafka_storage)),
+    info("kafka-streams-groups", msg!(summary_kafka_streams_groups)),
+    info("kafka-topics", msg!(summary_kafka_topics)),
+    info("kafka-transactions", msg!(summary_kafka_transactions)),
+    info("kafka-verifiable-consumer", msg!(summary_kafka_verifiable_consumer)),
+    info("kafka-verifiable-producer", msg!(summary_kafka_verifiable_producer)),
+    info("kafkacat", msg!(summary_kafkacat)),
+    info("kcat", msg!(summary_kcat)),
 ];
 /// How long a program without a Java machine takes to come up, in microseconds.
 const NATIVE_STARTUP_US: u64 = 10_000;

@@ -1,6 +1,7 @@
 //! What older tutorials write and today's tools refuse. Serves people in front of a terminal; invariant: one line, marked as the lab's own, below
 //! the real tool's words, and never where output goes into a file or a recording.
 
+use crate::messages::msg;
 use ottla_command::program::Invocation;
 use ottla_wire::KafkaVersion;
 
@@ -9,22 +10,22 @@ const SWITCH: &str = "OTTLA_HINTS";
 
 /// Beginnings of tools' names, an option they had, what to do today.
 const OLD: &[(&str, &str, &str)] = &[
-    ("kafka-", "zookeeper", "Kafka 4 has no ZooKeeper. Write --bootstrap-server localhost:9092 instead."),
-    ("kafka-console-producer", "broker-list", "this option is called --bootstrap-server now."),
-    ("kafka-get-offsets", "broker-list", "this option is called --bootstrap-server now."),
-    ("kafka-console-consumer", "whitelist", "this option is called --include now."),
-    ("kafka-", "new-consumer", "leave this option out: there is no other consumer now."),
-    ("kafka-topics", "force", "leave this option out: nothing is asked."),
-    ("kafka-topics", "disable-rack-aware", "leave this option out: brokers place the replicas."),
-    ("kafka-console-producer", "queue-size", "use --max-memory-bytes."),
-    ("kafka-consumer-groups", "formatter", "use kafka-console-consumer for records."),
+    ("kafka-", "zookeeper", msg!(hint_no_zookeeper)),
+    ("kafka-console-producer", "broker-list", msg!(hint_renamed_bootstrap)),
+    ("kafka-get-offsets", "broker-list", msg!(hint_renamed_bootstrap)),
+    ("kafka-console-consumer", "whitelist", msg!(hint_renamed_include)),
+    ("kafka-", "new-consumer", msg!(hint_new_consumer)),
+    ("kafka-topics", "force", msg!(hint_force)),
+    ("kafka-topics", "disable-rack-aware", msg!(hint_rack_aware)),
+    ("kafka-console-producer", "queue-size", msg!(hint_queue_size)),
+    ("kafka-consumer-groups", "formatter", msg!(hint_formatter)),
 ];
 
 /// What there is to say of them beside ZooKeeper, where they were on their way out.
 const BESIDE_ZOOKEEPER: &[(&str, &str, &str)] = &[
-    ("kafka-acls", "authorizer-properties", "there is no authorizer here, so everybody can do everything."),
-    ("kafka-", "zookeeper", "write --bootstrap-server localhost:9092 instead."),
-    ("kafka-", "new-consumer", "leave this option out: there is no other consumer now."),
+    ("kafka-acls", "authorizer-properties", msg!(hint_authorizer)),
+    ("kafka-", "zookeeper", msg!(hint_use_bootstrap)),
+    ("kafka-", "new-consumer", msg!(hint_new_consumer)),
 ];
 
 /// The line for a command that was refused; `None` if there is nothing to say.

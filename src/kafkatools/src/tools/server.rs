@@ -2,7 +2,10 @@
 //! tool can be a server, so the first asks whoever runs the world to go on as one, with what the configuration file says.
 
 use super::tool::{Main, Tool};
-use crate::java::{self, Kind, OptionSpec, flag, parse_key_values, parse_properties, required_arg};
+use crate::{
+    java::{self, Kind, OptionSpec, flag, parse_key_values, parse_properties, required_arg},
+    messages::msg,
+};
 use ottla_command::{calendar::DateTime, files::resolve};
 use ottla_world::{Context, Input, Pid, ProcessInfo, Signal, Sink, Stdio, Time};
 use std::collections::BTreeMap;
@@ -46,18 +49,13 @@ fn server(tool: &Tool<'_, '_>) -> &'static Server {
 
 /// The options of kafka-server-start; a file stands between them.
 pub const START: &[OptionSpec] = &[
-    flag("", "Go on behind the terminal; the output goes to logs/kafkaServer.out.").letter("daemon"),
-    required_arg("override", Kind::String, "property=value", "A setting that beats the file's. May be repeated."),
+    flag("", msg!(server_daemon)).letter("daemon"),
+    required_arg("override", Kind::String, "property=value", msg!(server_override)),
 ];
 /// The options of kafka-server-stop.
 pub const STOP: &[OptionSpec] = &[
-    required_arg("node-id", Kind::Integer, "id", "Only the server with this id, as in --node-id=1."),
-    required_arg(
-        "process-role",
-        Kind::String,
-        "role",
-        "Only servers with this role: broker, controller, or both with a comma.",
-    ),
+    required_arg("node-id", Kind::Integer, "id", msg!(server_node_id)),
+    required_arg("process-role", Kind::String, "role", msg!(server_process_role)),
 ];
 
 /// kafka-server-start.

@@ -5,58 +5,46 @@
 //! is not one.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{self, Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg};
+use crate::{
+    java::{self, Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
+    messages::msg,
+};
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("all-groups", "All streams groups."),
-    flag("all-input-topics", "All topics that the application reads."),
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster."),
-    required_arg("by-duration", Kind::String, "duration", "Reset to some time ago. Format: 'PnDTnHnMnS'"),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
-    ),
-    flag("delete", "Delete streams groups."),
-    flag("delete-all-internal-topics", "Delete the topics that the application made for itself."),
-    required_arg("delete-internal-topic", Kind::String, "", "Delete one of these topics."),
-    flag("delete-offsets", "Forget where a group stands in some topics."),
-    flag("describe", "Show a group: where it stands, its members, or its state."),
-    flag("dry-run", "With --reset-offsets: only show what would be done."),
-    flag("execute", "With --reset-offsets: do it."),
-    flag("export", "With --reset-offsets: print the plan as CSV."),
-    required_arg("from-file", Kind::String, "path to CSV file", "Reset as a file says."),
-    required_arg("group", Kind::String, "streams group", "The streams group."),
-    flag("help", "Print usage information."),
-    required_arg("input-topic", Kind::String, "topic", "The topic; partitions may follow as in `topic1:0,1,2`."),
-    flag("list", "List the streams groups."),
-    flag("members", "With --describe: the members.").with(&["describe"]),
-    flag("offsets", "With --describe: offsets and lags; what is shown without it too.").with(&["describe"]),
-    flag("reset-offsets", "Have a group begin elsewhere. Its application must not run."),
-    required_arg("shift-by", Kind::Long, "number-of-offsets", "Reset by so many offsets, back or forth."),
-    optional(
-        "state",
-        "",
-        "With --describe: the state of the group.\nWith --list: show states, or only groups in these.",
-    ),
-    required_arg(
-        "timeout",
-        Kind::Long,
-        "timeout (ms)",
-        "How long each question to the cluster may take, in milliseconds.",
-    )
-    .or("30000"),
-    flag("to-current", "Reset to where it stands."),
-    required_arg("to-datetime", Kind::String, "datetime", "Reset to a time. Format: 'YYYY-MM-DDThh:mm:ss.sss'"),
-    flag("to-earliest", "Reset to the beginning."),
-    flag("to-latest", "Reset to the end."),
-    required_arg("to-offset", Kind::Long, "offset", "Reset to an offset."),
-    flag("verbose", "With --describe: show more.").with(&["describe"]),
-    flag("version", "Display Kafka version."),
+    flag("all-groups", msg!(streams_groups_all_groups)),
+    flag("all-input-topics", msg!(streams_groups_all_input_topics)),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
+    required_arg("by-duration", Kind::String, "duration", msg!(option_by_duration)),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    flag("delete", msg!(streams_groups_delete)),
+    flag("delete-all-internal-topics", msg!(streams_groups_delete_all_internal_topics)),
+    required_arg("delete-internal-topic", Kind::String, "", msg!(streams_groups_delete_internal_topic)),
+    flag("delete-offsets", msg!(option_delete_offsets)),
+    flag("describe", msg!(option_describe_group)),
+    flag("dry-run", msg!(option_reset_dry_run)),
+    flag("execute", msg!(option_reset_execute)),
+    flag("export", msg!(option_reset_export)),
+    required_arg("from-file", Kind::String, "path to CSV file", msg!(option_reset_from_file)),
+    required_arg("group", Kind::String, "streams group", msg!(streams_groups_group)),
+    flag("help", msg!(option_help)),
+    required_arg("input-topic", Kind::String, "topic", msg!(streams_groups_input_topic)),
+    flag("list", msg!(streams_groups_list)),
+    flag("members", msg!(option_members)).with(&["describe"]),
+    flag("offsets", msg!(option_offsets)).with(&["describe"]),
+    flag("reset-offsets", msg!(streams_groups_reset_offsets)),
+    required_arg("shift-by", Kind::Long, "number-of-offsets", msg!(option_shift_by)),
+    optional("state", "", msg!(option_state)),
+    required_arg("timeout", Kind::Long, "timeout (ms)", msg!(option_timeout)).or("30000"),
+    flag("to-current", msg!(option_to_current)),
+    required_arg("to-datetime", Kind::String, "datetime", msg!(option_to_datetime)),
+    flag("to-earliest", msg!(option_to_earliest)),
+    flag("to-latest", msg!(option_to_latest)),
+    required_arg("to-offset", Kind::Long, "offset", msg!(option_to_offset)),
+    flag("verbose", msg!(option_verbose)).with(&["describe"]),
+    flag("version", msg!(option_version)),
 ];
 const ACTIONS: [&str; 5] = ["list", "describe", "reset-offsets", "delete", "delete-offsets"];
 const STATES: [&str; 6] = ["Assigning", "Dead", "Empty", "NotReady", "Reconciling", "Stable"];

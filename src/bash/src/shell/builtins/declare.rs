@@ -195,7 +195,7 @@ impl Shell {
     pub(super) fn unset(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let functions = args.first().is_some_and(|arg| arg == "-f");
         if args.first().is_some_and(|arg| arg == "-n") {
-            self.complain(cx, "[ottla] unset -n: not part of this shell");
+            self.complain(cx, crate::unsupported("unset -n"));
             return 2;
         }
         let mut code = 0;

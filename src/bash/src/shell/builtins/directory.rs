@@ -53,7 +53,7 @@ impl Shell {
         let here = format!("/{}", self.cwd);
         match (name, args) {
             (_, [arg, ..]) if name != "pushd" || arg.starts_with(['-', '+']) => {
-                self.complain(cx, format!("[ottla] {name} {arg}: not part of this shell"));
+                self.complain(cx, crate::unsupported(&format!("{name} {arg}")));
                 return 2;
             }
             ("popd", _) => {

@@ -29,7 +29,7 @@ impl Shell {
                 String::new()
             }
             ("umask", [mask, ..]) => {
-                self.complain(cx, format!("[ottla] umask {mask}: not part of this shell"));
+                self.complain(cx, crate::unsupported(&format!("umask {mask}")));
                 return 2;
             }
             _ => return self.ulimit(cx, args),
@@ -52,7 +52,7 @@ impl Shell {
             return 0;
         }
         let Some((_, _, limit)) = LIMITS.iter().find(|(known, ..)| *known == letter) else {
-            self.complain(cx, format!("[ottla] ulimit -{letter}: not part of this shell"));
+            self.complain(cx, crate::unsupported(&format!("ulimit -{letter}")));
             return 2;
         };
         match value {

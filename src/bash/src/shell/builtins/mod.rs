@@ -20,7 +20,7 @@ use super::{
     state::{Shell, Waiting},
     streams::Streams,
 };
-use crate::{lang::function_text, small};
+use crate::{lang::function_text, messages::msg, small};
 use ottla_command::{
     catalogue::{CommandKind, path_of},
     files::Files,
@@ -199,7 +199,7 @@ impl Shell {
             "-v" => {}
             "-V" => return self.type_of(cx, names),
             "-p" => {
-                self.complain(cx, "[ottla] command -p: not part of this shell");
+                self.complain(cx, crate::unsupported("command -p"));
                 return 2;
             }
             _ => {
@@ -278,10 +278,10 @@ impl Shell {
     fn help(&mut self, cx: &mut Context<'_>) -> u8 {
         let mut text = String::new();
         for (kind, title) in [
-            (CommandKind::Kafka, "Kafka's tools (with or without .sh at the end):"),
-            (CommandKind::App, "Applications (--help says more):"),
-            (CommandKind::Small, "Small tools:"),
-            (CommandKind::Builtin, "The shell's own:"),
+            (CommandKind::Kafka, msg!(help_kafka_tools)),
+            (CommandKind::App, msg!(help_applications)),
+            (CommandKind::Small, msg!(help_utilities)),
+            (CommandKind::Builtin, msg!(help_builtins)),
         ] {
             text += &format!("{title}\n");
             for info in super::commands(self.catalogue()).filter(|info| info.kind == kind) {

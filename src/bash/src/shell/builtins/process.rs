@@ -56,7 +56,7 @@ impl Shell {
                     self.complain(
                         cx,
                         match signal_named(name) {
-                            Some((known, _)) => format!("[ottla] kill -{known}: not part of this shell"),
+                            Some((known, _)) => crate::unsupported(&format!("kill -{known}")),
                             None => format!("kill: {name}: invalid signal specification"),
                         },
                     );

@@ -119,7 +119,7 @@ impl Shell {
             'u' => options.wanted.from = self.descriptor(value)?,
             // The text to begin a typed line with: terminals send whole lines.
             _ if matches!(options.wanted.from, Stdin::Terminal(_)) => {
-                return Err(("[ottla] -i: not part of this shell".to_owned(), 2));
+                return Err((crate::unsupported("-i"), 2));
             }
             _ => {}
         }
@@ -164,7 +164,7 @@ impl Shell {
                     }
                 },
                 ("C" | "c", _) => {
-                    self.complain(cx, format!("[ottla] {name} -{letter}: not part of this shell"));
+                    self.complain(cx, crate::unsupported(&format!("{name} -{letter}")));
                     return 2;
                 }
                 _ => {

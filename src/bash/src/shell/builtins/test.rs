@@ -1,7 +1,7 @@
 //! `test` and `[`. Serves conditions; invariant: what is no expression is an error (2), not false (1).
 
 use super::super::{state::Shell, streams::Stdin};
-use crate::lang::evaluate as sum_of;
+use crate::{lang::evaluate as sum_of, messages::msg};
 use ottla_command::{
     catalogue::Catalogue,
     files::{Files, resolve},
@@ -188,7 +188,7 @@ fn binary(facts: &Facts<'_>, left: &str, operator: &str, right: &str) -> Result<
         "<" => return Ok(left < right),
         ">" => return Ok(left > right),
         "-ef" => return Ok(resolve(facts.cwd, left) == resolve(facts.cwd, right)),
-        "-nt" | "-ot" => return Err(format!("[ottla] {operator}: files have no times here")),
+        "-nt" | "-ot" => return Err(msg!(unsupported_file_times, operator)),
         _ => {}
     }
     let number = |text: &str| {

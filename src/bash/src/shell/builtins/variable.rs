@@ -52,10 +52,8 @@ impl Shell {
 
     fn not_set(&mut self, cx: &mut Context<'_>, why: Set, sign: &str, letter: char, name: Option<&String>) -> u8 {
         match (why, name) {
-            (Set::LeftOut, Some(name)) => {
-                self.complain(cx, format!("[ottla] set {sign}o {name}: not part of this shell"))
-            }
-            (Set::LeftOut, None) => self.complain(cx, format!("[ottla] set {sign}{letter}: not part of this shell")),
+            (Set::LeftOut, Some(name)) => self.complain(cx, crate::unsupported(&format!("set {sign}o {name}"))),
+            (Set::LeftOut, None) => self.complain(cx, crate::unsupported(&format!("set {sign}{letter}"))),
             (_, Some(name)) => self.complain(cx, format!("set: {name}: invalid option name")),
             (_, None) => {
                 self.complain(cx, format!("set: {sign}{letter}: invalid option"));
@@ -75,7 +73,7 @@ impl Shell {
                 "-q" => quiet = true,
                 "-p" => {}
                 option if option.starts_with('-') => {
-                    self.complain(cx, format!("[ottla] shopt {option}: not part of this shell"));
+                    self.complain(cx, crate::unsupported(&format!("shopt {option}")));
                     return 2;
                 }
                 name => names.push(name),
@@ -104,7 +102,7 @@ impl Shell {
                     code = 1;
                 }
                 Set::LeftOut => {
-                    self.complain(cx, format!("[ottla] shopt {name}: not part of this shell"));
+                    self.complain(cx, crate::unsupported(&format!("shopt {name}")));
                     code = 1;
                 }
             }

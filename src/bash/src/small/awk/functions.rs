@@ -6,10 +6,13 @@ use super::{
     value::Value,
     waits::{Answer, Ask},
 };
-use crate::small::{
-    curves,
-    format::{Directive, MAX_PRINTED},
-    real,
+use crate::{
+    messages::msg,
+    small::{
+        curves,
+        format::{Directive, MAX_PRINTED},
+        real,
+    },
 };
 use ottla_command::calendar::DateTime;
 
@@ -262,7 +265,7 @@ pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Opt
         };
         rest = after;
         if directive.refusal().is_some() || out.len() > MAX_PRINTED {
-            return (out, Some("[ottla] more columns than there is room for here"));
+            return (out, Some(msg!(unsupported_awk_width)));
         }
         let Some(value) = left.next() else { return (out, Some("not enough arguments")) };
         match (directive.letter, value) {

@@ -8,9 +8,12 @@ use super::{
     value::Value,
     waits::{Answer, Ask, Stop, Streams},
 };
-use crate::small::{
-    curves,
-    regex::{Dialect, Flags, Regex},
+use crate::{
+    messages::msg,
+    small::{
+        curves,
+        regex::{Dialect, Flags, Regex},
+    },
 };
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -113,7 +116,7 @@ impl Machine {
     pub fn charge(&mut self, bytes: usize) -> Result<()> {
         self.steps += 1 + bytes as u64 / 16;
         match self.steps > MAX_STEPS {
-            true => Err("too much work for one line: given up".into()),
+            true => Err(msg!(unsupported_awk_work).into()),
             false => Ok(()),
         }
     }
@@ -335,7 +338,7 @@ impl Machine {
     fn call(&mut self, name: &str, arguments: &[Expression]) -> Result<Value> {
         let function = self.program.functions[name].clone();
         if self.calls.len() >= MAX_CALLS {
-            return Err("functions call each other too deeply: given up".into());
+            return Err(msg!(unsupported_recursion).into());
         }
         let depth = self.calls.len();
         let mut locals = BTreeMap::new();

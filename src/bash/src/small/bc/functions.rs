@@ -1,7 +1,7 @@
 //! Functions that a `bc` program defines, and arrays. Serves `bc`; invariant: what a function calls its own is as it was once it has returned.
 
 use super::{Result, Runner, Stop, library};
-use crate::small::big::Big;
+use crate::{messages::msg, small::big::Big};
 use std::sync::Arc;
 
 /// `define NAME(…) { … }`
@@ -141,7 +141,7 @@ impl Runner<'_> {
                 None => return Err(self.error("Square root of a negative number")),
                 root => root,
             },
-            "j" if self.bc.library => return Err(Stop::Wrong("j() is not part of this bc".into())),
+            "j" if self.bc.library => return Err(Stop::Wrong(msg!(unsupported_in_tool, feature = "j()", tool = "bc"))),
             _ => match library::call(name, value, scale).filter(|_| self.bc.library) {
                 Some(result) => result,
                 None => return Err(self.error(&format!("Function {name} not defined."))),

@@ -9,7 +9,7 @@ use super::{
     run::{Done, Item, Names, Out, Place, Run, Stop},
     tree::Filter,
 };
-use crate::small::curves;
+use crate::{messages::msg, small::curves};
 use std::cmp::Ordering;
 
 /// Functions that take filters, with how many.
@@ -158,7 +158,7 @@ pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
             let times = times.ceil();
             match times * text.len() as f64 {
                 _ if times <= 0.0 => Ok(Json::Null),
-                size if size > 1e7 => Err(Stop::Over("too long a text: given up")),
+                size if size > 1e7 => Err(Stop::Over(msg!(unsupported_jq_string))),
                 _ => Ok(Json::Text(text.repeat(times as usize))),
             }
         }

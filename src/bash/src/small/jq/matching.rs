@@ -5,7 +5,10 @@ use super::{
     run::{Names, Run, Stop},
     tree::Filter,
 };
-use crate::small::regex::{Dialect, Flags, Found, Regex};
+use crate::{
+    messages::msg,
+    small::regex::{Dialect, Flags, Found, Regex},
+};
 
 type Result<T> = std::result::Result<T, Stop>;
 
@@ -32,7 +35,7 @@ fn compiled(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
             's' => options.dot_all = true,
             'g' | 'n' => {}
             'p' => options.dot_all = true,
-            'l' => return Err("the flag l is not part of this jq".into()),
+            'l' => return Err(msg!(unsupported_jq_flag).into()),
             _ => return Err(format!("{letters} is not a valid modifier string").into()),
         }
     }

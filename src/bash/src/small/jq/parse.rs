@@ -4,7 +4,10 @@ use super::{
     functions, prelude, reader,
     tree::{Filter, Function, Pattern, Piece, Program},
 };
-use crate::small::{jq::json::Json, real};
+use crate::{
+    messages::msg,
+    small::{jq::json::Json, real},
+};
 use std::{collections::BTreeMap, sync::Arc};
 
 /// Filters inside filters, at most.
@@ -474,7 +477,7 @@ impl<'a> Parser<'a> {
                     false => Err((format!("$*label-{name} is not defined"), start)),
                 };
             }
-            "import" | "include" => return Err((format!("{word} is not part of this jq"), start)),
+            "import" | "include" => return Err((msg!(unsupported_in_tool, feature = word, tool = "jq"), start)),
             word if KEYWORDS.contains(&word) => {
                 self.at = start;
                 return Err(self.error(""));

@@ -7,6 +7,7 @@ use super::{
     paths,
     tree::{Filter, Function, Pattern, Piece, Program},
 };
+use crate::messages::msg;
 use std::{collections::VecDeque, rc::Rc};
 
 /// Steps that one value may take; what is made counts, too.
@@ -154,7 +155,7 @@ impl<'p> Run<'p> {
     /// Nothing is left.
     pub fn charge(&mut self, steps: usize) -> Done {
         self.steps += steps as u64 + 1;
-        if self.steps > MAX_STEPS { Err(Stop::Over("too much work for one value: given up")) } else { Ok(()) }
+        if self.steps > MAX_STEPS { Err(Stop::Over(msg!(unsupported_jq_work))) } else { Ok(()) }
     }
 
     /// A place to leave a loop from.
@@ -192,7 +193,7 @@ impl<'p> Run<'p> {
         self.charge(0)?;
         self.depth += 1;
         let done = match self.depth > MAX_DEPTH {
-            true => Err(Stop::Over("filters call each other too deeply: given up")),
+            true => Err(Stop::Over(msg!(unsupported_recursion))),
             false => self.step(filter, names, input, out),
         };
         self.depth -= 1;

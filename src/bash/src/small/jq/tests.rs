@@ -14,15 +14,15 @@ fn results(filter: &str) -> Result<Vec<String>, String> {
 
 #[test]
 fn work_is_bounded() {
-    let much = "too much work for one value: given up";
-    let deep = "filters call each other too deeply: given up";
+    let much = "the filter exceeded the step limit for one value and was stopped";
+    let deep = "the recursion limit was exceeded";
     let cases = [
         ("[range(1000000000)]", much),
         ("[range(9999)] | map([range(9999)])", much),
         ("repeat(1)", much),
         ("def f: f; f", deep),
         ("def f: 1 + f; f", deep),
-        ("\"aaaaaaaaaa\" * 1e9", "too long a text: given up"),
+        ("\"aaaaaaaaaa\" * 1e9", "the string is too long"),
     ];
     for (filter, why) in cases {
         assert_eq!(results(filter), Err(why.to_owned()), "{filter}");

@@ -4,6 +4,7 @@
 mod from_a;
 mod from_k;
 
+use crate::messages::msg;
 use ottla_command::getopt::Flag;
 
 /// One small tool.
@@ -73,7 +74,7 @@ pub fn flags_of(name: &str) -> &'static [Flag] {
 impl Page {
     /// The page as `man` and `--help` print it; `summary` says what the tool is for.
     pub fn text(&self, name: &str, summary: &str) -> String {
-        let mut text = format!("Usage: {name} {}\n{name}: {summary}.\n", self.synopsis);
+        let mut text = msg!(man_heading, name, synopsis = self.synopsis, summary) + "\n";
         if !self.flags.is_empty() {
             text += "\n";
         }

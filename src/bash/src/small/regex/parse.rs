@@ -5,7 +5,10 @@ use super::{
     Dialect, Flags,
     set::{Class, Set},
 };
-use crate::small::escape::{self, escape};
+use crate::{
+    messages::msg,
+    small::escape::{self, escape},
+};
 
 /// Groups inside others, at most.
 const MAX_DEPTH: u32 = 100;
@@ -119,7 +122,7 @@ impl Wrong {
             Wrong::Reference => "Invalid back reference",
             Wrong::Range => "Invalid range end",
             Wrong::Big => "Regular expression too big",
-            Wrong::Unknown(what) => return format!("{what} is not known in regular expressions here"),
+            Wrong::Unknown(what) => return msg!(unsupported_regex, syntax = what),
         };
         match (dialect, self) {
             (Dialect::Perl, Wrong::Group) => "missing closing parenthesis".to_owned(),

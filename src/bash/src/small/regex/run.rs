@@ -7,6 +7,7 @@ use super::{
     program::{Program, Step, same},
     set::Class,
 };
+use crate::messages::msg;
 
 /// Steps of a search that may try things twice.
 const MAX_TRIES: u64 = 20_000_000;
@@ -95,11 +96,7 @@ impl<'r> Run<'r> {
     fn is_news(&mut self, step: usize, at: usize) -> Result<bool, String> {
         if !self.program.plain {
             self.tries += 1;
-            return if self.tries > MAX_TRIES {
-                Err("the expression takes too long: given up".into())
-            } else {
-                Ok(true)
-            };
+            return if self.tries > MAX_TRIES { Err(msg!(unsupported_regex_work).into()) } else { Ok(true) };
         }
         let bit = (at - self.from) * self.program.steps.len() + step;
         let (word, mask) = (bit / 64, 1 << (bit % 64));

@@ -44,7 +44,7 @@ fn what_is_found() {
         ("[a", Basic, "", "! Unmatched [, [^, [:, [., or [="),
         (r"(a)\2", Extended, "", "! Invalid back reference"),
         ("x{40000}", Extended, "", "! Regular expression too big"),
-        (r"\p{L}", Perl, "", r"! \p is not known in regular expressions here"),
+        (r"\p{L}", Perl, "", r"! \p is not supported in regular expressions"),
     ];
     for (pattern, dialect, text, expected) in cases {
         assert_eq!(found(pattern, dialect, text), expected, "{pattern}");

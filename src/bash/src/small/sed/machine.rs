@@ -64,7 +64,7 @@ pub struct Machine {
 
 fn join(first: &mut Vec<u8>, second: &[u8]) -> Result<(), String> {
     if first.len() + second.len() >= MAX_HOLD {
-        return Err(crate::small::beyond(MAX_HOLD, "bytes held"));
+        return Err(crate::small::beyond(MAX_HOLD, crate::small::Limit::HeldBytes));
     }
     first.push(b'\n');
     first.extend_from_slice(second);

@@ -2,9 +2,12 @@
 //! stands.
 
 use super::script::{Action, Address, Command, Part, Substitute};
-use crate::small::{
-    escape::{self, escape},
-    regex::{Dialect, Flags, Regex},
+use crate::{
+    messages::msg,
+    small::{
+        escape::{self, escape},
+        regex::{Dialect, Flags, Regex},
+    },
 };
 
 /// Reads the commands of a script.
@@ -275,7 +278,13 @@ impl Parser {
             'a' => Action::Append(self.lines()?),
             'i' => Action::Insert(self.lines()?),
             'c' => Action::Change(self.lines()?),
-            'e' | 'v' => return Err(format!("`{letter}' is not part of this sed")),
+            'e' | 'v' => {
+                return Err(msg!(
+                    unsupported_in_tool,
+                    feature = ['`', letter, '\''].iter().collect::<String>(),
+                    tool = "sed"
+                ));
+            }
             other => return Err(format!("unknown command: `{other}'")),
         })
     }
@@ -345,7 +354,7 @@ impl Parser {
                 Some('p') => made.print = true,
                 Some('i' | 'I') => flags.ignore_case = true,
                 Some('m' | 'M') => flags.lines = true,
-                Some('e') => return Err("`e' is not part of this sed".into()),
+                Some('e') => return Err(msg!(unsupported_in_tool, feature = "`e'", tool = "sed")),
                 Some('w') => {
                     made.file = Some(self.file()?);
                     break;

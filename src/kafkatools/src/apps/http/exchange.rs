@@ -1,6 +1,7 @@
 //! One request and its answer, on a connection of its own. Serves `curl` and callers; invariant: it ends with an answer or a reason.
 
 use super::message::{Request, Response};
+use crate::messages::msg;
 use bytes::Bytes;
 use ottla_world::{ConnectError, ConnectionId, Context, Input, Time};
 use std::fmt;
@@ -47,11 +48,11 @@ pub enum Failure {
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Failure::UnknownHost => "no such host",
-            Failure::Refused => "nobody listens there",
-            Failure::Closed => "the connection was closed without an answer",
-            Failure::TimedOut => "no answer in time",
-            Failure::NoHttp => "the answer is no HTTP",
+            Failure::UnknownHost => msg!(app_unknown_host),
+            Failure::Refused => msg!(app_refused),
+            Failure::Closed => msg!(app_closed),
+            Failure::TimedOut => msg!(app_timed_out),
+            Failure::NoHttp => msg!(app_not_http),
         })
     }
 }

@@ -2,6 +2,7 @@
 //! answered before the change it tells of is on the disk, so a service that comes back knows what it said.
 
 use super::{Request, Response};
+use crate::messages::msg;
 use bytes::Bytes;
 use ottla_world::{Context, Fd, Input, Process, Time};
 use std::{any::Any, fmt::Debug, sync::Arc};
@@ -46,13 +47,13 @@ impl<R: Resource> Server<R> {
         let me = cx.pid();
         let other = cx.processes().values().find(|info| info.name == R::NAME && info.pid != me).map(|info| info.pid.0);
         if let Some(other) = other {
-            cx.print(Fd::Stderr, format!("{} runs already, as process {other}\n", R::NAME));
+            cx.print(Fd::Stderr, msg!(app_already_running, name = R::NAME, pid = other) + "\n");
             return cx.exit(1);
         }
         let kept = cx.disk().read_all(R::FILE).unwrap_or_default();
         self.replay(String::from_utf8_lossy(&kept).lines());
         cx.listen(self.port);
-        cx.print(Fd::Stdout, format!("{} listens on localhost:{}\n", R::NAME, self.port));
+        cx.print(Fd::Stdout, msg!(app_listening, name = R::NAME, port = self.port) + "\n");
     }
 
     fn replay<'a>(&mut self, lines: impl Iterator<Item = &'a str>) {

@@ -1,6 +1,9 @@
 //! The book itself and its REST face. Serves the ledger's process; invariant: entries are added at the end and never changed.
 
-use crate::apps::http::{Request, Resource, Response};
+use crate::{
+    apps::http::{Request, Resource, Response},
+    messages::msg,
+};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -79,7 +82,7 @@ impl Book {
 
     fn added(&self, entry: Entry) -> (Response, Vec<String>) {
         if self.entries.len() >= MOST {
-            return (error(409, "the book is full"), Vec::new());
+            return (error(409, msg!(app_ledger_full)), Vec::new());
         }
         let line = serde_json::to_string(&Line::Add(entry)).expect("plain text and numbers");
         (Response::json(201, json!({ "entry": self.entries.len() + 1, "new": true }).to_string()), vec![line])
@@ -113,8 +116,8 @@ impl Resource for Book {
                 }
                 Ok(entry) => self.added(Entry { order: (*order).to_owned(), ..entry }),
             },
-            (_, ["entries", ..]) => (error(405, "GET, POST or DELETE /entries, PUT /entries/ORDER"), Vec::new()),
-            _ => (error(404, "this service has only /entries"), Vec::new()),
+            (_, ["entries", ..]) => (error(405, msg!(app_ledger_methods)), Vec::new()),
+            _ => (error(404, msg!(app_ledger_not_found)), Vec::new()),
         }
     }
 

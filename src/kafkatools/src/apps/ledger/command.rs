@@ -7,21 +7,17 @@ use crate::{
         http::{Address, Exchange, Failure, Request, Response},
     },
     java::{Kind, OptionSpec, Parsed, required_arg},
+    messages::msg,
     tools::Tool,
 };
 use ottla_world::{Input, Time};
 
 /// Where the ledger is, for all who ask it.
 pub const SERVER: OptionSpec =
-    required_arg("ledger", Kind::String, "HOST:PORT", "Where the ledger listens.").or("localhost:7000");
+    required_arg("ledger", Kind::String, "HOST:PORT", msg!(app_ledger_address)).or("localhost:7000");
 
-const ABOUT: About = About {
-    name: "ledger",
-    does: "prints the entries of the external ledger, in which order-processor books.\n\
-           ledger clear empties it; ledger serve runs the service itself (it keeps its book in a file).",
-    options: &[SERVER, HELP],
-    words: &["clear", "serve"],
-};
+const ABOUT: About =
+    About { name: "ledger", does: msg!(app_ledger_about), options: &[SERVER, HELP], words: &["clear", "serve"] };
 
 /// How long the service may take, in milliseconds.
 const PATIENCE_MS: u64 = 5000;
@@ -68,9 +64,9 @@ impl LedgerCommand {
         let entries = end.map(|response| serde_json::from_slice::<Vec<Entry>>(&response.body));
         match entries {
             Ok(Ok(entries)) => tool.print(table(&Book::of(entries)).as_bytes()),
-            Ok(Err(_)) if self.request.method == "DELETE" => tool.println("The ledger is empty."),
+            Ok(Err(_)) if self.request.method == "DELETE" => tool.println(msg!(app_ledger_empty)),
             Ok(Err(why)) => {
-                tool.eprintln(format!("ledger: {} answers, but not as a ledger: {why}", self.address));
+                tool.eprintln(msg!(app_ledger_bad_response, address = self.address, why));
                 return tool.exit(1);
             }
             Err(failure) => {
@@ -88,13 +84,16 @@ impl LedgerCommand {
 /// It is none.
 pub fn address(parsed: &Parsed) -> Result<Address, String> {
     let text = crate::apps::app::text(parsed, "ledger")?;
-    Address::parse(&text).ok_or_else(|| format!("--ledger wants HOST:PORT, not {text:?}"))
+    Address::parse(&text).ok_or_else(|| msg!(app_ledger_bad_address, text))
 }
 
 /// What to say when the ledger does not answer.
 pub fn no_answer(address: &Address, failure: Failure) -> String {
-    let advice = if failure == Failure::Refused && address.port == PORT { "; start one: ledger serve &" } else { "" };
-    format!("no ledger at {address}: {failure}{advice}")
+    if failure == Failure::Refused && address.port == PORT {
+        msg!(app_ledger_not_running, address, failure)
+    } else {
+        msg!(app_ledger_unreachable, address, failure)
+    }
 }
 
 fn table(book: &Book) -> String {

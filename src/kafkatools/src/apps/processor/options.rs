@@ -6,34 +6,21 @@ use crate::{
         crash::{Crash, Point},
     },
     java::{Kind, OptionSpec, Parsed, required_arg},
+    messages::msg,
 };
 
 /// `--commit`.
-pub(super) const COMMIT: OptionSpec = required_arg(
-    "commit",
-    Kind::String,
-    "after|each|before|auto|never",
-    "When offsets are committed: after all records of a poll are processed, after each record (each request, where one \
-     is for many), before the records of a poll are processed, every five seconds by the client, or never.",
-)
-.or("after");
+pub(super) const COMMIT: OptionSpec =
+    required_arg("commit", Kind::String, "after|each|before|auto|never", msg!(app_commit)).or("after");
 /// `--work-ms`.
-pub(super) const WORK_MS: OptionSpec =
-    required_arg("work-ms", Kind::Long, "MS", "How long it works before each request.").or("0");
+pub(super) const WORK_MS: OptionSpec = required_arg("work-ms", Kind::Long, "MS", msg!(app_work_ms)).or("0");
 /// `--on-error`.
-pub(super) const ON_ERROR: OptionSpec = required_arg(
-    "on-error",
-    Kind::String,
-    "stop|skip|dead-letter",
-    "What to do with a record that it can't read: end with an error, go on, or write it to another topic and go on.",
-)
-.or("stop");
+pub(super) const ON_ERROR: OptionSpec =
+    required_arg("on-error", Kind::String, "stop|skip|dead-letter", msg!(app_on_error)).or("stop");
 /// `--dead-letters`.
-pub(super) const DEAD_LETTERS: OptionSpec =
-    required_arg("dead-letters", Kind::String, "TOPIC", "That other topic; without it, TOPIC-dead-letters.");
+pub(super) const DEAD_LETTERS: OptionSpec = required_arg("dead-letters", Kind::String, "TOPIC", msg!(app_dead_letters));
 /// `--count`.
-pub(super) const COUNT: OptionSpec =
-    required_arg("count", Kind::Long, "N", "End after so many records; without it, on Ctrl-C.");
+pub(super) const COUNT: OptionSpec = required_arg("count", Kind::Long, "N", msg!(app_count));
 
 /// When offsets are committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,7 +86,7 @@ impl Options {
         let no_commits = matches!(options.commit, CommitWhen::Auto | CommitWhen::Never);
         let at_commit = options.crash.is_some_and(|crash| crash.is_at(&[Point::BeforeCommit, Point::AfterCommit]));
         if no_commits && at_commit {
-            return Err("--crash-at a commit needs --commit after, each or before".to_owned());
+            return Err(msg!(app_crash_needs_commit).to_owned());
         }
         Ok(options)
     }
@@ -107,13 +94,13 @@ impl Options {
 
 impl CommitWhen {
     /// What it says about itself at the start.
-    pub(super) fn told(self) -> &'static str {
+    pub(super) fn describe(self, group: &str) -> String {
         match self {
-            CommitWhen::After => "after the records of each poll are processed",
-            CommitWhen::Each => "after each record",
-            CommitWhen::Before => "before the records of each poll are processed",
-            CommitWhen::Auto => "by itself, now and then",
-            CommitWhen::Never => "never",
+            CommitWhen::After => msg!(app_commits_after, group),
+            CommitWhen::Each => msg!(app_commits_each, group),
+            CommitWhen::Before => msg!(app_commits_before, group),
+            CommitWhen::Auto => msg!(app_commits_auto, group),
+            CommitWhen::Never => msg!(app_commits_never, group),
         }
     }
 }

@@ -13,20 +13,19 @@ use crate::{
         ledger::{Entry, SERVER, address, no_answer},
     },
     java::{Kind, Parsed, flag, required_arg},
+    messages::msg,
 };
 use ottla_client::ConsumerRecord;
 
 const ABOUT: About = About {
     name: "order-processor",
-    does: "reads orders as a member of a group, and books each in the ledger (see: ledger).\n\
-           Unless told otherwise it reads a new group's topic from its beginning, and its group gives it up 6 seconds \
-           after it died (auto.offset.reset=earliest, session.timeout.ms=6000).",
+    does: msg!(app_orders_about),
     options: &[
-        required_arg("topic", Kind::String, "NAME", "The topic with orders.").or("orders"),
-        required_arg("group", Kind::String, "ID", "Its group.").or("billing"),
+        required_arg("topic", Kind::String, "NAME", msg!(app_orders_topic)).or("orders"),
+        required_arg("group", Kind::String, "ID", msg!(app_group)).or("billing"),
         COMMIT,
         WORK_MS,
-        flag("idempotent", "Book under the order's id, so that the ledger ignores what it has already."),
+        flag("idempotent", msg!(app_idempotent)),
         ON_ERROR,
         DEAD_LETTERS,
         COUNT,
@@ -71,9 +70,9 @@ impl Job for Orders {
 
     fn told(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
         let how = match response.status {
-            200 => "known already",
-            201 => "booked",
-            _ => return Err(format!("the ledger refuses: {}", String::from_utf8_lossy(&response.body))),
+            200 => msg!(app_duplicate_ignored),
+            201 => msg!(app_booked),
+            _ => return Err(msg!(app_ledger_rejected, body = String::from_utf8_lossy(&response.body))),
         };
         let line = |record: &ConsumerRecord| {
             let value = String::from_utf8_lossy(record.value.as_deref().unwrap_or_default()).into_owned();

@@ -12,34 +12,26 @@ use crate::{
         search,
     },
     java::{Kind, Parsed, required_arg},
+    messages::msg,
 };
 use ottla_client::ConsumerRecord;
 use serde_json::{Map, Value, json};
 
 const ABOUT: About = About {
     name: "tweet-indexer",
-    does: "reads posts as a member of a group, and writes those of each poll into a search index, in bulk.\n\
-           Unless told otherwise it reads a new group's topic from its beginning, and its group gives it up 6 seconds \
-           after it died (auto.offset.reset=earliest, session.timeout.ms=6000).",
+    does: msg!(app_indexer_about),
     options: &[
-        required_arg("topic", Kind::String, "NAME", "The topic with posts.").or("tweets"),
-        required_arg("group", Kind::String, "ID", "Its group.").or("indexer"),
-        required_arg("index", Kind::String, "NAME", "The index to write.").or("posts"),
-        required_arg(
-            "ids",
-            Kind::String,
-            "post|record|none",
-            "The id of each document: the post's own, the record's topic, partition and offset, or one that the index \
-             makes up.",
-        )
-        .or("none"),
+        required_arg("topic", Kind::String, "NAME", msg!(app_indexer_topic)).or("tweets"),
+        required_arg("group", Kind::String, "ID", msg!(app_group)).or("indexer"),
+        required_arg("index", Kind::String, "NAME", msg!(app_indexer_index)).or("posts"),
+        required_arg("ids", Kind::String, "post|record|none", msg!(app_indexer_ids)).or("none"),
         COMMIT,
         WORK_MS,
         ON_ERROR,
         DEAD_LETTERS,
         COUNT,
         CRASH_AT,
-        required_arg("search", Kind::String, "HOST:PORT", "Where the search index listens.").or("localhost:9200"),
+        required_arg("search", Kind::String, "HOST:PORT", msg!(app_indexer_search)).or("localhost:9200"),
         BOOTSTRAP,
         CONFIG,
         PROPERTY,
@@ -70,7 +62,7 @@ impl Job for Posts {
 
     fn read(parsed: &Parsed) -> Result<(Posts, Address), String> {
         let search = text(parsed, "search")?;
-        let address = Address::parse(&search).ok_or_else(|| format!("--search wants HOST:PORT, not {search:?}"))?;
+        let address = Address::parse(&search).ok_or_else(|| msg!(app_indexer_bad_address, search))?;
         let ids = choice(parsed, "ids", &[("post", Ids::Post), ("record", Ids::Record), ("none", Ids::None)])?;
         Ok((Posts { index: text(parsed, "index")?, ids }, address))
     }
@@ -101,20 +93,22 @@ impl Job for Posts {
     fn told(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
         let answer: Value = serde_json::from_slice(&response.body).unwrap_or_default();
         if response.status != 200 || answer["errors"] != false {
-            return Err(format!("the search index refuses: {}", String::from_utf8_lossy(&response.body)));
+            return Err(msg!(app_indexer_rejected, body = String::from_utf8_lossy(&response.body)));
         }
         let items = answer["items"].as_array().map_or(&[][..], Vec::as_slice);
         let created = items.iter().filter(|item| item["index"]["result"] == "created").count();
         let (first, last) = (records.first().map(place), records.last().map(place));
         let (first, last) = (first.unwrap_or_default(), last.unwrap_or_default());
         let replaced = items.len() - created;
-        Ok(vec![format!("{first} to {last}  {created} documents made, {replaced} replaced")])
+        Ok(vec![msg!(app_indexer_indexed, first, last, created, replaced)])
     }
 
     fn no_answer(address: &Address, failure: Failure) -> String {
-        let advice = failure == Failure::Refused && address.port == search::PORT;
-        let advice = if advice { "; start one: search-index &" } else { "" };
-        format!("no search index at {address}: {failure}{advice}")
+        if failure == Failure::Refused && address.port == search::PORT {
+            msg!(app_index_not_running, address, failure)
+        } else {
+            msg!(app_index_unreachable, address, failure)
+        }
     }
 }
 

@@ -14,6 +14,7 @@ use crate::{
         settings::{ClientSettings, refused},
     },
     java::Parsed,
+    messages::msg,
     tools::{Clients, Tool},
 };
 use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, OffsetAndMetadata, Producer, TopicPartition};
@@ -88,7 +89,7 @@ impl<J: Job> App for Processor<J> {
         let producer = settings.of(ConfigKind::Producer, &[("client.id", J::ABOUT.name)]);
         let dead_letters = (options.on_error == OnError::DeadLetter)
             .then(|| Producer::new(&producer).map(|producer| DeadLetters::new(producer, options.dead_letters.clone())));
-        tool.println(format!("group {}, commits {}", options.group, options.commit.told()));
+        tool.println(options.commit.describe(&options.group));
         Ok(Processor {
             job,
             service: Caller::new(address),
@@ -151,7 +152,7 @@ impl<J: Job> Processor<J> {
             Stage::Next => self.next(tool),
             Stage::Working(until) if *until <= tool.cx.now() => self.act(tool),
             Stage::Closing(code) if self.consumer.is_closed() => {
-                tool.println(format!("{} records taken up", self.taken));
+                tool.println(msg!(app_consumed, count = self.taken));
                 tool.exit(*code);
                 false
             }
@@ -222,17 +223,17 @@ impl<J: Job> Processor<J> {
                 false
             }
             (Err(why), _, Some(letters)) => {
-                tool.eprintln(format!("{}  can't be read: {why}", place(record)));
+                tool.eprintln(msg!(app_unparsable, record = place(record), why));
                 letters.write(tool, record, &why);
                 self.stage = Stage::Burying;
                 false
             }
             (Err(why), OnError::Skip, _) => {
-                tool.eprintln(format!("{}  can't be read, skipped: {why}", place(record)));
+                tool.eprintln(msg!(app_unparsable_skipped, record = place(record), why));
                 self.done(tool)
             }
             (Err(why), ..) => {
-                tool.eprintln(format!("{}: {} can't be read: {why}", J::ABOUT.name, place(record)));
+                tool.eprintln(msg!(app_unparsable_fatal, name = J::ABOUT.name, record = place(record), why));
                 tool.exit(1);
                 false
             }
@@ -255,7 +256,7 @@ impl<J: Job> Processor<J> {
                 }
             },
             Called::Failed(failure) => {
-                tool.eprintln(format!("{} (trying again)", J::no_answer(self.service.address(), failure)));
+                tool.eprintln(msg!(app_retrying, error = J::no_answer(self.service.address(), failure)));
             }
         }
     }
@@ -263,11 +264,11 @@ impl<J: Job> Processor<J> {
     fn buried(&mut self, tool: &mut Tool<'_, '_>, buried: Result<String, String>) {
         match buried {
             Ok(place) => {
-                tool.println(format!("  kept as {place}"));
+                tool.println(msg!(app_dead_lettered, place));
                 self.done(tool);
             }
             Err(why) => {
-                tool.eprintln(format!("{}: the dead letter can't be written: {why}", J::ABOUT.name));
+                tool.eprintln(msg!(app_dead_letter_failed, name = J::ABOUT.name, why));
                 tool.exit(1);
             }
         }
@@ -301,15 +302,23 @@ impl<J: Job> Processor<J> {
     fn events(&mut self, tool: &mut Tool<'_, '_>) {
         for event in self.consumer.take_events() {
             match event {
-                ConsumerEvent::Assigned { partitions } => tool.println(format!("assigned {}", names(&partitions))),
-                ConsumerEvent::Revoked { partitions } => tool.println(format!("gave back {}", names(&partitions))),
-                ConsumerEvent::Lost { partitions } => tool.println(format!("lost {}", names(&partitions))),
+                ConsumerEvent::Assigned { partitions } => {
+                    tool.println(msg!(app_assigned, partitions = names(&partitions)))
+                }
+                ConsumerEvent::Revoked { partitions } => {
+                    tool.println(msg!(app_revoked, partitions = names(&partitions)))
+                }
+                ConsumerEvent::Lost { partitions } => tool.println(msg!(app_lost, partitions = names(&partitions))),
                 ConsumerEvent::Committed { offsets, error } => {
                     let shown: Vec<String> = offsets.iter().map(|(p, at)| format!("{p}@{}", at.offset)).collect();
                     match error {
-                        None => tool.println(format!("committed {}", shown.join(" "))),
+                        None => tool.println(msg!(app_committed, offsets = shown.join(" "))),
                         Some(error) => {
-                            tool.eprintln(format!("NOT committed {}: {}", shown.join(" "), explained(&error)));
+                            tool.eprintln(msg!(
+                                app_commit_failed,
+                                offsets = shown.join(" "),
+                                error = explained(&error)
+                            ));
                         }
                     }
                     self.committed(tool);

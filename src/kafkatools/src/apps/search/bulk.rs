@@ -1,6 +1,7 @@
 //! `_bulk`: many changes in one request. Serves indexers; invariant: a bad document does not keep the others out.
 
 use super::documents::{Change, Documents};
+use crate::messages::msg;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
@@ -23,7 +24,7 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
             format!("Malformed action/metadata line [{number}], expected {{\"index\":{{}}}}, create or delete")
         })?;
         let given = |name: &str| meta.get(name).and_then(|value| value.as_str().map(str::to_owned));
-        let name = given("_index").or_else(|| index.map(str::to_owned)).ok_or("an action has no _index")?;
+        let name = given("_index").or_else(|| index.map(str::to_owned)).ok_or(msg!(app_bulk_no_index))?;
         let id = given("_id").unwrap_or_else(|| documents.new_id(number));
         let place = (name.clone(), id.clone());
         let exists = made.contains(&place) || documents.document(&name, &id).is_some();
@@ -32,7 +33,7 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
             made.remove(&place);
             if exists { (200, "deleted") } else { (404, "not_found") }
         } else {
-            let (_, line) = lines.next().ok_or("the last action has no document")?;
+            let (_, line) = lines.next().ok_or(msg!(app_bulk_no_document))?;
             match serde_json::from_str::<Map<String, Value>>(line) {
                 Ok(_) if action == "create" && exists => (409, "version_conflict_engine_exception"),
                 Ok(source) => {
@@ -47,7 +48,7 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
         let outcome = if status == 400 || status == 409 { "error" } else { "result" };
         items.push(json!({ action: { "_index": name, "_id": id, outcome: result, "status": status } }));
         if items.len() > MOST {
-            return Err(format!("a bulk request has at most {MOST} actions"));
+            return Err(msg!(app_bulk_too_large, limit = MOST));
         }
     }
     Ok((json!({ "took": 1, "errors": errors, "items": items }), changes))

@@ -1,6 +1,7 @@
 //! Finding documents by their words. Serves the search index; invariant: those with more of the words come first, then the older ones.
 
 use super::documents::{Document, Index};
+use crate::messages::msg;
 use serde_json::{Map, Value};
 
 /// What is looked for.
@@ -33,7 +34,7 @@ impl Query {
     pub(super) fn of_body(body: &Map<String, Value>) -> Result<Query, String> {
         let Some(query) = body.get("query") else { return Ok(Query::All) };
         let Some((kind, inner)) = query.as_object().and_then(|query| query.iter().next()) else {
-            return Err("query is an object with one name: {\"match\":{\"text\":\"kafka\"}}".to_owned());
+            return Err(msg!(app_bad_query).to_owned());
         };
         let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
         match (kind.as_str(), inner.as_object().and_then(|inner| inner.iter().next())) {
@@ -43,7 +44,7 @@ impl Query {
                 Ok(Query::Words(words(&text(value)).map(|word| (Some(field.clone()), word)).collect()))
             }
             ("query_string", Some((_, value))) => Ok(Query::parse(&text(value))),
-            _ => Err(format!("this small index knows match_all, match, term and query_string, not {kind}")),
+            _ => Err(msg!(app_unsupported_query, kind)),
         }
     }
 

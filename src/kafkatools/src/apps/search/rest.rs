@@ -6,7 +6,10 @@ use super::{
     documents::{Change, Documents},
     find::Query,
 };
-use crate::apps::http::{Request, Resource, Response};
+use crate::{
+    apps::http::{Request, Resource, Response},
+    messages::msg,
+};
 use serde_json::{Map, Value, json};
 
 /// Documents in one answer, without `size` and at most.
@@ -85,7 +88,7 @@ impl Documents {
                 let index = self.index(index).ok_or_else(|| missing(index))?;
                 Ok((200, json!({ "docs": { "count": index.len() } }), Vec::new()))
             }
-            (method, _) => Err((405, format!("{method} {} means nothing to this small index", request.target))),
+            (method, _) => Err((405, msg!(app_unsupported_request, method, target = request.target))),
         }
     }
 
@@ -97,7 +100,7 @@ impl Documents {
     fn put(&self, request: &Request, index: &str, id: String) -> Result<Answer, (u16, String)> {
         let is_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || matches!(c, '-' | '_' | '.');
         if index.len() > MOST_NAME || index.starts_with(['_', '-']) || !index.chars().all(is_name) {
-            return Err((400, format!("Invalid index name [{index}]: small letters, digits, -, _ and . only")));
+            return Err((400, msg!(app_bad_index_name, index)));
         }
         let source = object(request)?;
         let version = self.document(index, &id).map_or(1, |old| old.version + 1);
@@ -110,7 +113,7 @@ impl Documents {
         let index = self.index(name).ok_or_else(|| (404, format!("no such index [{name}]")))?;
         let found = query(request)?.find(index);
         let size = request.parameter("size").map(|size| size.parse::<usize>());
-        let size = size.transpose().map_err(|_| (400, "size is a number".to_owned()))?.unwrap_or(SIZE.0).min(SIZE.1);
+        let size = size.transpose().map_err(|_| (400, msg!(app_bad_size).to_owned()))?.unwrap_or(SIZE.0).min(SIZE.1);
         let hit = |(id, document, score): &(&String, &super::Document, u64)| json!({ "_index": name, "_id": id, "_score": score, "_source": document.source });
         let hits: Vec<Value> = found.iter().take(size).map(hit).collect();
         let total = json!({ "value": found.len(), "relation": "eq" });
@@ -125,7 +128,7 @@ impl Documents {
 }
 
 fn object(request: &Request) -> Result<Map<String, Value>, (u16, String)> {
-    serde_json::from_slice(&request.body).map_err(|why| (400, format!("the body is no JSON object: {why}")))
+    serde_json::from_slice(&request.body).map_err(|why| (400, msg!(app_bad_body, why)))
 }
 
 fn query(request: &Request) -> Result<Query, (u16, String)> {

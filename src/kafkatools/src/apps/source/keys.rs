@@ -1,5 +1,6 @@
 //! Whose records come next. Serves the sources; invariant: the same seed gives the same keys.
 
+use crate::messages::msg;
 use ottla_world::Rng;
 
 const NAMES: [&str; 12] = ["ada", "bob", "cleo", "dan", "eva", "finn", "gil", "hana", "ivo", "june", "kofi", "lena"];
@@ -27,7 +28,7 @@ impl Keys {
     pub fn parse(text: &str) -> Result<Keys, String> {
         let count = |text: &str| {
             let count = text.parse().ok().filter(|count| (1..=MOST).contains(count));
-            count.ok_or_else(|| format!("--keys wants a number of keys from 1 to {MOST}, not {text:?}"))
+            count.ok_or_else(|| msg!(app_bad_key_count, limit = MOST, text))
         };
         match text.split_once(':') {
             Some(("random", n)) => Ok(Keys::Random(count(n)?)),
@@ -36,7 +37,7 @@ impl Keys {
             None if text.split(',').all(|key| !key.trim().is_empty()) => {
                 Ok(Keys::List(text.split(',').map(|key| key.trim().to_owned()).collect()))
             }
-            _ => Err(format!("--keys is none, random:N, skewed:N or words with commas between, not {text:?}")),
+            _ => Err(msg!(app_bad_keys, text)),
         }
     }
 

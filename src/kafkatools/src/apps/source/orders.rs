@@ -7,34 +7,22 @@ use super::{
 use crate::{
     apps::app::{About, BOOTSTRAP, CONFIG, HELP, PROPERTY, number, text},
     java::{Kind, Parsed, required_arg},
+    messages::msg,
 };
 use ottla_world::Rng;
 
 const ABOUT: About = About {
     name: "order-producer",
-    does: "writes orders to a topic, each as text such as: order=1 customer=ada amount=30",
+    does: msg!(app_order_producer_about),
     options: &[
-        required_arg("topic", Kind::String, "NAME", "The topic.").or("orders"),
+        required_arg("topic", Kind::String, "NAME", msg!(app_producer_topic)).or("orders"),
         COUNT,
         RATE,
-        required_arg(
-            "keys",
-            Kind::String,
-            "none|random:N|skewed:N|A,B,C",
-            "Each record's key, which is also its customer: none, one of N at random, one of N of which the first has \
-             half of all records, or these in turn.",
-        )
-        .or("ada,bob,cleo"),
-        required_arg("first", Kind::Long, "N", "The number of the first order.").or("1"),
-        required_arg(
-            "value",
-            Kind::String,
-            "TEXT",
-            "The value; {n} stands for the order's number, {key} for its key, {amount} for a random amount.",
-        )
-        .or("order={n} customer={key} amount={amount}"),
-        required_arg("size", Kind::Long, "BYTES", "Fill each value up to this size."),
-        required_arg("malformed", Kind::Long, "N", "Every Nth order has an amount that is no number."),
+        required_arg("keys", Kind::String, "none|random:N|skewed:N|A,B,C", msg!(app_keys)).or("ada,bob,cleo"),
+        required_arg("first", Kind::Long, "N", msg!(app_first_order)).or("1"),
+        required_arg("value", Kind::String, "TEXT", msg!(app_value)).or("order={n} customer={key} amount={amount}"),
+        required_arg("size", Kind::Long, "BYTES", msg!(app_size)),
+        required_arg("malformed", Kind::Long, "N", msg!(app_malformed_order)),
         QUIET,
         BOOTSTRAP,
         CONFIG,
@@ -64,7 +52,7 @@ impl Maker for Orders {
     fn read(parsed: &Parsed) -> Result<Orders, String> {
         let size = number(parsed, "size", 0)?;
         if size > MOST_BYTES {
-            return Err(format!("--size is at most {MOST_BYTES}"));
+            return Err(msg!(app_size_too_large, limit = MOST_BYTES));
         }
         Ok(Orders {
             keys: Keys::parse(&text(parsed, "keys")?)?,

@@ -4,19 +4,20 @@ use super::program::{COUNT, Made, Maker, QUIET, RATE};
 use crate::{
     apps::app::{About, BOOTSTRAP, CONFIG, HELP, PROPERTY, number},
     java::{Kind, Parsed, required_arg},
+    messages::msg,
 };
 use ottla_world::Rng;
 use serde_json::json;
 
 const ABOUT: About = About {
     name: "tweet-producer",
-    does: "writes posts to a topic, as JSON with id, author, lang and text; the author is the key.",
+    does: msg!(app_tweet_producer_about),
     options: &[
-        required_arg("topic", Kind::String, "NAME", "The topic.").or("tweets"),
+        required_arg("topic", Kind::String, "NAME", msg!(app_producer_topic)).or("tweets"),
         COUNT,
         RATE,
-        required_arg("first", Kind::Long, "N", "The id of the first post.").or("1"),
-        required_arg("malformed", Kind::Long, "N", "Every Nth post is cut off in the middle."),
+        required_arg("first", Kind::Long, "N", msg!(app_first_post)).or("1"),
+        required_arg("malformed", Kind::Long, "N", msg!(app_malformed_post)),
         QUIET,
         BOOTSTRAP,
         CONFIG,

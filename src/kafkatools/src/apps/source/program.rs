@@ -7,6 +7,7 @@ use crate::{
         settings::{ClientSettings, refused},
     },
     java::{Kind, OptionSpec, Parsed, flag, required_arg},
+    messages::msg,
     tools::{Clients, Tool},
 };
 use ottla_client::{Producer, ProducerEvent, ProducerRecord, SendId};
@@ -15,12 +16,11 @@ use ottla_world::{Input, Rng, Signal, Time};
 use std::{collections::BTreeMap, fmt::Debug};
 
 /// `--count`.
-pub const COUNT: OptionSpec = required_arg("count", Kind::Long, "N", "How many records; without it, until Ctrl-C.");
+pub const COUNT: OptionSpec = required_arg("count", Kind::Long, "N", msg!(app_produce_count));
 /// `--rate`.
-pub const RATE: OptionSpec =
-    required_arg("rate", Kind::Long, "N", "Records a second; 0 for as fast as it goes.").or("1");
+pub const RATE: OptionSpec = required_arg("rate", Kind::Long, "N", msg!(app_rate)).or("1");
 /// `--quiet`.
-pub const QUIET: OptionSpec = flag("quiet", "No line for each record, only errors and the sum.");
+pub const QUIET: OptionSpec = flag("quiet", msg!(app_quiet));
 
 /// At full speed, so many records are made before the program looks up, and so long that takes in microseconds.
 const BURST: (u64, u64) = (100, 10_000);
@@ -77,7 +77,7 @@ impl<M: Maker> App for Source<M> {
         let settings = settings.of(ConfigKind::Producer, &[("client.id", M::ABOUT.name)]);
         let rate = number(parsed, "rate", 1)?;
         if rate > 1_000_000 {
-            return Err("--rate is at most 1000000".to_owned());
+            return Err(msg!(app_rate_too_high).to_owned());
         }
         Ok(Source {
             maker: M::read(parsed)?,
@@ -112,7 +112,7 @@ impl<M: Maker> App for Source<M> {
         self.producer.take_log().iter().for_each(|line| tool.log(line));
         if let Some(code) = self.code.filter(|_| self.producer.is_closed()) {
             let Source { made, acknowledged, failed, .. } = self;
-            tool.println(format!("{made} sent, {acknowledged} acknowledged, {failed} failed"));
+            tool.println(msg!(app_produced, sent = made, acknowledged, failed));
             tool.exit(if code == 0 && *failed > 0 { 1 } else { code });
         }
     }
@@ -180,7 +180,12 @@ impl<M: Maker> Source<M> {
                 }
                 ProducerEvent::Failed { error, .. } => {
                     self.failed += 1;
-                    tool.eprintln(format!("NOT WRITTEN  {shown}: {}: {}", error.simple_name(), explained(&error)));
+                    tool.eprintln(msg!(
+                        app_send_failed,
+                        record = shown,
+                        exception = error.simple_name(),
+                        reason = explained(&error)
+                    ));
                 }
             }
         }

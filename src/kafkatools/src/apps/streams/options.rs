@@ -7,36 +7,23 @@ use crate::{
         crash::{CRASH_AT, Crash},
     },
     java::{Kind, Parsed, flag, required_arg},
+    messages::msg,
 };
 
 pub(super) const ABOUT: About = About {
     name: "stream-processor",
-    does: "reads records of one topic and writes what it makes of them to another.\n\
-           It is a member of a group named as its --id; with --count-by-key its counts are kept in the topic \
-           ID-counts-changelog too, from which they are restored.",
+    does: msg!(app_stream_about),
     options: &[
-        required_arg("from", Kind::String, "TOPIC", "REQUIRED: The topic to read."),
-        required_arg("to", Kind::String, "TOPIC", "REQUIRED: The topic to write."),
-        required_arg("id", Kind::String, "NAME", "The application's name: its group, and its transactional.id.")
-            .or("streams"),
-        required_arg(
-            "filter",
-            Kind::String,
-            "FIELD=VALUE",
-            "Only records whose field is so; also != < > and ~ for \"has this text in it\". May be given again and again.",
-        ),
-        required_arg("select", Kind::String, "FIELD,FIELD", "Write these fields only."),
-        flag("count-by-key", "Write for each record its key, and how many records of that key there were so far."),
-        required_arg(
-            "guarantee",
-            Kind::String,
-            "at-least-once|transactions|exactly-once",
-            "Write first and commit offsets afterwards; write in transactions and commit offsets afterwards; or write \
-             and commit offsets in one transaction.",
-        )
-        .or("at-least-once"),
-        required_arg("work-ms", Kind::Long, "MS", "How long it works on each record.").or("0"),
-        required_arg("count", Kind::Long, "N", "End after so many records; without it, on Ctrl-C."),
+        required_arg("from", Kind::String, "TOPIC", msg!(app_stream_from)),
+        required_arg("to", Kind::String, "TOPIC", msg!(app_stream_to)),
+        required_arg("id", Kind::String, "NAME", msg!(app_stream_id)).or("streams"),
+        required_arg("filter", Kind::String, "FIELD=VALUE", msg!(app_stream_filter)),
+        required_arg("select", Kind::String, "FIELD,FIELD", msg!(app_stream_select)),
+        flag("count-by-key", msg!(app_stream_count_by_key)),
+        required_arg("guarantee", Kind::String, "at-least-once|transactions|exactly-once", msg!(app_stream_guarantee))
+            .or("at-least-once"),
+        required_arg("work-ms", Kind::Long, "MS", msg!(app_stream_work_ms)).or("0"),
+        required_arg("count", Kind::Long, "N", msg!(app_count)),
         CRASH_AT,
         BOOTSTRAP,
         CONFIG,
@@ -80,10 +67,10 @@ impl Options {
         ];
         let (from, to) = (text(parsed, "from")?, text(parsed, "to")?);
         if from.is_empty() || to.is_empty() {
-            return Err("it needs a topic to read and one to write: --from A --to B".to_owned());
+            return Err(msg!(app_stream_needs_topics).to_owned());
         }
         if from == to {
-            return Err("--from and --to are the same topic: it would read what it writes, for ever".to_owned());
+            return Err(msg!(app_stream_same_topic).to_owned());
         }
         Ok(Options {
             id: text(parsed, "id")?,

@@ -1,6 +1,6 @@
 //! Filter and map. Serves the stream processor; invariant: depends on the record alone.
 
-use crate::apps::fields::field;
+use crate::{apps::fields::field, messages::msg};
 
 /// A condition on a field.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,9 +44,7 @@ impl Condition {
 
 impl Transform {
     pub(super) fn read(filters: &[String], select: &str) -> Result<Transform, String> {
-        let condition = |text: &String| {
-            Condition::parse(text).ok_or_else(|| format!("--filter wants FIELD=VALUE (or != < > ~), not {text:?}"))
-        };
+        let condition = |text: &String| Condition::parse(text).ok_or_else(|| msg!(app_bad_filter, text));
         let select = select.split(',').map(str::trim).filter(|field| !field.is_empty());
         Ok(Transform {
             conditions: filters.iter().map(condition).collect::<Result<_, _>>()?,

@@ -12,6 +12,7 @@ use crate::{
         settings::{ClientSettings, refused},
     },
     java::Parsed,
+    messages::msg,
     tools::{Clients, Tool},
 };
 use bytes::Bytes;
@@ -102,7 +103,7 @@ impl App for StreamProcessor {
             .map(|(n, v)| (n.clone(), v.clone()))
             .collect();
         let admin = options.count_by_key.then(|| Admin::new(&servers)).transpose().map_err(refused)?;
-        tool.println(format!("{} reads {}, writes {}", options.id, options.from, options.to));
+        tool.println(msg!(app_stream_started, id = options.id, from = options.from, to = options.to));
         Ok(StreamProcessor {
             consumer: Consumer::new(&reads).map_err(refused)?,
             producer: Producer::new(&writes).map_err(refused)?,
@@ -226,7 +227,7 @@ impl StreamProcessor {
     fn restored(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         let Some(restore) = &mut self.restore else { return };
         if let Some(read) = restore.handle(tool.cx, input, &mut self.counts) {
-            tool.println(format!("counts restored from {}: {read} changes", self.options.changelog()));
+            tool.println(msg!(app_stream_restored, changelog = self.options.changelog(), count = read));
             self.restore = None;
         }
     }
@@ -243,7 +244,7 @@ impl StreamProcessor {
             }
             Stage::Flushing if self.producer.pending() == 0 => self.written(tool),
             Stage::Closing(code) if self.consumer.is_closed() && self.producer.is_closed() => {
-                tool.println(format!("{} records taken up", self.taken));
+                tool.println(msg!(app_consumed, count = self.taken));
                 tool.exit(code);
                 false
             }
@@ -303,7 +304,7 @@ impl StreamProcessor {
                 self.send(tool, self.options.to.clone(), None, (Some(key), count), Some(place));
             }
             Some(value) => self.send(tool, self.options.to.clone(), None, (record.key, value.into()), Some(place)),
-            None => tool.println(format!("{place}  left out")),
+            None => tool.println(msg!(app_stream_filtered, place)),
         }
         let next = OffsetAndMetadata { leader_epoch: record.leader_epoch, ..OffsetAndMetadata::new(record.offset + 1) };
         self.processed.insert(TopicPartition::new(record.topic, record.partition), next);
@@ -371,12 +372,12 @@ impl StreamProcessor {
     }
 
     /// The offsets are committed, and with them the records.
-    fn done(&mut self, tool: &mut Tool<'_, '_>, how: &str) {
+    fn done(&mut self, tool: &mut Tool<'_, '_>, report: &str) {
         let records = self.committed + 1..=self.taken;
         self.processed.clear();
         self.committed = self.taken;
         self.stage = Stage::Polling;
-        tool.println(format!("committed {how}"));
+        tool.println(report);
         Crash::strike(self.options.crash, tool, Point::AfterCommit, records);
     }
 
@@ -397,7 +398,7 @@ impl StreamProcessor {
                 (TransactionCall::Init, _) => self.stage = Stage::Polling,
                 (TransactionCall::SendOffsets, _) => self.end_transaction(tool),
                 (TransactionCall::Commit, _) if self.options.guarantee == Guarantee::ExactlyOnce => {
-                    self.done(tool, "records and offsets in one transaction");
+                    self.done(tool, msg!(app_stream_committed));
                 }
                 (TransactionCall::Commit, _) => self.commit(tool),
                 _ => {}
@@ -411,7 +412,7 @@ impl StreamProcessor {
             match event {
                 ConsumerEvent::Assigned { partitions } if !partitions.is_empty() => {
                     let names: Vec<String> = partitions.iter().map(ToString::to_string).collect();
-                    tool.println(format!("assigned {}", names.join(" ")));
+                    tool.println(msg!(app_assigned, partitions = names.join(" ")));
                     if self.options.count_by_key {
                         self.begin_restore(tool, &partitions);
                     }
@@ -422,7 +423,7 @@ impl StreamProcessor {
                 ConsumerEvent::Committed { error: Some(error), .. } => return fail(tool, &error),
                 ConsumerEvent::Committed { offsets, error: None } => {
                     let shown: Vec<String> = offsets.iter().map(|(p, at)| format!("{p}@{}", at.offset)).collect();
-                    self.done(tool, &shown.join(" "));
+                    self.done(tool, &msg!(app_committed, offsets = shown.join(" ")));
                 }
                 ConsumerEvent::Failed { error } if !matches!(self.stage, Stage::Closing(_)) => {
                     return fail(tool, &error);

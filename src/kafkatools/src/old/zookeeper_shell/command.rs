@@ -2,7 +2,7 @@
 
 use super::ZooKeeperShell;
 use super::table::{self, Parsed};
-use crate::tools::Tool;
+use crate::{messages::msg, tools::Tool};
 use bytes::Bytes;
 use ottla_zookeeper::message::WatcherKind;
 use ottla_zookeeper::{Acl, CreateMode, Id, Release, Request, RequestId, check_path, perms};
@@ -145,7 +145,7 @@ impl ZooKeeperShell {
             }
             ("version", _) => tool.println(format!("\nZooKeeper CLI version: {}", Release::V3_8.text())),
             ("setquota" | "listquota" | "delquota", _) => {
-                return Some(Err(Failure::new("[ottla] ZooKeeper's quotas are not here: Kafka sets none.")));
+                return Some(Err(Failure::new(msg!(hint_zookeeper_quotas))));
             }
             _ => return None,
         }

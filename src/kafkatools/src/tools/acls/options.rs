@@ -1,35 +1,38 @@
 //! The options of kafka-acls and the rules between them (`AclCommandOptions`). Serves the tool; invariant: checks run in the real tool's
 //! order.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required_arg},
+    messages::msg,
+};
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("add", "Give or refuse rights."),
-    required_arg("allow-host", Kind::String, "allow-host", "A host from which the allowed may come; * for all."),
-    required_arg("allow-principal", Kind::String, "allow-principal", "Who is allowed, as User:name. May be repeated."),
-    required_arg("bootstrap-controller", Kind::String, "controller to connect to", "Controllers of the cluster."),
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "Brokers of the cluster."),
-    flag("cluster", "What concerns the whole cluster."),
-    optional("command-config", "command-config", "A file with settings of the admin client."),
-    flag("consumer", "With --add or --remove: what a consumer needs."),
-    required_arg("delegation-token", Kind::String, "delegation-token", "A delegation token. May be repeated."),
-    required_arg("deny-host", Kind::String, "deny-host", "A host from which the denied may not come; * for all."),
-    required_arg("deny-principal", Kind::String, "deny-principal", "Who is denied, as User:name. May be repeated."),
-    flag("force", "Do not ask."),
-    required_arg("group", Kind::String, "group", "A group; * for all. May be repeated."),
-    flag("help", "Print usage information."),
-    flag("idempotent", "With --producer: what an idempotent producer needs, too."),
-    flag("list", "Show the rights."),
-    required_arg("operation", Kind::String, "", "Read, Write, Create, Delete, Alter, Describe, and others.").or("All"),
-    optional("principal", "principal", "With --list: only rights of this one. May be repeated."),
-    flag("producer", "With --add or --remove: what a producer needs."),
-    flag("remove", "Take rights back."),
-    required_arg("resource-pattern-type", Kind::Pattern, "", "How the names are meant.").or("LITERAL"),
-    required_arg("topic", Kind::String, "topic", "A topic; * for all. May be repeated."),
-    required_arg("transactional-id", Kind::String, "transactional-id", "A transactional id. May be repeated."),
-    required_arg("user-principal", Kind::String, "user-principal", "A user whose delegation tokens are meant."),
-    flag("version", "Display Kafka version."),
+    flag("add", msg!(acls_add)),
+    required_arg("allow-host", Kind::String, "allow-host", msg!(acls_allow_host)),
+    required_arg("allow-principal", Kind::String, "allow-principal", msg!(acls_allow_principal)),
+    required_arg("bootstrap-controller", Kind::String, "controller to connect to", msg!(option_bootstrap_controller)),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap)),
+    flag("cluster", msg!(acls_cluster)),
+    optional("command-config", "command-config", msg!(option_admin_config)),
+    flag("consumer", msg!(acls_consumer)),
+    required_arg("delegation-token", Kind::String, "delegation-token", msg!(acls_delegation_token)),
+    required_arg("deny-host", Kind::String, "deny-host", msg!(acls_deny_host)),
+    required_arg("deny-principal", Kind::String, "deny-principal", msg!(acls_deny_principal)),
+    flag("force", msg!(option_force)),
+    required_arg("group", Kind::String, "group", msg!(acls_group)),
+    flag("help", msg!(option_help)),
+    flag("idempotent", msg!(acls_idempotent)),
+    flag("list", msg!(acls_list)),
+    required_arg("operation", Kind::String, "", msg!(acls_operation)).or("All"),
+    optional("principal", "principal", msg!(acls_principal)),
+    flag("producer", msg!(acls_producer)),
+    flag("remove", msg!(acls_remove)),
+    required_arg("resource-pattern-type", Kind::Pattern, "", msg!(acls_resource_pattern_type)).or("LITERAL"),
+    required_arg("topic", Kind::String, "topic", msg!(acls_topic)),
+    required_arg("transactional-id", Kind::String, "transactional-id", msg!(acls_transactional_id)),
+    required_arg("user-principal", Kind::String, "user-principal", msg!(acls_user_principal)),
+    flag("version", msg!(option_version)),
 ];
 
 /// What stands for names of resources.

@@ -1,43 +1,41 @@
 //! The options of kafka-configs, what they name and what they change. Serves the tool; invariant: checks run in the real tool's
 //! order, and a message stands alone unless it is a usage error.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
+    messages::msg,
+};
 use ottla_wire::topic_name_fault;
 use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("add-config", Kind::String, "", "Settings to set, as k1=v1,k2=[v21,v22],k3=v3."),
-    required_arg("add-config-file", Kind::String, "", "A file of settings to set."),
-    flag("all", "With --describe: defaults too."),
-    flag("alter", "Change settings."),
-    required_arg("bootstrap-controller", Kind::String, "controller to connect to", "A controller of the cluster."),
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "A broker of the cluster."),
-    required_arg("broker", Kind::String, "", "The broker's id."),
-    required_arg("broker-logger", Kind::String, "", "The broker's id, for the levels of its log."),
-    flag("broker-defaults", "The defaults of all brokers."),
-    required_arg("client", Kind::String, "", "The client's id."),
-    flag("client-defaults", "The defaults of all clients."),
-    required_arg("client-metrics", Kind::String, "", "The subscription to clients' metrics."),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
-    ),
-    required_arg("delete-config", Kind::String, "", "Settings to take back, as k1,k2."),
-    flag("describe", "Show settings."),
-    flag("entity-default", "The default of the type."),
-    required_arg("entity-name", Kind::String, "", "The name: topic, broker id, group."),
-    required_arg("entity-type", Kind::String, "", "topics, clients, users, brokers, ips, client-metrics or groups."),
-    required_arg("group", Kind::String, "", "The group."),
-    flag("help", "Print usage information."),
-    required_arg("ip", Kind::String, "", "The address."),
-    flag("ip-defaults", "The defaults of all addresses."),
-    required_arg("topic", Kind::String, "", "The topic."),
-    required_arg("user", Kind::String, "", "The user's principal."),
-    flag("user-defaults", "The defaults of all users."),
-    flag("version", "Display Kafka version."),
+    required_arg("add-config", Kind::String, "", msg!(configs_add_config)),
+    required_arg("add-config-file", Kind::String, "", msg!(configs_add_config_file)),
+    flag("all", msg!(configs_all)),
+    flag("alter", msg!(configs_alter)),
+    required_arg("bootstrap-controller", Kind::String, "controller to connect to", msg!(option_bootstrap_controller)),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap)),
+    required_arg("broker", Kind::String, "", msg!(configs_broker)),
+    required_arg("broker-logger", Kind::String, "", msg!(configs_broker_logger)),
+    flag("broker-defaults", msg!(configs_broker_defaults)),
+    required_arg("client", Kind::String, "", msg!(configs_client)),
+    flag("client-defaults", msg!(configs_client_defaults)),
+    required_arg("client-metrics", Kind::String, "", msg!(configs_client_metrics)),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    required_arg("delete-config", Kind::String, "", msg!(configs_delete_config)),
+    flag("describe", msg!(configs_describe)),
+    flag("entity-default", msg!(configs_entity_default)),
+    required_arg("entity-name", Kind::String, "", msg!(configs_entity_name)),
+    required_arg("entity-type", Kind::String, "", msg!(configs_entity_type)),
+    required_arg("group", Kind::String, "", msg!(option_group)),
+    flag("help", msg!(option_help)),
+    required_arg("ip", Kind::String, "", msg!(configs_ip)),
+    flag("ip-defaults", msg!(configs_ip_defaults)),
+    required_arg("topic", Kind::String, "", msg!(option_topic)),
+    required_arg("user", Kind::String, "", msg!(configs_user)),
+    flag("user-defaults", msg!(configs_user_defaults)),
+    flag("version", msg!(option_version)),
 ];
 
 const TYPES: [&str; 8] = ["topics", "clients", "users", "brokers", "ips", "client-metrics", "groups", "broker-loggers"];

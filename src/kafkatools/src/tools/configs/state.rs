@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     java::{Parsed, stack_trace},
+    messages::msg,
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{
@@ -105,7 +106,7 @@ impl Configs {
             Err(refusal) => return Ok(Err(refusal)),
         };
         if self.entities.kind() == "broker-loggers" {
-            return Ok(Err(Refusal::Line("The log levels of this lab's brokers are fixed".to_owned())));
+            return Ok(Err(Refusal::Line(msg!(configs_log_levels_fixed).to_owned())));
         }
         self.quota = QuotaCommand::of(&self.entities);
         let mut config = match self.parsed.value("command-config")? {

@@ -7,6 +7,7 @@ use super::{
 };
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, one_of, required, required_arg},
+    messages::msg,
     tools::tool::Tool,
 };
 use ottla_wire::KafkaVersion;
@@ -14,58 +15,31 @@ use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg(
-        "bootstrap-server",
-        Kind::String,
-        "server to connect to",
-        "REQUIRED: The server(s) to connect to. Brokers of the cluster, with commas between.",
-    ),
-    required_arg("command-config", Kind::String, "config file", "A file with settings of the consumer."),
-    required_arg("command-property", Kind::String, "consumer_prop", "A setting of the consumer, as key=value."),
-    required_arg(
-        "consumer-property",
-        Kind::String,
-        "consumer_prop",
-        "(DEPRECATED) The old name of --command-property.",
-    ),
-    required_arg("consumer.config", Kind::String, "config file", "(DEPRECATED) The old name of --command-config."),
-    flag("enable-systest-events", "Log the consumer's life too (for tests)."),
-    required_arg("formatter", Kind::String, "class", "The class that prints records.")
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(console_consumer_bootstrap_server)),
+    required_arg("command-config", Kind::String, "config file", msg!(option_consumer_config)),
+    required_arg("command-property", Kind::String, "consumer_prop", msg!(option_consumer_property)),
+    required_arg("consumer-property", Kind::String, "consumer_prop", msg!(option_old_command_property)),
+    required_arg("consumer.config", Kind::String, "config file", msg!(option_old_command_config)),
+    flag("enable-systest-events", msg!(option_systest_events)),
+    required_arg("formatter", Kind::String, "class", msg!(option_formatter))
         .or("org.apache.kafka.tools.consumer.DefaultMessageFormatter"),
-    required_arg("formatter-config", Kind::String, "config file", "A file with settings of the formatter."),
-    required_arg(
-        "formatter-property",
-        Kind::String,
-        "prop",
-        "A setting of the formatter, as key=value:\n print.timestamp=true|false\n print.key=true|false\n print.offset=true|false\n print.delivery=true|false\n print.epoch=true|false\n print.partition=true|false\n print.headers=true|false\n print.value=true|false\n key.separator=<key.separator>\n line.separator=<line.separator>\n headers.separator=<line.separator>\n null.literal=<null.literal>\n key.deserializer=<key.deserializer>\n value.deserializer=<value.deserializer>\n header.deserializer=<header.deserializer>",
-    ),
-    flag("from-beginning", "Without a committed offset: begin with the first record instead of the next one."),
-    required_arg("group", Kind::String, "consumer group id", "The group to be a member of."),
-    flag("help", "Print usage information."),
-    required_arg("include", Kind::String, "Java regex (String)", "A regular expression of topics."),
-    required_arg(
-        "isolation-level",
-        Kind::String,
-        "",
-        "read_committed leaves out what was not committed; read_uncommitted shows all.",
-    )
-    .or("read_uncommitted"),
-    required_arg("key-deserializer", Kind::String, "deserializer for keys", "The class that reads keys."),
-    required_arg("max-messages", Kind::Integer, "num_messages", "End after so many records."),
-    required_arg(
-        "offset",
-        Kind::String,
-        "consume offset",
-        "Where to begin in the partition: a number, 'earliest' or 'latest'.",
-    )
-    .or("latest"),
-    required_arg("partition", Kind::Integer, "partition", "The partition to read; from its end without --offset."),
-    required_arg("property", Kind::String, "prop", "(DEPRECATED) The old name of --formatter-property."),
-    flag("skip-message-on-error", "Go on with the next record when one can't be printed."),
-    required_arg("timeout-ms", Kind::Long, "timeout_ms", "End when no record came for so long."),
-    required_arg("topic", Kind::String, "topic", "The topic."),
-    required_arg("value-deserializer", Kind::String, "deserializer for values", "The class that reads values."),
-    flag("version", "Display Kafka version."),
+    required_arg("formatter-config", Kind::String, "config file", msg!(option_formatter_config)),
+    required_arg("formatter-property", Kind::String, "prop", msg!(option_formatter_property)),
+    flag("from-beginning", msg!(console_consumer_from_beginning)),
+    required_arg("group", Kind::String, "consumer group id", msg!(console_consumer_group)),
+    flag("help", msg!(option_help)),
+    required_arg("include", Kind::String, "Java regex (String)", msg!(option_include)),
+    required_arg("isolation-level", Kind::String, "", msg!(console_consumer_isolation_level)).or("read_uncommitted"),
+    required_arg("key-deserializer", Kind::String, "deserializer for keys", msg!(option_key_deserializer)),
+    required_arg("max-messages", Kind::Integer, "num_messages", msg!(option_max_messages)),
+    required_arg("offset", Kind::String, "consume offset", msg!(console_consumer_offset)).or("latest"),
+    required_arg("partition", Kind::Integer, "partition", msg!(console_consumer_partition)),
+    required_arg("property", Kind::String, "prop", msg!(option_old_formatter_property)),
+    flag("skip-message-on-error", msg!(console_consumer_skip_message_on_error)),
+    required_arg("timeout-ms", Kind::Long, "timeout_ms", msg!(option_timeout_ms)),
+    required_arg("topic", Kind::String, "topic", msg!(option_topic)),
+    required_arg("value-deserializer", Kind::String, "deserializer for values", msg!(option_value_deserializer)),
+    flag("version", msg!(option_version)),
 ];
 
 /// Where a partition is read from.

@@ -3,6 +3,7 @@
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, at_most_one_way, flag, optional, parse_key_values, required, required_arg},
+    messages::msg,
     tools::tool::Tool,
 };
 use ottla_client::JavaError;
@@ -10,31 +11,47 @@ use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("batch-size", Kind::Integer, "size", "The buffer size in bytes allocated for the records of one partition that travel together. Controls `batch.size`.").or("16384"),
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster, as HOST1:PORT1,HOST2:PORT2."),
-    required_arg("command-config", Kind::String, "config file", "A file with settings of the producer."),
-    required_arg("command-property", Kind::String, "producer_prop", "A setting of the producer, as key=value."),
-    optional("compression-codec", "compression-codec", "none, gzip, snappy, lz4 or zstd; gzip without a value."),
-    flag("help", "Print usage information."),
-    required_arg("line-reader", Kind::String, "reader_class", "The class that turns lines into records.").or("org.apache.kafka.tools.LineMessageReader"),
-    required_arg("max-block-ms", Kind::Long, "max block on send", "How long a send may wait for metadata or memory.").or("60000"),
-    required_arg("max-memory-bytes", Kind::Long, "total memory in bytes", "Memory for records that wait to be sent. Controls `buffer.memory`.").or("33554432"),
-    required_arg("max-partition-memory-bytes", Kind::Integer, "memory in bytes per partition", "(DEPRECATED) The old name of --batch-size.").or("16384"),
-    required_arg("message-send-max-retries", Kind::Integer, "", "How often a send is tried again. Controls `retries`.").or("3"),
-    required_arg("metadata-expiry-ms", Kind::Long, "metadata expiration interval", "After this time metadata is asked for again. Controls `metadata.max.age.ms`.").or("300000"),
-    required_arg("producer-property", Kind::String, "producer_prop", "(DEPRECATED) The old name of --command-property."),
-    required_arg("producer.config", Kind::String, "config file", "(DEPRECATED) The old name of --command-config."),
-    required_arg("property", Kind::String, "prop", "(DEPRECATED) The old name of --reader-property."),
-    required_arg("reader-config", Kind::String, "config file", "A file with settings of the line reader."),
-    required_arg("reader-property", Kind::String, "prop", "A setting of the line reader, as key=value:\n parse.key=false\n parse.headers=false\n ignore.error=false\n key.separator=\\t\n headers.delimiter=\\t\n headers.separator=,\n headers.key.separator=:\n null.marker=\nA line is headers, key and value:\n h1:v1,h2:v2\\tkey\\tvalue"),
-    required_arg("request-required-acks", Kind::String, "request required acks", "The `acks` of the producer.").or("-1"),
-    required_arg("request-timeout-ms", Kind::Integer, "request timeout ms", "How long an answer may take.").or("1500"),
-    required_arg("retry-backoff-ms", Kind::Long, "", "The pause before a send is tried again. Controls `retry.backoff.ms`.").or("100"),
-    required_arg("socket-buffer-size", Kind::Integer, "size", "Controls `send.buffer.bytes`.").or("102400"),
-    flag("sync", "Wait for each record before the next is sent."),
-    required_arg("timeout", Kind::Long, "timeout_ms", "How long a record may wait for others to travel with. Controls `linger.ms`.").or("1000"),
-    required_arg("topic", Kind::String, "topic", "REQUIRED: the topic."),
-    flag("version", "Display Kafka version."),
+    required_arg("batch-size", Kind::Integer, "size", msg!(console_producer_batch_size)).or("16384"),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
+    required_arg("command-config", Kind::String, "config file", msg!(option_producer_config)),
+    required_arg("command-property", Kind::String, "producer_prop", msg!(console_producer_command_property)),
+    optional("compression-codec", "compression-codec", msg!(console_producer_compression_codec)),
+    flag("help", msg!(option_help)),
+    required_arg("line-reader", Kind::String, "reader_class", msg!(console_producer_line_reader))
+        .or("org.apache.kafka.tools.LineMessageReader"),
+    required_arg("max-block-ms", Kind::Long, "max block on send", msg!(console_producer_max_block_ms)).or("60000"),
+    required_arg("max-memory-bytes", Kind::Long, "total memory in bytes", msg!(console_producer_max_memory_bytes))
+        .or("33554432"),
+    required_arg(
+        "max-partition-memory-bytes",
+        Kind::Integer,
+        "memory in bytes per partition",
+        msg!(console_producer_max_partition_memory_bytes),
+    )
+    .or("16384"),
+    required_arg("message-send-max-retries", Kind::Integer, "", msg!(console_producer_message_send_max_retries))
+        .or("3"),
+    required_arg(
+        "metadata-expiry-ms",
+        Kind::Long,
+        "metadata expiration interval",
+        msg!(console_producer_metadata_expiry_ms),
+    )
+    .or("300000"),
+    required_arg("producer-property", Kind::String, "producer_prop", msg!(option_old_command_property)),
+    required_arg("producer.config", Kind::String, "config file", msg!(option_old_command_config)),
+    required_arg("property", Kind::String, "prop", msg!(console_producer_property)),
+    required_arg("reader-config", Kind::String, "config file", msg!(console_producer_reader_config)),
+    required_arg("reader-property", Kind::String, "prop", msg!(console_producer_reader_property)),
+    required_arg("request-required-acks", Kind::String, "request required acks", msg!(option_acks)).or("-1"),
+    required_arg("request-timeout-ms", Kind::Integer, "request timeout ms", msg!(console_producer_request_timeout_ms))
+        .or("1500"),
+    required_arg("retry-backoff-ms", Kind::Long, "", msg!(console_producer_retry_backoff_ms)).or("100"),
+    required_arg("socket-buffer-size", Kind::Integer, "size", msg!(console_producer_socket_buffer_size)).or("102400"),
+    flag("sync", msg!(console_producer_sync)),
+    required_arg("timeout", Kind::Long, "timeout_ms", msg!(console_producer_timeout)).or("1000"),
+    required_arg("topic", Kind::String, "topic", msg!(console_producer_topic)),
+    flag("version", msg!(option_version)),
 ];
 
 /// New and old spellings.

@@ -3,6 +3,7 @@
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, required, required_arg},
+    messages::msg,
     tools::{
         console_consumer::{
             common::{Refusal, formatter, parse, settings},
@@ -19,33 +20,28 @@ const DEFAULT_GROUP: &str = "console-share-consumer";
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: The brokers to connect to."),
-    required_arg("command-config", Kind::String, "config file", "A file with settings of the consumer."),
-    required_arg("command-property", Kind::String, "consumer_prop", "A setting of the consumer, as key=value."),
-    required_arg("consumer-config", Kind::String, "config file", "(DEPRECATED) Old name of --command-config."),
-    required_arg("consumer-property", Kind::String, "consumer_prop", "(DEPRECATED) Old name of --command-property."),
-    flag("enable-systest-events", "Log the consumer's life too (for tests)."),
-    required_arg("formatter", Kind::String, "class", "The class that prints records.")
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
+    required_arg("command-config", Kind::String, "config file", msg!(option_consumer_config)),
+    required_arg("command-property", Kind::String, "consumer_prop", msg!(option_consumer_property)),
+    required_arg("consumer-config", Kind::String, "config file", msg!(option_old_command_config)),
+    required_arg("consumer-property", Kind::String, "consumer_prop", msg!(option_old_command_property)),
+    flag("enable-systest-events", msg!(option_systest_events)),
+    required_arg("formatter", Kind::String, "class", msg!(option_formatter))
         .or("org.apache.kafka.tools.consumer.DefaultMessageFormatter"),
-    required_arg("formatter-config", Kind::String, "config file", "A file with settings of the formatter."),
-    required_arg(
-        "formatter-property",
-        Kind::String,
-        "prop",
-        "A setting of the formatter, as key=value:\n print.timestamp=true|false\n print.key=true|false\n print.offset=true|false\n print.delivery=true|false\n print.epoch=true|false\n print.partition=true|false\n print.headers=true|false\n print.value=true|false\n key.separator=<key.separator>\n line.separator=<line.separator>\n headers.separator=<headers.separator>\n null.literal=<null.literal>\n key.deserializer=<key.deserializer>\n value.deserializer=<value.deserializer>\n header.deserializer=<header.deserializer>",
-    ),
-    required_arg("group", Kind::String, "share group id", "The share group to be a member of."),
-    flag("help", "Print usage information."),
-    required_arg("key-deserializer", Kind::String, "deserializer for keys", "The class that reads keys."),
-    required_arg("max-messages", Kind::Integer, "num_messages", "End after so many records."),
-    required_arg("property", Kind::String, "prop", "(DEPRECATED) Old name of --formatter-property."),
-    flag("reject", "Refuse each record: nobody in the group gets it again."),
-    flag("reject-message-on-error", "Refuse a record that can't be printed, and go on."),
-    flag("release", "Give each record back: somebody in the group gets it again."),
-    required_arg("timeout-ms", Kind::Integer, "timeout_ms", "End when no record came for so long."),
-    required_arg("topic", Kind::String, "topic", "The topic."),
-    required_arg("value-deserializer", Kind::String, "deserializer for values", "The class that reads values."),
-    flag("version", "Display Kafka version."),
+    required_arg("formatter-config", Kind::String, "config file", msg!(option_formatter_config)),
+    required_arg("formatter-property", Kind::String, "prop", msg!(option_formatter_property)),
+    required_arg("group", Kind::String, "share group id", msg!(share_consumer_group)),
+    flag("help", msg!(option_help)),
+    required_arg("key-deserializer", Kind::String, "deserializer for keys", msg!(option_key_deserializer)),
+    required_arg("max-messages", Kind::Integer, "num_messages", msg!(option_max_messages)),
+    required_arg("property", Kind::String, "prop", msg!(option_old_formatter_property)),
+    flag("reject", msg!(share_consumer_reject)),
+    flag("reject-message-on-error", msg!(share_consumer_reject_message_on_error)),
+    flag("release", msg!(share_consumer_release)),
+    required_arg("timeout-ms", Kind::Integer, "timeout_ms", msg!(option_timeout_ms)),
+    required_arg("topic", Kind::String, "topic", msg!(option_topic)),
+    required_arg("value-deserializer", Kind::String, "deserializer for values", msg!(option_value_deserializer)),
+    flag("version", msg!(option_version)),
 ];
 
 /// Everything that is known once the options were read.

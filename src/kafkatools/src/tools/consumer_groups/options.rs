@@ -1,7 +1,10 @@
 //! The options of kafka-consumer-groups and the rules between them (`ConsumerGroupCommandOptions`). Serves the tool; invariant:
 //! checks run in the real tool's order.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
+    messages::msg,
+};
 
 /// Ways to say where to reset to, in the order the real tool names them.
 pub const SCENARIOS: [&str; 8] =
@@ -13,88 +16,37 @@ const NO_EXECUTE: &str = "WARN: No action will be performed as the --execute opt
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("all-groups", "All groups."),
-    flag("all-topics", "With --reset-offsets: all topics the group has offsets of."),
-    required_arg(
-        "bootstrap-server",
-        Kind::String,
-        "server to connect to",
-        "Brokers of the cluster; REQUIRED unless --validate-regex is used.",
-    ),
-    required_arg(
-        "by-duration",
-        Kind::String,
-        "duration",
-        "Reset to where the records of that long ago begin. Format: 'PnDTnHnMnS'",
-    ),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
-    ),
-    flag("delete", "Delete whole groups, such as --group g1 --group g2."),
-    flag("delete-offsets", "Delete what a group has committed of some topics."),
-    flag("describe", "Show a group: its offsets and how far it lags, its members, or its state."),
-    flag("dry-run", "With --reset-offsets: only show what would be done."),
-    flag("execute", "With --reset-offsets: do it."),
-    flag("export", "With --reset-offsets: print the plan as CSV."),
-    required_arg("from-file", Kind::String, "path to CSV file", "Reset to what a CSV file says."),
-    required_arg("group", Kind::String, "consumer group", "The group."),
-    flag("help", "Print usage information."),
-    flag("list", "List the groups."),
-    flag("members", "With --describe: the members.").with(&["describe"]),
-    flag("offsets", "With --describe: committed offsets, ends of logs and lags; what is shown without it too.")
-        .with(&["describe"]),
-    flag(
-        "reset-offsets",
-        "Move a group's offsets. The group must have no members.\nSay where to: --to-datetime, --by-duration, --to-earliest, --to-latest, --shift-by, --from-file, --to-current, --to-offset.\nSay which: --all-topics or --topic, unless --from-file says it.\nSay --execute to do it, --dry-run to see it first.",
-    ),
-    required_arg(
-        "shift-by",
-        Kind::Long,
-        "number-of-offsets",
-        "Move each offset that far; a negative number moves back.",
-    ),
-    optional(
-        "state",
-        "",
-        "With --describe: the state of the group.\nWith --list: show states; with a value such as stable,empty only groups in these.",
-    )
-    .with(&["describe", "list"]),
-    required_arg(
-        "timeout",
-        Kind::Long,
-        "timeout (ms)",
-        "How long each question to the cluster may take, in milliseconds.",
-    )
-    .or("30000"),
-    flag("to-current", "Reset to what is committed."),
-    required_arg(
-        "to-datetime",
-        Kind::String,
-        "datetime",
-        "Reset to where the records of that time begin. Format: 'YYYY-MM-DDThh:mm:ss.sss'",
-    ),
-    flag("to-earliest", "Reset to the beginning."),
-    flag("to-latest", "Reset to the end."),
-    required_arg("to-offset", Kind::Long, "offset", "Reset to this offset."),
-    required_arg(
-        "topic",
-        Kind::String,
-        "topic",
-        "The topic; partitions may follow as in `topic1:0,1,2`. May be given more than once.",
-    ),
-    optional("type", "", "With --list: show types; with a value such as classic,consumer only groups of these.")
-        .with(&["list"]),
-    required_arg(
-        "validate-regex",
-        Kind::String,
-        "regex",
-        "Tell whether a regular expression is one brokers understand.",
-    ),
-    flag("verbose", "With --describe: show more.").with(&["describe"]),
-    flag("version", "Display Kafka version."),
+    flag("all-groups", msg!(consumer_groups_all_groups)),
+    flag("all-topics", msg!(consumer_groups_all_topics)),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(consumer_groups_bootstrap_server)),
+    required_arg("by-duration", Kind::String, "duration", msg!(option_by_duration)),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    flag("delete", msg!(consumer_groups_delete)),
+    flag("delete-offsets", msg!(option_delete_offsets)),
+    flag("describe", msg!(option_describe_group)),
+    flag("dry-run", msg!(option_reset_dry_run)),
+    flag("execute", msg!(option_reset_execute)),
+    flag("export", msg!(option_reset_export)),
+    required_arg("from-file", Kind::String, "path to CSV file", msg!(option_reset_from_file)),
+    required_arg("group", Kind::String, "consumer group", msg!(option_group)),
+    flag("help", msg!(option_help)),
+    flag("list", msg!(consumer_groups_list)),
+    flag("members", msg!(option_members)).with(&["describe"]),
+    flag("offsets", msg!(option_offsets)).with(&["describe"]),
+    flag("reset-offsets", msg!(consumer_groups_reset_offsets)),
+    required_arg("shift-by", Kind::Long, "number-of-offsets", msg!(option_shift_by)),
+    optional("state", "", msg!(option_state)).with(&["describe", "list"]),
+    required_arg("timeout", Kind::Long, "timeout (ms)", msg!(option_timeout)).or("30000"),
+    flag("to-current", msg!(option_to_current)),
+    required_arg("to-datetime", Kind::String, "datetime", msg!(option_to_datetime)),
+    flag("to-earliest", msg!(option_to_earliest)),
+    flag("to-latest", msg!(option_to_latest)),
+    required_arg("to-offset", Kind::Long, "offset", msg!(option_to_offset)),
+    required_arg("topic", Kind::String, "topic", msg!(consumer_groups_topic)),
+    optional("type", "", msg!(consumer_groups_type)).with(&["list"]),
+    required_arg("validate-regex", Kind::String, "regex", msg!(consumer_groups_validate_regex)),
+    flag("verbose", msg!(option_verbose)).with(&["describe"]),
+    flag("version", msg!(option_version)),
 ];
 
 /// Checks how options stand together; a notice goes to `notice`.

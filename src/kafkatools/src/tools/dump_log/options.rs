@@ -1,7 +1,10 @@
 //! The options of kafka-dump-log. Serves its start; invariant: a decoder implies the records' contents, and those imply the records.
 
 use super::{Decoder, Dump};
-use crate::java::{Kind, OptionSpec, Parsed, flag, optional, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, optional, required_arg},
+    messages::msg,
+};
 use ottla_client::JavaError;
 use std::collections::BTreeMap;
 
@@ -9,23 +12,23 @@ const STRING_DECODER: &str = "org.apache.kafka.tools.api.StringDecoder";
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("cluster-metadata-decoder", "Print the records of the cluster's metadata as JSON."),
-    flag("deep-iteration", "Print each record too, not only the batches. Printing the data does so as well."),
-    required_arg("files", Kind::String, "file1, file2, ...", "REQUIRED: the files, with commas between them."),
-    flag("help", "Print usage information."),
-    flag("index-sanity-check", "Only check indexes as a broker does when it starts."),
-    optional("key-decoder-class", "", "The class that decodes keys.").or(STRING_DECODER),
-    required_arg("max-bytes", Kind::Integer, "size", "Read no more than so many bytes of a log.").or("2147483647"),
-    required_arg("max-message-size", Kind::Integer, "size", "Size of the largest message.").or("5242880"),
-    flag("offsets-decoder", "Print the records of __consumer_offsets as JSON."),
-    flag("print-data-log", "Print keys and values. Any decoder does so as well."),
-    flag("remote-log-metadata-decoder", "Print the records of __remote_log_metadata."),
-    flag("share-group-state-decoder", "Print the records of __share_group_state as JSON."),
-    flag("skip-record-metadata", "Print keys and values only, without what else a record has."),
-    flag("transaction-log-decoder", "Print the records of __transaction_state as JSON."),
-    optional("value-decoder-class", "", "The class that decodes values.").or(STRING_DECODER),
-    flag("verify-index-only", "Compare indexes with their log without printing them."),
-    flag("version", "Display Kafka version."),
+    flag("cluster-metadata-decoder", msg!(dump_log_cluster_metadata_decoder)),
+    flag("deep-iteration", msg!(dump_log_deep_iteration)),
+    required_arg("files", Kind::String, "file1, file2, ...", msg!(dump_log_files)),
+    flag("help", msg!(option_help)),
+    flag("index-sanity-check", msg!(dump_log_index_sanity_check)),
+    optional("key-decoder-class", "", msg!(dump_log_key_decoder_class)).or(STRING_DECODER),
+    required_arg("max-bytes", Kind::Integer, "size", msg!(dump_log_max_bytes)).or("2147483647"),
+    required_arg("max-message-size", Kind::Integer, "size", msg!(dump_log_max_message_size)).or("5242880"),
+    flag("offsets-decoder", msg!(dump_log_offsets_decoder)),
+    flag("print-data-log", msg!(dump_log_print_data_log)),
+    flag("remote-log-metadata-decoder", msg!(dump_log_remote_log_metadata_decoder)),
+    flag("share-group-state-decoder", msg!(dump_log_share_group_state_decoder)),
+    flag("skip-record-metadata", msg!(dump_log_skip_record_metadata)),
+    flag("transaction-log-decoder", msg!(dump_log_transaction_log_decoder)),
+    optional("value-decoder-class", "", msg!(dump_log_value_decoder_class)).or(STRING_DECODER),
+    flag("verify-index-only", msg!(dump_log_verify_index_only)),
+    flag("version", msg!(option_version)),
 ];
 
 /// Why there is nothing to do.

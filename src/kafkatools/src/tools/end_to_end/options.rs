@@ -1,7 +1,10 @@
 //! The options of kafka-e2e-latency, old and new (`EndToEndLatencyCommandOptions`). Serves the tool; invariant: checks run in the real tool's
 //! order.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, optional, required, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, optional, required, required_arg},
+    messages::msg,
+};
 
 /// An option that may have a number.
 const fn number(name: &'static str, shown: &'static str, description: &'static str) -> OptionSpec {
@@ -10,18 +13,18 @@ const fn number(name: &'static str, shown: &'static str, description: &'static s
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("bootstrap-server", Kind::String, "bootstrap-server", "REQUIRED: brokers of the cluster."),
-    optional("command-config", "config-file", "A file with settings of the clients."),
-    flag("help", "Print usage information."),
-    number("num-headers", "count", "How many headers a record has."),
-    required_arg("num-records", Kind::Integer, "count", "REQUIRED: how many records to send."),
-    required_arg("producer-acks", Kind::String, "producer-acks", "REQUIRED: 1 or all."),
-    number("record-header-key-size", "bytes", "The size of a header's key."),
-    number("record-header-size", "bytes", "The size of a header's value; -1 for none."),
-    number("record-key-size", "bytes", "The size of a key."),
-    required_arg("record-size", Kind::Integer, "bytes", "REQUIRED: the size of a value."),
-    required_arg("topic", Kind::String, "topic-name", "REQUIRED: the topic, which is made if it is not there."),
-    flag("version", "Display Kafka version."),
+    required_arg("bootstrap-server", Kind::String, "bootstrap-server", msg!(option_bootstrap_required)),
+    optional("command-config", "config-file", msg!(e2e_latency_command_config)),
+    flag("help", msg!(option_help)),
+    number("num-headers", "count", msg!(e2e_latency_num_headers)),
+    required_arg("num-records", Kind::Integer, "count", msg!(e2e_latency_num_records)),
+    required_arg("producer-acks", Kind::String, "producer-acks", msg!(e2e_latency_producer_acks)),
+    number("record-header-key-size", "bytes", msg!(e2e_latency_record_header_key_size)),
+    number("record-header-size", "bytes", msg!(e2e_latency_record_header_size)),
+    number("record-key-size", "bytes", msg!(e2e_latency_record_key_size)),
+    required_arg("record-size", Kind::Integer, "bytes", msg!(e2e_latency_record_size)),
+    required_arg("topic", Kind::String, "topic-name", msg!(e2e_latency_topic)),
+    flag("version", msg!(option_version)),
 ];
 
 const NEEDED: [&str; 5] = ["bootstrap-server", "topic", "num-records", "producer-acks", "record-size"];

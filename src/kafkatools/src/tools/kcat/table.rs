@@ -1,7 +1,10 @@
 //! The options of kcat 1.7.1, built without mock clusters and Avro as Linux distributions have it. Serves its command line, completion and
 //! reference; invariant: a letter that is not here is refused.
 
-use crate::java::{Kind, OptionSpec, flag, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, flag, required_arg},
+    messages::msg,
+};
 
 const fn letter(letter: &'static str, description: &'static str) -> OptionSpec {
     flag("", description).letter(letter)
@@ -13,45 +16,41 @@ const fn valued(letter: &'static str, shown: &'static str, description: &'static
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    letter("P", "Produce: each line of standard input is a record."),
-    letter("C", "Consume: print records."),
-    valued("G", "group-id", "Consume as a member of a group; the topics stand behind the options."),
-    letter("L", "List brokers, topics and partitions."),
-    letter("Q", "Tell the offsets that belong to times; each -t is topic:partition:milliseconds."),
-    valued("b", "broker,..", "Brokers to connect to."),
-    valued("t", "topic", "The topic."),
-    valued("p", "partition", "The partition; all, or by key, without it."),
-    valued("c", "count", "End after so many records."),
-    valued("m", "seconds", "How long to wait for metadata.").or("5"),
-    valued("X", "property=value", "A setting of librdkafka; -X list names them, -X dump shows what is set."),
-    valued("F", "config-file", "A file of settings."),
-    valued("d", "context,..", "Debug lines of librdkafka."),
-    letter("q", "Be quiet."),
-    letter("v", "Say more; may be repeated."),
-    letter("E", "Go on after errors that are not fatal."),
-    letter("V", "Print the version."),
-    letter("h", "Print the usage."),
-    letter("U", "Run kcat's own unit tests."),
-    valued("z", "codec", "Producer: gzip, snappy, lz4 or zstd."),
-    valued("k", "key", "Producer: the key of all records."),
-    valued("H", "name=value", "Producer: a header of all records; may be repeated."),
-    letter("l", "Producer: each line of a file is a record, not the whole file."),
-    letter("T", "Producer: print what is sent, as tee does."),
-    valued("D", "delimiter", "What stands between two records.").or("\\n"),
-    valued("K", "delimiter", "What stands between key and value."),
-    letter("Z", "Producer: an empty record is null. Consumer: print NULL."),
-    valued("o", "offset", "Consumer: beginning, end, stored, an offset, -N for the last N, s@ or e@ and milliseconds."),
-    letter("e", "Consumer: end with the last record."),
-    valued("f", "format", "Consumer: %t topic, %p partition, %o offset, %k key, %s value, %h headers, %T time."),
-    letter("J", "Consumer, -L: print JSON."),
-    valued(
-        "s",
-        "serdes",
-        "Consumer: key=PACK, value=PACK or PACK: <> byte order, bBhHiIqQ numbers, c letter, s text, $ end.",
-    ),
-    valued("r", "url", "Schema registry; this build has no Avro."),
-    letter("O", "Nothing: kcat takes it and does not use it."),
-    letter("u", "Do not hold output back."),
+    letter("P", msg!(kcat_upper_p)),
+    letter("C", msg!(kcat_upper_c)),
+    valued("G", "group-id", msg!(kcat_upper_g)),
+    letter("L", msg!(kcat_upper_l)),
+    letter("Q", msg!(kcat_upper_q)),
+    valued("b", "broker,..", msg!(option_bootstrap)),
+    valued("t", "topic", msg!(option_topic)),
+    valued("p", "partition", msg!(kcat_p)),
+    valued("c", "count", msg!(option_max_messages)),
+    valued("m", "seconds", msg!(kcat_m)).or("5"),
+    valued("X", "property=value", msg!(kcat_upper_x)),
+    valued("F", "config-file", msg!(kcat_upper_f)),
+    valued("d", "context,..", msg!(kcat_d)),
+    letter("q", msg!(kcat_q)),
+    letter("v", msg!(kcat_v)),
+    letter("E", msg!(kcat_upper_e)),
+    letter("V", msg!(kcat_upper_v)),
+    letter("h", msg!(kcat_h)),
+    letter("U", msg!(kcat_upper_u)),
+    valued("z", "codec", msg!(kcat_z)),
+    valued("k", "key", msg!(kcat_k)),
+    valued("H", "name=value", msg!(kcat_upper_h)),
+    letter("l", msg!(kcat_l)),
+    letter("T", msg!(kcat_upper_t)),
+    valued("D", "delimiter", msg!(kcat_upper_d)).or("\\n"),
+    valued("K", "delimiter", msg!(kcat_upper_k)),
+    letter("Z", msg!(kcat_upper_z)),
+    valued("o", "offset", msg!(kcat_o)),
+    letter("e", msg!(kcat_e)),
+    valued("f", "format", msg!(kcat_f)),
+    letter("J", msg!(kcat_upper_j)),
+    valued("s", "serdes", msg!(kcat_s)),
+    valued("r", "url", msg!(kcat_r)),
+    letter("O", msg!(kcat_upper_o)),
+    letter("u", msg!(kcat_u)),
 ];
 
 /// The letters with a value, or those without.

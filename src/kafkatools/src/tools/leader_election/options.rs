@@ -1,32 +1,25 @@
 //! The options of kafka-leader-election, the rules between them and the file of partitions. Serves the tool; invariant: checks run in
 //! the real tool's order.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, hash_set_order, json, partition_hash, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, hash_set_order, json, partition_hash, required_arg},
+    messages::msg,
+};
 use ottla_client::{JavaError, TopicPartition};
 use serde_json::Value;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("admin.config", Kind::String, "config file", "DEPRECATED: use --command-config."),
-    flag("all-topic-partitions", "Elect for all partitions that need it."),
-    required_arg("bootstrap-server", Kind::String, "host:port", "Brokers of the cluster."),
-    required_arg("command-config", Kind::String, "Config file", "A file with settings of the admin client."),
-    required_arg(
-        "election-type",
-        Kind::Election,
-        "election type",
-        "\"preferred\": back to the first replica. \"unclean\": to any live replica where there is no leader, though records may be lost.",
-    ),
-    flag("help", "Print usage information."),
-    required_arg("partition", Kind::Integer, "partition id", "The partition; REQUIRED with --topic."),
-    required_arg(
-        "path-to-json-file",
-        Kind::String,
-        "Path to JSON file",
-        "A file such as\n{\"partitions\":\n\t[{\"topic\": \"foo\", \"partition\": 1}]\n}",
-    ),
-    required_arg("topic", Kind::String, "topic name", "The topic."),
-    flag("version", "Display Kafka version."),
+    required_arg("admin.config", Kind::String, "config file", msg!(leader_election_admin_config)),
+    flag("all-topic-partitions", msg!(leader_election_all_topic_partitions)),
+    required_arg("bootstrap-server", Kind::String, "host:port", msg!(option_bootstrap)),
+    required_arg("command-config", Kind::String, "Config file", msg!(option_admin_config)),
+    required_arg("election-type", Kind::Election, "election type", msg!(leader_election_type)),
+    flag("help", msg!(option_help)),
+    required_arg("partition", Kind::Integer, "partition id", msg!(leader_election_partition)),
+    required_arg("path-to-json-file", Kind::String, "Path to JSON file", msg!(leader_election_json_file)),
+    required_arg("topic", Kind::String, "topic name", msg!(option_topic)),
+    flag("version", msg!(option_version)),
 ];
 
 fn failed(message: impl Into<String>) -> JavaError {

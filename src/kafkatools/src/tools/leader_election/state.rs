@@ -4,12 +4,13 @@
 use super::options::{TABLE, check, parse_partitions, runtime};
 use crate::{
     java::{hash_set_order, partition_hash, stack_trace},
+    messages::msg,
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, ElectionType, JavaError, TopicPartition};
 use std::collections::BTreeMap;
 
-const USAGE: &str = "This tool elects new leaders of partitions: the preferred replica, or any live one (unclean).";
+const USAGE: &str = msg!(leader_election_about);
 const TYPES: [&str; 2] = ["PREFERRED", "UNCLEAN"];
 const TIMEOUT_MS: u64 = 30_000;
 

@@ -7,6 +7,7 @@ use crate::{
         Argument, Kind, OptionSpec, Parsed, flag, format_date, invalid_with, one_of, parse_key_values, required,
         required_arg,
     },
+    messages::msg,
     tools::tool::{Clients, Main, Tool},
 };
 use ottla_client::{Consumer, ConsumerEvent, JavaError};
@@ -15,35 +16,30 @@ use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster."),
-    required_arg("command-config", Kind::String, "config file", "A file with settings."),
-    required_arg("command-property", Kind::String, "prop1=val1", "A setting; may be repeated."),
-    required_arg("consumer.config", Kind::String, "config file", "DEPRECATED: --command-config."),
-    required_arg(
-        "date-format",
-        Kind::String,
-        "date format",
-        "How times are written, as Java's SimpleDateFormat has it.",
-    )
-    .or("yyyy-MM-dd HH:mm:ss:SSS"),
-    required_arg("fetch-size", Kind::Integer, "size", "Bytes to fetch.").or("1048576"),
-    flag("from-latest", "Begin at the end."),
-    required_arg("group", Kind::String, "gid", "The group."),
-    flag("help", "Print usage information."),
-    flag("hide-header", "Do not print the header."),
-    required_arg("include", Kind::String, "Java regex (String)", "A pattern of topics."),
-    required_arg("messages", Kind::Long, "count", "DEPRECATED: --num-records."),
-    required_arg("num-records", Kind::Long, "count", "REQUIRED: how many records to read."),
-    flag("print-metrics", "Print the metrics."),
-    required_arg("reporting-interval", Kind::Long, "interval_ms", "Between two rows.").or("5000"),
-    flag("show-detailed-stats", "A row each reporting interval."),
-    required_arg("socket-buffer-size", Kind::Integer, "size", "The receive buffer.").or("2097152"),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
+    required_arg("command-config", Kind::String, "config file", msg!(option_consumer_config)),
+    required_arg("command-property", Kind::String, "prop1=val1", msg!(consumer_perf_command_property)),
+    required_arg("consumer.config", Kind::String, "config file", msg!(consumer_perf_consumer_config)),
+    required_arg("date-format", Kind::String, "date format", msg!(consumer_perf_date_format))
+        .or("yyyy-MM-dd HH:mm:ss:SSS"),
+    required_arg("fetch-size", Kind::Integer, "size", msg!(consumer_perf_fetch_size)).or("1048576"),
+    flag("from-latest", msg!(consumer_perf_from_latest)),
+    required_arg("group", Kind::String, "gid", msg!(option_group)),
+    flag("help", msg!(option_help)),
+    flag("hide-header", msg!(consumer_perf_hide_header)),
+    required_arg("include", Kind::String, "Java regex (String)", msg!(option_include)),
+    required_arg("messages", Kind::Long, "count", msg!(consumer_perf_messages)),
+    required_arg("num-records", Kind::Long, "count", msg!(consumer_perf_num_records)),
+    flag("print-metrics", msg!(consumer_perf_print_metrics)),
+    required_arg("reporting-interval", Kind::Long, "interval_ms", msg!(consumer_perf_reporting_interval)).or("5000"),
+    flag("show-detailed-stats", msg!(consumer_perf_show_detailed_stats)),
+    required_arg("socket-buffer-size", Kind::Integer, "size", msg!(consumer_perf_socket_buffer_size)).or("2097152"),
     OptionSpec {
         argument: Argument::Optional,
-        ..required_arg("timeout", Kind::Long, "milliseconds", "Longest wait.").or("10000")
+        ..required_arg("timeout", Kind::Long, "milliseconds", msg!(consumer_perf_timeout)).or("10000")
     },
-    required_arg("topic", Kind::String, "topic", "The topic to read."),
-    flag("version", "Display Kafka version."),
+    required_arg("topic", Kind::String, "topic", msg!(consumer_perf_topic)),
+    flag("version", msg!(option_version)),
 ];
 
 const HEADER: &str = "start.time, end.time, data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec";

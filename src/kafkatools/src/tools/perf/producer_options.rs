@@ -1,14 +1,16 @@
 //! The options of kafka-producer-perf-test and the rules between them (`ConfigPostProcessor`). Serves the tool; invariant: complaints come
 //! in the real tool's order.
 
-use crate::java::{
-    Kind, OptionSpec,
-    argparse::{Arguments, CommandSpec, HELP, command, exactly_one},
-    flag, required_arg,
+use crate::{
+    java::{
+        Kind, OptionSpec,
+        argparse::{Arguments, CommandSpec, HELP, command, exactly_one},
+        flag, required_arg,
+    },
+    messages::msg,
 };
 
-const ABOUT: &str = "This tool sends records as fast as it may and tells how long that took. With --transactional-id or \
-                     --transaction-duration-ms it sends them in transactions.";
+const ABOUT: &str = msg!(producer_perf_about);
 const PROPERTIES: &str = "PROP-NAME=PROP-VALUE";
 
 const fn text(name: &'static str, shown: &'static str, description: &'static str) -> OptionSpec {
@@ -25,29 +27,23 @@ pub const TOOL: CommandSpec = command(
     ABOUT,
     &[
         HELP,
-        text("bootstrap-server", "BOOTSTRAP-SERVER", "Brokers to connect to."),
-        text("topic", "TOPIC", "The topic.").needed(),
-        number("num-records", "NUM-RECORDS", "How many records.").needed(),
-        text("payload-delimiter", "PAYLOAD-DELIMITER", "What stands between two values in the --payload-file.")
-            .or("\\n"),
-        required_arg("throughput", Kind::Double, "THROUGHPUT", "Records a second, at most; no limit if -1.").needed(),
-        text("producer-props", PROPERTIES, "(DEPRECATED) The old name of --command-property.").several(),
-        text("command-property", PROPERTIES, "Settings of the producer, such as linger.ms=10 batch.size=32768.")
-            .several(),
-        text("producer.config", "CONFIG-FILE", "(DEPRECATED) The old name of --command-config."),
-        text("command-config", "CONFIG-FILE", "A file with settings of the producer."),
-        flag("print-metrics", "Show the producer's metrics at the end."),
-        text("transactional-id", "TRANSACTIONAL-ID", "The transactional id."),
-        number(
-            "transaction-duration-ms",
-            "TRANSACTION-DURATION",
-            "How long a transaction lasts; 3000 with a transactional id.",
-        ),
-        number("warmup-records", "WARMUP-RECORDS", "So many first records are left out of a second sum.").or("0"),
-        number("reporting-interval", "INTERVAL-MS", "The time between two lines, in milliseconds.").or("5000"),
-        required_arg("record-size", Kind::Integer, "RECORD-SIZE", "Send random values of so many bytes."),
-        text("payload-file", "PAYLOAD-FILE", "Send values out of this file, by chance."),
-        flag("payload-monotonic", "Send numbers that grow."),
+        text("bootstrap-server", "BOOTSTRAP-SERVER", msg!(option_bootstrap)),
+        text("topic", "TOPIC", msg!(option_topic)).needed(),
+        number("num-records", "NUM-RECORDS", msg!(producer_perf_num_records)).needed(),
+        text("payload-delimiter", "PAYLOAD-DELIMITER", msg!(producer_perf_payload_delimiter)).or("\\n"),
+        required_arg("throughput", Kind::Double, "THROUGHPUT", msg!(option_throughput)).needed(),
+        text("producer-props", PROPERTIES, msg!(option_old_command_property)).several(),
+        text("command-property", PROPERTIES, msg!(producer_perf_command_property)).several(),
+        text("producer.config", "CONFIG-FILE", msg!(option_old_command_config)),
+        text("command-config", "CONFIG-FILE", msg!(option_producer_config)),
+        flag("print-metrics", msg!(producer_perf_print_metrics)),
+        text("transactional-id", "TRANSACTIONAL-ID", msg!(option_transactional_id)),
+        number("transaction-duration-ms", "TRANSACTION-DURATION", msg!(producer_perf_transaction_duration_ms)),
+        number("warmup-records", "WARMUP-RECORDS", msg!(producer_perf_warmup_records)).or("0"),
+        number("reporting-interval", "INTERVAL-MS", msg!(producer_perf_reporting_interval)).or("5000"),
+        required_arg("record-size", Kind::Integer, "RECORD-SIZE", msg!(producer_perf_record_size)),
+        text("payload-file", "PAYLOAD-FILE", msg!(producer_perf_payload_file)),
+        flag("payload-monotonic", msg!(producer_perf_payload_monotonic)),
     ],
 )
 .groups(&[exactly_one(&["record-size", "payload-file", "payload-monotonic"])]);

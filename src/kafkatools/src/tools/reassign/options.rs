@@ -1,45 +1,48 @@
 //! The options of kafka-reassign-partitions. Serves the tool; invariant: each action has its own list of options it needs and may have.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, optional, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, optional, required_arg},
+    messages::msg,
+};
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("additional", "Carry the plan out beside one that is under way."),
-    optional("bootstrap-controller", "bootstrap controller to connect to", "A controller of the cluster."),
-    optional("bootstrap-server", "Server(s) to use for bootstrapping", "Brokers of the cluster."),
-    required_arg("broker-list", Kind::String, "brokerlist", "With --generate: the brokers to move to, as 0,1,2."),
-    flag("cancel", "Cancel what is under way."),
+    flag("additional", msg!(reassign_additional)),
+    optional("bootstrap-controller", "bootstrap controller to connect to", msg!(option_bootstrap_controller)),
+    optional("bootstrap-server", "Server(s) to use for bootstrapping", msg!(option_bootstrap)),
+    required_arg("broker-list", Kind::String, "brokerlist", msg!(reassign_broker_list)),
+    flag("cancel", msg!(reassign_cancel)),
+    required_arg("command-config", Kind::String, "Admin client property file", msg!(option_admin_config)),
+    flag("disable-rack-aware", msg!(reassign_disable_rack_aware)),
+    flag("disallow-replication-factor-change", msg!(reassign_disallow_replication_factor_change)),
+    flag("execute", msg!(reassign_execute)),
+    flag("generate", msg!(reassign_generate)),
+    flag("help", msg!(option_help)),
+    flag("list", msg!(reassign_list)),
+    flag("preserve-throttles", msg!(reassign_preserve_throttles)),
     required_arg(
-        "command-config",
+        "reassignment-json-file",
         Kind::String,
-        "Admin client property file",
-        "A file with settings of the admin client.",
+        "manual assignment json file path",
+        msg!(reassign_reassignment_json_file),
     ),
-    flag("disable-rack-aware", "Do not look at racks."),
-    flag("disallow-replication-factor-change", "Refuse a plan that changes how many replicas there are."),
-    flag("execute", "Carry a plan out."),
-    flag("generate", "Propose a plan; nothing is moved."),
-    flag("help", "Print usage information."),
-    flag("list", "List what is under way."),
-    flag("preserve-throttles", "Leave throttles as they are."),
-    required_arg("reassignment-json-file", Kind::String, "manual assignment json file path", "The plan."),
     required_arg(
         "replica-alter-log-dirs-throttle",
         Kind::Long,
         "replicaAlterLogDirsThrottle",
-        "Bytes a second between directories of a broker.",
+        msg!(reassign_replica_alter_log_dirs_throttle),
     )
     .or("-1"),
-    required_arg("throttle", Kind::Long, "throttle", "Bytes a second between brokers.").or("-1"),
-    required_arg("timeout", Kind::Long, "timeout", "How long to wait for a directory, in milliseconds.").or("10000"),
+    required_arg("throttle", Kind::Long, "throttle", msg!(reassign_throttle)).or("-1"),
+    required_arg("timeout", Kind::Long, "timeout", msg!(reassign_timeout)).or("10000"),
     required_arg(
         "topics-to-move-json-file",
         Kind::String,
         "topics to reassign json file path",
-        "With --generate: the topics.",
+        msg!(reassign_topics_to_move_json_file),
     ),
-    flag("verify", "Say how far a plan is, and take throttles away once it is done."),
-    flag("version", "Display Kafka version."),
+    flag("verify", msg!(reassign_verify)),
+    flag("version", msg!(option_version)),
 ];
 
 /// What is to be done.

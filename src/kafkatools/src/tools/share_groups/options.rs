@@ -1,7 +1,10 @@
 //! The options of kafka-share-groups and the rules between them (`ShareGroupCommandOptions`). Serves the tool; invariant: checks run in the
 //! real tool's order.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
+    messages::msg,
+};
 
 /// What the tool can do.
 const ACTIONS: [&str; 5] = ["list", "describe", "delete", "reset-offsets", "delete-offsets"];
@@ -10,58 +13,29 @@ const SCENARIOS: [&str; 3] = ["to-datetime", "to-earliest", "to-latest"];
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("all-groups", "All share groups."),
-    flag("all-topics", "With --reset-offsets: all topics that the group reads."),
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: brokers of the cluster."),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
-    ),
-    flag("delete", "Delete share groups."),
-    flag("delete-offsets", "Forget where a group stands in some topics."),
-    flag("describe", "Show a group: where it stands, its members, or its state."),
-    flag("dry-run", "With --reset-offsets: only show what would be done."),
-    flag("execute", "With --reset-offsets: do it."),
-    required_arg("group", Kind::String, "share group", "The share group."),
-    flag("help", "Print usage information."),
-    flag("list", "List the share groups."),
-    flag("members", "With --describe: the members.").with(&["describe"]),
-    flag("offsets", "With --describe: start offsets and lags; what is shown without it too.").with(&["describe"]),
-    flag(
-        "reset-offsets",
-        "Have a group begin elsewhere. The group must have no members.\nSay where: --to-datetime, --to-earliest or --to-latest.\nSay which: --all-topics or --topic.\nSay --execute to do it, --dry-run to see it first.",
-    ),
-    optional(
-        "state",
-        "",
-        "With --describe: the state of the group.\nWith --list: show states; with a value such as stable,empty only groups in these.",
-    )
-    .with(&["describe", "list"]),
-    required_arg(
-        "timeout",
-        Kind::Long,
-        "timeout (ms)",
-        "How long each question to the cluster may take, in milliseconds.",
-    )
-    .or("30000"),
-    required_arg(
-        "to-datetime",
-        Kind::String,
-        "datetime",
-        "Reset to where the records of that time begin. Format: 'YYYY-MM-DDThh:mm:ss.sss'",
-    ),
-    flag("to-earliest", "Reset to the beginning."),
-    flag("to-latest", "Reset to the end."),
-    required_arg(
-        "topic",
-        Kind::String,
-        "topic",
-        "The topic; with --reset-offsets partitions may follow as in `topic1:0,1,2`. May be given more than once.",
-    ),
-    flag("verbose", "With --describe: show more.").with(&["describe"]),
-    flag("version", "Display Kafka version."),
+    flag("all-groups", msg!(share_groups_all_groups)),
+    flag("all-topics", msg!(share_groups_all_topics)),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    flag("delete", msg!(share_groups_delete)),
+    flag("delete-offsets", msg!(option_delete_offsets)),
+    flag("describe", msg!(option_describe_group)),
+    flag("dry-run", msg!(option_reset_dry_run)),
+    flag("execute", msg!(option_reset_execute)),
+    required_arg("group", Kind::String, "share group", msg!(share_groups_group)),
+    flag("help", msg!(option_help)),
+    flag("list", msg!(share_groups_list)),
+    flag("members", msg!(option_members)).with(&["describe"]),
+    flag("offsets", msg!(share_groups_offsets)).with(&["describe"]),
+    flag("reset-offsets", msg!(share_groups_reset_offsets)),
+    optional("state", "", msg!(option_state)).with(&["describe", "list"]),
+    required_arg("timeout", Kind::Long, "timeout (ms)", msg!(option_timeout)).or("30000"),
+    required_arg("to-datetime", Kind::String, "datetime", msg!(option_to_datetime)),
+    flag("to-earliest", msg!(option_to_earliest)),
+    flag("to-latest", msg!(option_to_latest)),
+    required_arg("topic", Kind::String, "topic", msg!(share_groups_topic)),
+    flag("verbose", msg!(option_verbose)).with(&["describe"]),
+    flag("version", msg!(option_version)),
 ];
 
 /// Checks how options stand together.

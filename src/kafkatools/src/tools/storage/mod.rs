@@ -9,10 +9,13 @@ use super::{
     sub_commands::read,
     tool::{Main, Tool},
 };
-use crate::java::{
-    Kind, OptionSpec,
-    argparse::{Arguments, CommandSpec, HELP, at_most_one, command},
-    flag, parse_properties, required_arg,
+use crate::{
+    java::{
+        Kind, OptionSpec,
+        argparse::{Arguments, CommandSpec, HELP, at_most_one, command},
+        flag, parse_properties, required_arg,
+    },
+    messages::msg,
 };
 use bootstrap::{FirstRecords, meta_text, quorum};
 use ottla_client::JavaError;
@@ -24,44 +27,34 @@ use ottla_wire::{
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
-const CONFIG: OptionSpec =
-    required_arg("config", Kind::String, "", "The file with the server's settings.").letter("c").needed();
+const CONFIG: OptionSpec = required_arg("config", Kind::String, "", msg!(storage_config)).letter("c").needed();
 const RELEASE: OptionSpec =
-    required_arg("release-version", Kind::String, "", "The release whose features are meant, such as 4.3-IV0.")
-        .letter("r");
-const FEATURE: OptionSpec =
-    required_arg("feature", Kind::String, "", "A feature and its level, as in `kraft.version=1`. May be repeated.")
-        .letter("f");
+    required_arg("release-version", Kind::String, "", msg!(storage_release_version)).letter("r");
+const FEATURE: OptionSpec = required_arg("feature", Kind::String, "", msg!(storage_feature)).letter("f");
 
 /// Commands and options.
 pub const TOOL: CommandSpec = command("kafka-storage", "The Kafka storage tool.", &[HELP]).commands(&[
-    command("info", "Show the directories of this server.", &[HELP, CONFIG]),
+    command("info", msg!(storage_info), &[HELP, CONFIG]),
     FORMAT,
-    command("version-mapping", "Show which features belong to a release.", &[HELP, RELEASE]),
-    command("feature-dependencies", "Show what a level of a feature needs of others.", &[HELP, FEATURE.needed()]),
-    command("random-uuid", "Print a random id.", &[HELP]),
+    command("version-mapping", msg!(storage_version_mapping), &[HELP, RELEASE]),
+    command("feature-dependencies", msg!(option_feature_dependencies), &[HELP, FEATURE.needed()]),
+    command("random-uuid", msg!(storage_random_uuid), &[HELP]),
 ]);
 
 const FORMAT: CommandSpec = command(
     "format",
-    "Format the directories of this server.",
+    msg!(storage_format),
     &[
         HELP,
         CONFIG,
-        required_arg("cluster-id", Kind::String, "", "The id of the cluster.").letter("t").needed(),
-        required_arg("add-scram", Kind::String, "", "A user and a password that the cluster begins with.").letter("S"),
-        flag("ignore-formatted", "Leave directories alone that are formatted already.").letter("g"),
+        required_arg("cluster-id", Kind::String, "", msg!(storage_cluster_id)).letter("t").needed(),
+        required_arg("add-scram", Kind::String, "", msg!(storage_add_scram)).letter("S"),
+        flag("ignore-formatted", msg!(storage_ignore_formatted)).letter("g"),
         RELEASE,
         FEATURE,
-        flag("standalone", "This controller is the only voter, and others can be added later.").letter("s"),
-        flag("no-initial-controllers", "The voters are not known here.").letter("N"),
-        required_arg(
-            "initial-controllers",
-            Kind::String,
-            "",
-            "The first voters, as id@host:port:directory, with commas between.",
-        )
-        .letter("I"),
+        flag("standalone", msg!(storage_standalone)).letter("s"),
+        flag("no-initial-controllers", msg!(storage_no_initial_controllers)).letter("N"),
+        required_arg("initial-controllers", Kind::String, "", msg!(storage_initial_controllers)).letter("I"),
     ],
 )
 .groups(&[at_most_one(&["standalone", "no-initial-controllers", "initial-controllers"])]);

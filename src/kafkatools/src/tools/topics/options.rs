@@ -1,7 +1,10 @@
 //! The options of kafka-topics and the rules between them (`TopicCommandOptions`). Serves the tool; invariant: checks run in the real
 //! tool's order.
 
-use crate::java::{Kind, OptionSpec, Parsed, flag, invalid_with, required, required_arg};
+use crate::{
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required, required_arg},
+    messages::msg,
+};
 use ottla_wire::KafkaVersion;
 
 const TO_CONFIGS: &str = " (To alter topic configurations, the kafka-configs tool can be used.)";
@@ -9,59 +12,41 @@ const ACTIONS: [&str; 5] = ["create", "list", "alter", "describe", "delete"];
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    flag("alter", "Change the number of partitions. Settings are changed with kafka-configs."),
-    flag(
-        "at-min-isr-partitions",
-        "With --describe: only partitions with exactly as many in-sync replicas as required.",
-    ),
-    required_arg("bootstrap-server", Kind::String, "server to connect to", "REQUIRED: a broker of the cluster."),
-    required_arg(
-        "command-config",
-        Kind::String,
-        "command config property file",
-        "A file with settings of the admin client.",
-    ),
-    required_arg("config", Kind::String, "name=value", "With --create: a setting of the new topic."),
-    flag("create", "Create a topic."),
-    flag("delete", "Delete a topic."),
-    required_arg("delete-config", Kind::String, "name", "Does nothing since 4.0."),
-    flag("describe", "Show the partitions of topics."),
-    flag("exclude-internal", "Leave out internal topics in --list and --describe."),
-    flag("help", "Print usage information."),
-    flag("if-exists", "With --alter, --delete, --describe: no error for a topic that is not there."),
-    flag("if-not-exists", "With --create: no error for a topic that is already there."),
-    flag("list", "List the topics."),
+    flag("alter", msg!(topics_alter)),
+    flag("at-min-isr-partitions", msg!(topics_at_min_isr_partitions)),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
+    required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
+    required_arg("config", Kind::String, "name=value", msg!(topics_config)),
+    flag("create", msg!(topics_create)),
+    flag("delete", msg!(topics_delete)),
+    required_arg("delete-config", Kind::String, "name", msg!(topics_delete_config)),
+    flag("describe", msg!(topics_describe)),
+    flag("exclude-internal", msg!(topics_exclude_internal)),
+    flag("help", msg!(option_help)),
+    flag("if-exists", msg!(topics_if_exists)),
+    flag("if-not-exists", msg!(topics_if_not_exists)),
+    flag("list", msg!(topics_list)),
     required_arg(
         "partition-size-limit-per-response",
         Kind::Integer,
         "maximum number of partitions per response",
-        "How many partitions one answer may hold.",
+        msg!(topics_partition_size_limit_per_response),
     ),
-    required_arg(
-        "partitions",
-        Kind::Integer,
-        "# of partitions",
-        "How many partitions; the cluster's default without it. More partitions for a topic with keys change where keys go.",
-    ),
+    required_arg("partitions", Kind::Integer, "# of partitions", msg!(topics_partitions)),
     required_arg(
         "replica-assignment",
         Kind::String,
         "broker_id_for_part1_replica1 : broker_id_for_part1_replica2 , broker_id_for_part2_replica1 : broker_id_for_part2_replica2 , ...",
-        "The brokers of each partition.",
+        msg!(topics_replica_assignment),
     ),
-    required_arg(
-        "replication-factor",
-        Kind::Integer,
-        "replication factor",
-        "How many replicas of each partition; the cluster's default without it.",
-    ),
-    required_arg("topic", Kind::String, "topic", "The topic; a regular expression except with --create."),
-    required_arg("topic-id", Kind::String, "topic-id", "With --describe: the topic's id."),
-    flag("topics-with-overrides", "With --describe: only topics with settings of their own."),
-    flag("unavailable-partitions", "With --describe: only partitions without a live leader."),
-    flag("under-min-isr-partitions", "With --describe: only partitions with too few in-sync replicas."),
-    flag("under-replicated-partitions", "With --describe: only partitions with replicas out of sync."),
-    flag("version", "Display Kafka version."),
+    required_arg("replication-factor", Kind::Integer, "replication factor", msg!(topics_replication_factor)),
+    required_arg("topic", Kind::String, "topic", msg!(topics_topic)),
+    required_arg("topic-id", Kind::String, "topic-id", msg!(topics_topic_id)),
+    flag("topics-with-overrides", msg!(topics_topics_with_overrides)),
+    flag("unavailable-partitions", msg!(topics_unavailable_partitions)),
+    flag("under-min-isr-partitions", msg!(topics_under_min_isr_partitions)),
+    flag("under-replicated-partitions", msg!(topics_under_replicated_partitions)),
+    flag("version", msg!(option_version)),
 ];
 
 /// Checks how options stand together; notices go to `notice`.

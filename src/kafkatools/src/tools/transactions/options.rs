@@ -1,14 +1,17 @@
 //! The options of kafka-transactions. Serves the tool, its help and completion; invariant: the same commands and options as Kafka's.
 
-use crate::java::{
-    Kind, OptionSpec,
-    argparse::{CommandSpec, GroupSpec, HELP, Rule, command},
-    flag, required_arg,
+use crate::{
+    java::{
+        Kind, OptionSpec,
+        argparse::{CommandSpec, GroupSpec, HELP, Rule, command},
+        flag, required_arg,
+    },
+    messages::msg,
 };
 
-const TOPIC: OptionSpec = required_arg("topic", Kind::String, "", "The topic.");
-const PARTITION: OptionSpec = required_arg("partition", Kind::Integer, "", "The partition.");
-const BROKER: OptionSpec = required_arg("broker-id", Kind::Integer, "", "The broker to ask instead of the leader.");
+const TOPIC: OptionSpec = required_arg("topic", Kind::String, "", msg!(option_topic));
+const PARTITION: OptionSpec = required_arg("partition", Kind::Integer, "", msg!(transactions_partition));
+const BROKER: OptionSpec = required_arg("broker-id", Kind::Integer, "", msg!(transactions_broker_id));
 const ABOUT: &str = "This tool is used to analyze the transactional state of producers in the cluster. It can be used to detect and \
                      recover from hanging transactions.";
 
@@ -20,49 +23,39 @@ pub const TOOL: CommandSpec = CommandSpec {
         ABOUT,
         &[
             HELP,
-            flag("version", "Show the version of Kafka and exit.").letter("v"),
-            required_arg("command-config", Kind::String, "FILE", "A file with settings of the admin client."),
-            required_arg("bootstrap-server", Kind::String, "host:port", "Brokers to connect to.").needed(),
+            flag("version", msg!(transactions_version)).letter("v"),
+            required_arg("command-config", Kind::String, "FILE", msg!(option_admin_config)),
+            required_arg("bootstrap-server", Kind::String, "host:port", msg!(option_bootstrap)).needed(),
         ],
     )
     .commands(&[
         command(
             "list",
-            "Show the transactions.",
+            msg!(transactions_list),
             &[
                 HELP,
-                required_arg(
-                    "duration-filter",
-                    Kind::Long,
-                    "",
-                    "Only those that run longer than so many milliseconds.",
-                ),
-                required_arg(
-                    "transactional-id-pattern",
-                    Kind::String,
-                    "",
-                    "Only ids that match this regular expression.",
-                ),
+                required_arg("duration-filter", Kind::Long, "", msg!(transactions_duration_filter)),
+                required_arg("transactional-id-pattern", Kind::String, "", msg!(transactions_transactional_id_pattern)),
             ],
         ),
         command(
             "describe",
-            "Show the state of a transactional id.",
-            &[HELP, required_arg("transactional-id", Kind::String, "", "The transactional id.").needed()],
+            msg!(transactions_describe),
+            &[HELP, required_arg("transactional-id", Kind::String, "", msg!(option_transactional_id)).needed()],
         ),
         command(
             "describe-producers",
-            "Show who writes to a partition.",
+            msg!(transactions_describe_producers),
             &[HELP, BROKER, TOPIC.needed(), PARTITION.needed()],
         ),
         ABORT,
         command(
             "find-hanging",
-            "Find transactions that nobody will end.",
+            msg!(transactions_find_hanging),
             &[
                 HELP,
                 BROKER,
-                required_arg("max-transaction-timeout", Kind::Integer, "", "How many minutes a transaction may take.")
+                required_arg("max-transaction-timeout", Kind::Integer, "", msg!(transactions_max_transaction_timeout))
                     .or("15"),
                 TOPIC,
                 PARTITION,
@@ -70,23 +63,23 @@ pub const TOOL: CommandSpec = CommandSpec {
         ),
         command(
             "forceTerminateTransaction",
-            "End the transaction of a transactional id.",
-            &[HELP, required_arg("transactionalId", Kind::String, "", "The transactional id.").needed()],
+            msg!(transactions_force_terminate_transaction),
+            &[HELP, required_arg("transactionalId", Kind::String, "", msg!(option_transactional_id)).needed()],
         ),
     ])
 };
 
 const ABORT: CommandSpec = command(
     "abort",
-    "End a hanging transaction.",
+    msg!(transactions_abort),
     &[
         HELP,
         TOPIC.needed(),
         PARTITION.needed(),
-        required_arg("start-offset", Kind::Long, "", "Where the transaction begins."),
-        required_arg("producer-id", Kind::Long, "", "The producer's id."),
-        required_arg("producer-epoch", Kind::Short, "", "The producer's epoch."),
-        required_arg("coordinator-epoch", Kind::Integer, "", "The coordinator's epoch."),
+        required_arg("start-offset", Kind::Long, "", msg!(transactions_start_offset)),
+        required_arg("producer-id", Kind::Long, "", msg!(transactions_producer_id)),
+        required_arg("producer-epoch", Kind::Short, "", msg!(transactions_producer_epoch)),
+        required_arg("coordinator-epoch", Kind::Integer, "", msg!(transactions_coordinator_epoch)),
     ],
 )
 .groups(&[

@@ -8,6 +8,7 @@ use crate::{
         argparse::{CommandSpec, GroupSpec, HELP, Rule, command},
         flag, required_arg,
     },
+    messages::msg,
     tools::tool::{Clients, Main, Tool},
 };
 use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetAndMetadata, TopicPartition};
@@ -18,50 +19,45 @@ use std::collections::BTreeMap;
 /// Its options.
 pub const TOOL: CommandSpec = command(
     "verifiable-consumer",
-    "This tool reads a topic as a member of a group and tells what it does as lines of JSON.",
+    msg!(verifiable_consumer_about),
     &[
         HELP,
-        required_arg("topic", Kind::String, "TOPIC", "The topic.").needed(),
-        required_arg("group-protocol", Kind::String, "GROUP-PROTOCOL", "The group's protocol, classic or consumer.")
+        required_arg("topic", Kind::String, "TOPIC", msg!(option_topic)).needed(),
+        required_arg("group-protocol", Kind::String, "GROUP-PROTOCOL", msg!(verifiable_consumer_group_protocol))
             .or("classic"),
         required_arg(
             "group-remote-assignor",
             Kind::String,
             "GROUP-REMOTE-ASSIGNOR",
-            "The broker's assignor; with the protocol consumer only.",
+            msg!(verifiable_consumer_group_remote_assignor),
         ),
-        required_arg("group-id", Kind::String, "GROUP-ID", "The group.").needed(),
-        required_arg("group-instance-id", Kind::String, "GROUP-INSTANCE-ID", "The name of a static member."),
-        required_arg("max-messages", Kind::Integer, "MAX-MESSAGES", "How many records; without end if -1.").or("-1"),
+        required_arg("group-id", Kind::String, "GROUP-ID", msg!(option_group)).needed(),
         required_arg(
-            "session-timeout",
-            Kind::Integer,
-            "TIMEOUT-MS",
-            "When a silent member is given up; with the protocol classic only.",
-        ),
-        flag("verbose", "Tell each record."),
-        flag("enable-autocommit", "Commit from time to time instead of after each read."),
-        required_arg(
-            "reset-policy",
+            "group-instance-id",
             Kind::String,
-            "RESET-POLICY",
-            "Where to begin without a committed offset: earliest, latest or none.",
-        )
-        .or("earliest"),
+            "GROUP-INSTANCE-ID",
+            msg!(verifiable_consumer_group_instance_id),
+        ),
+        required_arg("max-messages", Kind::Integer, "MAX-MESSAGES", msg!(option_record_limit)).or("-1"),
+        required_arg("session-timeout", Kind::Integer, "TIMEOUT-MS", msg!(verifiable_consumer_session_timeout)),
+        flag("verbose", msg!(verifiable_consumer_verbose)),
+        flag("enable-autocommit", msg!(verifiable_consumer_enable_autocommit)),
+        required_arg("reset-policy", Kind::String, "RESET-POLICY", msg!(verifiable_consumer_reset_policy))
+            .or("earliest"),
         required_arg(
             "assignment-strategy",
             Kind::String,
             "ASSIGNMENT-STRATEGY",
-            "The class of the assignor; with the protocol classic only.",
+            msg!(verifiable_consumer_assignment_strategy),
         )
         .or("org.apache.kafka.clients.consumer.RangeAssignor"),
-        required_arg("consumer.config", Kind::String, "CONFIG-FILE", "(DEPRECATED) The old name of --command-config."),
-        required_arg("command-config", Kind::String, "CONFIG-FILE", "A file with settings of the consumer."),
+        required_arg("consumer.config", Kind::String, "CONFIG-FILE", msg!(option_old_command_config)),
+        required_arg("command-config", Kind::String, "CONFIG-FILE", msg!(option_consumer_config)),
         required_arg(
             "bootstrap-server",
             Kind::String,
             "HOST1:PORT1[,HOST2:PORT2[...]]",
-            "REQUIRED: brokers to connect to.",
+            msg!(option_bootstrap_required),
         )
         .needed(),
     ],

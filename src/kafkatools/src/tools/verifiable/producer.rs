@@ -8,6 +8,7 @@ use crate::{
         argparse::{Arguments, CommandSpec, GroupSpec, HELP, Rule, command},
         required_arg,
     },
+    messages::msg,
     tools::tool::{Clients, Main, Tool},
 };
 use bytes::Bytes;
@@ -19,39 +20,24 @@ use std::collections::BTreeMap;
 /// Its options.
 pub const TOOL: CommandSpec = command(
     "verifiable-producer",
-    "This tool sends increasing numbers to a topic and tells what became of each as a line of JSON.",
+    msg!(verifiable_producer_about),
     &[
         HELP,
-        required_arg("topic", Kind::String, "TOPIC", "The topic.").needed(),
-        required_arg("max-messages", Kind::Integer, "MAX-MESSAGES", "How many records; without end if -1.").or("-1"),
-        required_arg("throughput", Kind::Integer, "THROUGHPUT", "Records a second, at most; no limit if -1.").or("-1"),
-        required_arg("acks", Kind::Integer, "ACKS", "The `acks` of the producer.").of(&["0", "1", "-1"]).or("-1"),
-        required_arg("producer.config", Kind::String, "CONFIG-FILE", "(DEPRECATED) The old name of --command-config."),
-        required_arg(
-            "message-create-time",
-            Kind::Long,
-            "CREATE-TIME",
-            "The time of the first record, in milliseconds.",
-        )
-        .or("-1"),
-        required_arg(
-            "value-prefix",
-            Kind::Integer,
-            "VALUE-PREFIX",
-            "A number that stands before each value, with a dot.",
-        ),
-        required_arg(
-            "repeating-keys",
-            Kind::Integer,
-            "REPEATING-KEYS",
-            "Keys from 0 to one below this number, in turn.",
-        ),
-        required_arg("command-config", Kind::String, "CONFIG-FILE", "A file with settings of the producer."),
+        required_arg("topic", Kind::String, "TOPIC", msg!(option_topic)).needed(),
+        required_arg("max-messages", Kind::Integer, "MAX-MESSAGES", msg!(option_record_limit)).or("-1"),
+        required_arg("throughput", Kind::Integer, "THROUGHPUT", msg!(option_throughput)).or("-1"),
+        required_arg("acks", Kind::Integer, "ACKS", msg!(option_acks)).of(&["0", "1", "-1"]).or("-1"),
+        required_arg("producer.config", Kind::String, "CONFIG-FILE", msg!(option_old_command_config)),
+        required_arg("message-create-time", Kind::Long, "CREATE-TIME", msg!(verifiable_producer_message_create_time))
+            .or("-1"),
+        required_arg("value-prefix", Kind::Integer, "VALUE-PREFIX", msg!(verifiable_producer_value_prefix)),
+        required_arg("repeating-keys", Kind::Integer, "REPEATING-KEYS", msg!(verifiable_producer_repeating_keys)),
+        required_arg("command-config", Kind::String, "CONFIG-FILE", msg!(option_producer_config)),
         required_arg(
             "bootstrap-server",
             Kind::String,
             "HOST1:PORT1[,HOST2:PORT2[...]]",
-            "REQUIRED: brokers to connect to.",
+            msg!(option_bootstrap_required),
         ),
     ],
 )

@@ -1,0 +1,15 @@
+# Lines that Ottla adds to a tool's output. Keep the "[ottla]" prefix and the option after it: other code recognises them.
+
+hint-no-zookeeper = Kafka 4 has no ZooKeeper. Use --bootstrap-server localhost:9092 instead.
+hint-renamed-bootstrap = This option was removed. Use --bootstrap-server instead.
+hint-renamed-include = This option was removed. Use --include instead.
+hint-new-consumer = Omit this option. The old consumer was removed, so the new one is always used.
+hint-force = Omit this option. The tool no longer prompts for confirmation.
+hint-rack-aware = Omit this option. The cluster assigns the replicas.
+hint-queue-size = This option was removed. Use --max-memory-bytes instead.
+hint-formatter = This tool does not print records. Use kafka-console-consumer.sh instead.
+hint-authorizer = ACLs are not supported, so every client is allowed every operation. See docs/compatibility.md.
+hint-use-bootstrap = Use --bootstrap-server localhost:9092 instead.
+hint-scram = [ottla] SASL is not supported, so SCRAM credentials cannot be stored. Remove them from --add-config; see docs/compatibility.md.
+hint-throttle = [ottla] --throttle is not supported with --zookeeper. Use --bootstrap-server localhost:9092 instead.
+hint-zookeeper-quotas = [ottla] ZooKeeper quotas are not supported; Kafka does not use them. For client quotas, use kafka-configs.sh.
