@@ -13,10 +13,10 @@ const HELP = `A Kafka cluster in a browser tab
 
 Usage: ottla [page] [--port N]
 
-Serves the page on this machine and prints its address. Ctrl-C ends it.
+Serves the Ottla web app on this machine and prints its address. Press Ctrl-C to stop.
 
 Options:
-      --port <N>  The port [default: ${PORT}, or a free one if that is taken]
+      --port <N>  The port to listen on [default: ${PORT}, or a free port if that one is in use]
   -h, --help      Print help
   -V, --version   Print version`;
 
@@ -110,8 +110,8 @@ async function order() {
 /** @param {unknown} error */
 function refuse(error) {
   const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
-  console.error(code === 'EADDRINUSE' ? 'That port is in use by another program. Without --port a free one is taken.' : message);
-  console.error('`ottla --help` says what there is.');
+  console.error(code === 'EADDRINUSE' ? 'That port is in use by another program. Omit --port to use a free port.' : message);
+  console.error('Run `ottla --help` for usage.');
   process.exitCode = 2;
 }
 
@@ -121,7 +121,7 @@ try {
     console.log(say);
   } else {
     const taken = port === undefined ? await serve(PORT).catch(() => serve(0)) : await serve(port);
-    console.log(`Ottla: http://127.0.0.1:${taken}/ (Ctrl-C ends it)`);
+    console.log(`Ottla: http://127.0.0.1:${taken}/ (press Ctrl-C to stop)`);
   }
 } catch (error) {
   refuse(error);

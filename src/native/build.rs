@@ -12,6 +12,7 @@ use std::{
 const SITE: &str = "OTTLA_SITE";
 
 fn main() -> Result<(), Box<dyn Error>> {
+    ottla_catalog::generate("native");
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-env-changed={SITE}");
     let mut list = String::new();

@@ -1,6 +1,7 @@
 //! What a lab is made of. Serves journals, lessons and transcripts; invariant: the stored form is this file's own,
 //! every field has a default, and bounds are checked before a world is built.
 
+use crate::messages::msg;
 use ottla_wire::KafkaVersion;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
@@ -99,7 +100,7 @@ impl Default for LabConfig {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LabError {
     /// Out of bounds.
-    #[error("a lab has 1 to 9 brokers and 1 to 5 controllers, not {brokers} and {controllers}")]
+    #[error("{}", msg!(error_size, brokers, controllers))]
     Size {
         /// As asked for.
         brokers: u32,
@@ -107,13 +108,13 @@ pub enum LabError {
         controllers: u32,
     },
     /// The ports.
-    #[error("the first broker's port is 1024 to 65000, not {0}")]
+    #[error("{}", msg!(error_port, port = _0))]
     Port(u16),
     /// The brokers' ids.
-    #[error("ids of brokers are as many as brokers, different, and 100 to 999")]
+    #[error("{}", msg!(error_broker_ids))]
     Ids,
     /// A service.
-    #[error("there is no service {0:?}; there are: {known}", known = ottla_shell::SERVICES.join(", "))]
+    #[error("{}", msg!(error_service, service = _0, known = ottla_shell::SERVICES.join(", ")))]
     Service(String),
     /// A journal that this engine can't replay.
     #[error("{0}")]

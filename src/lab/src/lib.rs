@@ -24,6 +24,10 @@ mod views;
 mod why;
 mod xray;
 
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
 pub use activity::{
     AcknowledgeType, Acknowledged, AcknowledgedRecord, AcquiredRecord, Activity, Command, Complaint, Creation,
     Dealings, Dealt, Deletion, Fetching, Generation, Hold, Member, MemberDeed, MemberStep, Members, NodeFault,

@@ -3,7 +3,7 @@
 //!
 //! The form: `1.`, then base64 (for addresses) of gzip of lines: a line of JSON about the link, and the journal.
 
-use crate::{Lab, LabJournal};
+use crate::{Lab, LabJournal, messages::msg};
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use ottla_records::Compression;
 use ottla_world::Time;
@@ -38,16 +38,16 @@ pub struct Link {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LinkError {
     /// Too much was done in the run, or it lasts too long.
-    #[error("the run is too long for a link")]
+    #[error("{}", msg!(error_link_too_long))]
     TooLong,
     /// Its disks would have to stand in it.
-    #[error("the run went on from kept disks, which no link can hold")]
+    #[error("{}", msg!(error_link_stored_disks))]
     FromDisks,
     /// A later version made it.
-    #[error("a later version of Ottla made this link")]
+    #[error("{}", msg!(error_link_newer))]
     LaterForm,
     /// Something is missing, or was changed.
-    #[error("the link is damaged: {0}")]
+    #[error("{}", msg!(error_link_damaged, reason = _0))]
     Damaged(String),
 }
 
@@ -109,19 +109,19 @@ impl Link {
     pub fn parse_comparison(text: &str) -> Result<(Link, Option<LabJournal>), LinkError> {
         let damaged = |reason: &str| LinkError::Damaged(reason.to_owned());
         let text = text.trim();
-        let (form, packed) = text.split_once('.').ok_or_else(|| damaged("it does not begin as one"))?;
+        let (form, packed) = text.split_once('.').ok_or_else(|| damaged(msg!(error_link_prefix)))?;
         if !FORM.starts_with(form) || form.is_empty() {
             let is_number = !form.is_empty() && form.bytes().all(|byte| byte.is_ascii_digit());
-            return Err(if is_number { LinkError::LaterForm } else { damaged("it does not begin as one") });
+            return Err(if is_number { LinkError::LaterForm } else { damaged(msg!(error_link_prefix)) });
         }
         if text.len() > MOST_LETTERS {
             return Err(LinkError::TooLong);
         }
-        let packed = URL_SAFE_NO_PAD.decode(packed).map_err(|_| damaged("letters are missing or were changed"))?;
+        let packed = URL_SAFE_NO_PAD.decode(packed).map_err(|_| damaged(msg!(error_link_changed)))?;
         let bytes = Compression::Gzip.codec().decompress(&packed, MOST_BYTES);
-        let bytes = bytes.map_err(|_| damaged("letters are missing or were changed"))?;
-        let text = String::from_utf8(bytes).map_err(|_| damaged("it holds no text"))?;
-        let (about, journal) = text.split_once('\n').ok_or_else(|| damaged("it holds no run"))?;
+        let bytes = bytes.map_err(|_| damaged(msg!(error_link_changed)))?;
+        let text = String::from_utf8(bytes).map_err(|_| damaged(msg!(error_link_not_text)))?;
+        let (about, journal) = text.split_once('\n').ok_or_else(|| damaged(msg!(error_link_no_run)))?;
         let about: About = serde_json::from_str(about).map_err(|error| LinkError::Damaged(error.to_string()))?;
         let parse = |text: &str| LabJournal::parse(text).map_err(|error| LinkError::Damaged(error.to_string()));
         let (journal, compared) = (parse(journal)?, about.compared.as_deref().map(parse).transpose()?);

@@ -1,7 +1,7 @@
 //! Journals of labs: how a run is stored and run again. Serves `ottla replay`, the page and bug reports; invariant: a
 //! replay ends in the same state hash, natively and in wasm.
 
-use crate::{DiskContents, Lab, LabConfig, LabError, protocol::LabInput};
+use crate::{DiskContents, Lab, LabConfig, LabError, messages::msg, protocol::LabInput};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use ottla_world::{Content, Extent, Journal, JournalEntry, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ pub type LabJournal = Journal<LabInput>;
 /// The most bytes of disks that a journal can hold: more would make a file that nobody can open again.
 const MOST_DISK_BYTES: u64 = 24 << 20;
 
-const TOO_LARGE: &str = "the run went on from disks that were too large for its file";
+const TOO_LARGE: &str = msg!(error_disks_too_large);
 
 /// What a run starts from: its description and, where it goes on from kept disks, their flushed parts.
 #[derive(Clone, Debug)]

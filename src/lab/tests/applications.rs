@@ -65,7 +65,7 @@ fn a_ledger_that_was_away_is_asked_again_and_knows_its_book() {
     let ledger = lab.world().processes().find(|info| info.name == "Ledger").expect("a ledger").pid;
     run(&mut lab, &format!("kill -9 {}", ledger.0));
     let (code, said) = run(&mut lab, "order-processor --count 4 & sleep 5; ledger serve & wait %1");
-    assert!(code == 0 && said.contains("trying again"), "{said}");
+    assert!(code == 0 && said.contains("(retrying)"), "{said}");
     assert_eq!(booked(&lab), "111111");
 }
 
@@ -76,11 +76,13 @@ fn what_is_no_order_stops_the_processor_or_is_kept_elsewhere() {
     run(&mut lab, "order-producer --first 8 --count 1 --rate 0");
     for _ in 0..2 {
         let (code, said) = run(&mut lab, "order-processor --commit each");
-        assert!(code == 1 && said.contains("orders-0@6 can't be read"), "{said}");
+        assert!(code == 1 && said.contains("orders-0@6 cannot be parsed"), "{said}");
     }
     let (code, said) = run(&mut lab, "order-processor --on-error dead-letter --count 2");
     assert!(
-        code == 0 && said.contains("kept as orders-dead-letters-0@0") && said.contains("orders-0@7  booked"),
+        code == 0
+            && said.contains("sent to the dead-letter topic as orders-dead-letters-0@0")
+            && said.contains("orders-0@7  booked"),
         "{said}"
     );
 }

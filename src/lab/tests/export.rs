@@ -60,7 +60,7 @@ fn what_was_aborted_is_not_taken_along() {
     let read = consumed(&mut lab, "t");
     assert!(read.len() > 20 && !read.contains(&"w:8".to_owned()), "{read:?}");
     assert_eq!(exported(&lab, "t"), read);
-    assert!(file(&lab, "README.txt").contains("Records have other offsets here"));
+    assert!(file(&lab, "README.txt").contains("Offsets differ in these partitions"));
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn the_newest_records_are_taken_where_there_is_no_room_for_all() {
     assert!(records.len() < 1_400 && records.contains("small\t0") && records.contains("\ttwo\n"), "{records}");
     assert!(records.ends_with("\t79\n") || records.contains("\t79\n"), "{records}");
     assert!(!records.contains("\t00\n"), "{records}");
-    assert!(text("README.txt").contains("no room for the oldest records of these partitions: large-0 ("));
+    assert!(text("README.txt").contains("omitted to stay within the export's size limit: large-0 ("));
 }
 
 #[test]

@@ -134,7 +134,7 @@ fn one_thing_leads_to_another() {
         "t-0: leader, epoch 1",
         "controller: t-0 leader=2->3 epoch=1 isr=3,1; broker 2 fenced",
         "Fencing broker 2 because its session has timed out.",
-        "ended: exit 137",
+        "exited with code 137",
         "node 2 killed",
     ];
     assert_eq!(chain, expected);

@@ -88,12 +88,8 @@ fn a_killed_leader_takes_with_it_what_it_alone_acknowledged() {
     assert_eq!((entry.first_offset, entry.records, entry.found_again), (5, 3, false));
     assert!(entry.reason.starts_with("acks=1: "), "{}", entry.reason);
     let texts: Vec<&str> = entry.events.iter().map(|event| event.text.as_str()).collect();
-    let wanted = [
-        "asked broker 2 to write 3 records",
-        "acknowledged at offset 5 (acks=1)",
-        "node 2 killed",
-        "its log ends at 5",
-    ];
+    let wanted =
+        ["sent 3 records to broker 2", "acknowledged at offset 5 (acks=1)", "node 2 killed", "its log end offset is 5"];
     let mut found = texts.iter();
     for piece in wanted {
         assert!(found.any(|text| text.contains(piece)), "{piece} in {texts:?}");
@@ -125,7 +121,7 @@ fn an_unclean_election_is_named_and_a_clean_one_loses_nothing() {
     let now = row(&lab);
     assert_eq!((now.lost, now.readable, now.has_leader), (4, 5, true));
     let [entry] = &entries(&lab, LedgerEntryKind::Lost)[..] else { panic!("one entry") };
-    assert!(entry.reason.starts_with("unclean election: broker 2"), "{}", entry.reason);
+    assert!(entry.reason.starts_with("unclean leader election: broker 2"), "{}", entry.reason);
 }
 
 #[test]
@@ -170,7 +166,7 @@ fn retries_with_several_requests_in_flight_change_the_order() {
     assert_eq!((now.by_all, now.lost, now.duplicated), (60, 0, 0));
     assert!(now.out_of_order > 0, "{now:?}");
     let entry = &entries(&lab, LedgerEntryKind::OutOfOrder)[0];
-    assert!(entry.events.last().unwrap().text.contains("stands before it"), "{entry:?}");
+    assert!(entry.events.last().unwrap().text.contains("was written first"), "{entry:?}");
 }
 
 #[test]

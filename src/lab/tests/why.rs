@@ -28,7 +28,7 @@ const CASES: &[Case] = &[
             $ fault kill 1
             ~ 15",
         asks: |_| Trouble::Records(LedgerEntryKind::Lost, "tips-0".into(), 0),
-        chain: &["controller: tips-0 leader=1->2 *", "*", "node 1 killed", "process N told that records of tips-0 are written (acks=1)", "link broker-1 to broker-2 cut"],
+        chain: &["controller: tips-0 leader=1->2 *", "*", "node 1 killed", "process N received an acknowledgement for records in tips-0 (acks=1)", "link from broker-1 to broker-2 cut"],
     },
     Case {
         name: "a record that an old copy never got",
@@ -43,7 +43,7 @@ const CASES: &[Case] = &[
             ~ 8
             $ kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean --topic payments --partition 0",
         asks: |_| Trouble::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
-        chain: &["controller: payments-0 leader=-1->3 *", "node 1 killed", "process N told that records of payments-0 are written (acks=all)", "node 3 killed"],
+        chain: &["controller: payments-0 leader=-1->3 *", "node 1 killed", "process N received an acknowledgement for records in payments-0 (acks=all)", "node 3 killed"],
     },
     Case {
         name: "a record that an old copy was let lead without",
@@ -57,7 +57,7 @@ const CASES: &[Case] = &[
             $ fault start 3
             ~ 20",
         asks: |_| Trouble::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
-        chain: &["*", "process N told that records of payments-0 are written (acks=all)", "node 3 killed"],
+        chain: &["*", "process N received an acknowledgement for records in payments-0 (acks=all)", "node 3 killed"],
     },
     Case {
         name: "a record that was on no disk yet",
@@ -82,7 +82,7 @@ const CASES: &[Case] = &[
             $ fault link 1 clients heal
             ~ 12",
         asks: |lab| entry(lab, LedgerEntryKind::Duplicated),
-        chain: &["process N sent records of visitors-0 again", "link broker-1 to laptop cut"],
+        chain: &["process N retried records for visitors-0", "link from broker-1 to laptop cut"],
     },
     Case {
         name: "a warning in a terminal",
@@ -93,7 +93,7 @@ const CASES: &[Case] = &[
             $ fault kill 1
             ~ 3",
         asks: |lab| complaint(lab, "could not be established"),
-        chain: &["process N got no answer from node 1", "node 1 killed"],
+        chain: &["process N got no response from node 1", "node 1 killed"],
     },
     Case {
         name: "an error after a silence",
@@ -104,7 +104,7 @@ const CASES: &[Case] = &[
             $ fault pause 1
             ~ 10",
         asks: |lab| complaint(lab, "REQUEST_TIMED_OUT"),
-        chain: &["process N got no answer from node 1", "node 1 paused"],
+        chain: &["process N got no response from node 1", "node 1 paused"],
     },
     Case {
         name: "a writer that waits for a frozen leader",
@@ -115,7 +115,7 @@ const CASES: &[Case] = &[
             $ fault pause 1
             ~ 3",
         asks: |lab| Trouble::Waits(program(lab, "perf-test")),
-        chain: &["process N got no answer from node 1", "node 1 paused"],
+        chain: &["process N got no response from node 1", "node 1 paused"],
     },
     Case {
         name: "a writer that waits for a copy",
@@ -178,7 +178,7 @@ const CASES: &[Case] = &[
             & (echo coffee; sleep 60) | kafka-console-producer --topic payments
             ~ 5",
         asks: |lab| Trouble::Refused(program(lab, "producer")),
-        chain: &["The size of the current ISR : 1 is insufficient *", "*", "node 3 told to stop", "*", "node 2 told to stop"],
+        chain: &["The size of the current ISR : 1 is insufficient *", "*", "node 3 received SIGTERM", "*", "node 2 received SIGTERM"],
     },
     Case {
         name: "a writer whose name another one has",
@@ -189,7 +189,7 @@ const CASES: &[Case] = &[
             & kafka-producer-perf-test --topic orders --num-records 60 --throughput 1 --payload-monotonic --transactional-id shop --transaction-duration-ms 60000
             ~ 5",
         asks: |lab| Trouble::Refused(program(lab, "--num-records 600")),
-        chain: &["*", "process N began with transactional.id shop"],
+        chain: &["*", "process N started with transactional.id shop"],
     },
     Case {
         name: "a reader too many",
@@ -200,7 +200,7 @@ const CASES: &[Case] = &[
             & kafka-console-consumer --topic orders --group packing --consumer-property client.id=second
             ~ 8",
         asks: |lab| Trouble::Idle(idle(lab)),
-        chain: &["group packing: generation 2", "process N started", "controller: topic orders created*"],
+        chain: &["group packing: rebalanced, generation 2", "process N started", "controller: topic orders created*"],
     },
     Case {
         name: "a group whose only reader is dead",
@@ -212,7 +212,7 @@ const CASES: &[Case] = &[
             $ pkill -9 -f ConsoleConsumer
             ~ 10",
         asks: |_| Trouble::Behind("billing".into()),
-        chain: &["process N ended: exit 137"],
+        chain: &["process N exited with code 137"],
     },
     Case {
         name: "a group that is too slow",
@@ -223,7 +223,7 @@ const CASES: &[Case] = &[
             & order-producer --topic orders --rate 8 --keys random:200 --quiet
             ~ 20",
         asks: |_| Trouble::Behind("billing".into()),
-        chain: &["* records a second come in, in orders", "group billing takes * records a second"],
+        chain: &["orders receives * records per second", "group billing consumes * records per second"],
     },
     Case {
         name: "a reader that was killed",
@@ -236,7 +236,7 @@ const CASES: &[Case] = &[
             $ pkill -9 -f max-messages
             ~ 15",
         asks: |_| Trouble::SharedOut("south".into()),
-        chain: &["group south: generation *", "group south: member * is put out, no heartbeat *", "process N ended: exit 137"],
+        chain: &["group south: rebalanced, generation *", "group south: member * is put out, no heartbeat *", "process N exited with code 137"],
     },
     Case {
         name: "a reader that asks too seldom",
@@ -246,7 +246,7 @@ const CASES: &[Case] = &[
             & order-processor --group billing --work-ms 1500 --property max.poll.interval.ms=10000
             ~ 16",
         asks: |lab| Trouble::PutOut(program(lab, "order-processor")),
-        chain: &["group billing: member * leaves, no poll *", "process N polled, and not again for 10000 ms"],
+        chain: &["group billing: member * leaves, no poll *", "process N did not call poll() again for 10000 ms"],
     },
     Case {
         name: "orders that are booked again",
@@ -260,7 +260,7 @@ const CASES: &[Case] = &[
             & order-processor --group billing --work-ms 500
             ~ 60",
         asks: |_| Trouble::ReadAgain("billing".into()),
-        chain: &["process N began to read orders-0 at offset 0", "*", "process N ended: exit 137"],
+        chain: &["process N started consuming orders-0 at offset 0", "*", "process N exited with code 137"],
     },
     Case {
         name: "controllers without a majority",
@@ -290,7 +290,7 @@ const CASES: &[Case] = &[
             & seq 2000 | kafka-console-producer --topic orders --request-required-acks 1
             ~ 10",
         asks: |_| Trouble::Down(2),
-        chain: &["ended: exit 1", "disk of broker-2 full"],
+        chain: &["exited with code 1", "disk of broker-2 is full"],
     },
 ];
 

@@ -163,7 +163,7 @@ fn a_session_becomes_a_script() {
     say(&mut lab, 0, "echo )", 1_000);
     say(&mut lab, 1, &format!("kafka-console-consumer.sh {B} --topic orders | cat"), 1_000);
     let expected = r#"#!/usr/bin/env bash
-# What was typed in a lab of Ottla, for a real cluster. Kafka's tools have to be on the PATH.
+# Commands from an Ottla lab, for a real cluster. Kafka's tools must be on the PATH.
 set -a
 BOOTSTRAP="${BOOTSTRAP:-localhost:9092}"
 
@@ -181,7 +181,7 @@ END0
 # kill -9 broker 2
 # start broker 2 (kafka-server-start.sh)
 echo "localhost:9092,localhost:9093" 'localhost:9092' | cat
-# not understood by the shell:
+# the shell could not parse this command:
 # echo )
 
 # terminal 2

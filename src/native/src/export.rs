@@ -1,7 +1,7 @@
 //! `ottla export`: a kept lab as a folder for a real Kafka cluster. Serves whoever goes on with Docker or a cluster of their own;
 //! invariant: nothing of the lab's own files changes, and no file is written over but those of an earlier export.
 
-use crate::{files, serve};
+use crate::{files, messages::msg, serve};
 use ottla_lab::{ExportedFile, Lab, LabJournal};
 use std::{
     fs, io,
@@ -18,18 +18,16 @@ const AWAKE_MS: u64 = 5_000;
 /// committed offsets there, or on any other Kafka cluster. Its README.txt says how, and what differs.
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// What `ottla serve --data` keeps, or a run that was downloaded from the page
-    #[arg(value_name = "DIR|JOURNAL")]
+    #[arg(value_name = "DIR|JOURNAL", help = msg!(cli_export_from))]
     from: PathBuf,
-    /// The folder to make, or one of an earlier export
-    #[arg(long, value_name = "FOLDER")]
+    #[arg(long, value_name = "FOLDER", help = msg!(cli_export_out))]
     out: PathBuf,
 }
 
 pub fn main(options: &Options) -> ExitCode {
     match run(&options.from, &options.out) {
         Ok(()) => {
-            println!("{} says how to go on", options.out.join("README.txt").display());
+            println!("{}", msg!(cli_export_done, readme = options.out.join("README.txt").display()));
             ExitCode::SUCCESS
         }
         Err(reason) => {
@@ -50,7 +48,7 @@ fn run(from: &Path, folder: &Path) -> Result<(), String> {
 fn kept(dir: &Path) -> Result<Lab, String> {
     let mut lab = serve::reopen(dir)?;
     if !lab.settle() {
-        return Err(format!("the brokers of {} do not come up", dir.display()));
+        return Err(msg!(cli_export_not_started, directory = dir.display()));
     }
     lab.run_for_ms(AWAKE_MS);
     Ok(lab)
@@ -70,11 +68,7 @@ fn check(folder: &Path) -> Result<(), String> {
         Err(error) => return Err(format!("{}: {error}", folder.display())),
     };
     let is_ours = || ["load.sh", "records.tsv"].iter().all(|name| folder.join(name).is_file());
-    if is_empty || is_ours() {
-        Ok(())
-    } else {
-        Err(format!("{} holds other files: name a new folder", folder.display()))
-    }
+    if is_empty || is_ours() { Ok(()) } else { Err(msg!(cli_export_not_empty, folder = folder.display())) }
 }
 
 fn write(folder: &Path, exported: &[ExportedFile]) -> io::Result<()> {

@@ -1,7 +1,7 @@
 //! `ottla lesson check`: lessons proved. Serves authors and CI; invariant: a lesson that does not do what its text says
 //! fails, with a sentence.
 
-use crate::files;
+use crate::{files, messages::msg};
 use ottla_lesson::{Lesson, check_with_glossary, glossary, parse_glossary};
 use std::{
     path::{Path, PathBuf},
@@ -10,8 +10,7 @@ use std::{
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// Lessons, and folders of them
-    #[arg(value_name = "PATH", required = true)]
+    #[arg(value_name = "PATH", required = true, help = msg!(cli_lesson_paths))]
     paths: Vec<PathBuf>,
 }
 
@@ -19,7 +18,7 @@ pub fn main(options: &Options) -> ExitCode {
     let lessons = match files::find(&options.paths, "md") {
         Ok(lessons) if !lessons.is_empty() => lessons,
         Ok(_) => {
-            eprintln!("no lesson there");
+            eprintln!("{}", msg!(cli_lesson_none));
             return ExitCode::from(2);
         }
         Err(error) => {
@@ -33,7 +32,7 @@ pub fn main(options: &Options) -> ExitCode {
         findings.iter().for_each(|finding| println!("       {finding}"));
         failed += usize::from(!findings.is_empty());
     });
-    println!("{} passed, {failed} failed", lessons.len() - failed);
+    println!("{}", msg!(cli_lesson_summary, passed = lessons.len() - failed, failed));
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 

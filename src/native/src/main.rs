@@ -12,6 +12,11 @@ mod sh;
 mod simulate;
 mod transcript;
 
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
+use crate::messages::msg;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
@@ -19,9 +24,8 @@ use std::process::ExitCode;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// A Kafka cluster on this machine, for learning and tests
 #[derive(Debug, Parser)]
-#[command(name = "ottla", version, args_override_self = true)]
+#[command(name = "ottla", about = msg!(cli_about), version, args_override_self = true)]
 struct Ottla {
     #[command(subcommand)]
     command: Command,
@@ -29,37 +33,35 @@ struct Ottla {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// A lab's terminals on standard input and output
+    #[command(about = msg!(cli_sh))]
     Sh(sh::Options),
-    /// A cluster for real Kafka clients, at localhost:9092, 9093...
+    #[command(about = msg!(cli_serve))]
     Serve(serve::Options),
-    /// A lab for a real Kafka cluster: a folder with docker-compose.yml and a script that fills it
+    #[command(about = msg!(cli_export))]
     Export(export::Options),
-    /// The page, out of this program, for a browser on this machine
+    #[command(about = msg!(cli_page))]
     Page(page::Options),
-    /// Recordings of real Kafka, run against the engine
-    #[command(subcommand)]
+    #[command(subcommand, about = msg!(cli_transcript))]
     Transcript(Transcript),
-    /// Lessons of the course, proved
-    #[command(subcommand)]
+    #[command(subcommand, about = msg!(cli_lesson))]
     Lesson(Lesson),
-    /// Random clusters under random faults: a broken guarantee prints its seed
+    #[command(about = msg!(cli_simulate))]
     Simulate(simulate::Options),
-    /// Random command lines against the shell and every tool: none may panic, hang or kill its terminal
+    #[command(about = msg!(cli_fuzz_lines))]
     FuzzLines(fuzz::Order),
-    /// A recorded run again: its final state hash, and the guarantee it breaks, if it does
+    #[command(about = msg!(cli_replay))]
     Replay(replay::Options),
 }
 
 #[derive(Debug, Subcommand)]
 enum Transcript {
-    /// Compare what the tools print with what real Kafka printed
+    #[command(about = msg!(cli_transcript_check))]
     Check(transcript::Options),
 }
 
 #[derive(Debug, Subcommand)]
 enum Lesson {
-    /// Prove that lessons start unsolved, that their solutions win and their wrong ways lose
+    #[command(about = msg!(cli_lesson_check))]
     Check(lesson::Options),
 }
 
@@ -82,7 +84,7 @@ fn main() -> ExitCode {
 /// # Errors
 /// No number, or 0.
 fn some(text: &str) -> Result<u64, &'static str> {
-    text.parse().ok().filter(|&n| n > 0).ok_or("a number from 1 on is wanted")
+    text.parse().ok().filter(|&n| n > 0).ok_or(msg!(cli_positive_number))
 }
 
 #[cfg(test)]
@@ -123,12 +125,12 @@ mod tests {
     #[test]
     fn what_makes_no_sense_is_refused_with_a_reason() {
         for (line, reason) in [
-            ("simulate --runs 0", "a number from 1 on"),
+            ("simulate --runs 0", "a number of at least 1"),
             ("simulate --mutaton all", "'--mutation'"),
             ("simulate --mutation vote-twice", "votes-twice"),
             ("simulate --shrink 17", "--out <FILE>"),
             ("simulate --out short.json", "--shrink <SEED>"),
-            ("fuzz-lines --runs 0", "a number from 1 on"),
+            ("fuzz-lines --runs 0", "a number of at least 1"),
             ("export DIR", "--out <FOLDER>"),
             ("replay journal.json --mutation all", "invalid value 'all'"),
             ("transcript check", "<PATH>"),

@@ -3,6 +3,7 @@
 
 use crate::{
     files,
+    messages::msg,
     simulate::{self, WrongRules},
 };
 use ottla_lab::{Lab, LabJournal, Link};
@@ -14,11 +15,9 @@ use std::{
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// A run that the page, `simulate --shrink` or a test has saved, or a link that the page's "Share" has made
-    #[arg(value_name = "JOURNAL|LINK")]
+    #[arg(value_name = "JOURNAL|LINK", help = msg!(cli_replay_path))]
     path: PathBuf,
-    /// A rule that is wrong on purpose, as in `simulate`
-    #[arg(long, value_name = "NAME", value_parser = WrongRules::one(), hide_possible_values = true)]
+    #[arg(long, value_name = "NAME", value_parser = WrongRules::one(), hide_possible_values = true, help = msg!(cli_replay_mutation))]
     mutation: Option<WrongRules>,
 }
 
@@ -52,15 +51,12 @@ fn run(path: &Path) -> Result<bool, String> {
         }
     };
     if let Some(version) = journal.header.other_version() {
-        eprintln!(
-            "{}: version {version} of Ottla made this recording; here the run may go another way",
-            path.display()
-        );
+        eprintln!("{}", msg!(cli_replay_other_version, path = path.display(), version));
     }
     println!("{:016x}", Lab::replay(&journal).map_err(|e| e.to_string())?.state_hash());
     let found = simulate::check(&journal)?;
     if let Some(found) = &found {
-        println!("after {} ms: {}", found.at.as_millis(), found.broken);
+        println!("{}", msg!(cli_replay_violation, ms = found.at.as_millis(), violation = found.broken));
     }
     Ok(found.is_none())
 }

@@ -1,6 +1,7 @@
 //! `ottla sh`: a lab's terminals on standard input and output. Serves scripts and the curious; invariant: after each line
 //! virtual time runs until the lab has been silent for a while, so a script's output does not depend on the machine.
 
+use crate::messages::msg;
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{LabInput, TerminalStream},
@@ -17,27 +18,18 @@ const QUIET_MS: u64 = 2500;
 const LIMIT_MS: u64 = 60_000;
 
 /// How lines are written.
-const LINES: &str = "\
-Lines on standard input:
-  LINE          typed at terminal 1, `[2] LINE` at terminal 2
-  [1]^C         its keys: ^C, ^Z and ^D
-  @ kill 2      breaks things: kill, stop, start, pause, resume and power-cut with a node's number
-  @ sleep 5     waits five seconds of virtual time";
+const LINES: &str = msg!(cli_sh_input);
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = LINES)]
 pub struct Options {
-    /// Which Kafka: 2.8, 3.9 or 4.3
-    #[arg(long, value_name = "V", default_value_t)]
+    #[arg(long, value_name = "V", default_value_t, help = msg!(cli_version))]
     version: KafkaVersion,
-    /// Brokers, 1 to 9
-    #[arg(long, value_name = "N", default_value_t = LabConfig::default().brokers)]
+    #[arg(long, value_name = "N", default_value_t = LabConfig::default().brokers, help = msg!(cli_brokers))]
     brokers: u32,
-    /// Controllers, 1 to 5; ZooKeeper servers before 4.3 [default: 3, or 1 ZooKeeper server]
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", help = msg!(cli_sh_controllers))]
     controllers: Option<u32>,
-    /// What all chance is drawn from: the same number, the same run
-    #[arg(long, value_name = "S", default_value_t = 1)]
+    #[arg(long, value_name = "S", default_value_t = 1, help = msg!(cli_sh_seed))]
     seed: u64,
 }
 
@@ -97,7 +89,7 @@ fn wait(lab: &mut Lab, shown: &mut Shown) -> Result<(), String> {
     loop {
         let more = lab.step(silent_until.min(limit));
         for editing in lab.take_editing() {
-            eprintln!("ottla sh: no screen to edit {} on: the file stays as it is", editing.file);
+            eprintln!("{}", msg!(cli_sh_no_editor, file = editing.file));
             lab.apply(&LabInput::Edited { pid: editing.pid, text: None });
         }
         let chunks = lab.take_chunks();

@@ -123,7 +123,7 @@ fn an_old_lab_becomes_a_cluster_of_today() {
     let compose = text("docker-compose.yml");
     assert!(compose.contains("KAFKA_CONTROLLER_QUORUM_VOTERS: \"21@localhost:2181\"\n"), "{compose}");
     assert!(compose.contains("controller-21:") && !compose.contains("ZOOKEEPER"), "{compose}");
-    assert!(text("README.txt").contains("The lab is Kafka 2.8"));
+    assert!(text("README.txt").contains("The lab ran Kafka 2.8"));
 }
 
 #[test]
@@ -166,5 +166,5 @@ fn other_clusters_get_replicas_where_they_have_brokers() {
         assert!(!calls.contains("log.cleaner.threads"), "{calls}");
     }
     let (calls, errors) = folder.runs("1 2", "t");
-    assert_eq!((calls.as_str(), errors.as_str()), ("", "there is a topic t already: nothing was changed\n"));
+    assert_eq!((calls.as_str(), errors.as_str()), ("", "topic t already exists: nothing was changed\n"));
 }

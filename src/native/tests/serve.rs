@@ -176,13 +176,13 @@ fn strange_directories_are_refused_and_left_alone() {
         String::from_utf8(out.stderr).unwrap()
     };
     fs::write(folder.0.join("letter.txt"), "dear").unwrap();
-    assert!(refusal(&[]).contains("holds no cluster of ours"));
+    assert!(refusal(&[]).contains("is not an Ottla data directory"));
     assert_eq!(fs::read_dir(&folder.0).unwrap().count(), 1);
     fs::write(folder.0.join("ottla-cluster.json"), "{\"format\":1").unwrap();
     assert!(refusal(&[]).contains("is damaged"));
     for newer in ["{\"format\":2,\"cluster\":{}}", "{\"format\":1,\"cluster\":{\"zones\":3}}"] {
         fs::write(folder.0.join("ottla-cluster.json"), newer).unwrap();
-        assert!(refusal(&[]).contains("is of another version of Ottla"));
+        assert!(refusal(&[]).contains("was written by another version of Ottla"));
     }
     fs::write(folder.0.join("ottla-cluster.json"), "{\"format\":1,\"cluster\":{\"brokers\":3}}").unwrap();
     assert!(refusal(&[]).contains("a cluster of 3 brokers and 3 controllers"));

@@ -9,3 +9,8 @@ pub mod host;
 #[cfg(target_arch = "wasm32")]
 pub mod port;
 pub mod store;
+
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "some messages are used only in the browser"))]
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}

@@ -5,7 +5,7 @@ use super::{
     Activity,
     members::{Place, assigned, kept},
 };
-use crate::protocol::Happened;
+use crate::{messages::msg, protocol::Happened};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
 use ottla_world::{Pid, Time};
 use std::collections::BTreeSet;
@@ -119,14 +119,14 @@ impl Activity {
                 self.members.committed(who, &committing.group, place.clone(), *offset);
             }
             let group = committing.group.clone();
-            let text = format!("group {group}: offsets committed");
+            let text = msg!(event_offsets_committed, group);
             self.events.tell_seldom(who.0, None, Happened::Committed { group }, text);
         }
     }
 
     fn joined(&mut self, who: (Time, Pid), generation: i32, assignor: &str) {
         if let Some(group) = self.members.joined(who, generation, assignor) {
-            let text = format!("group {group}: generation {generation}");
+            let text = msg!(event_rebalanced, group, generation);
             self.events.tell(who.0, None, Happened::Rebalanced { group, generation }, text);
         }
     }

@@ -3,6 +3,7 @@
 use super::{Remembered, causes::Causes, happened};
 use crate::{
     Cluster,
+    messages::msg,
     protocol::{EventLine, Happened},
 };
 use ottla_fact::Fact;
@@ -94,13 +95,13 @@ impl Events {
                 self.tell(*at, None, Happened::Fault(what), describe(world, cluster, fault));
             }
             TraceEvent::Started { at, host, command, .. } if *host != cluster.laptop() => {
-                self.tell(*at, Some(cluster.node_on(*host)), Happened::Started, format!("started: {command}"));
+                self.tell(*at, Some(cluster.node_on(*host)), Happened::Started, msg!(event_started, command));
             }
             TraceEvent::Exited { at, pid, status } => {
                 let Some(node) = node_running(cluster, *pid) else { return };
                 let code = status.map(ottla_world::ExitStatus::shell_code);
-                let how = code.map_or_else(|| "power lost".to_owned(), |code| format!("exit {code}"));
-                self.tell(*at, Some(node), Happened::Ended { code }, format!("ended: {how}"));
+                let text = code.map_or_else(|| msg!(event_lost_power).to_owned(), |code| msg!(event_exited, code));
+                self.tell(*at, Some(node), Happened::Ended { code }, text);
             }
             _ => {}
         }
@@ -121,33 +122,33 @@ fn describe(world: &World, cluster: &Cluster, fault: &Fault) -> String {
     let name = |host: &HostId| world.host_name(*host).to_owned();
     match fault {
         Fault::Signal { pid, signal } => {
-            let node = node_running(cluster, *pid).map(|id| format!("node {id}"));
-            let whom = node.unwrap_or_else(|| format!("process {}", pid.0));
+            let node = node_running(cluster, *pid).map(|id| msg!(event_node, id));
+            let whom = node.unwrap_or_else(|| msg!(event_process, pid = pid.0));
             match signal {
-                Signal::Kill => format!("{whom} killed"),
-                Signal::Terminate => format!("{whom} told to stop"),
-                Signal::Stop => format!("{whom} paused"),
-                Signal::Continue => format!("{whom} resumed"),
-                other => format!("{whom} got signal {}", other.number()),
+                Signal::Kill => msg!(event_killed, target = whom),
+                Signal::Terminate => msg!(event_terminated, target = whom),
+                Signal::Stop => msg!(event_paused, target = whom),
+                Signal::Continue => msg!(event_resumed, target = whom),
+                other => msg!(event_signalled, target = whom, number = other.number()),
             }
         }
-        Fault::PowerCut { host } => format!("{} lost power", name(host)),
-        Fault::PowerOn { host } => format!("{} has power", name(host)),
-        Fault::CutLink { from, to } => format!("link {} to {} cut", name(from), name(to)),
-        Fault::HealLink { from, to } => format!("link {} to {} healed", name(from), name(to)),
+        Fault::PowerCut { host } => msg!(event_power_cut, host = name(host)),
+        Fault::PowerOn { host } => msg!(event_power_on, host = name(host)),
+        Fault::CutLink { from, to } => msg!(event_link_cut, from = name(from), to = name(to)),
+        Fault::HealLink { from, to } => msg!(event_link_healed, from = name(from), to = name(to)),
         Fault::SlowLink { from, to, extra_us } => {
-            format!("link {} to {} slower by {} ms", name(from), name(to), extra_us / 1000)
+            msg!(event_link_slow, from = name(from), to = name(to), ms = extra_us / 1000)
         }
         Fault::LossyLink { from, to, percent } => {
-            format!("link {} to {} loses {percent} of 100 segments", name(from), name(to))
+            msg!(event_link_lossy, from = name(from), to = name(to), percent)
         }
         Fault::LoseNext { from, to, segments } => {
-            format!("link {} to {} loses the next {segments} segments once", name(from), name(to))
+            msg!(event_link_drops, from = name(from), to = name(to), count = segments)
         }
-        Fault::FullDisk { host } => format!("disk of {} full", name(host)),
-        Fault::FailDisk { host } => format!("disk of {} fails", name(host)),
-        Fault::HealDisk { host } => format!("disk of {} well", name(host)),
-        Fault::SlowDisk { host, extra_us } => format!("disk of {} slower by {} ms", name(host), extra_us / 1000),
-        Fault::SkewClock { host, skew_ms } => format!("clock of {} off by {skew_ms} ms", name(host)),
+        Fault::FullDisk { host } => msg!(event_disk_full, host = name(host)),
+        Fault::FailDisk { host } => msg!(event_disk_failing, host = name(host)),
+        Fault::HealDisk { host } => msg!(event_disk_healed, host = name(host)),
+        Fault::SlowDisk { host, extra_us } => msg!(event_disk_slow, host = name(host), ms = extra_us / 1000),
+        Fault::SkewClock { host, skew_ms } => msg!(event_clock_skewed, host = name(host), skew_ms),
     }
 }

@@ -2,7 +2,7 @@
 //! belongs to, and what can't be decoded is passed over, never trusted.
 
 use super::{Acknowledged, Activity, Refusal, coordination::Committing, refused::is_refusal};
-use crate::{ledger::Talked, protocol::Happened};
+use crate::{ledger::Talked, messages::msg, protocol::Happened};
 use bytes::Bytes;
 use ottla_records::{Batch, Batches, Limits};
 use ottla_wire::{
@@ -341,7 +341,7 @@ impl Activity {
         // Of too few replicas the broker speaks itself.
         if !matches!(error, ErrorCode::None | ErrorCode::NotEnoughReplicas) {
             let (topic, error, pid) = (topic.to_owned(), error.name().to_owned(), pid.0);
-            let text = format!("process {pid}: write to {topic} refused: {error}");
+            let text = msg!(event_produce_rejected, pid, topic, error);
             self.events.tell_seldom(at, node, Happened::WriteRefused { topic, pid, error }, text);
         }
     }

@@ -2,7 +2,7 @@
 //! if they ran on one machine, so that every address is the one it is in the lab, inside and outside.
 
 use super::{brokers::Node, text};
-use crate::Cluster;
+use crate::{Cluster, messages::msg};
 use std::{collections::BTreeMap, fmt::Write as _};
 
 /// The version that the lab is checked against.
@@ -12,9 +12,10 @@ pub(super) fn write(cluster: &Cluster, nodes: &[Node]) -> String {
     let common = common(nodes);
     let voters: Vec<String> =
         nodes.iter().filter_map(|node| Some(format!("{}@localhost:{}", node.id, node.controller?))).collect();
+    let header = msg!(export_compose_header);
+    let network = msg!(export_compose_network);
     let mut out = format!(
-        "# The servers of a lab of Ottla, as real Kafka: `docker compose up -d`, then `docker compose exec laptop bash load.sh`.\n\
-         # They share one network, so that localhost:PORT is the same server for all of them and for this machine.\n\
+        "# {header}\n# {network}\n\
          name: ottla-lab\n\nx-node: &node\n  image: {IMAGE}\n  network_mode: \"service:laptop\"\n\nx-settings: &settings\n"
     );
     let mut set = |indent: &str, key: &str, value: &str| _ = writeln!(out, "{indent}{key}: {value}");
@@ -40,7 +41,7 @@ fn common(nodes: &[Node]) -> BTreeMap<String, String> {
 
 /// The machine on which a person types; it has the network.
 fn laptop(out: &mut String, nodes: &[Node]) {
-    out.push_str("  # A shell with Kafka's tools: docker compose exec laptop bash\n  laptop:\n    image: ");
+    _ = write!(out, "  # {}\n  laptop:\n    image: ", msg!(export_compose_shell));
     out.push_str(IMAGE);
     out.push_str(
         "\n    command: [\"tail\", \"-f\", \"/dev/null\"]\n    init: true\n    working_dir: /lab\n    volumes:\n      - .:/lab:ro,z\n    \

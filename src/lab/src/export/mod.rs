@@ -12,7 +12,7 @@ mod topics;
 
 pub use archive::archive;
 
-use crate::{Lab, views::metadata};
+use crate::{Lab, messages::msg, views::metadata};
 use readme::Differences;
 use thiserror::Error;
 
@@ -32,7 +32,7 @@ pub struct ExportedFile {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ExportError {
     /// Nobody lives who knows the topics.
-    #[error("no broker and no controller runs that could say what there is: start one first")]
+    #[error("{}", msg!(export_nothing_runs))]
     NothingRuns,
 }
 
@@ -56,9 +56,7 @@ impl Lab {
         let nodes = brokers::nodes(self);
         let version = self.cluster.version();
         if version.has_zookeeper() {
-            differences.say(format!(
-                "The lab is Kafka {version}, and this is today's: controllers have the place of ZooKeeper."
-            ));
+            differences.say(msg!(export_zookeeper, version));
         }
         let topics = topics::all(self, &image, bytes, &mut differences);
         let script = script::write(self, &image, &nodes, &topics, &mut differences);

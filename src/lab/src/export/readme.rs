@@ -5,7 +5,11 @@ use super::{
     records::Taken,
     topics::Topic,
 };
+use crate::messages::msg;
 use std::fmt::Write as _;
+
+/// The heading of the README's last section.
+pub(super) const DIFFERENCES: &str = msg!(export_differences);
 
 /// So many partitions are named of those that share a difference.
 const NAMED: usize = 12;
@@ -45,21 +49,17 @@ impl Differences {
     }
 
     fn sentences(&self) -> Vec<String> {
-        let about = |names: &[String], sentence: &str| {
+        let about = |names: &[String], sentence: fn(String) -> String| {
+            let listed = names.get(..NAMED).unwrap_or(names).join(", ");
             let more = names.len().saturating_sub(NAMED);
-            let more = if more == 0 { String::new() } else { format!(" and {more} more") };
-            let names = names.get(..NAMED).unwrap_or(names).join(", ");
-            (!names.is_empty()).then(|| format!("{sentence}: {names}{more}."))
+            let listed = if more == 0 { listed } else { msg!(export_more_partitions, partitions = listed, more) };
+            (!names.is_empty()).then(|| sentence(listed))
         };
         let of_partitions = [
-            about(&self.unreadable, "No disk of the lab holds these partitions, so they are empty"),
-            about(&self.left_out, "The folder has no room for the oldest records of these partitions"),
-            about(&self.undecided, "Records of transactions that were neither committed nor aborted are left out"),
-            about(
-                &self.other_offsets,
-                "Records have other offsets here, for these count from 0 without the gaps that retention, compaction and \
-                 transactions left; committed offsets are at the same records",
-            ),
+            about(&self.unreadable, |partitions| msg!(export_unreadable, partitions)),
+            about(&self.left_out, |partitions| msg!(export_left_out, partitions)),
+            about(&self.undecided, |partitions| msg!(export_undecided, partitions)),
+            about(&self.other_offsets, |partitions| msg!(export_other_offsets, partitions)),
         ];
         of_partitions.into_iter().flatten().chain(self.others.iter().cloned()).collect()
     }
@@ -69,27 +69,16 @@ pub(super) fn write(nodes: &[Node], topics: &[Topic], differences: &Differences)
     let records: i64 = topics.iter().flat_map(|topic| &topic.partitions).map(|partition| partition.taken.count).sum();
     let ports: Vec<String> =
         nodes.iter().filter_map(|node| node.broker).map(|port| format!("localhost:{port}")).collect();
-    let mut out = format!(
-        "A lab of Ottla, for a real Kafka cluster\n\n\
-         {} brokers, {} topics, {records} records.\n\n\
-         With Docker, in this folder:\n\n\
-         \x20   docker compose up -d\n\
-         \x20   docker compose exec laptop bash load.sh\n\n\
-         The brokers are then at {}, as in the lab.\n\
-         `docker compose exec laptop bash` is a shell with Kafka's tools, where the lab's commands work.\n\
-         `docker compose down -v` ends all of it and deletes what it holds.\n\n\
-         With any other cluster, where Kafka's tools are on the PATH:\n\n\
-         \x20   bash load.sh SERVER:PORT [CLIENT.PROPERTIES]\n\n\
-         load.sh changes nothing if one of the topics is there already.\n\n\
-         records.tsv holds a record a line. In it \\t, \\n, \\r and \\x00 stand for what would break a line or is no text, and \\N for no key or\n\
-         no value. Kafka's console producer can't write all that, so a small program of ours does: Load.class, which is Load.java compiled.\n\n\
-         What differs from the lab\n\n",
-        broker_ids(nodes).len(),
-        topics.len(),
-        ports.join(", "),
+    let mut out = msg!(
+        export_readme,
+        brokers = broker_ids(nodes).len(),
+        topics = topics.len(),
+        records,
+        addresses = ports.join(", ")
     );
-    let usual = "Time stamps are the lab's as long as Kafka would keep such records. Otherwise load.sh moves all of them by the time that \
-                 has passed since, and says so; with TIMES=kept it does not.";
+    // `load.sh` prints the README from its last heading on.
+    _ = write!(out, "\n\n{DIFFERENCES}\n\n");
+    let usual = msg!(export_timestamps);
     for sentence in [usual.to_owned()].into_iter().chain(differences.sentences()) {
         _ = writeln!(out, "- {sentence}");
     }

@@ -7,7 +7,7 @@ use super::{
     text,
     topics::Topic,
 };
-use crate::{Lab, NodeKind, xray::quoted};
+use crate::{Lab, NodeKind, messages::msg, xray::quoted};
 use ottla_broker::{GroupKind, GroupView};
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use std::{collections::BTreeMap, fmt::Write as _};
@@ -50,7 +50,7 @@ pub(super) fn write(
     others(&mut out, image, differences);
     quotas(&mut out, image, differences);
     groups(&mut out, lab, topics, differences);
-    out.push_str("\necho\nsed -n '/^What differs/,$p' README.txt\n");
+    _ = writeln!(out, "\necho\nsed -n '/^{}/,$p' README.txt", super::readme::DIFFERENCES);
     out
 }
 
@@ -74,8 +74,7 @@ fn create(out: &mut String, topic: &Topic, differences: &mut Differences) {
     let copies = || topic.partitions.iter().map(|partition| partition.replicas.len());
     if copies().min() != copies().max() {
         let fewest = copies().min().unwrap_or_default();
-        differences
-            .say(format!("Partitions of {} had different numbers of replicas; here each has {fewest}.", topic.name));
+        differences.say(msg!(export_replication_factor, topic = topic.name, fewest));
     }
     _ = write!(out, "topic {} {}", quoted(&topic.name), placement.join(","));
     for (key, value) in topic.settings.iter().filter(|(key, value)| is_early(key, value)) {
@@ -111,7 +110,7 @@ fn others(out: &mut String, image: &MetadataImage, differences: &mut Differences
                 format!("settings --entity-type {kind} --entity-name {}", quoted(name))
             }
             ConfigResource::Other(_, name) => {
-                differences.say(format!("The settings of {name:?} are not here."));
+                differences.say(msg!(export_configs_skipped, name = format_args!("{name:?}")));
                 continue;
             }
         };
@@ -119,7 +118,7 @@ fn others(out: &mut String, image: &MetadataImage, differences: &mut Differences
         settings(out, &command, own.filter(|(key, value)| !is_given(resource, key, value)));
     }
     if !image.credentials().is_empty() {
-        differences.say("Passwords of users (SCRAM) are not here: set them anew with kafka-configs.sh.".to_owned());
+        differences.say(msg!(export_scram_skipped).to_owned());
     }
 }
 
@@ -141,7 +140,7 @@ fn quotas(out: &mut String, image: &MetadataImage, differences: &mut Differences
             _ = write!(command, " --entity-type {kind} {}", name.unwrap_or_else(|| "--entity-default".to_owned()));
         }
         if command.contains('\0') {
-            differences.say(format!("The quotas of {entity:?} are not here."));
+            differences.say(msg!(export_quotas_skipped, entity = format_args!("{entity:?}")));
             continue;
         }
         let lines: String = values.iter().map(|(key, bits)| format!("{key}={}\n", f64::from_bits(*bits))).collect();
@@ -160,13 +159,11 @@ fn groups(out: &mut String, lab: &Lab, topics: &[Topic], differences: &mut Diffe
     };
     for (name, group) in groups {
         if group.kind == GroupKind::Share {
-            differences.say(format!(
-                "The share group {name:?} begins anew: no tool of Kafka's sets where exactly it goes on."
-            ));
+            differences.say(msg!(export_share_group_skipped, name = format_args!("{name:?}")));
             continue;
         }
         if name.contains('\0') {
-            differences.say(format!("The group {name:?} is not here: no command line can name it."));
+            differences.say(msg!(export_group_skipped, name = format_args!("{name:?}")));
             continue;
         }
         let line = |((topic, partition), offset): (&(String, i32), &i64)| {

@@ -70,8 +70,7 @@ fn records(
 
 /// `records.tsv`.
 pub(super) fn lines(topics: Vec<Topic>) -> Vec<u8> {
-    let mut lines =
-        b"# topic\tpartition\ttime stamp\tkey\tvalue\tname and value of each header; \\N is none\n".to_vec();
+    let mut lines = b"# topic\tpartition\ttimestamp\tkey\tvalue\tname and value of each header; \\N is null\n".to_vec();
     topics.into_iter().flat_map(|topic| topic.partitions).for_each(|partition| lines.extend(partition.taken.lines));
     lines
 }

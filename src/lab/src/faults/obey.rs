@@ -4,6 +4,7 @@
 use super::order::{FaultOrder, HELP, Whom};
 use crate::{
     Lab, NodeKind,
+    messages::msg,
     protocol::{HostFaults, LabInput, LinkAction, NodeAction, NodeState},
 };
 use ottla_shell::{START_SERVER, START_ZOOKEEPER};
@@ -22,7 +23,7 @@ impl Lab {
         }
         let answer = match words.split_first() {
             Some((&"fault", rest)) => FaultOrder::parse(rest).and_then(|order| self.obey(&order)),
-            _ => Err("nobody knows how to do that".to_owned()),
+            _ => Err(msg!(fault_unknown_request).to_owned()),
         };
         Some(match answer {
             Ok(text) => (0, text),
@@ -42,11 +43,17 @@ impl Lab {
             (FaultOrder::List, _) => self.list_faults(),
             (FaultOrder::Link { from, to, action, both }, _) => {
                 let arrow = if *both { "<->" } else { "->" };
-                format!("link {} {arrow} {}: {}\n", self.name(*from), self.name(*to), link_words(*action))
+                msg!(
+                    fault_link_changed,
+                    from = self.name(*from),
+                    arrow,
+                    to = self.name(*to),
+                    state = link_words(*action)
+                ) + "\n"
             }
             (_, Some(LabInput::Node { node, action })) => format!("{}: {}\n", self.name(*node), node_words(*action)),
-            _ if nothing => NOTHING.to_owned(),
-            _ => "everything is mended\n".to_owned(),
+            _ if nothing => format!("{NOTHING}\n"),
+            _ => format!("{}\n", msg!(fault_all_healed)),
         })
     }
 
@@ -58,13 +65,13 @@ impl Lab {
         match order {
             FaultOrder::Help | FaultOrder::List => Ok(Vec::new()),
             FaultOrder::HealAll => Ok(vec![LabInput::HealAll]),
-            FaultOrder::Link { from, to, .. } if from == to => Err("a link needs two different ends".to_owned()),
+            FaultOrder::Link { from, to, .. } if from == to => Err(msg!(fault_same_node).to_owned()),
             FaultOrder::Link { from, to, action, both } => {
                 for end in [*from, *to] {
                     self.cluster.host(end).ok_or_else(|| self.no_node(end))?;
                 }
                 if self.cluster.host(*from) == self.cluster.host(*to) {
-                    return Err("both are on one machine: there is no link between them".to_owned());
+                    return Err(msg!(fault_same_machine).to_owned());
                 }
                 let ways = [(*from, *to), (*to, *from)].into_iter().take(if *both { 2 } else { 1 });
                 Ok(ways.map(|(from, to)| LabInput::Link { from, to, action: *action }).collect())
@@ -87,23 +94,23 @@ impl Lab {
             Whom::Node(id) => Err(self.no_node(*id)),
             Whom::Controller => {
                 let active = self.view().controllers.into_iter().find(|c| c.role == "Leader");
-                active.map(|c| c.id).ok_or_else(|| "there is no active controller now".to_owned())
+                active.map(|c| c.id).ok_or_else(|| msg!(fault_no_controller).to_owned())
             }
             Whom::LeaderOf(topic, partition) => {
-                let image = crate::views::metadata(self).ok_or("nobody is alive who knows the leaders")?;
+                let image = crate::views::metadata(self).ok_or(msg!(fault_no_metadata))?;
                 let found = image.topic(topic).ok_or_else(|| {
                     let names: Vec<&str> = image.topics_by_name().map(|topic| topic.name.as_str()).collect();
-                    let names = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
-                    format!("there is no topic {topic}. Topics: {names}")
+                    if names.is_empty() {
+                        msg!(fault_no_topics, topic)
+                    } else {
+                        msg!(fault_no_topic, topic, topics = names.join(", "))
+                    }
                 })?;
-                let state = found.partitions.get(partition).ok_or_else(|| {
-                    format!("{topic} has no partition {partition}. It has {}, from 0 on", found.partitions.len())
-                })?;
-                if state.has_leader() {
-                    Ok(state.leader)
-                } else {
-                    Err(format!("{topic}-{partition} has no leader now"))
-                }
+                let state = found
+                    .partitions
+                    .get(partition)
+                    .ok_or_else(|| msg!(fault_no_partition, topic, partition, count = found.partitions.len()))?;
+                if state.has_leader() { Ok(state.leader) } else { Err(msg!(fault_no_leader, topic, partition)) }
             }
         }
     }
@@ -111,28 +118,26 @@ impl Lab {
     fn no_node(&self, id: i32) -> String {
         let ids = |kind| self.cluster.ids(kind).map(|id| id.to_string()).collect::<Vec<_>>().join(", ");
         let brokers = ids(NodeKind::Broker);
-        let others = match (ids(NodeKind::Controller), ids(NodeKind::ZooKeeper)) {
-            (controllers, servers) if servers.is_empty() => format!("controllers: {controllers}"),
-            (_, servers) => format!("ZooKeeper: {servers}"),
-        };
-        format!("there is no node {id}. Brokers: {brokers}; {others}")
+        match (ids(NodeKind::Controller), ids(NodeKind::ZooKeeper)) {
+            (controllers, servers) if servers.is_empty() => {
+                msg!(fault_no_node, id, brokers, controllers)
+            }
+            (_, servers) => msg!(fault_no_node_zookeeper, id, brokers, servers),
+        }
     }
 
     pub(crate) fn name(&self, node: i32) -> String {
         match self.cluster.nodes.get(&node).map(|node| node.kind) {
-            Some(NodeKind::Broker) => format!("broker {node}"),
-            Some(NodeKind::Controller) => format!("controller {node}"),
-            Some(NodeKind::ZooKeeper) => format!("ZooKeeper server {node}"),
-            None => "clients".to_owned(),
+            Some(NodeKind::Broker) => msg!(fault_broker, node),
+            Some(NodeKind::Controller) => msg!(fault_controller, node),
+            Some(NodeKind::ZooKeeper) => msg!(fault_zookeeper, node),
+            None => msg!(fault_clients).to_owned(),
         }
     }
 
     fn check_sense(&self, node: i32, action: NodeAction) -> Result<(), String> {
         if action == NodeAction::PowerCut && self.cluster.host(node) == Some(self.cluster.laptop()) {
-            return Err(format!(
-                "{} is on the machine of your terminals, which would lose its power, too",
-                self.name(node)
-            ));
+            return Err(msg!(fault_own_machine, node = self.name(node)));
         }
         let state = self.cluster.state(&self.world, node);
         let senseless = match action {
@@ -143,7 +148,11 @@ impl Lab {
             NodeAction::PowerCut => state == NodeState::NoPower,
             _ => false,
         };
-        if senseless { Err(format!("{} is {}", self.name(node), state_words(state))) } else { Ok(()) }
+        if senseless {
+            Err(msg!(fault_wrong_state, node = self.name(node), state = state_words(state)))
+        } else {
+            Ok(())
+        }
     }
 
     fn list_faults(&self) -> String {
@@ -157,25 +166,25 @@ impl Lab {
             host_words(faults).iter().for_each(|how| line(self.name(node), how));
         }
         for link in self.link_rows() {
-            let name = format!("link {} -> {}", self.name(link.from), self.name(link.to));
+            let name = msg!(fault_link, from = self.name(link.from), to = self.name(link.to));
             let slow = (link.extra_ms > 0).then(|| link_words(LinkAction::Slow(link.extra_ms)));
             let lossy = (link.lossy_percent > 0).then(|| link_words(LinkAction::Lossy(link.lossy_percent)));
             let cut = link.cut.then(|| link_words(LinkAction::Cut));
             [cut, slow, lossy].into_iter().flatten().for_each(|how| line(name.clone(), &how));
         }
-        if text.is_empty() { NOTHING.to_owned() } else { text }
+        if text.is_empty() { format!("{NOTHING}\n") } else { text }
     }
 }
 
-const NOTHING: &str = "nothing is broken\n";
+const NOTHING: &str = msg!(fault_none);
 
 fn state_words(state: NodeState) -> &'static str {
     match state {
-        NodeState::Running => "running",
-        NodeState::Paused => "paused",
-        NodeState::Stopping => "stopping",
-        NodeState::Down => "down",
-        NodeState::NoPower => "without power",
+        NodeState::Running => msg!(fault_state_running),
+        NodeState::Paused => msg!(fault_state_paused),
+        NodeState::Stopping => msg!(fault_state_stopping),
+        NodeState::Down => msg!(fault_state_down),
+        NodeState::NoPower => msg!(fault_state_no_power),
     }
 }
 
@@ -190,30 +199,29 @@ fn host_words(faults: HostFaults) -> Vec<String> {
 
 fn node_words(action: NodeAction) -> String {
     match action {
-        NodeAction::Kill => "killed".to_owned(),
-        NodeAction::Stop => "told to stop".to_owned(),
-        NodeAction::Start => "starting".to_owned(),
-        NodeAction::Pause => "paused".to_owned(),
-        NodeAction::Resume => "goes on".to_owned(),
-        NodeAction::PowerCut => "without power".to_owned(),
-        NodeAction::SlowDisk(0) => "disk as fast as ever".to_owned(),
-        NodeAction::SlowDisk(ms) => format!("disk slower by {ms} ms"),
-        NodeAction::FullDisk => "disk full".to_owned(),
-        NodeAction::FailDisk => "disk failing".to_owned(),
-        NodeAction::HealDisk => "disk well".to_owned(),
-        NodeAction::SkewClock(0) => "clock right".to_owned(),
-        NodeAction::SkewClock(ms) if ms > 0 => format!("clock {ms} ms ahead"),
-        NodeAction::SkewClock(ms) => format!("clock {} ms behind", ms.unsigned_abs()),
+        NodeAction::Kill => msg!(fault_killed).to_owned(),
+        NodeAction::Stop => msg!(fault_shutting_down).to_owned(),
+        NodeAction::Start => msg!(fault_starting).to_owned(),
+        NodeAction::Pause => msg!(fault_state_paused).to_owned(),
+        NodeAction::Resume => msg!(fault_resumed).to_owned(),
+        NodeAction::PowerCut => msg!(fault_state_no_power).to_owned(),
+        NodeAction::SlowDisk(0) => msg!(fault_disk_latency_removed).to_owned(),
+        NodeAction::SlowDisk(ms) => msg!(fault_disk_slow, ms),
+        NodeAction::FullDisk => msg!(fault_disk_full).to_owned(),
+        NodeAction::FailDisk => msg!(fault_disk_failing).to_owned(),
+        NodeAction::HealDisk => msg!(fault_disk_healed).to_owned(),
+        NodeAction::SkewClock(0) => msg!(fault_skew_removed).to_owned(),
+        NodeAction::SkewClock(ms) if ms > 0 => msg!(fault_clock_ahead, ms),
+        NodeAction::SkewClock(ms) => msg!(fault_clock_behind, ms = ms.unsigned_abs()),
     }
 }
 
 fn link_words(action: LinkAction) -> String {
     match action {
-        LinkAction::Cut => "cut".to_owned(),
-        LinkAction::Heal => "well".to_owned(),
-        LinkAction::Slow(ms) => format!("slower by {ms} ms"),
-        LinkAction::Lossy(percent) => format!("loses {percent}% of segments"),
-        LinkAction::LoseNext(1) => "loses the next segment once".to_owned(),
-        LinkAction::LoseNext(number) => format!("loses the next {number} segments once"),
+        LinkAction::Cut => msg!(fault_link_cut).to_owned(),
+        LinkAction::Heal => msg!(fault_link_healed).to_owned(),
+        LinkAction::Slow(ms) => msg!(fault_link_slow, ms),
+        LinkAction::Lossy(percent) => msg!(fault_link_lossy, percent),
+        LinkAction::LoseNext(number) => msg!(fault_link_drops, count = number),
     }
 }

@@ -1,38 +1,13 @@
 //! What can be broken, in words: the grammar of the `fault` command. Serves the terminal and lessons; invariant: every error
 //! says what is allowed in that place.
 
-use crate::protocol::{LinkAction, NodeAction};
+use crate::{
+    messages::msg,
+    protocol::{LinkAction, NodeAction},
+};
 
-/// What `fault --help` says.
-pub const HELP: &str = "\
-Usage: fault ACTION ...
-Breaks something in this lab, or mends it. It is not a tool of Kafka.
-
-NODE is a broker's or a controller's number, or `leader TOPIC PARTITION`, or
-`controller` for the active controller. 0 or `clients` is the machine on which
-clients and terminals run (for links). DURATION is such as 300ms, 5s, 2m, 1h.
-
-  fault kill NODE               end it at once (kill -9)
-  fault stop NODE               tell it to stop (SIGTERM): a controlled shutdown
-  fault start NODE              start it again, with power if it had none
-  fault pause NODE              freeze it (SIGSTOP)
-  fault resume NODE             let it go on (SIGCONT)
-  fault power-cut NODE          cut its power: what was not flushed is gone
-  fault link A B cut            nothing gets through, both ways
-  fault link A B one-way        nothing gets from A to B
-  fault link A B slow DURATION  everything takes so much longer, both ways
-  fault link A B lossy PERCENT  so many segments are lost and sent again
-  fault link A B lose NUMBER    the next NUMBER segments each way are lost once
-  fault link A B heal           all is well again
-  fault disk NODE slow DURATION flushes take so much longer
-  fault disk NODE full          not one byte more fits
-  fault disk NODE failing       every write fails
-  fault disk NODE well          all is well again
-  fault clock NODE +DURATION    its clock is ahead, or behind with a minus
-  fault clock NODE right        its clock is right again
-  fault list                    what is broken now
-  fault heal                    mends everything and starts what is down
-";
+/// The output of `fault --help`.
+pub const HELP: &str = msg!(fault_help);
 
 /// What an order begins with.
 pub const ACTIONS: &str = "kill, stop, start, pause, resume, power-cut, link, disk, clock, list, heal";
@@ -85,7 +60,7 @@ impl FaultOrder {
     /// What is wrong, and what is allowed there.
     pub fn parse(words: &[&str]) -> Result<FaultOrder, String> {
         let Some((action, rest)) = words.split_first() else {
-            return Err(format!("what? One of: {ACTIONS}. See fault --help"));
+            return Err(msg!(fault_missing_action, actions = ACTIONS));
         };
         let alone = |order| nothing_more(rest).map(|()| order);
         let node = |action| {
@@ -105,30 +80,27 @@ impl FaultOrder {
             "list" => alone(FaultOrder::List),
             "heal" => alone(FaultOrder::HealAll),
             "help" | "-h" | "--help" => Ok(FaultOrder::Help),
-            other => Err(format!("no such fault: '{other}'. Allowed: {ACTIONS}. See fault --help")),
+            other => Err(msg!(fault_unknown_action, action = other, actions = ACTIONS)),
         }
     }
 }
 
 fn nothing_more(rest: &[&str]) -> Result<(), String> {
-    rest.first().map_or(Ok(()), |word| Err(format!("unexpected word: '{word}'. See fault --help")))
+    rest.first().map_or(Ok(()), |word| Err(msg!(fault_unexpected_argument, word)))
 }
 
 fn whom<'w, 's>(words: &'w [&'s str]) -> Result<(Whom, &'w [&'s str]), String> {
-    const ALLOWED: &str = "Allowed: a node's number, `leader TOPIC PARTITION`, or `controller`";
     match words {
-        [] => Err(format!("which node? {ALLOWED}")),
+        [] => Err(msg!(fault_missing_node).to_owned()),
         ["controller", rest @ ..] => Ok((Whom::Controller, rest)),
         ["leader", topic, partition, rest @ ..] => match partition.parse() {
             Ok(partition) if partition >= 0 => Ok((Whom::LeaderOf((*topic).to_owned(), partition), rest)),
-            _ => Err(format!("'{partition}' is no partition: a number from 0 on")),
+            _ => Err(msg!(fault_bad_partition, partition)),
         },
-        ["leader", ..] => {
-            Err("the leader of which partition? leader TOPIC PARTITION, as in: leader orders 0".to_owned())
-        }
+        ["leader", ..] => Err(msg!(fault_missing_partition).to_owned()),
         [id, rest @ ..] => match id.parse() {
             Ok(id) => Ok((Whom::Node(id), rest)),
-            Err(_) => Err(format!("'{id}' is no node. {ALLOWED}")),
+            Err(_) => Err(msg!(fault_bad_node, id)),
         },
     }
 }
@@ -136,13 +108,13 @@ fn whom<'w, 's>(words: &'w [&'s str]) -> Result<(Whom, &'w [&'s str]), String> {
 fn link_end(word: &str) -> Result<i32, String> {
     match word {
         "clients" | "laptop" => Ok(0),
-        _ => word.parse().map_err(|_| format!("'{word}' is no node. Allowed: a node's number, or `clients`")),
+        _ => word.parse().map_err(|_| msg!(fault_bad_link_end, word)),
     }
 }
 
 fn link(words: &[&str]) -> Result<FaultOrder, String> {
     let [a, b, action @ ..] = words else {
-        return Err("between whom? link A B ACTION, as in: link 1 2 cut".to_owned());
+        return Err(msg!(fault_missing_link_ends).to_owned());
     };
     let (from, to) = (link_end(a)?, link_end(b)?);
     let order = |action, both| Ok(FaultOrder::Link { from, to, action, both });
@@ -152,15 +124,15 @@ fn link(words: &[&str]) -> Result<FaultOrder, String> {
         ["slow", duration] => order(LinkAction::Slow(millis(duration, MAX_MS)?), true),
         ["lossy", text] => match text.strip_suffix('%').unwrap_or(text).parse::<u8>() {
             Ok(percent) if percent <= 100 => order(LinkAction::Lossy(percent), true),
-            _ => Err(format!("'{text}' is no share. Allowed: 0% to 100%")),
+            _ => Err(msg!(fault_bad_percentage, text)),
         },
         ["lose", text] => match text.parse::<u32>() {
             Ok(number) if number <= 1000 => order(LinkAction::LoseNext(number), true),
-            _ => Err(format!("'{text}' is no number of segments. Allowed: 0 to 1000")),
+            _ => Err(msg!(fault_bad_packet_count, text)),
         },
         ["heal"] => order(LinkAction::Heal, true),
-        [] => Err(format!("what about the link? Allowed: {LINK_ACTIONS}")),
-        words => Err(format!("not for a link: '{}'. Allowed: {LINK_ACTIONS}", words.join(" "))),
+        [] => Err(msg!(fault_missing_link_action, actions = LINK_ACTIONS)),
+        words => Err(msg!(fault_unknown_link_action, action = words.join(" "), actions = LINK_ACTIONS)),
     }
 }
 
@@ -171,41 +143,39 @@ fn disk(words: &[&str]) -> Result<FaultOrder, String> {
         ["full"] => NodeAction::FullDisk,
         ["failing"] => NodeAction::FailDisk,
         ["well"] => NodeAction::HealDisk,
-        [] => return Err(format!("what about the disk? Allowed: {DISK_ACTIONS}")),
-        words => return Err(format!("not for a disk: '{}'. Allowed: {DISK_ACTIONS}", words.join(" "))),
+        [] => return Err(msg!(fault_missing_disk_action, actions = DISK_ACTIONS)),
+        words => return Err(msg!(fault_unknown_disk_action, action = words.join(" "), actions = DISK_ACTIONS)),
     };
     Ok(FaultOrder::Node(whom, action))
 }
 
 fn clock(words: &[&str]) -> Result<FaultOrder, String> {
-    const ALLOWED: &str = "Allowed: +DURATION (ahead), -DURATION (behind), right; as in: clock 2 +5s";
     let (whom, rest) = whom(words)?;
-    let [amount] = rest else { return Err(format!("how far is the clock off? {ALLOWED}")) };
+    let [amount] = rest else { return Err(msg!(fault_missing_skew).to_owned()) };
     let skew_ms = match (*amount, amount.strip_prefix('+'), amount.strip_prefix('-')) {
         ("right", ..) => 0,
         (_, Some(ahead), _) => millis(ahead, MAX_SKEW_MS)? as i64,
         (_, _, Some(behind)) => -(millis(behind, MAX_SKEW_MS)? as i64),
-        _ => return Err(format!("'{amount}' does not say which way. {ALLOWED}")),
+        _ => return Err(msg!(fault_unsigned_skew, amount)),
     };
     Ok(FaultOrder::Node(whom, NodeAction::SkewClock(skew_ms)))
 }
 
 /// A duration with its unit, in milliseconds; a zero needs none.
 fn millis(text: &str, most_ms: u64) -> Result<u64, String> {
-    const ALLOWED: &str = "Allowed: a number with ms, s, m or h, as in 300ms or 5s";
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
-    let number: u64 = number.parse().map_err(|_| format!("'{text}' is no duration. {ALLOWED}"))?;
+    let number: u64 = number.parse().map_err(|_| msg!(fault_bad_duration, text))?;
     let unit_ms = match unit {
         "ms" => 1,
         "s" => 1000,
         "m" | "min" => 60_000,
         "h" => 3_600_000,
         "" if number == 0 => 1,
-        _ => return Err(format!("'{text}' is no duration. {ALLOWED}")),
+        _ => return Err(msg!(fault_bad_duration, text)),
     };
     let ms = number.saturating_mul(unit_ms);
-    if ms > most_ms { Err(format!("'{text}' is too long. Allowed: up to {}h", most_ms / 3_600_000)) } else { Ok(ms) }
+    if ms > most_ms { Err(msg!(fault_duration_too_long, text, hours = most_ms / 3_600_000)) } else { Ok(ms) }
 }
 
 #[cfg(test)]
@@ -246,22 +216,22 @@ mod tests {
     #[test]
     fn errors_say_what_is_allowed() {
         let cases = [
-            ("", "what? One of: kill"),
-            ("smash 2", "no such fault: 'smash'. Allowed: kill, stop"),
-            ("kill", "which node? Allowed: a node's number"),
-            ("kill two", "'two' is no node. Allowed"),
-            ("kill leader t", "the leader of which partition?"),
-            ("kill leader t -1", "'-1' is no partition"),
-            ("kill 2 3", "unexpected word: '3'"),
-            ("link 1", "between whom?"),
-            ("link 1 2", "what about the link? Allowed: cut, one-way"),
-            ("link 1 2 slow", "not for a link: 'slow'. Allowed"),
-            ("link 1 2 slow 300", "'300' is no duration. Allowed: a number with ms"),
-            ("link 1 2 lossy 120%", "'120%' is no share. Allowed: 0% to 100%"),
-            ("disk 2 empty", "not for a disk: 'empty'. Allowed: slow DURATION"),
-            ("disk 2 slow 99999999999999h", "'99999999999999h' is too long"),
-            ("clock 2 5s", "'5s' does not say which way"),
-            ("clock 2", "how far is the clock off?"),
+            ("", "missing action. Use one of: kill"),
+            ("smash 2", "unknown action 'smash'. Use one of: kill, stop"),
+            ("kill", "missing node. Use a node ID"),
+            ("kill two", "invalid node 'two'. Use"),
+            ("kill leader t", "missing topic or partition."),
+            ("kill leader t -1", "invalid partition '-1'"),
+            ("kill 2 3", "unexpected argument '3'"),
+            ("link 1", "a link needs two nodes."),
+            ("link 1 2", "missing link action. Use one of: cut, one-way"),
+            ("link 1 2 slow", "unknown link action 'slow'. Use one of"),
+            ("link 1 2 slow 300", "invalid duration '300'. Use a number with ms"),
+            ("link 1 2 lossy 120%", "invalid percentage '120%'. Use 0% to 100%"),
+            ("disk 2 empty", "unknown disk action 'empty'. Use one of: slow DURATION"),
+            ("disk 2 slow 99999999999999h", "the duration '99999999999999h' is too long"),
+            ("clock 2 5s", "the clock skew '5s' needs a sign"),
+            ("clock 2", "missing clock skew."),
         ];
         for (text, start) in cases {
             let error = parse(text).unwrap_err();

@@ -7,6 +7,7 @@ use super::{
 };
 use crate::{
     blocks::Blocks,
+    messages::msg,
     protocol::{EventLine, LAPTOP},
 };
 use ottla_records::BatchHeader;
@@ -82,9 +83,9 @@ impl Promise {
     /// How it was sent and acknowledged, in words. There are many promises, and few are asked for.
     pub(super) fn moments(&self, base_offset: i64) -> Vec<Moment> {
         let acks = if self.acks == 1 { "acks=1" } else { "acks=all" };
-        let text = format!("acknowledged at offset {base_offset} ({acks})");
+        let text = msg!(event_acknowledged_at, base_offset, acks);
         let told = Moment { at: self.told, node: self.node, text, line: None };
-        let asked = self.asked.map(|at| arrival((at, self.first_asked), self.pid, self.records, ""));
+        let asked = self.asked.map(|at| arrival((at, self.first_asked), self.pid, self.records, false));
         vec![asked.unwrap_or_else(|| told.clone()), told]
     }
 }
@@ -124,15 +125,19 @@ pub(super) struct Sent {
 impl Sent {
     /// Its arrivals, in words.
     pub(super) fn moments(&self) -> Vec<Moment> {
-        let mut all = vec![arrival((self.asked, self.first_node), self.pid, self.records, "")];
-        all.extend(self.again.iter().map(|again| arrival(*again, self.pid, self.records, " again")));
+        let mut all = vec![arrival((self.asked, self.first_node), self.pid, self.records, false)];
+        all.extend(self.again.iter().map(|again| arrival(*again, self.pid, self.records, true)));
         all
     }
 }
 
-fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, again: &str) -> Moment {
-    let whom = node.map_or_else(|| "a broker".to_owned(), |node| format!("broker {node}"));
-    let text = format!("process {} asked {whom} to write {}{again}", pid.0, counted(records));
+fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bool) -> Moment {
+    let whom = node.map_or_else(|| msg!(event_unknown_broker).to_owned(), |node| msg!(event_broker, node));
+    let text = if is_retry {
+        msg!(event_resent, pid = pid.0, count = records, broker = whom)
+    } else {
+        msg!(event_sent, pid = pid.0, count = records, broker = whom)
+    };
     Moment { at, node: Some(LAPTOP), text, line: None }
 }
 
@@ -274,7 +279,7 @@ impl Account {
         let Some(other) = later_before else { return };
         self.counts.out_of_order += records;
         let mut events = promise.moments(base_offset);
-        let text = format!("what the same producer sent later stands before it, at offset {other}");
+        let text = msg!(event_overtaken, other);
         events.push(Moment { at: promise.told, node: promise.node, text, line: None });
         let known = Known {
             pid: Some(pid),
@@ -319,10 +324,6 @@ fn sequence_of(header: &BatchHeader) -> (i64, i16, i32) {
 /// How many records a batch says it holds.
 pub(super) fn records_of(header: &BatchHeader) -> u64 {
     u64::from(header.records_count.max(0).unsigned_abs())
-}
-
-pub(super) fn counted(records: u64) -> String {
-    if records == 1 { "1 record".to_owned() } else { format!("{records} records") }
 }
 
 impl Moment {

@@ -2,7 +2,7 @@
 //! with what allows it, not hidden.
 
 use super::{Place, account::Account};
-use crate::PartitionStep;
+use crate::{PartitionStep, messages::msg};
 use ottla_world::{Pid, Time};
 
 /// So many moments of one entry are kept.
@@ -108,12 +108,12 @@ impl Entry {
     pub(super) fn reason(&self) -> &str {
         match &self.cause {
             Cause::Known(text) => text,
-            Cause::Unknown { .. } => "a change of leader",
+            Cause::Unknown { .. } => msg!(event_cause_leader_change),
             Cause::SentAgainLater => {
-                "a batch was sent again after a later one was written (a retry without idempotence)"
+                msg!(event_cause_reordered)
             }
             Cause::SentAgain => {
-                "a batch was written, its answer did not arrive, and it was sent again without idempotence"
+                msg!(event_cause_duplicated)
             }
         }
     }
@@ -133,17 +133,15 @@ impl Account {
             let unclean = step.before.as_ref().is_some_and(|before| {
                 before.leader != Some(leader) && !before.isr.contains(&leader) && !before.elr.contains(&leader)
             });
-            let ended =
-                format!("broker {leader} became leader (epoch {epoch}) with a log that ended at {log_end_offset}");
             entry.cause = Cause::Known(match acks {
-                _ if unclean => format!("unclean election: {ended}, and it was not in sync"),
-                _ if acknowledged_by == Some(leader) => {
-                    format!(
-                        "broker {leader} came back without what it had not flushed: its log ended at {log_end_offset}"
-                    )
+                _ if unclean => {
+                    msg!(event_cause_unclean, leader, epoch, log_end_offset)
                 }
-                1 => format!("acks=1: the leader answered before its followers had the records; {ended}"),
-                _ => format!("acks=all with too few in-sync replicas (min.insync.replicas): {ended}"),
+                _ if acknowledged_by == Some(leader) => {
+                    msg!(event_cause_unflushed, leader, log_end_offset)
+                }
+                1 => msg!(event_cause_acks_1, leader, epoch, log_end_offset),
+                _ => msg!(event_cause_small_isr, leader, epoch, log_end_offset),
             });
         }
         true

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     Cluster,
+    messages::msg,
     protocol::{Change, Fault, Happened},
 };
 use ottla_broker::ReplicaMarks;
@@ -112,7 +113,7 @@ impl Account {
             ..Known::default()
         };
         if let Some(last) = events.last().cloned() {
-            let text = format!("it stands at offset {first} and at offset {}", header.base_offset);
+            let text = msg!(event_duplicated, first, second = header.base_offset);
             events.push(Moment { text, node: None, ..last });
         }
         self.counts.duplicated += records;
@@ -140,7 +141,7 @@ impl Account {
         if missing > 0 {
             self.folded = (records - missing, log_end_offset);
             self.counts.lost += missing;
-            let cause = Cause::Known(format!("broker {} led with a log that ended at {log_end_offset}", election.node));
+            let cause = Cause::Known(msg!(event_cause_short_log, leader = election.node, log_end_offset));
             let events = vec![Moment::of(&election.line)];
             let known = Known { leader: Some((election.node, election.epoch)), ..Known::default() };
             self.describe(Entry::new(Kind::Lost, log_end_offset, missing, cause, events).with(known));
@@ -180,7 +181,7 @@ impl Account {
             entry.end_offset = promise.end;
             before.iter().filter(|moment| moment.at >= promise.told).for_each(|moment| entry.add(moment.clone()));
             let mut leads = Moment::of(&election.line);
-            leads.text = format!("{}; its log ends at {log_end_offset}", leads.text);
+            leads.text = msg!(event_leader_log_end, election = leads.text, log_end_offset);
             entry.events.retain(|moment| moment.line != leads.line);
             entry.add(leads);
             open = Some(entry);
@@ -195,7 +196,7 @@ fn found_again(entries: &mut std::collections::VecDeque<Entry>, base: i64, elect
     for entry in entries.iter_mut().filter(holds) {
         entry.found_again = true;
         let mut moment = Moment::of(&election.line);
-        moment.text = format!("{}; its log has the records", moment.text);
+        moment.text = msg!(event_leader_has_records, election = moment.text);
         entry.add(moment);
     }
 }

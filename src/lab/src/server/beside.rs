@@ -8,6 +8,7 @@ use super::{
     plan::{Properties, number, required, thrown},
     said::line,
 };
+use crate::messages::msg;
 use ottla_client::JavaError;
 use ottla_shell::files::resolve;
 use ottla_wire::{
@@ -50,14 +51,14 @@ pub(super) fn broker(
     let properties = with_listeners(version, properties);
     let get = |key: &str| properties.get(key).map(|value| value.trim()).filter(|value| !value.is_empty());
     get("zookeeper.connect").ok_or_else(|| required("zookeeper.connect"))?;
-    let unset = "a broker of this lab has the id that its file says: set broker.id";
+    let unset = msg!(error_broker_id_required);
     let text = get("broker.id").ok_or_else(|| thrown("UnsupportedOperationException", unset.to_owned()))?;
     let id = number(text, "broker.id")?;
     let listeners = Listeners::parse(get("listeners").unwrap_or("PLAINTEXT://:9092"));
     let listeners = listeners.map_err(|message| thrown("IllegalArgumentException", message))?;
     let directory = get("log.dirs").or(get("log.dir")).unwrap_or("/tmp/kafka-logs");
     if directory.contains(',') {
-        let message = "a server of this lab keeps one log directory: name one in log.dirs";
+        let message = msg!(error_one_log_dir);
         return Err(thrown("UnsupportedOperationException", message.to_owned()));
     }
     let log_dir = resolve("", directory);

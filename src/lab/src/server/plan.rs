@@ -5,6 +5,7 @@ use super::{
     beside,
     listeners::{Listeners, controller_names},
 };
+use crate::messages::msg;
 use ottla_client::JavaError;
 use ottla_records::{Batches, ControlType, Limits};
 use ottla_shell::files::resolve;
@@ -71,7 +72,7 @@ impl ServerPlan {
         let directories = if get("log.dirs").is_empty() { get("log.dir") } else { get("log.dirs") };
         let directory = if directories.is_empty() { "/tmp/kafka-logs" } else { directories };
         if directory.contains(',') {
-            let message = "a server of this lab keeps one log directory: name one in log.dirs";
+            let message = msg!(error_one_log_dir);
             return Err(thrown("UnsupportedOperationException", message.to_owned()));
         }
         let log_dir = resolve("", directory);
@@ -82,8 +83,7 @@ impl ServerPlan {
             (true, false) => Vec::new(),
         };
         if is_controller && !voters.iter().any(|(voter, _)| *voter == id) {
-            let message = "a controller of this lab has a vote from its beginning: format its directory with --standalone, or set \
-                           controller.quorum.voters in the file of every server";
+            let message = msg!(error_static_quorum);
             return Err(thrown("UnsupportedOperationException", message.to_owned()));
         }
         Ok(ServerPlan {

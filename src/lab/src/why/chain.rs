@@ -5,6 +5,7 @@ use super::past::Past;
 use crate::{
     Lab, NodeKind,
     activity::Place,
+    messages::msg,
     programs::terminal_of,
     protocol::{Cause, Change, Deed, EventLine, Fault, FaultKind, Happened, PartitionChange, Why},
 };
@@ -148,20 +149,20 @@ fn is_said_by(line: &EventLine, cause: Option<&EventLine>) -> bool {
 
 /// What a program did, in the words of the event log.
 fn said(pid: Pid, deed: Deed, about: &str, number: i64) -> String {
-    let who = format!("process {}", pid.0);
+    let pid = pid.0;
     match deed {
-        Deed::Started => format!("{who} started"),
-        Deed::Ended => format!("{who} ended: exit {number}"),
-        Deed::Stopped => format!("{who} stopped"),
-        Deed::Told if number == -1 => format!("{who} told that records of {about} are written (acks=all)"),
-        Deed::Told => format!("{who} told that records of {about} are written (acks={number})"),
-        Deed::SentAgain => format!("{who} sent records of {about} again"),
-        Deed::Unheard => format!("{who} got no answer from node {number}"),
-        Deed::Polled => format!("{who} polled, and not again for {number} ms"),
-        Deed::Began => format!("{who} began to read {about} at offset {number}"),
-        Deed::Written => format!("{number} records a second come in, in {about}"),
-        Deed::Takes => format!("group {about} takes {number} records a second"),
-        Deed::TookOver => format!("{who} began with transactional.id {about}"),
-        Deed::NoTopic => format!("{who} told that there is no topic {about}"),
+        Deed::Started => msg!(event_process_started, pid),
+        Deed::Ended => msg!(event_process_exited, pid, code = number),
+        Deed::Stopped => msg!(event_process_paused, pid),
+        Deed::Told if number == -1 => msg!(event_acknowledged, pid, topic = about, acks = "all"),
+        Deed::Told => msg!(event_acknowledged, pid, topic = about, acks = number),
+        Deed::SentAgain => msg!(event_retried, pid, topic = about),
+        Deed::Unheard => msg!(event_no_response, pid, node = number),
+        Deed::Polled => msg!(event_poll_gap, pid, ms = number),
+        Deed::Began => msg!(event_consuming, pid, topic = about, offset = number),
+        Deed::Written => msg!(event_produce_rate, topic = about, count = number),
+        Deed::Takes => msg!(event_consume_rate, group = about, count = number),
+        Deed::TookOver => msg!(event_transactional_id, pid, id = about),
+        Deed::NoTopic => msg!(event_unknown_topic, pid, topic = about),
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::{
     FaultOrder, Lab, Whom,
+    messages::msg,
     protocol::{LabInput, LinkAction, NodeAction},
 };
 use ottla_world::Time;
@@ -11,16 +12,16 @@ pub(super) fn pressed(lab: &Lab) -> impl Iterator<Item = (Time, String)> {
     lab.entries().iter().map(|entry| (entry.at, &entry.input)).filter_map(|(at, input)| {
         let words = match input {
             LabInput::Node { node, action } => of_node(&lab.name(*node), *action),
-            LabInput::Link { from, to, action } => of_link((&lab.name(*from), &lab.name(*to)), "to", *action),
+            LabInput::Link { from, to, action } => of_link((&lab.name(*from), &lab.name(*to)), false, *action),
             LabInput::HealAll => MEND.to_owned(),
-            LabInput::KillClient { pid } => format!("kill -9 the client (it had the process id {pid})"),
+            LabInput::KillClient { pid } => msg!(script_kill_client, pid),
             _ => return None,
         };
         Some((at, words))
     })
 }
 
-const MEND: &str = "mend everything, and start what is down";
+const MEND: &str = msg!(script_heal_all);
 
 /// What a typed `fault` means; `None` if it stands among other commands, or means nothing.
 pub(super) fn typed(lab: &Lab, text: &str) -> Option<String> {
@@ -29,14 +30,12 @@ pub(super) fn typed(lab: &Lab, text: &str) -> Option<String> {
         FaultOrder::Node(whom, action) => {
             let whom = match whom {
                 Whom::Node(id) => lab.name(id),
-                Whom::LeaderOf(topic, partition) => format!("the leader of {topic}-{partition}"),
-                Whom::Controller => "the active controller".to_owned(),
+                Whom::LeaderOf(topic, partition) => msg!(script_leader, topic, partition),
+                Whom::Controller => msg!(script_controller).to_owned(),
             };
             of_node(&whom, action)
         }
-        FaultOrder::Link { from, to, action, both } => {
-            of_link((&lab.name(from), &lab.name(to)), if both { "and" } else { "to" }, action)
-        }
+        FaultOrder::Link { from, to, action, both } => of_link((&lab.name(from), &lab.name(to)), both, action),
         FaultOrder::HealAll => MEND.to_owned(),
         FaultOrder::List | FaultOrder::Help => return None,
     })
@@ -48,24 +47,24 @@ fn of_node(whom: &str, action: NodeAction) -> String {
         NodeAction::Stop => format!("kill -TERM {whom}"),
         NodeAction::Pause => format!("kill -STOP {whom}"),
         NodeAction::Resume => format!("kill -CONT {whom}"),
-        NodeAction::Start => format!("start {whom} (kafka-server-start.sh)"),
-        NodeAction::PowerCut => format!("cut the power of {whom}"),
-        NodeAction::SlowDisk(ms) => format!("make each flush of the disk of {whom} {ms} ms slower"),
-        NodeAction::FullDisk => format!("fill the disk of {whom}"),
-        NodeAction::FailDisk => format!("make the disk of {whom} refuse every write"),
-        NodeAction::HealDisk => format!("make the disk of {whom} well again"),
-        NodeAction::SkewClock(0) => format!("set the clock of {whom} right"),
-        NodeAction::SkewClock(ms) => format!("set the clock of {whom} off by {ms} ms"),
+        NodeAction::Start => msg!(script_start, node = whom),
+        NodeAction::PowerCut => msg!(script_power_cut, node = whom),
+        NodeAction::SlowDisk(ms) => msg!(script_slow_disk, ms, node = whom),
+        NodeAction::FullDisk => msg!(script_full_disk, node = whom),
+        NodeAction::FailDisk => msg!(script_fail_disk, node = whom),
+        NodeAction::HealDisk => msg!(script_heal_disk, node = whom),
+        NodeAction::SkewClock(0) => msg!(script_reset_clock, node = whom),
+        NodeAction::SkewClock(ms) => msg!(script_skew_clock, node = whom, ms),
     }
 }
 
-fn of_link((from, to): (&str, &str), joined: &str, action: LinkAction) -> String {
-    let way = if joined == "and" { format!("between {from} and {to}") } else { format!("from {from} to {to}") };
+fn of_link((from, to): (&str, &str), both_ways: bool, action: LinkAction) -> String {
+    let way = if both_ways { msg!(script_both_ways, from, to) } else { msg!(script_one_way, from, to) };
     match action {
-        LinkAction::Cut => format!("let nothing through {way} (iptables -j DROP)"),
-        LinkAction::Heal => format!("let everything through again {way}"),
-        LinkAction::Slow(ms) => format!("make the network {way} {ms} ms slower (tc netem delay {ms}ms)"),
-        LinkAction::Lossy(percent) => format!("lose packets {way} (tc netem loss {percent}%)"),
-        LinkAction::LoseNext(count) => format!("lose the next {count} packets {way}"),
+        LinkAction::Cut => msg!(script_cut_link, direction = way),
+        LinkAction::Heal => msg!(script_heal_link, direction = way),
+        LinkAction::Slow(ms) => msg!(script_slow_link, ms, direction = way),
+        LinkAction::Lossy(percent) => msg!(script_lossy_link, percent, direction = way),
+        LinkAction::LoseNext(count) => msg!(script_drop_packets, count, direction = way),
     }
 }

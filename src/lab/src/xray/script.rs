@@ -8,7 +8,7 @@ use super::{
     by_hand,
     twin::{quoted, words},
 };
-use crate::Lab;
+use crate::{Lab, messages::msg};
 use ottla_shell::{
     CommandKind,
     lang::{Command, List, parse},
@@ -45,7 +45,7 @@ impl Lab {
             }
             if terminal.is_none() && place.replace(deed.terminal) != Some(deed.terminal) {
                 script.body.push('\n');
-                script.comment(&format!("terminal {}", deed.terminal + 1));
+                script.comment(&msg!(script_terminal, number = deed.terminal + 1));
             }
             let end = deed.ended.unwrap_or(Time::MAX);
             let others = self.xray.deeds.range(line + 1..).map(|(_, other)| other);
@@ -65,7 +65,7 @@ impl Script {
     /// One command. `input` are the lines that its programs read, `beside` says that others were typed while it ran.
     fn deed(&mut self, lab: &Lab, deed: &Deed, input: &[String], beside: bool) {
         let Ok(list) = parse(&deed.text) else {
-            return self.comment(&format!("not understood by the shell:\n{}", deed.text));
+            return self.comment(&msg!(script_syntax_error, command = deed.text));
         };
         let called = called(&deed.text);
         let is_app = |name: &&String| is_kind(name, CommandKind::App);
@@ -78,11 +78,12 @@ impl Script {
             return self.edited(deed);
         }
         if called.iter().any(|name| name == "fault") {
-            let words = by_hand::typed(lab, &deed.text).unwrap_or_else(|| format!("by hand:\n{}", deed.text));
+            let words =
+                by_hand::typed(lab, &deed.text).unwrap_or_else(|| msg!(script_manual_fault, command = deed.text));
             return self.comment(&words);
         }
         if let Some(name) = called.iter().find(|name| is_app(name)) {
-            return self.comment(&format!("{name} is a program of the lab:\n{}", deed.text));
+            return self.comment(&msg!(script_sample_application, name, command = deed.text));
         }
         let text = self.variables.put_into(lab, &whole(&deed.text));
         let is_simple = is_simple(&list) && !text.contains(['\n', '#', '<']);
@@ -128,7 +129,7 @@ impl Script {
     }
 
     fn finish(self) -> String {
-        let mut text = "#!/usr/bin/env bash\n# What was typed in a lab of Ottla, for a real cluster. Kafka's tools have to be on the PATH.\n".to_owned();
+        let mut text = format!("#!/usr/bin/env bash\n# {}\n", msg!(script_header));
         if self.exports {
             text.push_str("set -a\n");
         }

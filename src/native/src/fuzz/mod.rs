@@ -5,6 +5,7 @@ mod lines;
 mod run;
 mod words;
 
+use crate::messages::msg;
 use run::Bench;
 use std::{
     panic::{AssertUnwindSafe, catch_unwind},
@@ -28,20 +29,15 @@ const SIGN_EVERY: u64 = 100_000;
 /// What was asked for.
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct Order {
-    /// Lines to run
-    #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = crate::some)]
+    #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = crate::some, help = msg!(cli_fuzz_runs))]
     pub runs: u64,
-    /// What all lines are drawn from
-    #[arg(long, value_name = "S", default_value_t = 1)]
+    #[arg(long, value_name = "S", default_value_t = 1, help = msg!(cli_fuzz_seed))]
     pub seed: u64,
-    /// The first line's number
-    #[arg(long, value_name = "N", default_value_t = 0)]
+    #[arg(long, value_name = "N", default_value_t = 0, help = msg!(cli_fuzz_from))]
     pub from: u64,
-    /// One line of so many is typed at a terminal of a whole lab
-    #[arg(long, value_name = "N", default_value_t = 100)]
+    #[arg(long, value_name = "N", default_value_t = 100, help = msg!(cli_fuzz_lab_every))]
     pub lab_every: u64,
-    /// Print each line before it runs
-    #[arg(long)]
+    #[arg(long, help = msg!(cli_fuzz_verbose))]
     pub verbose: bool,
 }
 

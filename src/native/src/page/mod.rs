@@ -6,6 +6,7 @@
 mod answer;
 mod http;
 
+use crate::messages::msg;
 use answer::{File, answer};
 use http::Request;
 use std::{
@@ -20,18 +21,11 @@ const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
 /// The port that is tried first: browsers keep labs by address.
 const PORT: u16 = 8092;
 
-const WITHOUT: &str = "\
-This ottla was built without the page. With it, in a clone of the repository:
-
-    cargo xtask build
-    OTTLA_SITE=dist cargo install --locked --path src/native";
+const WITHOUT: &str = msg!(cli_page_missing);
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// The port on this machine [default: 8092, or a free one if that is taken]
-    ///
-    /// Browsers keep what you do by address: with another port you begin afresh.
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", help = msg!(cli_page_port), long_help = msg!(cli_page_port_long))]
     port: Option<u16>,
 }
 
@@ -50,7 +44,7 @@ fn serve(options: &Options, files: &'static [File]) -> Result<(), String> {
         return Err(WITHOUT.to_owned());
     }
     let listener = listen(options.port)?;
-    println!("Ottla: http://{}/ (Ctrl-C ends it)", listener.local_addr().map_err(|e| e.to_string())?);
+    println!("{}", msg!(cli_page_listening, address = listener.local_addr().map_err(|e| e.to_string())?));
     for stream in listener.incoming() {
         // A connection that breaks is the browser's affair.
         thread::spawn(move || stream.and_then(|stream| converse(stream, files)));
@@ -70,9 +64,9 @@ fn listen(port: Option<u16>) -> Result<TcpListener, String> {
     };
     taken.map_err(|error| match (port, error.kind()) {
         (Some(port), ErrorKind::AddrInUse) => {
-            format!("Port {port} is in use by another program. Without --port a free one is taken.")
+            msg!(cli_page_port_in_use, port)
         }
-        _ => format!("No port can be had: {error}"),
+        _ => msg!(cli_page_no_port, error),
     })
 }
 

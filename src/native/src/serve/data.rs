@@ -3,7 +3,7 @@
 //! a file that is replaced as a whole has its old or its new content, whenever this program is ended.
 
 use super::{clock, options::Options};
-use crate::files;
+use crate::{files, messages::msg};
 use ottla_lab::{DiskFiles, LabConfig};
 use ottla_world::{DiskChange, Extent};
 use serde::{Deserialize, Serialize};
@@ -28,20 +28,20 @@ pub enum DataError {
     Io(PathBuf, io::Error),
     /// Something else is in there.
     #[error(
-        "{0} is not empty and holds no cluster of ours (there is no {CLUSTER_FILE}); give an empty or a new directory"
+        "{}", msg!(cli_data_foreign, directory = _0.display(), file = CLUSTER_FILE)
     )]
     Foreign(PathBuf),
     /// The description can't be read.
-    #[error("{0} is damaged: {1}")]
+    #[error("{}", msg!(cli_data_damaged, file = _0.display(), reason = _1))]
     Damaged(PathBuf, String),
     /// The description is whole, but not one of ours.
-    #[error("{0} is of another version of Ottla, which can open it: {1}")]
+    #[error("{}", msg!(cli_data_other_version, file = _0.display(), reason = _1))]
     OtherVersion(PathBuf, String),
     /// What is asked for does not go with what is there.
     #[error("{0}: {1}")]
     Mismatch(PathBuf, String),
     /// Two servers must not write the same files.
-    #[error("{0} is in use by another server")]
+    #[error("{}", msg!(cli_data_in_use, directory = _0.display()))]
     InUse(PathBuf),
 }
 
@@ -149,7 +149,7 @@ fn warning(dir: &Path, locked: Result<(), TryLockError>) -> Result<Option<String
         Err(TryLockError::WouldBlock) => Err(DataError::InUse(dir.to_owned())),
         Err(TryLockError::Error(error)) => {
             let dir = dir.display();
-            Ok(Some(format!("{dir} can't be locked ({error}): see to it that no other server uses it meanwhile")))
+            Ok(Some(msg!(cli_data_no_lock, dir, error)))
         }
     }
 }
@@ -162,7 +162,7 @@ fn described(file: &Path, text: &str) -> Result<LabConfig, DataError> {
         false => damaged(e.to_string()),
     })?;
     if kept.format != 1 {
-        return Err(DataError::OtherVersion(file.to_owned(), format!("format {} is not known here", kept.format)));
+        return Err(DataError::OtherVersion(file.to_owned(), msg!(cli_data_format, format = kept.format)));
     }
     kept.cluster.check().map_err(|e| damaged(e.to_string()))?;
     Ok(kept.cluster)
@@ -260,7 +260,7 @@ mod tests {
         assert!(matches!(warning(dir, Err(TryLockError::WouldBlock)), Err(DataError::InUse(_))));
         let unknown = io::Error::from(io::ErrorKind::Unsupported);
         let told = warning(dir, Err(TryLockError::Error(unknown))).unwrap().unwrap();
-        assert!(told.starts_with("kept can't be locked"), "{told}");
+        assert!(told.starts_with("cannot lock kept"), "{told}");
     }
 
     #[test]

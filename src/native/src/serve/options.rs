@@ -1,5 +1,6 @@
 //! The command line of `ottla serve`. Serves its start; invariant: what is wrong is said with what is allowed.
 
+use crate::messages::msg;
 use ottla_lab::LabConfig;
 use ottla_wire::{
     KafkaVersion,
@@ -8,9 +9,7 @@ use ottla_wire::{
 use std::path::PathBuf;
 
 /// What standard input and keys do.
-const LINES: &str = "\
-Lines on standard input break things: `kill 2`, `start 2`, `stop 2`, `pause 2`, `link 1 2 cut`, and all else that a lab's
-`fault` command knows. Ctrl-C ends the cluster; with --data the next start goes on from there.";
+const LINES: &str = msg!(cli_serve_input);
 
 /// What makes a server what it is, which is no setting here.
 const OWN: &[&str] = &[
@@ -36,27 +35,24 @@ const OWN: &[&str] = &[
 #[derive(Clone, Debug, Default, PartialEq, Eq, clap::Args)]
 #[command(after_help = LINES)]
 pub struct Options {
-    #[arg(long, value_name = "V", help = kept("Which Kafka: 2.8, 3.9 or 4.3", KafkaVersion::default()))]
+    #[arg(long, value_name = "V", help = kept(msg!(cli_version), KafkaVersion::default()))]
     pub version: Option<KafkaVersion>,
-    #[arg(long, value_name = "N", help = kept("Brokers, 1 to 9", LabConfig::default().brokers))]
+    #[arg(long, value_name = "N", help = kept(msg!(cli_brokers), LabConfig::default().brokers))]
     pub brokers: Option<u32>,
-    #[arg(long, value_name = "N", help = kept("Controllers, 1 to 5; ZooKeeper servers before 4.3", "3, or 1 ZooKeeper server"))]
+    #[arg(long, value_name = "N", help = kept(msg!(cli_serve_controllers), msg!(cli_serve_controllers_default)))]
     pub controllers: Option<u32>,
-    #[arg(long, value_name = "PORT", help = kept("The first broker's port", LabConfig::default().base_port))]
+    #[arg(long, value_name = "PORT", help = kept(msg!(cli_serve_base_port), LabConfig::default().base_port))]
     pub base_port: Option<u16>,
-    /// Keep the disks in this folder, and go on from what is there
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", help = msg!(cli_serve_data))]
     pub data: Option<PathBuf>,
-    /// A line of `server.properties`; may be given again
-    #[arg(long = "config", value_name = "KEY=VALUE", value_parser = setting)]
+    #[arg(long = "config", value_name = "KEY=VALUE", value_parser = setting, help = msg!(cli_serve_config))]
     pub settings: Vec<(String, String)>,
-    /// Print what the nodes note
-    #[arg(long)]
+    #[arg(long, help = msg!(cli_serve_verbose))]
     pub verbose: bool,
 }
 
 fn kept(what: &str, default: impl std::fmt::Display) -> String {
-    format!("{what} [default: {default}, or as in --data]")
+    msg!(cli_serve_default, description = what, default)
 }
 
 impl Options {
@@ -75,12 +71,15 @@ impl Options {
     pub fn again(&self, kept: LabConfig) -> Result<LabConfig, String> {
         let (version, brokers, controllers) = (kept.version, kept.brokers, kept.controllers);
         if self.version.is_some_and(|wanted| wanted != version) {
-            return Err(format!("it holds a cluster of Kafka {version}"));
+            return Err(msg!(cli_serve_other_version, version));
         }
         let config = self.apply(kept)?;
         if (config.brokers, config.controllers) != (brokers, controllers) {
-            let others = if version.has_zookeeper() { "ZooKeeper servers" } else { "controllers" };
-            return Err(format!("it holds a cluster of {brokers} brokers and {controllers} {others}"));
+            return Err(if version.has_zookeeper() {
+                msg!(cli_serve_other_size_zookeeper, brokers, servers = controllers)
+            } else {
+                msg!(cli_serve_other_size, brokers, controllers)
+            });
         }
         Ok(config)
     }
@@ -98,7 +97,7 @@ impl Options {
 
 /// A setting that one of the versions takes: which one it is for may stand in `--data`.
 fn setting(text: &str) -> Result<(String, String), String> {
-    let (key, value) = text.split_once('=').ok_or_else(|| format!("{text} is not of the form KEY=VALUE"))?;
+    let (key, value) = text.split_once('=').ok_or_else(|| msg!(cli_serve_bad_property, text))?;
     let mut having = KafkaVersion::ALL.into_iter().filter(|v| config_key_in(*v, ConfigKind::Broker, key).is_some());
     let newest = having.next_back().unwrap_or_default();
     if having.all(|older| check(older, key, value).is_err()) {
@@ -109,11 +108,9 @@ fn setting(text: &str) -> Result<(String, String), String> {
 
 fn check(version: KafkaVersion, key: &str, value: &str) -> Result<(), String> {
     let known = config_key_in(version, ConfigKind::Broker, key).or_else(|| config_key(ConfigKind::Broker, key));
-    validate(known.ok_or_else(|| format!("Kafka has no setting {key}"))?, value).map_err(|e| e.to_string())?;
+    validate(known.ok_or_else(|| msg!(cli_serve_unknown_property, key))?, value).map_err(|e| e.to_string())?;
     if OWN.contains(&key) {
-        return Err(format!(
-            "[ottla] {key}: this program sees to it; --brokers, --controllers, --base-port and --data say how."
-        ));
+        return Err(msg!(cli_serve_managed_property, key));
     }
     absence_in(version, ConfigKind::Broker, key, value).map_or(Ok(()), Err)
 }
@@ -179,6 +176,6 @@ mod tests {
         let kept = Options::default().fresh(7, 0).unwrap();
         assert_eq!(Options::default().again(kept.clone()).unwrap(), kept);
         assert!(parse(&["--brokers", "5"]).unwrap().again(kept.clone()).unwrap_err().contains("3 brokers"));
-        assert!(parse(&["--version", "3.9"]).unwrap().again(kept).unwrap_err().contains("of Kafka 4.3"));
+        assert!(parse(&["--version", "3.9"]).unwrap().again(kept).unwrap_err().contains("a Kafka 4.3 cluster"));
     }
 }

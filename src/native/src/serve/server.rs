@@ -6,6 +6,7 @@ use super::{
     connection::{Guest, Happening, Port},
     data::{DataDir, DataError},
 };
+use crate::messages::msg;
 use ottla_lab::{
     Lab, NodeKind,
     protocol::{LAPTOP, LabInput, NodeAction},
@@ -38,7 +39,7 @@ const STOP_LIMIT: Duration = Duration::from_secs(30);
 #[derive(Debug, Error)]
 pub enum ServeError {
     /// A port can't be had.
-    #[error("port {0}: {1}")]
+    #[error("{}", msg!(cli_serve_port, port = _0, error = _1))]
     Port(u16, io::Error),
     /// The data can't be kept any more.
     #[error(transparent)]
@@ -231,7 +232,7 @@ impl Server {
                 // Only then the port is free again.
                 task.await.ok();
             }
-            println!("localhost:{port} is closed");
+            println!("{}", msg!(cli_serve_port_closed, port));
         }
         for (port, id) in wanted {
             if self.ports.contains_key(&port) {
@@ -244,7 +245,7 @@ impl Server {
             let listeners = both(old, new).map_err(|e| ServeError::Port(port, e))?;
             let accept = |listener| tokio::spawn(accept(listener, port, self.to_self.clone()));
             self.ports.insert(port, listeners.map(accept).collect());
-            println!("localhost:{port} is node {id}");
+            println!("{}", msg!(cli_serve_port_open, port, id));
         }
         Ok(())
     }
@@ -262,7 +263,7 @@ impl Server {
         if self.stopping.is_some() {
             std::process::exit(130);
         }
-        println!("stopping; again to end at once");
+        println!("{}", msg!(cli_serve_stopping));
         self.stop_all(NodeKind::Broker);
     }
 

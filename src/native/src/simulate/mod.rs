@@ -25,6 +25,7 @@ mod wrong;
 pub(crate) use check::check;
 pub(crate) use wrong::WrongRules;
 
+use crate::messages::msg;
 use batch::{Batch, Sum};
 use ottla_wire::KafkaVersion;
 use ottla_world::mutation::{self, Mutation};
@@ -40,32 +41,23 @@ const RUNS: u64 = 100;
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// Clusters to run
-    #[arg(long, value_name = "N", default_value_t = RUNS, value_parser = crate::some)]
+    #[arg(long, value_name = "N", default_value_t = RUNS, value_parser = crate::some, help = msg!(cli_simulate_runs))]
     runs: u64,
-    /// The first cluster's seed; the others' follow
-    #[arg(long, value_name = "S", default_value_t = 1)]
+    #[arg(long, value_name = "S", default_value_t = 1, help = msg!(cli_simulate_seed))]
     seed: u64,
-    /// Begin no other cluster after so many minutes
-    #[arg(long, value_name = "M", value_parser = crate::some)]
+    #[arg(long, value_name = "M", value_parser = crate::some, help = msg!(cli_simulate_minutes))]
     minutes: Option<u64>,
-    /// Leave transactions out, which is quicker; seeds found so need it again
-    #[arg(long)]
+    #[arg(long, help = msg!(cli_simulate_plain))]
     plain: bool,
-    /// Which Kafka: 2.8, 3.9 or 4.3; seeds found so need it again
-    #[arg(long, value_name = "V", default_value_t)]
+    #[arg(long, value_name = "V", default_value_t, help = msg!(cli_simulate_version))]
     version: KafkaVersion,
-    /// A rule that is wrong on purpose, or `all` for a table of what saw each of them
-    #[arg(long, value_name = "NAME", value_parser = WrongRules::all(), hide_possible_values = true)]
+    #[arg(long, value_name = "NAME", value_parser = WrongRules::all(), hide_possible_values = true, help = msg!(cli_simulate_mutation))]
     mutation: Option<WrongRules>,
-    /// Look for a journal as short as can be that breaks the same guarantee as this seed
-    #[arg(long, value_name = "SEED", requires = "out")]
+    #[arg(long, value_name = "SEED", requires = "out", help = msg!(cli_simulate_shrink))]
     shrink: Option<u64>,
-    /// Where that journal goes
-    #[arg(long, value_name = "FILE", requires = "shrink")]
+    #[arg(long, value_name = "FILE", requires = "shrink", help = msg!(cli_simulate_out))]
     out: Option<PathBuf>,
-    /// Print what is drawn and what is seen
-    #[arg(long)]
+    #[arg(long, help = msg!(cli_simulate_verbose))]
     verbose: bool,
 }
 

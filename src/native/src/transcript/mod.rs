@@ -11,7 +11,7 @@ mod script;
 #[cfg(unix)]
 mod tools;
 
-use crate::files;
+use crate::{files, messages::msg};
 use known::Known;
 use masks::Masks;
 use script::{Flags, Script, ScriptError};
@@ -26,22 +26,15 @@ const FOLDER: &str = "tests/transcripts";
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// Recordings, and folders of them
-    #[arg(value_name = "PATH", required_unless_present = "list_known")]
+    #[arg(value_name = "PATH", required_unless_present = "list_known", help = msg!(cli_transcript_paths))]
     paths: Vec<PathBuf>,
-    /// The list of recordings that are known to fail
-    #[arg(long, value_name = "FILE", default_value = "tests/transcripts/known-failures.txt")]
+    #[arg(long, value_name = "FILE", default_value = "tests/transcripts/known-failures.txt", help = msg!(cli_transcript_known))]
     known: PathBuf,
-    /// Print that list and end
-    #[arg(long)]
+    #[arg(long, help = msg!(cli_transcript_list_known))]
     list_known: bool,
-    /// Have Apache Kafka's own tools, in DIR/bin, say the lines to `ottla serve`
-    ///
-    /// `cargo xtask test --clients` installs them in target/clients/java.
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", help = msg!(cli_transcript_tools))]
     tools: Option<PathBuf>,
-    /// Forgive nothing, whatever a recording's flags say
-    #[arg(long)]
+    #[arg(long, help = msg!(cli_transcript_strict))]
     strict: bool,
 }
 

@@ -23,7 +23,10 @@ pub use run::{RunValues, run_key};
 pub use screen::screen_key;
 pub use times::left_key;
 
-use crate::store::{Keeper, Kept, StoreOp};
+use crate::{
+    messages::msg,
+    store::{Keeper, Kept, StoreOp},
+};
 use ottla_lab::{
     Lab, LabConfig, LabError,
     protocol::{LabInput, LabView, LessonStatus, Running, replicas},
@@ -499,7 +502,7 @@ fn set_up(lab: &mut Lab, lesson: &Lesson) -> Result<(), String> {
         let limit = lab.now().plus_millis(60_000);
         while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
         if lab.exit_code(&spawned) != Some(0) {
-            return Err(format!("the lesson's setup fails: {script}"));
+            return Err(msg!(error_lesson_setup, script));
         }
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! A recorded run as it is played again in the page. Serves the engine; invariant: an input of the run is done at its own time, and
 //! none after the person has done something else: then the run is theirs.
 
+use crate::messages::msg;
 use ottla_lab::{Lab, LabJournal, protocol::LabInput};
 use ottla_world::{JournalEntry, Time};
 use std::collections::VecDeque;
@@ -25,7 +26,7 @@ impl Playback {
     /// Text that is no journal, or one of a lab out of bounds.
     pub(super) fn open(text: &str) -> Result<(Lab, Playback, u32), String> {
         if text.len() > MOST_BYTES {
-            return Err(format!("longer than {} MiB", MOST_BYTES >> 20));
+            return Err(msg!(error_journal_too_large, limit = MOST_BYTES >> 20));
         }
         Playback::of(LabJournal::parse(text).map_err(|error| error.to_string())?)
     }
@@ -42,7 +43,7 @@ impl Playback {
         let opened = opened.max().unwrap_or(0);
         let terminals = u32::try_from(opened).unwrap_or(u32::MAX);
         if terminals > MOST_TERMINALS {
-            return Err(format!("{terminals} terminals; {MOST_TERMINALS} is the most"));
+            return Err(msg!(error_too_many_terminals, terminals, limit = MOST_TERMINALS));
         }
         let other_version = journal.header.other_version().map(str::to_owned);
         Ok((lab, Playback { entries: journal.entries.into(), other_version }, terminals))

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     engine::RunValues,
+    messages::msg,
     store::{
         Assembly, LabKey, StoreError, StoreOp, Summary, current,
         file::{self, Piece, Reader},
@@ -68,7 +69,7 @@ async fn list(shared: &Shared) -> Result<Vec<KeptLab>, StoreError> {
 }
 
 fn known(key: &str) -> Result<LabKey, StoreError> {
-    LabKey::parse(key).ok_or_else(|| StoreError::Other(format!("no lab is called {key}")))
+    LabKey::parse(key).ok_or_else(|| StoreError::Other(msg!(error_no_lab, key)))
 }
 
 async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
@@ -152,8 +153,8 @@ async fn read_file(file: &File) -> Result<(String, crate::store::Kept), String> 
     let mut at = 0.0;
     while at < file.size() {
         let end = (at + SLICE_BYTES).min(file.size());
-        let slice = file.slice_with_f64_and_f64(at, end).map_err(|_| "the browser can't read it".to_owned())?;
-        let buffer = JsFuture::from(slice.array_buffer()).await.map_err(|_| "the browser can't read it".to_owned())?;
+        let slice = file.slice_with_f64_and_f64(at, end).map_err(|_| msg!(error_file_unreadable).to_owned())?;
+        let buffer = JsFuture::from(slice.array_buffer()).await.map_err(|_| msg!(error_file_unreadable).to_owned())?;
         let bytes = Uint8Array::new(buffer.unchecked_ref::<JsValue>()).to_vec();
         reader.feed(&bytes).map_err(|error| error.to_string())?;
         at = end;

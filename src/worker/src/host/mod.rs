@@ -10,6 +10,7 @@ mod opening;
 use self::{keeping::Keeping, opening::Wish};
 use crate::{
     engine::{Arrival, Engine, reference},
+    messages::msg,
     port::{self, Port},
 };
 use gloo_timers::callback::Interval;
@@ -153,7 +154,7 @@ fn export(host: &Host) {
     let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(archive.as_slice()));
     match Blob::new_with_u8_array_sequence(&parts) {
         Ok(blob) => host.port.post_file("ottla-lab.zip", &blob),
-        Err(_) => host.notice(Notice::NotExported("the browser has no room for the file".to_owned())),
+        Err(_) => host.notice(Notice::NotExported(msg!(error_export_memory).to_owned())),
     }
 }
 

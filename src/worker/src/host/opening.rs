@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     engine::{Engine, Replay, RunValues},
+    messages::msg,
     store::{
         Assembly, Kept, LabKey, Place, Store, StoreError, StoreOp, Summary, Unreadable, current, first, set_aside,
     },
@@ -109,7 +110,7 @@ async fn open_now(shared: &Shared, wish: Wish) {
         Ok(engine) => begin(&mut host, engine, found),
         Err(reason) => {
             web_sys::console::error_1(&reason.as_str().into());
-            host.notice(Notice::DamagedLab("there is no such lesson".into()));
+            host.notice(Notice::DamagedLab(msg!(error_no_lesson).into()));
         }
     }
 }
@@ -184,7 +185,7 @@ async fn try_find(shared: &Shared, wish: &Wish) -> Result<Found, StoreError> {
     };
     if wish.given.is_some() {
         // The lab that a file takes the place of is not lost.
-        put_aside(&store, writer, &key, &text, wish.lab(), "a lab from a file was opened in its place").await?;
+        put_aside(&store, writer, &key, &text, wish.lab(), msg!(error_replaced_by_file)).await?;
         return Ok(Found { place: Some(place), ..Found::default() });
     }
     if wish.afresh {
@@ -291,7 +292,7 @@ pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<Wis
     for (other, text) in labs.iter().filter(|(other, _)| other != key) {
         let summary = Summary::of(text);
         if summary.lab == lab && summary.aside.is_none() {
-            put_aside(&store, writer, other, text, &lab, "another lab was opened in its place").await?;
+            put_aside(&store, writer, other, text, &lab, msg!(error_replaced)).await?;
         }
     }
     if let LabKey::Number(number) = key {

@@ -4,6 +4,7 @@
 //! closed when another tab wants to change the database, and when it is dropped. Labs of format 1 stand in stores of their
 //! own, which nothing adds to.
 
+use crate::messages::msg;
 use std::{cell::RefCell, rc::Rc};
 
 use idb::{Database, DatabaseEvent as _, Factory, KeyRange, ObjectStoreParams, Query, Transaction, TransactionMode};
@@ -356,5 +357,5 @@ fn names(key: &JsValue) -> Result<(String, String)> {
 
 /// A stored value that no version of this page wrote.
 fn foreign() -> StoreError {
-    StoreError::Other("the storage holds something foreign".into())
+    StoreError::Other(msg!(error_storage_foreign).into())
 }

@@ -1,30 +1,31 @@
 //! Why the browser did not keep something. Serves everyone who must tell it to the learner in a plain sentence.
 
+use crate::messages::msg;
 use thiserror::Error;
 
 /// Why a store cannot be opened, read or written.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum StoreError {
     /// The browser offers no storage (private mode, blocked by its settings), or took it away.
-    #[error("the browser keeps nothing for this page")]
+    #[error("{}", msg!(error_storage_unavailable))]
     Unavailable,
     /// The browser grants no more room.
-    #[error("the browser's storage is full")]
+    #[error("{}", msg!(error_storage_full))]
     Quota,
     /// Another tab holds an older version of the database open.
-    #[error("another tab holds the storage")]
+    #[error("{}", msg!(error_storage_blocked))]
     Blocked,
     /// A later release of the page has changed the database.
-    #[error("a newer release of this page keeps the labs; load the page again to get it")]
+    #[error("{}", msg!(error_storage_newer))]
     Newer,
     /// Another tab has become the writer.
-    #[error("another tab writes the storage")]
+    #[error("{}", msg!(error_storage_taken))]
     Lost,
     /// Somebody emptied the storage while the page was open.
-    #[error("the storage was emptied")]
+    #[error("{}", msg!(error_storage_cleared))]
     Emptied,
     /// The rest, in the browser's own words.
-    #[error("storage failed: {0}")]
+    #[error("{}", msg!(error_storage_failed, reason = _0))]
     Other(String),
 }
 

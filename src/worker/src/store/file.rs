@@ -2,6 +2,7 @@
 //!
 //! Serves downloads and uploads. Invariant: a file that was cut short or changed is told to be, and opens nothing.
 
+use crate::messages::msg;
 use thiserror::Error;
 
 use ottla_world::DiskChange;
@@ -38,10 +39,10 @@ pub enum Piece {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum FileError {
     /// Something else.
-    #[error("it is not a lab that this page has written")]
+    #[error("{}", msg!(error_file_foreign))]
     Foreign,
     /// Not all of it.
-    #[error("the file is cut short")]
+    #[error("{}", msg!(error_file_truncated))]
     Short,
     /// It holds a lab that can't be opened.
     #[error(transparent)]

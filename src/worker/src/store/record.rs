@@ -3,6 +3,7 @@
 //! Serves the keeper and whoever lists labs. Invariant: `format`, `lab`, `aside`, `saved_ms` and `bytes` mean the same in every format to
 //! come, so that an older page can list, set aside and delete a lab that it can't open, and loses no field of it.
 
+use crate::messages::msg;
 use std::collections::BTreeSet;
 
 use ottla_lab::{ENGINE_VERSION, LabConfig};
@@ -19,19 +20,19 @@ pub const FORMAT: u32 = 2;
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum Unreadable {
     /// A record that is none.
-    #[error("its description is damaged: {0}")]
+    #[error("{}", msg!(error_lab_metadata, reason = _0))]
     Record(String),
     /// Kept by a later release.
-    #[error("a newer release of this page kept it (format {0})")]
+    #[error("{}", msg!(error_lab_newer, format = _0))]
     Newer(u64),
     /// Out of bounds, or with something in it that this release does not know.
-    #[error("its cluster can't be made here: {0}")]
+    #[error("{}", msg!(error_lab_cluster, reason = _0))]
     Cluster(String),
     /// Part of the disks.
-    #[error("a piece of its disks is damaged")]
+    #[error("{}", msg!(error_lab_disk_damaged))]
     Entry,
     /// Part of the disks.
-    #[error("a piece of its disks is missing")]
+    #[error("{}", msg!(error_lab_disk_missing))]
     Chunk,
 }
 
@@ -105,11 +106,11 @@ impl LabRecord {
             return Err(Unreadable::Newer(format));
         }
         let config = value["moments"].as_array().and_then(|all| all.last()).map(|moment| moment["config"].clone());
-        let config = config.ok_or_else(|| Unreadable::Record("no state in it".to_owned()))?;
+        let config = config.ok_or_else(|| Unreadable::Record(msg!(error_lab_no_state).to_owned()))?;
         let config: LabConfig = serde_json::from_value(config).map_err(|e| Unreadable::Cluster(e.to_string()))?;
         config.check().map_err(|e| Unreadable::Cluster(e.to_string()))?;
         let mut record: LabRecord = serde_json::from_value(value).map_err(damaged)?;
-        record.moments.pop().ok_or_else(|| Unreadable::Record("no state in it".to_owned()))
+        record.moments.pop().ok_or_else(|| Unreadable::Record(msg!(error_lab_no_state).to_owned()))
     }
 }
 
@@ -200,9 +201,9 @@ mod tests {
     fn what_this_release_cant_open_is_told_and_loses_nothing() {
         let text = record().to_text();
         let cases = [
-            ("{", "description is damaged"),
-            ("[1]", "no state"),
-            (&text.replace("\"format\":2", "\"format\":3"), "newer release"),
+            ("{", "metadata is damaged"),
+            ("[1]", "no saved state"),
+            (&text.replace("\"format\":2", "\"format\":3"), "newer version"),
             (&text.replace("\"brokers\":3", "\"brokers\":3,\"version\":\"5.0\""), "no such version"),
             (&text.replace("\"brokers\":3", "\"brokers\":3,\"racks\":2"), "racks"),
             (&text.replace("\"brokers\":3", "\"brokers\":30"), "1 to 9 brokers"),

@@ -3,6 +3,7 @@
 //! Serves [`super::Store`]. Three rules keep it from hanging or tearing: a transaction awaits nothing but its own end or its
 //! own requests; its end is listened to before it can come; what fails is aborted, for a dropped transaction commits.
 
+use crate::messages::msg;
 use idb::Transaction;
 use js_sys::Promise;
 use wasm_bindgen::JsCast as _;
@@ -32,7 +33,7 @@ pub async fn end(transaction: Transaction, asked: Result<(), idb::Error>) -> Res
     match inner.error() {
         _ if committed => Ok(()),
         Some(error) => Err(StoreError::named(&error.name(), &error.message())),
-        None => Err(StoreError::Other("the transaction was rolled back".into())),
+        None => Err(StoreError::Other(msg!(error_storage_rolled_back).into())),
     }
 }
 

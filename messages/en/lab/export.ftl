@@ -1,0 +1,42 @@
+# The folder that `ottla export` writes.
+
+export-nothing-runs = cannot read the cluster metadata, because no broker or controller is running; start one first
+export-zookeeper = The lab ran Kafka { $version } with ZooKeeper. This cluster runs Kafka 4.3, with KRaft controllers instead.
+export-compose-header = An Ottla lab as a real Kafka cluster. Run `docker compose up -d`, then `docker compose exec laptop bash load.sh`.
+export-compose-network = All containers share one network, so localhost:PORT is the same server in each container and on the host.
+export-compose-shell = A shell with Kafka's tools: docker compose exec laptop bash
+export-more-partitions = { $partitions } and { $more } more
+export-unreadable = These partitions are empty, because no disk in the lab had a replica of them: { $partitions }.
+export-left-out = The oldest records of these partitions were omitted to stay within the export's size limit: { $partitions }.
+export-undecided = Records of open transactions were omitted from these partitions: { $partitions }.
+export-other-offsets = Offsets differ in these partitions, because they restart at 0 without the gaps left by retention, compaction and transactions. Committed offsets still point to the same records: { $partitions }.
+export-readme =
+    An Ottla lab, exported for a real Kafka cluster
+
+    Brokers: { $brokers }. Topics: { $topics }. Records: { $records }.
+
+    With Docker, run these commands in this folder:
+
+        docker compose up -d
+        docker compose exec laptop bash load.sh
+
+    The brokers then listen on { $addresses }, as they did in the lab.
+    `docker compose exec laptop bash` opens a shell with Kafka's tools, in which the lab's commands work.
+    `docker compose down -v` stops the cluster and deletes its data.
+
+    To load the lab into any other cluster, put Kafka's tools on the PATH and run:
+
+        bash load.sh SERVER:PORT [CLIENT.PROPERTIES]
+
+    load.sh changes nothing if one of the topics already exists.
+
+    records.tsv has one record per line. \t, \n, \r and \x00 escape tabs, line breaks and binary data, and \N is a null key or
+    value. Kafka's console producer cannot produce such records, so load.sh uses Load.class, which is compiled from Load.java.
+export-differences = Differences from the lab
+export-timestamps = Records keep their timestamps unless Kafka would delete or reject them as too old or too new. In that case, load.sh shifts all timestamps by the time since the export and prints a notice. Set TIMES=kept to prevent this.
+export-replication-factor = The partitions of { $topic } had different numbers of replicas. Each now has { $fewest }.
+export-configs-skipped = The configuration of { $name } was not exported.
+export-scram-skipped = SCRAM credentials were not exported. Create them again with kafka-configs.sh.
+export-quotas-skipped = The quotas of { $entity } were not exported.
+export-share-group-skipped = The offsets of share group { $name } were not exported, because Kafka's tools cannot set them to a specific offset.
+export-group-skipped = Group { $name } was not exported, because its name cannot be passed on a command line.

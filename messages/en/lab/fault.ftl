@@ -1,0 +1,98 @@
+# The `fault` command. Its sentences follow "fault: ", so they start in lower case.
+
+fault-help =
+    Usage: fault ACTION ...
+    Injects a fault into this lab, or heals one. It is Ottla's command, not Kafka's.
+
+    NODE is a broker or controller ID, `leader TOPIC PARTITION`, or `controller` for
+    the active controller. In a link, 0 or `clients` is the machine that runs the
+    clients and terminals. DURATION is a value such as 300ms, 5s, 2m or 1h.
+
+      fault kill NODE               kill the process immediately (kill -9)
+      fault stop NODE               start a controlled shutdown (SIGTERM)
+      fault start NODE              restart the node, restoring power if needed
+      fault pause NODE              pause the process (SIGSTOP)
+      fault resume NODE             resume the process (SIGCONT)
+      fault power-cut NODE          cut the power; unflushed data is lost
+      fault link A B cut            drop all traffic in both directions
+      fault link A B one-way        drop all traffic from A to B
+      fault link A B slow DURATION  add latency in both directions
+      fault link A B lossy PERCENT  drop this share of packets; TCP retransmits them
+      fault link A B lose NUMBER    drop the next NUMBER packets each way, once
+      fault link A B heal           heal the link
+      fault disk NODE slow DURATION add latency to every flush
+      fault disk NODE full          fill the disk
+      fault disk NODE failing       make every write fail
+      fault disk NODE well          heal the disk
+      fault clock NODE +DURATION    set the clock ahead, or behind with -DURATION
+      fault clock NODE right        remove the clock skew
+      fault list                    list the active faults
+      fault heal                    heal all faults and restart nodes that are down{"\u000A"}
+fault-missing-action = missing action. Use one of: { $actions }. See fault --help
+fault-unknown-action = unknown action '{ $action }'. Use one of: { $actions }. See fault --help
+fault-unexpected-argument = unexpected argument '{ $word }'. See fault --help
+fault-missing-node = missing node. Use a node ID, `leader TOPIC PARTITION` or `controller`
+fault-bad-partition = invalid partition '{ $partition }'. Use a number, starting at 0
+fault-missing-partition = missing topic or partition. Use leader TOPIC PARTITION, for example: leader orders 0
+fault-bad-node = invalid node '{ $id }'. Use a node ID, `leader TOPIC PARTITION` or `controller`
+fault-bad-link-end = invalid node '{ $word }'. Use a node ID or `clients`
+fault-missing-link-ends = a link needs two nodes. Use link A B ACTION, for example: link 1 2 cut
+fault-bad-percentage = invalid percentage '{ $text }'. Use 0% to 100%
+fault-bad-packet-count = invalid number of packets '{ $text }'. Use 0 to 1000
+fault-missing-link-action = missing link action. Use one of: { $actions }
+fault-unknown-link-action = unknown link action '{ $action }'. Use one of: { $actions }
+fault-missing-disk-action = missing disk action. Use one of: { $actions }
+fault-unknown-disk-action = unknown disk action '{ $action }'. Use one of: { $actions }
+fault-missing-skew = missing clock skew. Use +DURATION (ahead), -DURATION (behind) or right, for example: clock 2 +5s
+fault-unsigned-skew = the clock skew '{ $amount }' needs a sign. Use +DURATION (ahead), -DURATION (behind) or right, for example: clock 2 +5s
+fault-bad-duration = invalid duration '{ $text }'. Use a number with ms, s, m or h, such as 300ms or 5s
+fault-duration-too-long = the duration '{ $text }' is too long. The maximum is { $hours }h
+fault-unknown-request = unknown request
+fault-link-changed = link { $from } { $arrow } { $to }: { $state }
+fault-all-healed = all faults healed
+fault-same-node = a link needs two different nodes
+fault-same-machine = both nodes run on the same machine, so there is no link between them
+fault-no-controller = there is no active controller
+fault-no-metadata = cannot look up the leader, because no broker or controller is running
+fault-no-topics = topic { $topic } does not exist. The cluster has no topics
+fault-no-topic = topic { $topic } does not exist. Topics: { $topics }
+fault-no-partition = { $count ->
+    [one] { $topic } has no partition { $partition }. It has { $count } partition, numbered from 0
+   *[other] { $topic } has no partition { $partition }. It has { $count } partitions, numbered from 0
+}
+fault-no-leader = { $topic }-{ $partition } has no leader
+fault-no-node = node { $id } does not exist. Brokers: { $brokers }; controllers: { $controllers }
+fault-no-node-zookeeper = node { $id } does not exist. Brokers: { $brokers }; ZooKeeper: { $servers }
+fault-broker = broker { $node }
+fault-controller = controller { $node }
+fault-zookeeper = ZooKeeper server { $node }
+fault-clients = clients
+fault-own-machine = cannot cut the power to { $node }, because it runs on the same machine as your terminals
+fault-wrong-state = { $node } is { $state }
+fault-link = link { $from } -> { $to }
+fault-none = no active faults
+fault-state-running = running
+fault-state-paused = paused
+fault-state-stopping = stopping
+fault-state-down = down
+fault-state-no-power = powered off
+fault-killed = killed
+fault-starting = starting
+fault-shutting-down = shutting down
+fault-resumed = resumed
+fault-disk-latency-removed = disk latency removed
+fault-disk-slow = disk latency +{ $ms } ms
+fault-disk-full = disk full
+fault-disk-failing = disk failing
+fault-disk-healed = disk healed
+fault-skew-removed = clock skew removed
+fault-clock-ahead = clock { $ms } ms ahead
+fault-clock-behind = clock { $ms } ms behind
+fault-link-cut = cut
+fault-link-healed = healed
+fault-link-slow = latency +{ $ms } ms
+fault-link-lossy = { $percent }% packet loss
+fault-link-drops = { $count ->
+    [one] drops the next { $count } packet once
+   *[other] drops the next { $count } packets once
+}

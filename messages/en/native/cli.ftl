@@ -1,0 +1,96 @@
+# `ottla --help`, the help of each subcommand, and what the subcommands print.
+
+cli-about = A Kafka cluster on your machine, for learning and testing
+cli-sh = Run a lab's terminals on standard input and output
+cli-serve = Run a cluster for real Kafka clients on localhost:9092, 9093, ...
+cli-export = Export a lab for a real Kafka cluster, as a docker-compose.yml and a script that loads the data
+cli-page = Serve the Ottla web app to a browser on this machine
+cli-transcript = Test the engine against transcripts recorded from real Kafka
+cli-lesson = Check lesson files
+cli-simulate = Run random clusters with random faults, and print the seed of any run that violates a guarantee
+cli-fuzz-lines = Fuzz the shell and the tools with random command lines, checking for panics, hangs and dead terminals
+cli-replay = Replay a recorded run, and print its final state hash and any guarantee it violates
+cli-transcript-check = Compare the tools' output with real Kafka's
+cli-lesson-check = Check that each lesson starts unsolved, that its solution meets the goals and that its wrong answers do not
+cli-positive-number = expected a number of at least 1
+cli-sh-input =
+    Lines on standard input:
+      LINE          type LINE in terminal 1; `[2] LINE` types it in terminal 2
+    {"  ["}1]^C         press a key in terminal 1: ^C, ^Z or ^D
+      @ kill 2      inject a fault: kill, stop, start, pause, resume or power-cut, followed by a node ID
+      @ sleep 5     wait for 5 seconds of virtual time
+cli-version = The Kafka version: 2.8, 3.9 or 4.3
+cli-brokers = The number of brokers, 1 to 9
+cli-sh-controllers = The number of controllers, 1 to 5, or of ZooKeeper servers before Kafka 4.3 [default: 3, or 1 ZooKeeper server]
+cli-sh-seed = The random seed; the same seed gives the same run
+cli-sh-no-editor = ottla sh: the editor needs a browser, so { $file } was not changed
+cli-export-from = A data directory of `ottla serve --data`, or a run downloaded from the web app
+cli-export-out = The folder to create, or the folder of an earlier export to overwrite
+cli-export-done = Exported. See { $readme } for the next steps.
+cli-export-not-started = the brokers in { $directory } did not start
+cli-export-not-empty = { $folder } contains other files; choose a new or empty folder
+cli-replay-path = A journal saved by the web app, `simulate --shrink` or a test, or a share link
+cli-replay-mutation = Inject a deliberate bug, as in `simulate`
+cli-replay-other-version = { $path }: this run was recorded by Ottla { $version }, so the replay may differ
+cli-replay-violation = after { $ms } ms: { $violation }
+cli-lesson-paths = Lesson files, or folders that contain them
+cli-lesson-none = no lesson files found
+cli-lesson-summary = { $passed } passed, { $failed } failed
+cli-page-missing =
+    This ottla binary was built without the web app. To include it, run these commands in a clone of the repository:
+
+        cargo xtask build
+        OTTLA_SITE=dist cargo install --locked --path src/native
+cli-page-port = The port to listen on [default: 8092, or a free port if that one is in use]
+cli-page-port-long =
+    The port to listen on [default: 8092, or a free port if that one is in use]
+
+    Browsers store data per address, so your labs and progress are not available on a different port.
+cli-page-listening = Ottla: http://{ $address }/ (press Ctrl-C to stop)
+cli-page-port-in-use = Port { $port } is in use by another program. Omit --port to use a free port.
+cli-page-no-port = Cannot listen on any port: { $error }
+cli-transcript-paths = Transcript files, or folders that contain them
+cli-transcript-known = The file that lists the transcripts known to fail
+cli-transcript-list-known = Print the known failures and exit
+cli-transcript-tools = Run the commands with Apache Kafka's own tools from DIR/bin against `ottla serve`; `cargo xtask test --clients` installs them in target/clients/java
+cli-transcript-strict = Compare exactly, ignoring the flags in each transcript
+cli-simulate-runs = The number of runs
+cli-simulate-seed = The seed of the first run; later runs use the following seeds
+cli-simulate-minutes = Start no new run after this many minutes
+cli-simulate-plain = Run without transactions, which is faster; pass it again to reproduce a seed
+cli-simulate-version = The Kafka version: 2.8, 3.9 or 4.3; pass it again to reproduce a seed
+cli-simulate-mutation = Inject a deliberate bug, or use `all` for a table of which check detects each bug
+cli-simulate-shrink = Find a minimal journal that violates the same guarantee as this seed
+cli-simulate-out = The file to write the minimal journal to
+cli-simulate-verbose = Print each run's random configuration and observations
+cli-fuzz-runs = The number of command lines to run
+cli-fuzz-seed = The random seed
+cli-fuzz-from = The number of the first command line
+cli-fuzz-lab-every = Run every Nth command line in a terminal of a full lab
+cli-fuzz-verbose = Print each command line before it runs
+cli-serve-input =
+    Type a line on standard input to inject a fault: `kill 2`, `start 2`, `stop 2`, `pause 2`, `link 1 2 cut`, or any other
+    action of the `fault` command. Press Ctrl-C to stop the cluster. With --data, the next start resumes from the saved data.
+cli-serve-controllers = The number of controllers, 1 to 5, or of ZooKeeper servers before Kafka 4.3
+cli-serve-controllers-default = 3, or 1 ZooKeeper server
+cli-serve-base-port = The first broker's port
+cli-serve-data = Store the cluster's data in this directory, and resume from it if it exists
+cli-serve-config = A broker property, as in `server.properties`; may be repeated
+cli-serve-verbose = Print the cluster's event log
+cli-serve-default = { $description } [default: { $default }, or the value saved in --data]
+cli-serve-other-version = it contains a Kafka { $version } cluster; omit --version or use another directory
+cli-serve-other-size-zookeeper = it contains a cluster of { $brokers } brokers and { $servers } ZooKeeper servers, which cannot be resized
+cli-serve-other-size = it contains a cluster of { $brokers } brokers and { $controllers } controllers, which cannot be resized
+cli-serve-bad-property = { $text } is not of the form KEY=VALUE
+cli-serve-unknown-property = Kafka has no setting { $key }
+cli-serve-managed-property = [ottla] { $key }: ottla serve manages this setting. Use --brokers, --controllers, --base-port or --data instead.
+cli-data-foreign = { $directory } is not empty and is not an Ottla data directory (it has no { $file }); use a new or empty directory
+cli-data-damaged = { $file } is damaged: { $reason }
+cli-data-other-version = { $file } was written by another version of Ottla; open it with that version: { $reason }
+cli-data-in-use = { $directory } is in use by another server
+cli-data-no-lock = cannot lock { $dir } ({ $error }); make sure that no other server uses it at the same time
+cli-data-format = format { $format } is not supported
+cli-serve-port = cannot listen on port { $port }: { $error }
+cli-serve-port-closed = localhost:{ $port } is closed
+cli-serve-port-open = localhost:{ $port } is node { $id }
+cli-serve-stopping = shutting down; press Ctrl-C again to exit immediately

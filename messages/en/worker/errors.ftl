@@ -1,0 +1,28 @@
+# Reasons that the page shows inside its notices, so they start in lower case.
+
+error-storage-unavailable = browser storage is not available for this page
+error-storage-full = the browser's storage is full
+error-storage-blocked = another tab has the storage open
+error-storage-newer = the labs were saved by a newer version of Ottla; reload the page to update
+error-storage-taken = another tab is writing to the storage
+error-storage-cleared = the storage was cleared
+error-storage-failed = storage error: { $reason }
+error-file-foreign = it is not an Ottla lab file
+error-file-truncated = the file is truncated
+error-lab-metadata = its metadata is damaged: { $reason }
+error-lab-newer = it was saved by a newer version of Ottla (format { $format })
+error-lab-cluster = its cluster configuration is not supported: { $reason }
+error-lab-disk-damaged = part of its disk data is damaged
+error-lab-disk-missing = part of its disk data is missing
+error-lab-no-state = it contains no saved state
+error-storage-foreign = the storage contains data that Ottla did not write
+error-storage-rolled-back = the transaction was rolled back
+error-no-lab = there is no saved lab with the key { $key }
+error-file-unreadable = the browser cannot read the file
+error-export-memory = the browser does not have enough memory to create the file
+error-no-lesson = the lesson does not exist
+error-replaced-by-file = it was replaced by a lab opened from a file
+error-replaced = it was replaced by another lab
+error-lesson-setup = the lesson's setup command failed: { $script }
+error-journal-too-large = the file is larger than { $limit } MiB
+error-too-many-terminals = the run has { $terminals } terminals; the maximum is { $limit }
