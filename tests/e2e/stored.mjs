@@ -36,7 +36,7 @@ export const storedValue = (page, key, value) => page.evaluate(async ([key, valu
   return found;
 }, [key, value]);
 
-/// Waits until the lab's present state has been stored: its resume point has been written twice, or no longer changes.
+/// Waits until the lab's present state has been stored: its resume point has been written three more times, or no longer changes.
 export async function saved(page, lab) {
   for (let reads = 0; reads < 3; reads += 1) {
     const before = await storedValue(page, `resume:${lab}`);

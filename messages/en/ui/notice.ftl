@@ -14,7 +14,7 @@ notice-replay-diverged = This run was recorded with another version of Ottla, an
 notice-back = Back to my lab
 # Safari evicts a site's storage.
 notice-storage-expires = This browser deletes a site’s data after seven days without a visit. Download any lab that you need for longer.
-notice-newer = A new version of Ottla is available. Your lab is saved; after the reload, the brokers restart as they would after a power failure.
+notice-newer = A new version of Ottla is available. Your lab is saved. If the new version cannot resume your run, the cluster restarts from its saved disks.
 notice-reload = Reload
 # The user acted after rewinding.
 notice-second-run = Your action started a new run from this point. The original run is still available.

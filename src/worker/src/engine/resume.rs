@@ -76,7 +76,7 @@ impl Engine {
     fn recovery_notice(&self, reason: RecoveryReason) -> FromEngine {
         FromEngine::Notice(Notice::Recovered {
             reason,
-            can_restart_step: self.session.is_some() && !self.is_step_start_lost(),
+            can_restart_step: self.session.is_some() && !self.is_step_start_lost(None),
         })
     }
 }

@@ -114,9 +114,8 @@ fn take(host: &Shared, message: ToEngine) {
             };
             opening::open(host, Wish { afresh: true, sandbox, ..Wish::new(None, owns) });
         }
-        ToEngine::TryAgain if host.borrow().engine.as_ref().is_some_and(Engine::is_step_start_lost) => {
-            take(host, ToEngine::Reset);
-        }
+        ToEngine::TryAgain if is_step_start_lost(host, None) => take(host, ToEngine::Reset),
+        ToEngine::GoBackTo { step } if is_step_start_lost(host, Some(step)) => take(host, ToEngine::Reset),
         ToEngine::AfterCrash => host.borrow_mut().after_crash = true,
         ToEngine::Release => keeping::release(host),
         ToEngine::Labs(request) => labs::answer(host, request),
@@ -142,6 +141,10 @@ fn take(host: &Shared, message: ToEngine) {
             }
         }
     }
+}
+
+fn is_step_start_lost(host: &Shared, step: Option<u32>) -> bool {
+    host.borrow().engine.as_ref().is_some_and(|engine| engine.is_step_start_lost(step))
 }
 
 /// Offers the lab as a folder for a real cluster.

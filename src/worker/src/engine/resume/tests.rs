@@ -72,6 +72,10 @@ impl Tab {
         self.engine.lab().running().iter().flatten().count()
     }
 
+    fn step(&self) -> u32 {
+        self.engine.session.as_ref().unwrap().step()
+    }
+
     fn goals(&self) -> usize {
         self.engine.session.as_ref().unwrap().done().len()
     }
@@ -106,14 +110,14 @@ fn sandbox() -> Tab {
 /// The lesson on acks at the start of its second step: two producers run.
 fn acks() -> Tab {
     let mut tab = Tab::open(Some("acks"));
-    tab.engine.mark_step_start(0);
+    tab.engine.handle(&ToEngine::Begin { step: 0 });
     tab.send(ToEngine::Input(LabInput::OpenTerminal), 200);
     for (terminal, topic, acks) in [(0, "tips", "1"), (1, "payments", "all")] {
         let produce = format!("kafka-console-producer.sh {SERVER} --topic {topic} --request-required-acks {acks}");
         tab.type_line(terminal, &produce, 2_000);
         tab.type_line(terminal, "first", 2_000);
     }
-    tab.engine.mark_step_start(1);
+    tab.engine.handle(&ToEngine::Begin { step: 1 });
     tab.save();
     tab
 }
@@ -220,13 +224,15 @@ fn the_step_restarts_after_a_reload_and_after_each_kind_of_recovery() {
         let goals = tab.goals();
         assert_eq!(recovered(&reload(&mut tab)), reason.map(|reason| (reason, true)));
         assert_eq!((tab.goals(), tab.programs()), (goals, if reason.is_some() { 0 } else { 2 }));
-        assert!(!tab.engine.mark_step_start(1), "the step is still open");
+        // The page sends what it has stored; that does not move the start of the step.
+        tab.send(ToEngine::ImportProgress { step: 0, tasks: Vec::new() }, 0);
+        assert_eq!(tab.step(), 1);
         // A second reload resumes, and repeats a notice that the learner has not acted on.
         let hash = tab.hash();
         assert_eq!((recovered(&tab.reload()), tab.hash()), (reason.map(|reason| (reason, true)), hash));
 
-        assert!(tab.engine.rewind_to_step_start(None));
-        assert_eq!((tab.hash(), tab.goals(), tab.programs()), (at_start, 0, 2), "{reason:?}");
+        tab.engine.handle(&ToEngine::TryAgain);
+        assert_eq!((tab.hash(), tab.goals(), tab.programs(), tab.step()), (at_start, 0, 2, 1), "{reason:?}");
         lose_a_record(&mut tab);
         assert_eq!(tab.goals(), goals);
         assert_eq!((recovered(&tab.reload()), tab.programs()), (None, 2));
@@ -240,7 +246,8 @@ fn without_the_journal_only_the_lesson_can_restart() {
     let goals = tab.goals();
     tab.store.values.remove("run:acks");
     assert_eq!(recovered(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
-    assert!(tab.engine.is_step_start_lost() && tab.goals() == goals);
+    assert!([None, Some(0), Some(1)].into_iter().all(|step| tab.engine.is_step_start_lost(step)));
+    assert_eq!((tab.goals(), tab.step()), (goals, 1));
 }
 
 #[test]
@@ -309,7 +316,7 @@ fn each_branch_has_its_own_progress_after_a_reload() {
     let mut tab = acks();
     let at_start = tab.hash();
     lose_a_record(&mut tab);
-    tab.engine.mark_step_start(2);
+    tab.engine.handle(&ToEngine::Begin { step: 2 });
     let ahead = tab.engine.newest_progress();
     assert!(tab.engine.rewind_to_step_start(Some(1)));
     tab.save();
@@ -337,4 +344,16 @@ fn a_link_to_a_comparison_opens_both_runs() {
     let (mut engine, arrival) = Engine::open_link(link).unwrap();
     engine.greeting();
     assert_eq!(bills(engine.arrive_by_link(arrival)), Some((0, 1)));
+}
+
+#[test]
+fn a_lesson_is_won_after_a_recovery_and_a_restart_of_the_step() {
+    let mut tab = acks();
+    tab.type_line(2, "fault link 1 2 cut; fault link 1 3 cut", 1_000);
+    assert!(recovered(&tab.reload_with(Replay::Until(&mut || true))).is_some());
+    tab.send(ToEngine::TryAgain, 0);
+    lose_a_record(&mut tab);
+    let consume = "kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic payments --from-beginning";
+    tab.type_line(2, consume, 15_000);
+    assert!(tab.engine.session.as_ref().unwrap().is_won());
 }

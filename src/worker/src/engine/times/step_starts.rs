@@ -77,9 +77,12 @@ impl Engine {
         true
     }
 
-    /// Whether the journal up to the start of the open step is lost, so that only the whole lesson can be restarted.
-    pub fn is_step_start_lost(&self) -> bool {
-        self.times.checkpoints.step_starts.last().is_some_and(|(start, _)| start.position.is_none())
+    /// Whether the journal up to the start of `step`, or of the open step, is lost. Then only the whole lesson can be restarted.
+    pub fn is_step_start_lost(&self, step: Option<u32>) -> bool {
+        let starts = &self.times.checkpoints.step_starts;
+        // A step that is not listed started before the first one that is.
+        let start = starts.iter().rfind(|(start, _)| step.is_none() || start.step == step).or(starts.first());
+        start.is_some_and(|(start, _)| start.position.is_none())
     }
 
     /// Goes back to the latest start of `step`, or of the open step, in a new branch. Returns false if that start is unknown.
