@@ -34,7 +34,6 @@ summary-open-sandbox = Open the sandbox
 ## Terminals
 
 terminal-status-idle = idle
-terminal-status-running = running { $command }
 
 ## Sandbox
 

@@ -13,7 +13,7 @@ use super::{
     panes::PaneFrame,
 };
 use crate::{
-    dom,
+    dom::{self, resize::SizeObserver},
     messages::msg,
     model::vocabulary::Vocabulary,
     shared::Shared,
@@ -118,6 +118,20 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
             }
         });
     }
+    use_effect_with((), {
+        let (screen, at_end) = (screen.clone(), at_end.clone());
+        move |()| {
+            // A terminal that changes its size keeps showing its last line.
+            let element = screen.cast::<Element>();
+            let follow = move || {
+                if *at_end.borrow() {
+                    to_end(&screen);
+                }
+            };
+            let observer = element.and_then(|element| SizeObserver::new(&element, follow));
+            move || drop(observer)
+        }
+    });
     let onscroll = {
         let (screen, at_end) = (screen.clone(), at_end.clone());
         Callback::from(move |_: Event| *at_end.borrow_mut() = is_at_end(&screen))
@@ -172,7 +186,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
 /// The command that runs in a terminal, for its header.
 fn status(terminal: &Terminal) -> String {
     match terminal.queue.running() {
-        Some(running) => msg!(terminal_status_running, command = ottla_prose::tool(&running.command)),
+        Some(running) => ottla_prose::tool(&running.command).trim_start_matches("kafka-").to_owned(),
         None => msg!(terminal_status_idle).to_owned(),
     }
 }
