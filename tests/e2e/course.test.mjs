@@ -1,8 +1,11 @@
-// Somebody who knows only what the page shows wins the lessons of the course: a share of them, all with WHOLE=yes, or those that COURSE names.
+// A learner who follows the page, makes one mistake and reloads once, wins each lesson: a sample of the course by default, all
+// of it with WHOLE=yes, or the lessons that COURSE names.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { learn, listed, placesOf } from './learner.mjs';
 import { WHOLE, open, shot, useSite, violations } from './site.mjs';
+import { saved } from './stored.mjs';
+import { type } from './terminal.mjs';
 
 useSite();
 
@@ -13,10 +16,49 @@ const { COURSE = '' } = process.env;
 const FIRST = WHOLE ? 2 : 1;
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
+/// Runs the first command with an unknown option, or with its blank empty. It must be refused, and its task must stay open.
+async function makeMistake(page) {
+  const task = page.locator('.step.is-open .command').first();
+  const terminal = Number(await task.getAttribute('data-terminal')) + 1;
+  if (await task.locator('input').count() > 0) {
+    await task.locator('.command-run').click();
+  } else {
+    const [command] = await task.locator('code').allTextContents();
+    const isTool = /^(kafka|order|stream|tweet|zookeeper|kcat)/.test(command);
+    await type(page, terminal, isTool ? command.split('\n')[0].replace(/\s|$/, ' --no-such-option ') : 'no-such-command');
+  }
+  await page.locator('.task-error').waitFor();
+  assert.equal(await page.locator('.deed-done').count(), 0);
+  await page.getByRole('textbox', { name: `Terminal ${terminal} input` }).press('Control+c');
+}
+
+/// The mistake before the first task, and the reload once two tasks are done.
+function mishaps(page, lesson) {
+  const state = { hasErred: false, hasReloaded: false, tasks: new Set() };
+  const between = async (now) => {
+    if (!state.hasErred && ['run', 'show'].includes(now.offer)) {
+      state.hasErred = true;
+      await makeMistake(page);
+    }
+    const tasks = Number(now.done.split(' ')[1]);
+    if (tasks > 0) state.tasks.add(`${now.step} ${tasks}`);
+    if (!state.hasReloaded && state.tasks.size >= 2 && tasks > 0 && now.offer) {
+      state.hasReloaded = true;
+      await saved(page, lesson);
+      await page.reload();
+      await page.locator('html[data-engine="running"] .step.is-open .deed-done').nth(tasks - 1).waitFor();
+      await page.locator('.stage [data-place]').first().waitFor();
+    }
+  };
+  return { state, between };
+}
+
 async function win(t, lesson, by, options) {
   const { page, errors } = await open(t, { path: `#/lesson/${lesson}`, ...options });
   try {
-    const passed = await learn(page, { by, places: await placesOf(lesson) });
+    const { state, between } = mishaps(page, lesson);
+    const passed = await learn(page, { by, places: await placesOf(lesson), ...(by === 'mouse' && { between }) });
+    assert.ok(by !== 'mouse' || (state.hasErred && state.hasReloaded), 'the learner erred and reloaded');
     if (passed.length > 0) t.diagnostic(`${lesson}, by ${by}: nothing was said of ${passed.join(', ')}`);
     assert.deepEqual(await violations(page), []);
     assert.deepEqual(errors, []);

@@ -51,7 +51,8 @@ function seen({ offers, end }) {
   // One reads from above: what is to be found comes before a command only if it stands there, or has the command's button itself.
   const [toFind, toRun] = [offers.show, offers.run].map((selector) => shown(selector)[0]?.closest('.command'));
   const runsFirst = toFind && toRun && toFind.compareDocumentPosition(toRun) === Node.DOCUMENT_POSITION_PRECEDING;
-  const offer = Object.keys(offers).find((name) => shown(offers[name]).length > 0 && !(name === 'show' && runsFirst));
+  const isRunning = shown('.task-running').length > 0;
+  const offer = Object.keys(offers).find((name) => shown(offers[name]).length > 0 && !(name === 'show' && runsFirst) && !isRunning);
   const command = offer === 'run' ? shown(offers.run)[0].ariaLabel : '';
   // What is to be found stands there in words, or with a gap.
   const told = offer === 'show' ? [...shown(offers.show)[0].closest('.command').querySelectorAll('b, code')] : [];
@@ -120,8 +121,8 @@ const PRESS = {
 /// Wins the lesson that is open, by mouse, touch or keyboard. `places` has for each step the places of which its text speaks:
 /// whoever reads goes on when all of that was said. Gives those of which nothing was said. `see` is called with the number of steps that
 /// are done: when the lesson is open, before each next step, and at the end. With `until` only the steps before the one of that
-/// name are done. `instead` is told what is asked for, and may do it in another way.
-export async function learn(page, { by = 'mouse', places = [], until, instead = () => false, see = async () => {} } = {}) {
+/// name are done. `instead` is told what is asked for, and may do it in another way. `between` is called with each look at the page.
+export async function learn(page, { by = 'mouse', places = [], until, instead = () => false, see = async () => {}, between = async () => {} } = {}) {
   // A button may go before it is reached: then one looks again.
   const press = async (selector) => {
     const button = page.locator(selector).filter({ visible: true }).first();
@@ -139,6 +140,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
       await see(now.step);
       return passed;
     }
+    await between(now);
     if (now.at !== at) [at, since, clock] = [now.at, Date.now(), now.clock];
     for (const place of now.said) said.add(`${now.step} ${place}`);
     const unsaid = (places[now.step] ?? []).filter((place) => !said.has(`${now.step} ${place}`));

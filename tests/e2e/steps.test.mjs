@@ -22,7 +22,7 @@ async function toSecondStep(t, options) {
   await record('tips', 'one euro').waitFor();
   await record('payments', 'table four').waitFor();
   await press('Next: Cut the leader\'s replication links');
-  await lesson.getByRole('heading', { name: 'open: Cut the leader\'s replication links' }).waitFor();
+  await lesson.getByRole('heading', { name: 'Current: Cut the leader\'s replication links' }).waitFor();
   return { page, errors, lesson, press, record };
 }
 
@@ -44,7 +44,7 @@ test('a step that was missed says why, and gives the lab back with its programs 
   await shot(page, 'steps-missed');
   assert.deepEqual(await violations(page), []);
 
-  await missed.getByRole('button', { name: 'Back to before this step' }).click();
+  await missed.getByRole('button', { name: 'Restart step' }).click();
   await missed.waitFor({ state: 'detached' });
   await settles(page, () => visitor('carla').count(), 0);
   await visitor('anna').waitFor();
@@ -52,7 +52,7 @@ test('a step that was missed says why, and gives the lab back with its programs 
   // The door's program has never ended. What may be tried again at any time goes the same way.
   await type(page, 1, 'dora');
   await visitor('dora').waitFor();
-  await lesson.getByRole('button', { name: 'Try this step again' }).click();
+  await lesson.getByRole('button', { name: 'Restart step' }).last().click();
   await settles(page, () => visitor('dora').count(), 0);
   await type(page, 1, 'emil');
   await visitor('emil').waitFor();
@@ -65,19 +65,19 @@ test('what is shown happens in a run of its own', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/broker-dies' });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await hasBrokers(page);
-  await lesson.getByRole('button', { name: 'Show me' }).first().click();
+  await lesson.getByRole('button', { name: 'Show command' }).first().click();
   await sees(page, 1, /kafka-console-producer/);
-  await lesson.getByText('done', { exact: true }).waitFor();
+  await lesson.getByText('Done', { exact: true }).waitFor();
   await page.getByText('shown in a separate run').waitFor();
   await shot(page, 'steps-shown');
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: 'Back to my run' }).click();
   // Nothing was done there: the learner does it.
-  await lesson.getByText('done', { exact: true }).waitFor({ state: 'detached' });
+  await lesson.getByText('Done', { exact: true }).waitFor({ state: 'detached' });
   await settles(page, () => output(page, 1).getByText('kafka-console-producer').count(), 0);
-  await lesson.getByLabel('what is missing').fill('--topic payments');
+  await lesson.getByLabel('fill in the blank').fill('--topic payments');
   await page.keyboard.press('Enter');
-  await lesson.getByText('done', { exact: true }).waitFor();
+  await lesson.getByText('Done', { exact: true }).waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -88,11 +88,11 @@ test('the open step and what was done in it are there again after a reload', asy
   await sees(page, 3, 'fault link');
   await page.waitForTimeout(2500); // the disks reach the browser's storage
   await page.reload();
-  await lesson.getByRole('heading', { name: 'open: Cut the leader\'s replication links' }).waitFor();
+  await lesson.getByRole('heading', { name: 'Current: Cut the leader\'s replication links' }).waitFor();
   await lesson.getByText('fault link 1 2 cut; fault link 1 3 cut').waitFor();
   await lesson.getByRole('button', { name: 'Type in terminal 1: two euros' }).waitFor();
   assert.equal(await lesson.getByRole('button', { name: /^Run in terminal 3/ }).count(), 0, 'that is done');
-  await lesson.getByRole('heading', { name: 'done: Start two producers' }).waitFor();
+  await lesson.getByRole('heading', { name: 'Completed: Start two producers' }).waitFor();
   await record('tips', 'one euro').waitFor();
   await type(page, 1, 'still running');
   await record('tips', 'still running').waitFor();

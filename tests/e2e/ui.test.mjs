@@ -108,7 +108,7 @@ test('nano opens an editor; Escape asks before it drops changes, Ctrl-S keeps th
 
 test('a click runs a command of the lesson', async (t) => {
   const { page, sent, region } = await start(t);
-  await region('Lesson').getByRole('button', { name: 'Go on from here' }).click();
+  await region('Lesson').getByRole('button', { name: 'Continue anyway' }).click();
   const button = region('Lesson').getByRole('button', { name: /^Run in terminal/ }).first();
   const name = await button.getAttribute('aria-label');
   await button.click();
@@ -275,16 +275,39 @@ test('the table says what the picture says', async (t) => {
   await region('Cluster').getByRole('table').first().waitFor();
 });
 
+/// The engine's verdict that these tasks are done, in the second step.
+const verdict = (page, done, more = {}) => page.evaluate((progress) => window.engineSays({ progress }), { step: 1, done, ...more });
+
+test('a wrong attempt leaves the task open, says why and offers the way back', async (t) => {
+  const { page, sent, region } = await start(t);
+  const lesson = region('Lesson');
+  await lesson.getByRole('button', { name: 'Continue anyway' }).click();
+  await verdict(page, [0], { task: { number: 1, mistake: { wrong_argument: '--topic <b>x</b>' } }, go_back_to: 0 });
+  await lesson.getByText('a different value than --topic <b>x</b>').waitFor();
+  await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).waitFor();
+  await shot(page, 'ui-mistake');
+  assert.deepEqual(await violations(page), []);
+  await lesson.getByRole('button', { name: 'Go back to step 1: Create a topic' }).click();
+  await told(page, sent, { go_back_to: { step: 0 } });
+  await verdict(page, [0, 1], { task: { number: 2, terminal: 1 } });
+  await lesson.getByRole('button', { name: 'Type in terminal 2: hello' }).click();
+  await told(page, sent, type(1, 'hello'));
+});
+
 test('goals, hints and what was said stand in the step that is open', async (t) => {
   const { page, sent, region } = await start(t, { messages: [...busy(), { say: 'You wrote to greeting, not to greetings.' }] });
   const lesson = region('Lesson');
-  await lesson.getByRole('button', { name: 'Go on from here' }).click();
+  await lesson.getByRole('button', { name: 'Continue anyway' }).click();
   await lesson.getByText('You wrote to greeting, not').waitFor();
   assert.equal(await lesson.getByText('Produce three records to greetings').count(), 0, 'what there is to do comes first');
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).click();
+  const done = [1];
+  await verdict(page, done);
   for (const line of ['hello', 'how are you', 'goodbye']) {
     await lesson.getByRole('button', { name: `Type in terminal 1: ${line}` }).click();
     await told(page, sent, type(0, line));
+    done.push(done.length + 1);
+    await verdict(page, done);
   }
   await lesson.getByText('there are 2 records in greetings').waitFor();
   await lesson.getByRole('button', { name: 'Show the syntax' }).click();
@@ -313,22 +336,24 @@ test('a prediction is committed to before the answer is seen', async (t) => {
 test('a step that was missed says why, and begins again', async (t) => {
   const { page, sent, region } = await start(t);
   const lesson = region('Lesson');
-  await lesson.getByRole('button', { name: 'Go on from here' }).click();
+  await lesson.getByRole('button', { name: 'Continue anyway' }).click();
   await told(page, sent, { begin: { step: 1 } });
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).click();
+  await verdict(page, [1]);
   await lesson.getByRole('button', { name: 'Type in terminal 1: hello' }).waitFor();
   await page.evaluate((message) => window.engineSays(message), { missed: [[1, 'The producer gave up after two minutes.']] });
   const missed = lesson.getByRole('alert');
   await missed.getByText('The producer gave up after two minutes.').waitFor();
   await shot(page, 'ui-missed');
   assert.deepEqual(await violations(page), []);
-  await missed.getByRole('button', { name: 'Back to before this step' }).click();
+  await missed.getByRole('button', { name: 'Restart step' }).click();
   await told(page, sent, 'try_again');
   await missed.waitFor({ state: 'detached' });
+  await verdict(page, []);
   // What was done in it is to be done again, and the step before it is done.
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).waitFor();
   assert.equal(await lesson.getByRole('button', { name: 'Type in terminal 1: hello' }).count(), 0);
-  await lesson.getByRole('heading', { name: 'done: Create a topic' }).waitFor();
+  await lesson.getByRole('heading', { name: 'Completed: Create a topic' }).waitFor();
 });
 
 test('the column of details opens and closes by keyboard, and covers nothing', async (t) => {

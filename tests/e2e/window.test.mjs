@@ -60,7 +60,7 @@ async function everythingElse(page) {
 test('wheel, clicks and focus leave a wide page where it is', async (t) => {
   const { page, errors } = await start(t, { viewport: WIDE });
   await page.getByRole('button', { name: 'Show all steps' }).click();
-  await page.getByRole('button', { name: 'Show the open step' }).waitFor();
+  await page.getByRole('button', { name: 'Show current step' }).waitFor();
   assert.equal(await moved(page), STILL, 'with all steps');
   const places = await scrollers(page);
   assert.ok(places.length >= 4, `${places.length} things scroll`);
@@ -69,7 +69,7 @@ test('wheel, clicks and focus leave a wide page where it is', async (t) => {
     for (const way of [4_000, 4_000, -9_000, -4_000]) await page.mouse.wheel(0, way);
     assert.equal(await moved(page), STILL, `after scrolling at ${x}, ${y}`);
   }
-  await page.getByRole('button', { name: 'Show the open step' }).click();
+  await page.getByRole('button', { name: 'Show current step' }).click();
   assert.equal(await moved(page), STILL, 'after a click below the steps');
   await page.locator('.skip').focus();
   await page.keyboard.press('Enter');
