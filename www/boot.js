@@ -43,4 +43,6 @@ async function enableOffline() {
 if (document.documentElement.dataset.engine !== 'none') {
   if (isEmbedded) import('./framed.js').catch(console.warn);
   boot().catch((error) => showFailure('page', error));
+} else {
+  showHome();
 }

@@ -69,6 +69,13 @@ test('the address of a lesson, the sandbox, a tool or a run never shows the fron
   }
 });
 
+test('in a browser that cannot run the lab, the address of a lesson leads to its text', async (t) => {
+  const prepare = (page) => page.addInitScript(() => { WebAssembly.validate = () => false; });
+  const { page, url } = await openHome(t, { path: '#/lesson/isr', prepare });
+  await page.getByRole('link', { name: 'Read the whole lesson as text' }).click();
+  await page.waitForURL(`${url}lesson/isr.html`);
+});
+
 test('#/glossary and its terms open the glossary page', async (t) => {
   const { page, url } = await open(t, { path: '#/sandbox' });
   await page.evaluate(() => { location.hash = '#/glossary/high-watermark'; });

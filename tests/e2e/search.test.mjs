@@ -15,7 +15,7 @@ const first = (query) => search.find(query).groups[0]?.hits[0]?.route;
 const FIRST_LESSON = {
   isr: ['ISR', 'isr', 'in-sync replicas', 'in sync replica', 'What is the ISR?'],
   rebalance: ['rebalancing', 'rebalance', 'rebalanc', 'cooperative rebalancing'],
-  transactions: ['exactly-once', 'exactly once', 'transactions', 'exactly-once semantics'],
+  transactions: ['exactly-once', 'exactly once', 'transactions', 'exactly-once semantics', 'EOS'],
   batching: ['linger.ms', 'linger.ms=5', 'linger', 'batch.size'],
   'min-isr': ['NOT_ENOUGH_REPLICAS', 'not enough replicas', 'NotEnoughReplicasException', 'min.insync.replicas'],
   acks: ['acks', 'acks=all'],
@@ -34,6 +34,8 @@ const FIRST_LESSON = {
   'static-members': ['group.instance.id'],
   'dead-letters': ['poison pill', 'dead letter queue'],
   'new-protocol': ['KIP-848'],
+  'broker-dies': ['leader election'],
+  'back-pressure': ['backpressure', 'buffer.memory'],
   kcat: ['kcat'],
 };
 

@@ -8,7 +8,8 @@ const home = find('#home');
 
 /**
  * Shows the front page for as long as the address asks for it.
- * @param {() => Promise<unknown[]>} loadEngine Resolves to the messages that start the engine in `worker.js`.
+ * @param {() => Promise<unknown[]>} [loadEngine] Resolves to the messages that start the engine in `worker.js`. Omitted in a
+ * browser that cannot run the engine.
  * @returns {Promise<void>} Resolves when the address asks for the lab.
  */
 export async function showHome(loadEngine) {
@@ -23,7 +24,7 @@ export async function showHome(loadEngine) {
 }
 
 /**
- * @param {() => Promise<unknown[]>} loadEngine
+ * @param {(() => Promise<unknown[]>) | undefined} loadEngine
  * @param {AbortSignal} signal
  */
 function enhance(loadEngine, signal) {
@@ -31,7 +32,7 @@ function enhance(loadEngine, signal) {
     for (const chapter of findAll('.home-chapter', home).slice(1)) chapter.removeAttribute('open');
   }
   // Where the cluster cannot run, the links keep leading to the static lesson pages.
-  if (root.dataset.engine === 'none') return;
+  if (!loadEngine) return;
   for (const link of findAll('a[data-lesson]', home)) link.setAttribute('href', `#/lesson/${link.dataset.lesson}`);
   showProgress(home);
   addEventListener('storage', () => showProgress(home), { signal });

@@ -1,5 +1,5 @@
 // Shows the opening of a lesson while the lab's program is still loading, or if it cannot load.
-import { element, findAll } from '../dom.js';
+import { element, findAll, message } from '../dom.js';
 import { textOf } from '../texts.js';
 
 /**
@@ -17,6 +17,9 @@ export async function showPreview(home) {
   if (!link || !pane) return;
   const [title = '', minutes = ''] = [...link.children].map((child) => child.textContent ?? '');
   pane.append(element('h2', {}, title), element('p', { class: 'skeleton-about' }, minutes));
+  if (document.documentElement.dataset.engine === 'none') {
+    pane.append(element('p', {}, element('a', { href: `./lesson/${link.dataset.lesson}.html` }, message('home-read-lesson'))));
+  }
   /** @type {Block[]} */
   const blocks = JSON.parse(await textOf(link.dataset.lesson));
   for (const block of blocks.filter((block) => !('Step' in block))) {

@@ -22,9 +22,11 @@ import { field, match, words } from './text.js';
 const MAX_LESSONS = 6;
 const MAX_OTHERS = 3;
 /** What a match in each part of a lesson is worth. `term` is for the lesson that the glossary names for the query. */
-const WEIGHTS = { title: 40, term: 40, reference: 12, description: 10, body: 5 };
+const WEIGHTS = { title: 40, term: 50, reference: 12, description: 10, body: 5 };
 /** What single words are worth, compared with the whole phrase. */
 const WORD_WEIGHT = 0.3;
+/** The factor for a lesson that the glossary names for one of the query's words. */
+const WORD_TERM_FACTOR = 1.5;
 const STOP_WORDS = new Set(words('a an and apache are can do does for how i in is it kafka my of or the to vs what when why with'));
 
 /** @param {{ name: string, also?: string[] }} entry */
@@ -166,12 +168,14 @@ export class Search {
    * @param {Term} [term]
    */
   #rankLessons(query, term) {
-    return best(this.#lessons, ({ lesson, title, reference, description, body }) => (
-      (lesson.id === term?.lesson ? WEIGHTS.term : 0) + scoreQuery(query, (phrase) => (
+    const explaining = term ? [] : words(query).map((word) => this.#termNamed(word)?.lesson);
+    return best(this.#lessons, ({ lesson, title, reference, description, body }) => {
+      const score = scoreQuery(query, (phrase) => (
         WEIGHTS.title * matchName(title, phrase) + WEIGHTS.reference * Math.min(1, match(reference, phrase))
         + WEIGHTS.description * match(description, phrase) + WEIGHTS.body * match(body, phrase)
-      ))
-    )).map(({ lesson }) => lesson);
+      ));
+      return score * (explaining.includes(lesson.id) ? WORD_TERM_FACTOR : 1) + (lesson.id === term?.lesson ? WEIGHTS.term : 0);
+    }).map(({ lesson }) => lesson);
   }
 
   /** @param {string | undefined} id */

@@ -18,13 +18,21 @@ export const stem = (word) => word
   .replace(/(...)(?:ing|ed|e)$/, '$1')
   .replace(/(..)(.)\2$/, '$1$2');
 
+/** @type {Map<string, Field>} Every keystroke compares the query with the same texts. */
+const fields = new Map();
+
 /**
  * @param {string} text
  * @returns {Field}
  */
 export function field(text) {
-  const all = words(text);
-  return { words: ` ${all.join(' ')} `, stems: ` ${all.map(stem).join(' ')} ` };
+  let prepared = fields.get(text);
+  if (!prepared) {
+    const all = words(text);
+    prepared = { words: ` ${all.join(' ')} `, stems: ` ${all.map(stem).join(' ')} ` };
+    fields.set(text, prepared);
+  }
+  return prepared;
 }
 
 /** How much a match counts if the query's last word is only the beginning of a word. */
