@@ -4,9 +4,13 @@
 goal-holds-not = This is not true: { $state }
 goal-forbidden = The goal does not allow this: { $state }
 goal-holds-tool-ran = You ran { $command }.
+goal-holds-tool-reported = { $tool } reported an error ({ $problem }).
+goal-holds-tool-reported-any = { $tool } reported a warning or an error.
 goal-holds-tool-complained = { $tool } printed an error containing "{ $text }".
 goal-holds-tool-failed = { $command } failed.
 goal-tool-not-run = You have not run { $command } yet.
+goal-tool-not-reported = { $tool } has not reported the expected error yet ({ $problem }).
+goal-tool-not-reported-any = { $tool } has not reported a warning or an error yet.
 goal-tool-no-error = { $tool } has not printed an error containing "{ $text }" yet.
 goal-tool-not-failed = { $command } has not failed yet.
 goal-holds-topic-exists = Topic { $topic } exists.

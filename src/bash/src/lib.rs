@@ -3,6 +3,7 @@
 //! Serves the terminals. Invariant: what can be started beside the small tools stands in the catalogue that each program is handed; none
 //! of it is known here.
 
+mod error_message;
 pub mod lang;
 pub mod shell;
 mod small;
@@ -13,6 +14,7 @@ mod messages {
 
 use crate::messages::msg;
 
+pub use error_message::ErrorMessage;
 pub use small::{FIND_TESTS, SMALL_TOOLS, flags_of, quoted};
 
 /// The error for a feature of bash that this shell does not implement.

@@ -3,6 +3,7 @@
 //! Serves the terminals. Invariant: a program here knows a cluster only through Kafka's protocol on its connections.
 
 mod apps;
+mod diagnostic;
 mod java;
 pub mod manual;
 mod old;
@@ -13,6 +14,7 @@ mod messages {
 }
 
 pub use apps::{Book, Document, Documents, Entry, Index, LedgerServer, SERVICES, SearchServer};
+pub use diagnostic::{Cause, Diagnostic, Diagnostics};
 pub use java::stack_trace;
 pub use old::{TOOLS_2_8, TOOLS_3_9};
 pub use tools::{Clients, START_SERVER, START_ZOOKEEPER, commands_of};

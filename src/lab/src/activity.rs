@@ -162,7 +162,8 @@ pub struct Activity {
     refusals: Refusals,
     story: Story,
     sharing: Sharing,
-    said: Said,
+    diagnostics: Said,
+    complaints: Said,
     partitions: Partitions,
     lags: Lags,
     members: Members,
@@ -223,9 +224,15 @@ impl Activity {
         &self.members
     }
 
-    /// Warnings and errors that programs printed, line by line in order.
+    /// The warnings and errors that programs reported, in order.
+    pub fn diagnostics(&self) -> &[Complaint] {
+        self.diagnostics.lines()
+    }
+
+    /// Printed lines that read like errors, whatever their origin. Only the predicate `tool_complained` of older lesson
+    /// files needs them; use [`Activity::diagnostics`] instead.
     pub fn complaints(&self) -> &[Complaint] {
-        self.said.lines()
+        self.complaints.lines()
     }
 
     /// What became of single records.
@@ -345,6 +352,10 @@ impl Activity {
                     let node = world.process_info(*pid).map_or(LAPTOP, |info| cluster.node_of(info));
                     self.noted(*at, cluster, node, fact);
                 }
+                if let Some(diagnostics) = note.fact() {
+                    let (talks, dealings) = (&self.talks, &self.dealings);
+                    self.diagnostics.reported(*at, *pid, diagnostics, || unheard(talks, dealings, *at, *pid));
+                }
             }
             TraceEvent::Opened { connection, client, server, .. } => {
                 let from_laptop = world.process_info(*client).is_some_and(|info| cluster.node_of(info) == LAPTOP);
@@ -388,10 +399,7 @@ impl Activity {
                 self.groups.remove(pid);
                 self.dealings.forget(*pid);
             }
-            TraceEvent::Printed { at, pid, data, .. } => {
-                let (talks, dealings) = (&self.talks, &self.dealings);
-                self.said.printed(*at, *pid, data, || unheard(talks, dealings, *at, *pid));
-            }
+            TraceEvent::Printed { at, pid, data, .. } => self.complaints.printed(*at, *pid, data),
             TraceEvent::Cut { at, host, path, data } => self.thrown_away.cut(*at, *host, path, data),
             TraceEvent::Fault { at, fault } => self.fault(*at, world, cluster, fault),
             _ => {}

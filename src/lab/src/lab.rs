@@ -9,7 +9,7 @@ use crate::{
     programs::Programs,
     protocol::{CommandMark, Editing, EventLine, LabInput, LabView, Offers, TerminalChunk, TerminalStream},
     replay::{self, Origin},
-    server,
+    server, severity,
     xray::Xray,
 };
 use ottla_shell::{
@@ -20,7 +20,7 @@ use ottla_shell::{
     shell_beside,
 };
 use ottla_world::{
-    CaptureId, Content, DiskChange, Fault, Fd, JournalEntry, JournalHeader, Pid, Process, Signal, Sink, Source,
+    CaptureId, Content, DiskChange, Fault, Fd, JournalEntry, JournalHeader, Note, Pid, Process, Signal, Sink, Source,
     SpawnSpec, Stdio, TerminalId, Time, TraceEvent, World, WorldConfig,
 };
 use std::{collections::BTreeMap, sync::Arc};
@@ -178,7 +178,13 @@ impl Lab {
                     let action = Action::Line(TypedLine { terminal: *n, number, text: typed.clone() });
                     self.history.push(self.world.now(), action);
                     let (line, text) = (Some(number), format!("{typed}\n"));
-                    self.chunks.push(TerminalChunk { terminal: *n, stream: TerminalStream::Typed, text, line });
+                    self.chunks.push(TerminalChunk {
+                        terminal: *n,
+                        stream: TerminalStream::Typed,
+                        text,
+                        line,
+                        severity: None,
+                    });
                     self.world.type_line(id, typed);
                 }
             }
@@ -186,7 +192,7 @@ impl Lab {
                 if let Some(id) = terminal(self, *n) {
                     self.xray.interrupted(self.world.now(), *n);
                     let (stream, text) = (TerminalStream::Typed, "^C\n".to_owned());
-                    self.chunks.push(TerminalChunk { terminal: *n, stream, text, line: None });
+                    self.chunks.push(TerminalChunk { terminal: *n, stream, text, line: None, severity: None });
                     self.world.type_interrupt(id);
                 }
             }
@@ -196,7 +202,7 @@ impl Lab {
                 };
                 if let Some(id) = terminal(self, *n).filter(is_busy) {
                     let (stream, text) = (TerminalStream::Typed, "^Z\n".to_owned());
-                    self.chunks.push(TerminalChunk { terminal: *n, stream, text, line: None });
+                    self.chunks.push(TerminalChunk { terminal: *n, stream, text, line: None, severity: None });
                     self.world.type_suspend(id);
                 }
             }
@@ -569,11 +575,12 @@ impl Lab {
         let mut trace = std::mem::take(&mut self.trace);
         self.world.swap_trace(&mut trace);
         self.xray.look(&self.world, &self.cluster, &self.shells, &trace);
+        let mut last_note = None;
         for event in trace.drain(..) {
             self.xray.observe(&self.world, &self.cluster, &self.shells, &event);
             self.history.observe(&self.world, &self.shells, &self.xray, &event);
             self.programs.observe(&self.world, &self.cluster, &self.shells, &event);
-            self.take_in(&event);
+            self.take_in(&event, &mut last_note);
             let lines = self.activity.observe(&self.world, &self.cluster, &event);
             self.stopped_at_interesting |= lines.iter().any(|line| line.interesting);
             self.events.extend(lines);
@@ -581,9 +588,15 @@ impl Lab {
         self.trace = trace;
     }
 
-    fn take_in(&mut self, event: &TraceEvent) {
+    /// `last_note` holds the previous event if that was a note, which may describe the text printed next.
+    fn take_in(&mut self, event: &TraceEvent, last_note: &mut Option<(Pid, Note)>) {
+        let previous = last_note.take();
         match event {
-            TraceEvent::Printed { fd, sink, data, .. } => self.printed(*fd, sink, data),
+            TraceEvent::Note { pid, note, .. } => *last_note = Some((*pid, note.clone())),
+            TraceEvent::Printed { pid, fd, sink, data, .. } => {
+                let note = previous.as_ref().filter(|(author, _)| author == pid).map(|(_, note)| note);
+                self.printed(*fd, sink, data, note);
+            }
             TraceEvent::Exited { pid, status, .. } => {
                 self.exits.insert(*pid, status.map_or(137, ottla_world::ExitStatus::shell_code));
             }
@@ -591,7 +604,7 @@ impl Lab {
         }
     }
 
-    fn printed(&mut self, fd: Fd, sink: &Sink, data: &[u8]) {
+    fn printed(&mut self, fd: Fd, sink: &Sink, data: &[u8], note: Option<&Note>) {
         let stream = match sink {
             Sink::Terminal(id) => Stream::Terminal(*id),
             Sink::Capture(id) => {
@@ -605,8 +618,11 @@ impl Lab {
             && let Some(n) = self.terminals.iter().position(|t| t == id)
         {
             let stream = if fd == Fd::Stdout { TerminalStream::Stdout } else { TerminalStream::Stderr };
-            let text = String::from_utf8_lossy(data).into_owned();
-            return self.chunks.push(TerminalChunk { terminal: n as u32, stream, text, line: None });
+            for (part, severity) in severity::split(data, fd, note) {
+                let text = String::from_utf8_lossy(part).into_owned();
+                self.chunks.push(TerminalChunk { terminal: n as u32, stream, text, line: None, severity });
+            }
+            return;
         }
         self.written.entry(stream).or_default().extend_from_slice(data);
     }

@@ -1,6 +1,9 @@
-//! What is typed ahead, as when somebody pastes a long text, is done line by line.
+//! Terminals: text that is typed ahead runs line by line, and output carries its severity.
 
-use ottla_lab::{Lab, LabConfig, protocol::LabInput};
+use ottla_lab::{
+    Lab, LabConfig,
+    protocol::{LabInput, Severity},
+};
 
 /// Lines that take no time are done at one moment: none may need the stack of those before.
 #[test]
@@ -50,4 +53,50 @@ fn tools_print_very_wide_columns() {
         let said = said(&format!("{line} | wc -c"));
         assert!(said.lines().any(|count| count.parse().is_ok_and(|bytes: u32| bytes > 70_000)), "{said}");
     }
+}
+
+/// Types a command, and returns everything printed in the next seconds and the parts of it that have a severity.
+fn output_of(lab: &mut Lab, command: &str) -> (String, Vec<(Severity, String)>) {
+    lab.apply(&LabInput::Type { terminal: 0, text: command.to_owned() });
+    drop(lab.take_chunks());
+    lab.run_for_ms(8000);
+    let chunks = lab.take_chunks();
+    let marked = chunks.iter().filter_map(|chunk| Some((chunk.severity?, chunk.text.clone()))).collect();
+    (chunks.into_iter().map(|chunk| chunk.text).collect(), marked)
+}
+
+#[test]
+fn only_what_a_program_reports_is_a_warning_or_an_error() {
+    let mut lab = Lab::new(LabConfig::default()).unwrap();
+    lab.settle();
+    lab.apply(&LabInput::OpenTerminal);
+    lab.run_for_ms(1000);
+    let topic = "--bootstrap-server localhost:9092 --topic errors";
+    output_of(&mut lab, &format!("kafka-topics.sh {topic} --create"));
+    let values = [
+        "[2026-01-01 00:00:00,000] WARN Error: REQUEST_TIMED_OUT (org.apache.kafka.clients.NetworkClient)",
+        "[2026-01-01 00:00:00,000] ERROR Exiting Kafka due to fatal exception (kafka.Kafka)",
+        "org.apache.kafka.common.errors.TimeoutException: Expiring 1 record(s)",
+    ];
+    for value in values {
+        output_of(&mut lab, &format!("echo '{value}' | kafka-console-producer.sh {topic}"));
+    }
+    let consumer = format!("kafka-console-consumer.sh {topic} --from-beginning --max-messages 3");
+    let kcat = "kcat -b localhost:9092 -t errors -C -e".to_owned();
+    for command in [format!("{consumer} >&2"), format!("{consumer} | cat"), consumer, kcat] {
+        let (text, marked) = output_of(&mut lab, &command);
+        assert!(values.iter().all(|value| text.contains(value)), "{command}: {text}");
+        assert!(marked.is_empty(), "{command}: {marked:?}");
+    }
+    assert!(lab.activity().diagnostics().is_empty(), "{:?}", lab.activity().diagnostics());
+
+    let (_, marked) = output_of(&mut lab, &format!("kafka-topics.sh {topic} --create"));
+    let [reported] = lab.activity().diagnostics() else { panic!("{marked:?}") };
+    assert_eq!(marked[0], (Severity::LogError, format!("{}\n", reported.line)));
+    assert_eq!(reported.cause.exceptions, ["TopicExistsException"]);
+    let (text, marked) = output_of(&mut lab, "cat missing");
+    assert_eq!(marked, [(Severity::Failure, "cat: missing: No such file or directory\n".to_owned())], "{text}");
+    let (text, marked) = output_of(&mut lab, "kafka-topics.sh --bootstrap-server localhost:9099 --list");
+    assert!(!marked.is_empty() && marked.iter().all(|(severity, _)| *severity == Severity::LogWarn), "{text}");
+    assert!(lab.take_events().iter().all(|event| !event.text.contains("could not be established")));
 }

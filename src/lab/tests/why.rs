@@ -342,7 +342,7 @@ fn entry(lab: &Lab, kind: LedgerEntryKind) -> Trouble {
 }
 
 fn complaint(lab: &Lab, of: &str) -> Trouble {
-    let said = lab.activity().complaints();
+    let said = lab.activity().diagnostics();
     Trouble::Complaint(
         said.iter().find(|said| said.line.contains(of)).unwrap_or_else(|| panic!("{said:?}")).line.clone(),
     )

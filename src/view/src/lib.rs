@@ -45,6 +45,6 @@ pub use manual::{ManualExample, ManualOption, ManualPage, ManualSection};
 pub use meant::is_command;
 pub use run::{Bill, Comparison, Guess, LastReader, Moment, OtherRun, Question, Told, Unlike, Variation, Visit};
 pub use services::{BookCard, BookRow, DocumentRow, IndexRow, SearchCard};
-pub use terminal::{Editing, Offers, Running, TerminalChunk, TerminalStream};
+pub use terminal::{Editing, Offers, Running, Severity, TerminalChunk, TerminalStream};
 pub use why::{Cause, Trouble, Why};
 pub use xray::{ChangeRow, Changed, CommandMark, ExchangeRow, FieldRow, OpenedExchange, OpenedFrame, XrayView};

@@ -48,6 +48,28 @@ pub struct TerminalChunk {
     /// The number of a typed line.
     #[serde(default)]
     pub line: Option<u64>,
+    /// Set if the program that printed the text reported it as a warning or an error.
+    #[serde(default)]
+    pub severity: Option<Severity>,
+}
+
+/// The kind of a warning or error in a terminal. It is stored with the terminal's text, so the names are fixed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Severity {
+    /// A log line at level WARN.
+    LogWarn,
+    /// A log line at level ERROR.
+    LogError,
+    /// A stack trace or a plain error message.
+    Failure,
+}
+
+impl Severity {
+    /// Whether the text is a log line. Log lines appear on the timeline, and the engine can look for their cause.
+    pub fn is_log_line(self) -> bool {
+        self != Severity::Failure
+    }
 }
 
 /// Where a terminal's text comes from.

@@ -98,6 +98,9 @@ impl Process for Answer {
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         if input == Input::Start {
+            if self.code != 0 {
+                cx.note(crate::ErrorMessage);
+            }
             cx.print(if self.code == 0 { Fd::Stdout } else { Fd::Stderr }, self.text.clone());
             cx.exit(self.code);
         }

@@ -29,6 +29,9 @@ impl Process for FaultCommand {
             }
             Input::HostAnswered { code, text } => {
                 let fd = if code == 0 { Fd::Stdout } else { Fd::Stderr };
+                if code != 0 {
+                    cx.note(crate::ErrorMessage);
+                }
                 if !text.is_empty() {
                     cx.print(fd, text);
                 }

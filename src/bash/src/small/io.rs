@@ -14,6 +14,8 @@ pub struct Io<'a, 'w> {
     pub name: &'static str,
     out: Vec<u8>,
     err: Vec<u8>,
+    /// `err` contains an error message, not just statistics or progress.
+    has_error: bool,
     /// What a filter that has enough did not use of its last piece of input.
     pub unused: Vec<u8>,
 }
@@ -21,7 +23,7 @@ pub struct Io<'a, 'w> {
 impl<'a, 'w> Io<'a, 'w> {
     /// Streams with nothing in them.
     pub fn new(cx: &'a mut Context<'w>, name: &'static str) -> Io<'a, 'w> {
-        Io { cx, name, out: Vec::new(), err: Vec::new(), unused: Vec::new() }
+        Io { cx, name, out: Vec::new(), err: Vec::new(), has_error: false, unused: Vec::new() }
     }
 
     /// Writes bytes as they are.
@@ -37,6 +39,7 @@ impl<'a, 'w> Io<'a, 'w> {
 
     /// Writes `name: message` to standard error.
     pub fn error(&mut self, message: impl AsRef<str>) {
+        self.has_error = true;
         self.err.extend_from_slice(format!("{}: {}\n", self.name, message.as_ref()).as_bytes());
     }
 
@@ -75,6 +78,9 @@ impl<'a, 'w> Io<'a, 'w> {
     /// Hands on what there is so far, before another program prints.
     pub fn flush(&mut self) {
         for (fd, data) in [(Fd::Stdout, &mut self.out), (Fd::Stderr, &mut self.err)] {
+            if fd == Fd::Stderr && std::mem::take(&mut self.has_error) {
+                self.cx.note(crate::ErrorMessage);
+            }
             if !data.is_empty() {
                 self.cx.print(fd, std::mem::take(data));
             }

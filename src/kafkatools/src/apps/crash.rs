@@ -78,7 +78,7 @@ impl Crash {
             return false;
         };
         let name = POINTS.iter().find(|(_, known)| *known == point).map_or("", |(name, _)| name);
-        tool.eprintln(msg!(app_crashed, name, record = crash.record));
+        tool.error_line(msg!(app_crashed, name, record = crash.record));
         tool.crash();
         true
     }

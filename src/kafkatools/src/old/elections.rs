@@ -39,12 +39,14 @@ fn report(io: &mut AdminTool<'_, '_, '_>, words: &Words, results: Results) -> St
         return Step::Exit(0);
     }
     let message = format!("{} {} could not be elected", failed.len(), words.replicas);
-    let mut trace = stack_trace(&JavaError::new("kafka.common.AdminCommandFailedException", message));
+    let root = JavaError::new("kafka.common.AdminCommandFailedException", message);
+    let mut trace = stack_trace(&root);
     for (partition, error) in failed {
         io.tool.println(format!("Error completing {election} for partition: {partition}: {error}"));
         trace.push_str(&format!("\tSuppressed: {error}\n"));
     }
-    io.tool.eprint(format!("Exception in thread \"main\" {trace}"));
+    let text = format!("Exception in thread \"main\" {trace}");
+    io.tool.report(ottla_world::Fd::Stderr, &text, None, crate::Cause::from_exception(&root));
     Step::Exit(1)
 }
 

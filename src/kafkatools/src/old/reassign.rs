@@ -74,7 +74,7 @@ impl ZnodeCommand for Reassign {
 
 fn fail(tool: &mut Tool<'_, '_>, error: &JavaError) -> u8 {
     tool.println(format!("Error: {}", error.text()));
-    tool.println(java::stack_trace(error));
+    tool.println_trace(error);
     1
 }
 

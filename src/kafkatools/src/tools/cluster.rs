@@ -8,7 +8,7 @@ use crate::{
     java::{
         Kind, OptionSpec,
         argparse::{Arguments, CommandSpec, GroupSpec, HELP, command, exactly_one},
-        flag, required_arg, stack_trace,
+        flag, required_arg,
     },
     messages::msg,
 };
@@ -132,9 +132,9 @@ impl AdminCommand for Cluster {
                     "[AdminClient clientId=adminclient-1] Unregister broker request for broker ID {broker} failed: {text}"
                 );
                 io.tool.log_error(line, LOGGER);
-                io.tool.eprintln(error.to_string());
+                io.tool.error_line(error.to_string());
                 let outer = JavaError::new("java.util.concurrent.ExecutionException", error.to_string());
-                io.tool.eprintln(stack_trace(&outer.caused_by(error)));
+                io.tool.eprintln_trace(&outer.caused_by(error));
                 Step::Exit(1)
             }
             (_, Ok(_)) => Step::Exit(1),

@@ -58,7 +58,7 @@ impl AdminCommand for LogDirs {
                 let unknown: Vec<i32> = self.asked.iter().filter(|id| !all.contains(id)).copied().collect();
                 if !unknown.is_empty() {
                     let (unknown, all) = (join(&unknown), join(&all));
-                    io.tool.eprintln(format!("ERROR: The given brokers do not exist from --broker-list: {unknown}. Current existent brokers: {all}"));
+                    io.tool.error_line(format!("ERROR: The given brokers do not exist from --broker-list: {unknown}. Current existent brokers: {all}"));
                     return Step::Exit(1);
                 }
                 if self.asked.is_empty() {

@@ -79,8 +79,8 @@ impl Main for NoClass {
     fn input(&mut self, tool: &mut Tool<'_, '_>, _: &Input) {
         match tool.invocation.args.first().cloned() {
             Some(class) => {
-                tool.eprintln(format!("Error: Could not find or load main class {class}"));
-                tool.eprintln(format!("Caused by: java.lang.ClassNotFoundException: {class}"));
+                tool.error_line(format!("Error: Could not find or load main class {class}"));
+                tool.error_line(format!("Caused by: java.lang.ClassNotFoundException: {class}"));
             }
             None => tool.println("USAGE: kafka-run-class.sh [-daemon] [-name servicename] [-loggc] classname [opts]"),
         }

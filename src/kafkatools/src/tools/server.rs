@@ -3,11 +3,13 @@
 
 use super::tool::{Main, Tool};
 use crate::{
+    Cause,
     java::{self, Kind, OptionSpec, flag, parse_key_values, parse_properties, required_arg},
     messages::msg,
 };
+use ottla_client::{JavaError, Level};
 use ottla_command::{calendar::DateTime, files::resolve};
-use ottla_world::{Context, Input, Pid, ProcessInfo, Signal, Sink, Stdio, Time};
+use ottla_world::{Context, Fd, Input, Pid, ProcessInfo, Signal, Sink, Stdio, Time};
 use std::collections::BTreeMap;
 
 /// The first word of the question to the host; the file and each `property=value` follow.
@@ -69,7 +71,8 @@ impl Main for ServerStart {
         match input {
             Input::Start => start(tool),
             Input::HostAnswered { code, text } => {
-                tool.print(text.as_bytes());
+                // The host answers only if the server cannot start.
+                tool.report(Fd::Stdout, text, Some(Level::Error), Cause::default());
                 tool.exit(*code);
             }
             Input::Signal(signal) => tool.exit(128 + signal.number()),
@@ -91,15 +94,12 @@ fn start(tool: &mut Tool<'_, '_>) {
         }
         Some((first, rest)) if first == "-daemon" => daemon(tool, rest),
         Some((file, rest)) => match properties(tool, file, rest) {
-            Ok(properties) => {
+            Some(properties) => {
                 let pairs = properties.into_iter().map(|(key, value)| format!("{key}={value}"));
                 let words = [server.start.to_owned(), file.clone()].into_iter().chain(pairs);
                 tool.cx.ask_host(words.collect());
             }
-            Err(text) => {
-                tool.print(text.as_bytes());
-                tool.exit(if server.start == START_ZOOKEEPER { 2 } else { 1 });
-            }
+            None => tool.exit(if server.start == START_ZOOKEEPER { 2 } else { 1 }),
         },
     }
 }
@@ -116,19 +116,31 @@ fn daemon(tool: &mut Tool<'_, '_>, args: &[String]) {
     tool.exit(0);
 }
 
-/// What the file says, and what is said over it; the text of the error otherwise.
-fn properties(tool: &mut Tool<'_, '_>, file: &str, rest: &[String]) -> Result<BTreeMap<String, String>, String> {
-    let mut properties = tool.load_properties(file).map_err(|error| {
-        let time = DateTime::from_millis(tool.cx.wall_ms()).log4j();
-        if server(tool).start == START_ZOOKEEPER {
-            let (invalid, main) = ("Invalid config, exiting abnormally", "org.apache.zookeeper.server.quorum.QuorumPeer");
-            return format!(
-                "[{time}] ERROR {invalid} ({main}Main)\n{main}Config$ConfigException: Error processing {file}\nCaused by: \
-                 java.lang.IllegalArgumentException: {file} file is missing\n{invalid}\n"
-            );
-        }
-        format!("[{time}] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n{}", java::stack_trace(&error))
-    })?;
+/// The file's properties with the overrides applied. Prints the error if there is one.
+fn properties(tool: &mut Tool<'_, '_>, file: &str, rest: &[String]) -> Option<BTreeMap<String, String>> {
+    let loaded = tool.load_properties(file).inspect_err(|error| report_missing_file(tool, file, error)).ok()?;
+    with_overrides(loaded, rest).inspect_err(|text| tool.print(text.as_bytes())).ok()
+}
+
+fn report_missing_file(tool: &mut Tool<'_, '_>, file: &str, error: &JavaError) {
+    let time = DateTime::from_millis(tool.cx.wall_ms()).log4j();
+    if server(tool).start == START_ZOOKEEPER {
+        let (invalid, main) = ("Invalid config, exiting abnormally", "org.apache.zookeeper.server.quorum.QuorumPeer");
+        let text = format!(
+            "[{time}] ERROR {invalid} ({main}Main)\n{main}Config$ConfigException: Error processing {file}\nCaused by: \
+             java.lang.IllegalArgumentException: {file} file is missing\n{invalid}\n"
+        );
+        return tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::default());
+    }
+    let text =
+        format!("[{time}] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n{}", java::stack_trace(error));
+    tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::from_exception(error));
+}
+
+fn with_overrides(
+    mut properties: BTreeMap<String, String>,
+    rest: &[String],
+) -> Result<BTreeMap<String, String>, String> {
     let mut words = rest.iter();
     while let Some(word) = words.next() {
         let pair = match word.strip_prefix("--override") {

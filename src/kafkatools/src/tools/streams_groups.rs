@@ -6,7 +6,7 @@
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::{
-    java::{self, Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
@@ -218,6 +218,6 @@ impl AdminCommand for StreamsGroups {
 fn failed(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     let text = error.message.as_deref().unwrap_or("null");
     io.tool.println(format!("\nError: Executing streams group command failed due to {text}"));
-    io.tool.eprint(java::stack_trace(error));
+    io.tool.eprint_trace(error);
     Step::Exit(1)
 }

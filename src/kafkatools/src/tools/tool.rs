@@ -3,10 +3,11 @@
 
 use super::{command_of, old_options::hint};
 use crate::{
+    diagnostic::{Cause, Diagnostic, Diagnostics},
     java::{self, OptionSpec, Parsed},
     old,
 };
-use ottla_client::{Admin, Consumer, JavaError, LogLine, Producer, ShareConsumer};
+use ottla_client::{Admin, Consumer, JavaError, Level, LogLine, Producer, ShareConsumer};
 use ottla_command::{
     files::{Files, resolve},
     program::Invocation,
@@ -85,6 +86,7 @@ pub struct Tool<'a, 'w> {
     pub invocation: &'a Invocation,
     out: Vec<u8>,
     err: Vec<u8>,
+    diagnostics: Vec<Diagnostic>,
     exit: Option<Ending>,
 }
 
@@ -167,10 +169,51 @@ impl Tool<'_, '_> {
         self.err.extend_from_slice(self.said(text.as_ref()).as_bytes());
     }
 
+    /// Prints a warning or an error, and records what it is.
+    pub fn report(&mut self, fd: Fd, text: &str, level: Option<Level>, cause: Cause) {
+        let text = self.said(text);
+        let buffer = if fd == Fd::Stdout { &mut self.out } else { &mut self.err };
+        self.diagnostics.push(Diagnostic::new(fd, buffer.len(), &text, level, cause));
+        buffer.extend_from_slice(text.as_bytes());
+    }
+
+    /// Prints a line on standard error that reports a failure.
+    pub fn error_line(&mut self, line: impl AsRef<str>) {
+        self.report(Fd::Stderr, line.as_ref(), None, Cause::default());
+        self.eprint("\n");
+    }
+
+    /// Prints a stack trace on standard error, as `printStackTrace` does.
+    pub fn eprint_trace(&mut self, error: &JavaError) {
+        self.report(Fd::Stderr, &java::stack_trace(error), None, Cause::from_exception(error));
+    }
+
+    /// Prints a stack trace and an empty line on standard error.
+    pub fn eprintln_trace(&mut self, error: &JavaError) {
+        self.eprint_trace(error);
+        self.eprint("\n");
+    }
+
+    /// Prints a stack trace and an empty line on standard output.
+    pub fn println_trace(&mut self, error: &JavaError) {
+        self.report(Fd::Stdout, &java::stack_trace(error), None, Cause::from_exception(error));
+        self.print(b"\n");
+    }
+
+    fn print_uncaught(&mut self, error: &JavaError) {
+        let text = format!("Exception in thread \"main\" {}", java::stack_trace(error));
+        self.report(Fd::Stderr, &text, None, Cause::from_exception(error));
+    }
+
     /// Writes a log line.
     pub fn log(&mut self, line: &LogLine) {
+        self.log_with_cause(line, Cause::from_log_line(line));
+    }
+
+    fn log_with_cause(&mut self, line: &LogLine, cause: Cause) {
         if old::logs(self.version(), line.logger) {
-            self.eprint(java::log_line(self.cx.wall_ms(), line));
+            let text = java::log_line(self.cx.wall_ms(), line);
+            self.report(Fd::Stderr, &text, Some(line.level), cause);
         }
     }
 
@@ -182,24 +225,26 @@ impl Tool<'_, '_> {
     /// Writes an ERROR line whose text is a whole stack trace, as `LOG.error(Utils.stackTrace(e))` does.
     pub fn log_trace(&mut self, error: &JavaError, logger: &'static str) {
         let time = ottla_command::calendar::DateTime::from_millis(self.cx.wall_ms()).log4j();
-        self.eprint(format!("[{time}] ERROR {} ({logger})\n", java::stack_trace(error)));
+        let text = format!("[{time}] ERROR {} ({logger})\n", java::stack_trace(error));
+        self.report(Fd::Stderr, &text, Some(Level::Error), Cause::from_exception(error));
     }
 
     /// Message, stack trace and an empty line on standard error, exit code 1: how many tools end on an exception. Those of
     /// 2.8 do not catch it.
     pub fn die(&mut self, error: &JavaError) {
         if self.version() == KafkaVersion::V2_8 {
-            self.eprint(format!("Exception in thread \"main\" {}", java::stack_trace(error)));
+            self.print_uncaught(error);
             return self.exit(1);
         }
-        self.eprintln(error.message.as_deref().unwrap_or("null"));
-        self.eprintln(java::stack_trace(error));
+        self.error_line(error.message.as_deref().unwrap_or("null"));
+        self.eprintln_trace(error);
         self.exit(1);
     }
 
     /// Writes an ERROR line and the exception it is about.
     pub fn log_exception(&mut self, text: &str, error: &JavaError, logger: &'static str) {
-        self.log_error(format!("{text}\n{}", java::stack_trace(error)), logger);
+        let line = java::error_line(format!("{text}\n{}", java::stack_trace(error)), logger);
+        self.log_with_cause(&line, Cause::from_exception(error));
     }
 
     /// Writes the lines that were logged before an exception.
@@ -218,7 +263,7 @@ impl Tool<'_, '_> {
     /// What an exception leaves that nobody caught: exit code 1.
     pub fn uncaught(&mut self, error: &JavaError) {
         self.log_of(error);
-        self.eprint(format!("Exception in thread \"main\" {}", java::stack_trace(error)));
+        self.print_uncaught(error);
         self.exit(1);
     }
 
@@ -316,17 +361,21 @@ impl Process for JavaProcess {
     }
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
-        let mut tool = Tool { cx, invocation: &self.invocation, out: vec![], err: vec![], exit: None };
+        let mut tool =
+            Tool { cx, invocation: &self.invocation, out: vec![], err: vec![], diagnostics: vec![], exit: None };
         self.main.take(&mut tool, &input);
-        let Tool { cx, out, mut err, exit, .. } = tool;
+        let Tool { cx, out, mut err, diagnostics, exit, .. } = tool;
         if matches!(exit, Some(Ending::Code(1..))) && matches!(cx.stdio().stderr, Sink::Terminal(_)) {
             err.extend(hint(&self.invocation).unwrap_or_default().into_bytes());
         }
-        if !out.is_empty() {
-            cx.print(Fd::Stdout, out);
-        }
-        if !err.is_empty() {
-            cx.print(Fd::Stderr, err);
+        let (in_out, in_err): (Vec<_>, Vec<_>) = diagnostics.into_iter().partition(|one| one.fd == Fd::Stdout);
+        for (fd, data, diagnostics) in [(Fd::Stdout, out, in_out), (Fd::Stderr, err, in_err)] {
+            if !diagnostics.is_empty() {
+                cx.note(Diagnostics(diagnostics));
+            }
+            if !data.is_empty() {
+                cx.print(fd, data);
+            }
         }
         match exit {
             Some(Ending::Code(code)) => cx.exit(code),

@@ -81,7 +81,7 @@ impl Events {
     /// What is seen from outside, if it is worth a line.
     pub(super) fn watch(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         match event {
-            TraceEvent::Note { at, pid, note } => {
+            TraceEvent::Note { at, pid, note } if !crate::severity::describes_output(note) => {
                 let what = note.fact::<Fact>().map(happened::of).unwrap_or_default();
                 let node = world.process_info(*pid).map(|info| cluster.node_of(info));
                 self.tell(*at, node, what, note.to_string());

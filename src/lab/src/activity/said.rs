@@ -1,7 +1,7 @@
-//! What programs complained of. Serves lessons; invariant: only what a person could read on the terminal, and of that only warnings and errors; however often a
-//! program says the same, what else it says, and what others say, is remembered.
+//! A bounded history of warnings and errors. A program that repeats one message cannot displace other messages.
 
 use bytes::Bytes;
+use ottla_shell::{Cause, Diagnostics};
 use ottla_world::{Pid, Time};
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -14,6 +14,8 @@ pub struct Complaint {
     pub pid: Pid,
     /// The line, cut to 400 characters.
     pub line: String,
+    /// What went wrong, as the program reported it.
+    pub cause: Cause,
     /// The nodes from which the program had not heard then although it had asked, and since when.
     pub(crate) unheard: Vec<(i32, Time)>,
 }
@@ -42,14 +44,25 @@ impl Said {
         &self.lines
     }
 
-    /// A program printed this; `unheard` finds the nodes from which it had not heard by then.
-    pub(super) fn printed(&mut self, at: Time, pid: Pid, data: &Bytes, unheard: impl Fn() -> Vec<(i32, Time)>) {
+    /// Adds what a program reported; `unheard` finds the nodes that had not answered it by then.
+    pub(super) fn reported(&mut self, at: Time, pid: Pid, note: &Diagnostics, unheard: impl Fn() -> Vec<(i32, Time)>) {
+        for diagnostic in &note.0 {
+            let (line, cause): (String, _) = (diagnostic.line.chars().take(TEXT).collect(), &diagnostic.cause);
+            // A log line can be the same for different exceptions, which follow on the next line.
+            if self.count(pid, &format!("{line}{cause:?}")) <= OF_A_KIND {
+                self.remember(Complaint { at, pid, line, cause: cause.clone(), unheard: unheard() });
+            }
+        }
+    }
+
+    /// Adds the printed lines that read like errors, for the predicate `tool_complained` of older lesson files.
+    pub(super) fn printed(&mut self, at: Time, pid: Pid, data: &Bytes) {
         let text = String::from_utf8_lossy(data);
         let complains = |line: &&str| ["Exception", "ERROR", "Error", "WARN"].iter().any(|word| line.contains(word));
         for line in text.lines().filter(complains) {
             let line: String = line.chars().take(TEXT).collect();
             if self.count(pid, &line) <= OF_A_KIND {
-                self.remember(Complaint { at, pid, line, unheard: unheard() });
+                self.remember(Complaint { at, pid, line, cause: Cause::default(), unheard: Vec::new() });
             }
         }
     }
@@ -84,8 +97,7 @@ mod tests {
     #[test]
     fn a_flood_hides_nothing() {
         let mut said = Said::default();
-        let mut print =
-            |pid: u32, line: &str| said.printed(Time::ZERO, Pid(pid), &Bytes::from(line.to_owned()), Vec::new);
+        let mut print = |pid: u32, line: &str| said.printed(Time::ZERO, Pid(pid), &Bytes::from(line.to_owned()));
         for number in 0..20_000 {
             print(1, &format!("[12:00:{number}] WARN Expiring {number} record(s) for t-0\nno complaint"));
         }
@@ -107,7 +119,7 @@ mod tests {
         for pid in 1..=300 {
             for kind in 0..50 {
                 let word = char::from_u32(0x4e00 + kind).unwrap();
-                said.printed(Time::ZERO, Pid(pid), &Bytes::from(format!("ERROR {word}")), Vec::new);
+                said.printed(Time::ZERO, Pid(pid), &Bytes::from(format!("ERROR {word}")));
             }
         }
         assert!(said.lines().len() <= REMEMBERED);

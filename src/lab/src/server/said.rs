@@ -1,8 +1,9 @@
 //! What a server writes on its standard output: of a real one's hundreds of lines those by which a person sees what it does. Serves
 //! servers started by hand; invariant: each is in Kafka's words, and printed when the engine did what it says.
 
+use ottla_client::Level;
 use ottla_fact::{BrokerFact, ControllerFact, Fact};
-use ottla_shell::calendar::DateTime;
+use ottla_shell::{Cause, Diagnostic, Diagnostics, calendar::DateTime};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Context, Fd, Signal};
 
@@ -47,13 +48,18 @@ impl Said {
         self.version.has_zookeeper()
     }
 
-    fn say(&self, cx: &mut Context<'_>, level: &str, text: &str, logger: &str) {
-        let text = line(cx.wall_ms(), level, &text.replace("{id}", &self.id.to_string()), logger);
+    /// Prints a log line, at level INFO if `level` is `None`.
+    fn say(&self, cx: &mut Context<'_>, level: Option<Level>, text: &str, logger: &str) {
+        let text = text.replace("{id}", &self.id.to_string());
+        let text = line(cx.wall_ms(), level.map_or("INFO", Level::as_str), &text, logger);
+        if level.is_some() {
+            cx.note(Diagnostics(vec![Diagnostic::new(Fd::Stdout, 0, &text, level, Cause::default())]));
+        }
         cx.print(Fd::Stdout, text);
     }
 
     fn info(&self, cx: &mut Context<'_>, text: &str, logger: &str) {
-        self.say(cx, "INFO", text, logger);
+        self.say(cx, None, text, logger);
     }
 
     pub(super) fn hello(&self, cx: &mut Context<'_>) {
@@ -82,7 +88,7 @@ impl Said {
             "[RaftManager id={{id}}] Connection to node -2 (localhost/127.0.0.1:{port}) could not be established. Node may not \
              be available."
         );
-        self.say(cx, "WARN", &text, "org.apache.kafka.clients.NetworkClient");
+        self.say(cx, Some(Level::Warn), &text, "org.apache.kafka.clients.NetworkClient");
     }
 
     /// Nobody listens where ZooKeeper should be.
@@ -182,8 +188,10 @@ impl Said {
                 (format!("{text} {epoch} and epoch zk version is now {epoch}"), "kafka.controller.KafkaController")
             }
             Fact::Broker(BrokerFact::Unfenced) => return self.unfenced(cx, address),
-            Fact::Fatal(why) if self.version.has_zookeeper() => return self.say(cx, "ERROR", why, SERVER_BESIDE),
-            Fact::Fatal(why) => return self.say(cx, "ERROR", why, SERVER),
+            Fact::Fatal(why) if self.version.has_zookeeper() => {
+                return self.say(cx, Some(Level::Error), why, SERVER_BESIDE);
+            }
+            Fact::Fatal(why) => return self.say(cx, Some(Level::Error), why, SERVER),
             Fact::Controller(_, ControllerFact::Active { epoch }) => {
                 let text = format!("[QuorumController id={{id}}] Becoming the active controller at epoch {epoch}.");
                 (text, CONTROLLER)

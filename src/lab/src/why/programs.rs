@@ -97,7 +97,7 @@ impl Chain<'_> {
     /// A program has printed a warning or an error.
     pub(super) fn complaint(&mut self, line: &str) -> Option<()> {
         let line: String = line.chars().take(LETTERS).collect();
-        let said = self.lab.activity.complaints().iter().rev().find(|said| said.line == line)?;
+        let said = self.lab.activity.diagnostics().iter().rev().find(|said| said.line == line)?;
         let (at, pid, at_us) = (said.at, said.pid, said.at.as_micros());
         let is_now = |then: Time| then <= at && at_us - then.as_micros() <= AT_ONCE_US;
         if let Some(late) = self.late(pid, at_us).filter(|late| at_us - late.at_us <= AT_ONCE_US) {

@@ -2,7 +2,7 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
-use ottla_lab::Command;
+use ottla_lab::{Cause, Command};
 use serde::Deserialize;
 
 /// A predicate about tools.
@@ -17,7 +17,19 @@ pub enum ToolPredicate {
         #[serde(default)]
         with: Vec<String>,
     },
-    /// A tool printed an error with these words in one line.
+    /// A tool reported a warning or an error that matches every field given.
+    ToolReported {
+        /// Its name without `.sh`.
+        tool: String,
+        /// A Kafka error code in a client's log line, such as `REQUEST_TIMED_OUT`.
+        error: Option<String>,
+        /// The class of the exception or of one of its causes, without the package.
+        exception: Option<String>,
+        /// The client setting responsible: `delivery.timeout.ms`, `max.block.ms`, `enable.idempotence` or `group.protocol`.
+        setting: Option<String>,
+    },
+    /// A tool printed a line that reads like an error and contains these words. For older lesson files: a record value can
+    /// satisfy it too, so use `tool_reported` instead.
     ToolComplained {
         /// Its name without `.sh`.
         tool: String,
@@ -40,6 +52,10 @@ impl ToolPredicate {
         use ToolPredicate as P;
         match self {
             P::ToolRan { tool, with } => msg!(goal_holds_tool_ran, command = command_line(tool, with)),
+            P::ToolReported { tool, error, exception, setting } => match problem([error, exception, setting]) {
+                Some(problem) => msg!(goal_holds_tool_reported, tool, problem),
+                None => msg!(goal_holds_tool_reported_any, tool),
+            },
             P::ToolComplained { tool, of } => msg!(goal_holds_tool_complained, tool, text = of),
             P::ToolFailed { tool, with } => msg!(goal_holds_tool_failed, command = command_line(tool, with)),
         }
@@ -50,6 +66,19 @@ impl ToolPredicate {
             ToolPredicate::ToolRan { tool, with } => done_if(facts.runs(tool, with).next().is_some(), || {
                 msg!(goal_tool_not_run, command = command_line(tool, with))
             }),
+            ToolPredicate::ToolReported { tool, error, exception, setting } => {
+                let matches = |cause: &Cause| {
+                    error.as_deref().is_none_or(|name| cause.errors.iter().any(|code| code.name() == name))
+                        && exception.as_ref().is_none_or(|class| cause.exceptions.contains(class))
+                        && setting.as_deref().is_none_or(|name| cause.setting == Some(name))
+                };
+                let mut reports = facts.activity.diagnostics().iter().filter(|report| matches(&report.cause));
+                let done = reports.any(|report| facts.runs(tool, &[]).any(|run| run.pid == report.pid));
+                done_if(done, || match problem([error, exception, setting]) {
+                    Some(problem) => msg!(goal_tool_not_reported, tool, problem),
+                    None => msg!(goal_tool_not_reported_any, tool),
+                })
+            }
             ToolPredicate::ToolComplained { tool, of } => {
                 let mut lines = facts.activity.complaints().iter().filter(|complaint| complaint.line.contains(of));
                 let done = lines.any(|complaint| facts.runs(tool, &[]).any(|run| run.pid == complaint.pid));
@@ -63,6 +92,12 @@ impl ToolPredicate {
             }
         }
     }
+}
+
+/// The names that `tool_reported` asks for, or `None` if any warning or error will do.
+fn problem(fields: [&Option<String>; 3]) -> Option<String> {
+    let names: Vec<&str> = fields.into_iter().filter_map(Option::as_deref).collect();
+    (!names.is_empty()).then(|| names.join(", "))
 }
 
 /// The tool's name followed by the arguments that a predicate requires.
@@ -87,6 +122,42 @@ impl<'a> Facts<'a> {
 #[cfg(test)]
 mod tests {
     use crate::predicate::table::{Row, check};
+
+    #[test]
+    fn reports_come_from_the_tool_and_not_from_records() {
+        let row = |when, before, after| Row { when, before, after };
+        let nothing = "kafka-console-consumer has not reported a warning or an error yet.";
+        let no_timeout = "kafka-console-producer has not reported the expected error yet (REQUEST_TIMED_OUT).";
+        check(
+            &[
+                "[1] kafka-topics --bootstrap-server localhost:9092 --create --topic t",
+                "[1] echo '[0] WARN Error: REQUEST_TIMED_OUT' | kafka-console-producer --bootstrap-server localhost:9092 --topic t",
+                "[1] kafka-console-consumer --bootstrap-server localhost:9092 --topic t --partition 0 --offset 0",
+                "[2] kafka-console-producer --bootstrap-server localhost:9092 --topic t --request-required-acks 1 \
+                 --command-property enable.idempotence=true",
+                "[2] kafka-console-producer --bootstrap-server localhost:9092 --topic a/b",
+                "[2] x",
+            ],
+            &[
+                row(r#"{ tool_reported = { tool = "kafka-console-consumer" } }"#, nothing, nothing),
+                row(
+                    r#"{ tool_reported = { tool = "kafka-console-producer", error = "REQUEST_TIMED_OUT" } }"#,
+                    no_timeout,
+                    no_timeout,
+                ),
+                row(
+                    r#"{ tool_reported = { tool = "kafka-console-producer", error = "INVALID_TOPIC_EXCEPTION" } }"#,
+                    "kafka-console-producer has not reported the expected error yet (INVALID_TOPIC_EXCEPTION).",
+                    "done",
+                ),
+                row(
+                    r#"{ tool_reported = { tool = "kafka-console-producer", exception = "ConfigException", setting = "enable.idempotence" } }"#,
+                    "kafka-console-producer has not reported the expected error yet (ConfigException, enable.idempotence).",
+                    "done",
+                ),
+            ],
+        );
+    }
 
     #[test]
     fn table() {

@@ -1,7 +1,7 @@
 //! A terminal's text as lines. Serves the terminals' buffers; invariant: control characters never reach the page, and
 //! `\r` alone starts the line again, as on a real terminal.
 
-use ottla_view::TerminalStream;
+use ottla_view::{Severity, TerminalStream};
 
 /// A line: pieces of one stream each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,6 +12,8 @@ pub struct Line {
     pub number: Option<u64>,
     /// A command begins here that can be looked through.
     pub marked: bool,
+    /// Set if the program reported the line as a warning or an error.
+    pub severity: Option<Severity>,
 }
 
 impl Line {
@@ -20,34 +22,10 @@ impl Line {
         self.pieces.iter().any(|(stream, _)| *stream == TerminalStream::Stderr)
     }
 
-    /// Whether it complains. Much of what programs write as error output is none: a notice, a sum at the end.
-    pub fn complains(&self) -> bool {
-        const WORDS: [&str; 12] = [
-            "warn",
-            "error",
-            "exception",
-            "fail",
-            "fatal",
-            "not found",
-            "no such",
-            "denied",
-            "refused",
-            "invalid",
-            "killed",
-            "crash",
-        ];
-        let complains = |text: &str| {
-            let text = text.to_ascii_lowercase();
-            WORDS.iter().any(|word| text.contains(word))
-        };
-        self.pieces.iter().any(|(stream, text)| *stream == TerminalStream::Stderr && complains(text))
-    }
-
-    /// The warning or error of a client's log that it holds: the engine may know why.
+    /// The text of the WARN or ERROR log line that it holds, whose cause the engine may know.
     pub fn warning(&self) -> Option<&str> {
-        let is_it = |text: &str| text.contains("] WARN ") || text.contains("] ERROR ");
-        let mut errors = self.pieces.iter().filter(|(stream, _)| *stream == TerminalStream::Stderr);
-        errors.find(|(_, text)| is_it(text)).map(|(_, text)| text.as_str())
+        let (_, text) = self.pieces.last()?;
+        self.severity.is_some_and(Severity::is_log_line).then_some(text.as_str())
     }
 
     /// Whether it was typed at the shell's prompt, and not as the input of a program.

@@ -181,7 +181,8 @@ fn goals_are_kept_when_they_are_news() {
 #[test]
 fn a_fresh_lab_has_empty_terminals() {
     let mut state = state();
-    let chunk = TerminalChunk { terminal: 0, stream: TerminalStream::Stdout, text: "a\n".into(), line: None };
+    let chunk =
+        TerminalChunk { terminal: 0, stream: TerminalStream::Stdout, text: "a\n".into(), line: None, severity: None };
     state.apply(heard(FromEngine::Terminal(vec![chunk])));
     assert_eq!(state.terminals.all[0].buffer.lines(), 1);
     state.apply(Action::Host(HostEvent::Died { words: "w".into(), restarting: true, run: None }));

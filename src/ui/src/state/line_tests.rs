@@ -172,7 +172,13 @@ fn what_is_shown_leaves_the_learners_run_as_it_is() {
 fn the_terminals_are_as_they_were_left() {
     let mut state = state(&[]);
     let print = |text: &str| {
-        let chunk = TerminalChunk { terminal: 0, stream: TerminalStream::Stdout, text: text.into(), line: None };
+        let chunk = TerminalChunk {
+            terminal: 0,
+            stream: TerminalStream::Stdout,
+            text: text.into(),
+            line: None,
+            severity: None,
+        };
         heard(FromEngine::Terminal(vec![chunk]))
     };
     let lines = |state: &State| state.terminals.all[0].buffer.lines();

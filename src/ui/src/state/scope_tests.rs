@@ -94,7 +94,13 @@ fn the_way_back_from_a_branch_warns_once_it_would_undo_steps() {
 fn a_resumed_run_is_not_presented_as_a_restart() {
     let mut state = lesson();
     open(&mut state, Some(LESSON), true);
-    let chunk = TerminalChunk { terminal: 0, stream: TerminalStream::Typed, text: "ls\n".into(), line: Some(4) };
+    let chunk = TerminalChunk {
+        terminal: 0,
+        stream: TerminalStream::Typed,
+        text: "ls\n".into(),
+        line: Some(4),
+        severity: None,
+    };
     hear(&mut state, FromEngine::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 });
     let block = &state.terminals.all[0].buffer.blocks()[0];
     assert_eq!((block.past, block.lines[0].number, state.begun_us()), (false, Some(4), 2));

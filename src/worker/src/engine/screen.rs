@@ -2,7 +2,7 @@
 //! stored form of its own, and one that can't be read counts as none.
 
 use crate::store::{Place, StoreOp};
-use ottla_lab::protocol::{CommandMark, LabView, TerminalChunk, TerminalStream};
+use ottla_lab::protocol::{CommandMark, LabView, Severity, TerminalChunk, TerminalStream};
 use ottla_view::messages::FromEngine;
 use serde::{Deserialize, Serialize};
 
@@ -47,6 +47,8 @@ pub(super) struct Moved {
 struct Piece {
     stream: Stream,
     text: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    severity: Option<Severity>,
     /// The number of a typed line. Not stored: numbers start at 0 again when the cluster recovers from its disks.
     #[serde(skip)]
     line: Option<u64>,
@@ -93,10 +95,14 @@ impl Screen {
             if chunk.line == Some(0) {
                 self.terminals.iter_mut().flatten().for_each(|piece| (piece.line, piece.has_xray) = (None, false));
             }
-            let pieces = &mut self.terminals[index];
+            let (pieces, severity) = (&mut self.terminals[index], chunk.severity);
             match pieces.last_mut() {
-                Some(last) if last.stream == stream && chunk.line.is_none() => last.text.push_str(&chunk.text),
-                _ => pieces.push(Piece { stream, text: chunk.text.clone(), line: chunk.line, has_xray: false }),
+                Some(last) if last.stream == stream && last.severity == severity && chunk.line.is_none() => {
+                    last.text.push_str(&chunk.text)
+                }
+                _ => {
+                    pieces.push(Piece { stream, text: chunk.text.clone(), severity, line: chunk.line, has_xray: false })
+                }
             }
             self.changed = true;
         }
@@ -157,7 +163,7 @@ impl Screen {
                 Stream::Error => TerminalStream::Stderr,
                 Stream::Typed => TerminalStream::Typed,
             };
-            TerminalChunk { terminal, stream, text: piece.text.clone(), line: piece.line }
+            TerminalChunk { terminal, stream, text: piece.text.clone(), line: piece.line, severity: piece.severity }
         };
         self.pieces().map(chunk).collect()
     }
@@ -197,7 +203,20 @@ mod tests {
     use super::*;
 
     fn chunk(text: &str) -> TerminalChunk {
-        TerminalChunk { terminal: 1, stream: TerminalStream::Stdout, text: text.to_owned(), line: None }
+        TerminalChunk { terminal: 1, stream: TerminalStream::Stdout, text: text.to_owned(), line: None, severity: None }
+    }
+
+    #[test]
+    fn severity_is_stored_with_the_text() {
+        let place = Place::fresh(3, "acks");
+        let warning = TerminalChunk { severity: Some(Severity::LogWarn), ..chunk("b\n") };
+        let chunks = [chunk("a\n"), warning, chunk("c\n")];
+        let mut screen = Screen::default();
+        screen.hear(&chunks);
+        let Some(StoreOp::Put { value, .. }) = screen.take_op(&place, 5000) else { panic!("nothing to store") };
+        assert_eq!(Screen::read(&value, &place).unwrap().chunks(), chunks);
+        let format_2 = r#"{"version":1,"lab":3,"terminals":[[],[{"stream":"out","text":"a\n"}]],"moved":[]}"#;
+        assert_eq!(Screen::read(format_2, &place).unwrap().chunks(), [chunk("a\n")]);
     }
 
     #[test]

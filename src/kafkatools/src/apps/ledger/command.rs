@@ -66,11 +66,11 @@ impl LedgerCommand {
             Ok(Ok(entries)) => tool.print(table(&Book::of(entries)).as_bytes()),
             Ok(Err(_)) if self.request.method == "DELETE" => tool.println(msg!(app_ledger_empty)),
             Ok(Err(why)) => {
-                tool.eprintln(msg!(app_ledger_bad_response, address = self.address, why));
+                tool.error_line(msg!(app_ledger_bad_response, address = self.address, why));
                 return tool.exit(1);
             }
             Err(failure) => {
-                tool.eprintln(format!("ledger: {}", no_answer(&self.address, failure)));
+                tool.error_line(format!("ledger: {}", no_answer(&self.address, failure)));
                 return tool.exit(1);
             }
         }

@@ -223,17 +223,17 @@ impl<J: Job> Processor<J> {
                 false
             }
             (Err(why), _, Some(letters)) => {
-                tool.eprintln(msg!(app_unparsable, record = place(record), why));
+                tool.error_line(msg!(app_unparsable, record = place(record), why));
                 letters.write(tool, record, &why);
                 self.stage = Stage::Burying;
                 false
             }
             (Err(why), OnError::Skip, _) => {
-                tool.eprintln(msg!(app_unparsable_skipped, record = place(record), why));
+                tool.error_line(msg!(app_unparsable_skipped, record = place(record), why));
                 self.done(tool)
             }
             (Err(why), ..) => {
-                tool.eprintln(msg!(app_unparsable_fatal, name = J::ABOUT.name, record = place(record), why));
+                tool.error_line(msg!(app_unparsable_fatal, name = J::ABOUT.name, record = place(record), why));
                 tool.exit(1);
                 false
             }
@@ -268,7 +268,7 @@ impl<J: Job> Processor<J> {
                 self.done(tool);
             }
             Err(why) => {
-                tool.eprintln(msg!(app_dead_letter_failed, name = J::ABOUT.name, why));
+                tool.error_line(msg!(app_dead_letter_failed, name = J::ABOUT.name, why));
                 tool.exit(1);
             }
         }
@@ -314,7 +314,7 @@ impl<J: Job> Processor<J> {
                     match error {
                         None => tool.println(msg!(app_committed, offsets = shown.join(" "))),
                         Some(error) => {
-                            tool.eprintln(msg!(
+                            tool.error_line(msg!(
                                 app_commit_failed,
                                 offsets = shown.join(" "),
                                 error = explained(&error)
@@ -324,7 +324,7 @@ impl<J: Job> Processor<J> {
                     self.committed(tool);
                 }
                 ConsumerEvent::Failed { error } if !matches!(self.stage, Stage::Closing(_)) => {
-                    tool.eprintln(format!("{}: {}: {}", J::ABOUT.name, error.simple_name(), explained(&error)));
+                    tool.error_line(format!("{}: {}: {}", J::ABOUT.name, error.simple_name(), explained(&error)));
                     tool.exit(1);
                 }
                 ConsumerEvent::Failed { .. } | ConsumerEvent::OutOfRange { .. } => {}

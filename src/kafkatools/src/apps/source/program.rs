@@ -180,7 +180,7 @@ impl<M: Maker> Source<M> {
                 }
                 ProducerEvent::Failed { error, .. } => {
                     self.failed += 1;
-                    tool.eprintln(msg!(
+                    tool.error_line(msg!(
                         app_send_failed,
                         record = shown,
                         exception = error.simple_name(),

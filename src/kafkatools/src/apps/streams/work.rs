@@ -448,6 +448,6 @@ impl StreamProcessor {
 }
 
 fn fail(tool: &mut Tool<'_, '_>, error: &JavaError) {
-    tool.eprintln(format!("stream-processor: {}: {}", error.simple_name(), explained(error)));
+    tool.error_line(format!("stream-processor: {}: {}", error.simple_name(), explained(error)));
     tool.exit(1);
 }

@@ -4,7 +4,7 @@
 mod options;
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
-use crate::java::{Parsed, stack_trace};
+use crate::java::Parsed;
 pub use options::TABLE;
 use options::{check, check_change};
 use ottla_client::{AclBinding, AdminRequest, JavaError};
@@ -200,7 +200,7 @@ fn question(bindings: &[AclBinding]) -> String {
 
 fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     io.tool.println(format!("Error while executing ACL command: {}", error.text()));
-    io.tool.println(stack_trace(error));
+    io.tool.println_trace(error);
     Step::Exit(1)
 }
 

@@ -7,7 +7,7 @@ use super::{
     quotas::{self, QuotaCommand},
 };
 use crate::{
-    java::{Parsed, stack_trace},
+    java::Parsed,
     messages::msg,
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
@@ -81,8 +81,8 @@ fn refuse(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
 
 fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     let args = io.tool.invocation.args.join(" ");
-    io.tool.eprintln(format!("Error while executing config command with args '{args}'"));
-    io.tool.eprint(stack_trace(error));
+    io.tool.error_line(format!("Error while executing config command with args '{args}'"));
+    io.tool.eprint_trace(error);
     Step::Exit(1)
 }
 

@@ -5,10 +5,7 @@ use super::{
     options::{Refusal, TABLE, check, producer_properties, reader_properties},
     reader::LineReader,
 };
-use crate::{
-    java::stack_trace,
-    tools::tool::{Clients, Main, Tool},
-};
+use crate::tools::tool::{Clients, Main, Tool};
 use ottla_client::{JavaError, Producer, ProducerEvent, SendId};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
@@ -75,7 +72,7 @@ impl ConsoleProducer {
                 tool.log_of(&error);
                 match error.class.starts_with("joptsimple.") {
                     true => tool.eprintln(error.text()),
-                    false => tool.eprint(stack_trace(&error)),
+                    false => tool.eprint_trace(&error),
                 }
                 tool.exit(1);
             }
@@ -167,7 +164,7 @@ impl Running {
                 self.awaited = self.sync.then_some(id);
             }
             Err(error) => {
-                tool.eprint(stack_trace(&error));
+                tool.eprint_trace(&error);
                 self.close(tool, 1);
             }
         }
@@ -193,13 +190,13 @@ impl Running {
             }
             if error.class == "java.lang.IllegalStateException" {
                 // Java's producer throws it at the call.
-                tool.eprint(stack_trace(&error));
+                tool.eprint_trace(&error);
                 self.close(tool, 1);
                 continue;
             }
             if awaited {
                 let class = "java.util.concurrent.ExecutionException";
-                tool.eprint(stack_trace(&JavaError::new(class, error.to_string()).caused_by(error)));
+                tool.eprint_trace(&JavaError::new(class, error.to_string()).caused_by(error));
                 self.close(tool, 1);
                 continue;
             }

@@ -3,7 +3,7 @@
 
 use super::options::TABLE;
 use crate::{
-    java::{OptionSpec, stack_trace},
+    java::OptionSpec,
     tools::admin::{AdminTool, Step},
 };
 use ottla_client::JavaError;
@@ -39,7 +39,7 @@ impl Failure {
             Failure::Thrown(error) => {
                 let text = error.message.as_deref().unwrap_or("null");
                 print_error(io, &format!("Executing {kind} group command failed due to {text}"));
-                io.tool.eprint(stack_trace(error));
+                io.tool.eprint_trace(error);
                 Step::Exit(0)
             }
         }

@@ -8,7 +8,7 @@ use super::{
     table::{fixed, growing, lines},
 };
 use crate::{
-    java::{Parsed, hash_set_order, partition_hash, stack_trace},
+    java::{Parsed, hash_set_order, partition_hash},
     tools::admin::AdminTool,
 };
 use ottla_client::{
@@ -105,7 +105,7 @@ impl Resetting {
         let path = parsed.value("from-file")?;
         let file = path.and_then(|path| io.tool.read_file(path));
         if let Some(text) = file.as_deref().filter(|_| self.facts.starts.is_none()) {
-            csv::read(text, parsed).complaints.iter().for_each(|error| io.tool.eprint(stack_trace(error)));
+            csv::read(text, parsed).complaints.iter().for_each(|error| io.tool.eprint_trace(error));
         }
         let group = self.group.clone();
         let reset = Reset { parsed, group: &group, now_ms: io.tool.cx.wall_ms(), file: file.as_deref() };

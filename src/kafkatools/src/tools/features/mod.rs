@@ -76,7 +76,8 @@ impl AdminCommand for Features {
 
 /// A complaint about the command line.
 fn wrong(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
-    io.tool.eprint(format!("Command line error: {message}. Type --help for help."));
+    let text = format!("Command line error: {message}. Type --help for help.");
+    io.tool.report(ottla_world::Fd::Stderr, &text, None, crate::Cause::default());
     Step::Exit(1)
 }
 
@@ -136,7 +137,7 @@ impl Features {
             io.tool.println(line);
         }
         if failed > 0 {
-            io.tool.eprintln(format!("{failed} out of {} operation(s) failed.", self.updates.len()));
+            io.tool.error_line(format!("{failed} out of {} operation(s) failed.", self.updates.len()));
         }
         Step::Exit(u8::from(failed > 0))
     }

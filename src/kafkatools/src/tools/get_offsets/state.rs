@@ -6,7 +6,7 @@ use super::{
     options::{TABLE, offset_spec},
 };
 use crate::{
-    java::{Parsed, required, stack_trace},
+    java::{Parsed, required},
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, OffsetSpec, TopicPartition};
@@ -27,13 +27,13 @@ pub struct GetOffsets {
 }
 
 fn terse(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
-    io.tool.eprintln(format!("Error occurred: {message}"));
+    io.tool.error_line(format!("Error occurred: {message}"));
     Step::Exit(1)
 }
 
 fn thrown(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
-    io.tool.eprintln(format!("Error occurred: {}", error.message.as_deref().unwrap_or("null")));
-    io.tool.eprintln(stack_trace(error));
+    io.tool.error_line(format!("Error occurred: {}", error.message.as_deref().unwrap_or("null")));
+    io.tool.eprintln_trace(error);
     Step::Exit(1)
 }
 

@@ -175,5 +175,7 @@ fn trouble(server: &Server, error: ConnectError) -> (&'static str, String) {
 /// A line of librdkafka's log.
 pub fn log(tool: &mut Tool<'_, '_>, level: u8, fact: &str, role: &str, text: &str) {
     let ms = tool.cx.wall_ms();
-    tool.eprintln(format!("%{level}|{}.{:03}|{fact}|rdkafka#{role}-1| {text}", ms / 1000, ms % 1000));
+    let line = format!("%{level}|{}.{:03}|{fact}|rdkafka#{role}-1| {text}", ms / 1000, ms % 1000);
+    // Syslog levels: 4 is a warning, and lower ones are errors.
+    if level <= 4 { tool.error_line(line) } else { tool.eprintln(line) }
 }

@@ -205,7 +205,7 @@ impl Consuming {
                     self.tell_group(tool, "revoked", &partitions);
                 }
                 ConsumerEvent::Failed { error } => {
-                    tool.eprintln(format!("% ERROR: {}", error.text()));
+                    tool.error_line(format!("% ERROR: {}", error.text()));
                     if !options.goes_on {
                         self.close(tool, 1);
                     }
@@ -239,7 +239,7 @@ impl Consuming {
             if let Err(why) = written {
                 let place = format!("{} [{}] at offset {}", record.topic, record.partition, record.offset);
                 let end = if options.goes_on { "" } else { ": terminating" };
-                tool.eprintln(format!("% ERROR: Failed to format message in {place}: {why}{end}"));
+                tool.error_line(format!("% ERROR: Failed to format message in {place}: {why}{end}"));
                 if !options.goes_on {
                     return self.close(tool, 1);
                 }

@@ -117,7 +117,7 @@ impl Producing {
 
     /// Ends at once, with an error.
     fn give_up(&mut self, tool: &mut Tool<'_, '_>, why: &str) {
-        tool.eprintln(format!("% ERROR: {why}"));
+        tool.error_line(format!("% ERROR: {why}"));
         (self.failed, self.ending, self.closing) = (true, true, true);
         self.producer.close(tool.cx);
     }
@@ -153,7 +153,7 @@ impl Producing {
 
     fn undelivered(&mut self, tool: &mut Tool<'_, '_>, options: &Options, why: &str) {
         if !options.quiet {
-            tool.eprintln(format!("% Delivery failed for message: {why}"));
+            tool.error_line(format!("% Delivery failed for message: {why}"));
         }
         self.failed = true;
     }
@@ -213,7 +213,7 @@ impl Producing {
         }
         for event in self.producer.take_transaction_events() {
             if let Err(error) = &event.result {
-                tool.eprintln(format!("% ERROR: {}", error.text()));
+                tool.error_line(format!("% ERROR: {}", error.text()));
                 self.failed = true;
                 self.producer.close(tool.cx);
             } else if matches!(event.call, TransactionCall::Commit | TransactionCall::Abort) {

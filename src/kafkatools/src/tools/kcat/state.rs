@@ -124,7 +124,7 @@ fn print_offsets(
 /// Troubles that do not end it.
 fn tell(tool: &mut Tool<'_, '_>, options: &Options, troubles: &[String]) {
     let told = troubles.iter().filter(|_| !options.quiet);
-    told.for_each(|trouble| tool.eprintln(format!("% ERROR: {trouble}")));
+    told.for_each(|trouble| tool.error_line(format!("% ERROR: {trouble}")));
 }
 
 impl Kcat {
@@ -146,7 +146,8 @@ impl Kcat {
         match read {
             Ok(options) => self.options = Some(options),
             Err(Refusal::Usage(message)) => {
-                tool.eprintln(format!("Error: {message}\n\n{}", usage()));
+                tool.error_line(format!("Error: {message}"));
+                tool.eprintln(format!("\n{}", usage()));
                 tool.exit(1);
             }
             Err(Refusal::Line(line)) => {
@@ -190,7 +191,7 @@ impl Kcat {
     }
 
     fn fail(&mut self, tool: &mut Tool<'_, '_>, text: &str) {
-        tool.eprintln(format!("% ERROR: {text}"));
+        tool.error_line(format!("% ERROR: {text}"));
         self.stop(tool, 1);
     }
 
@@ -245,7 +246,7 @@ impl Kcat {
             match tool.read_file(file) {
                 Some(text) => files.push(text.into_bytes()),
                 None if options.quiet => {}
-                None => tool.eprintln(format!("% Failed to open {file}: {missing}")),
+                None => tool.error_line(format!("% Failed to open {file}: {missing}")),
             }
         }
         if files.is_empty() {
@@ -253,7 +254,7 @@ impl Kcat {
             return false;
         }
         if files.len() < count && !options.quiet {
-            tool.eprintln(format!("% Failed to produce from {}/{count} files", count - files.len()));
+            tool.error_line(format!("% Failed to produce from {}/{count} files", count - files.len()));
         }
         self.input = Reading::files(files);
         true
@@ -379,7 +380,7 @@ impl Kcat {
             if !options.goes_on {
                 return self.fail(tool, &format!("{text}: terminating"));
             }
-            tool.eprintln(format!("% ERROR: {text}"));
+            tool.error_line(format!("% ERROR: {text}"));
         } else if listens {
             tell(tool, options, &ask.take_troubles());
         }

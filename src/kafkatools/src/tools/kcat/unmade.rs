@@ -45,7 +45,7 @@ impl Unmade {
             self.held_bytes = input.held_bytes();
         } else if let Some(piece) = input.piece_behind(self.held_bytes, &options.delimiter) {
             let bytes = piece.bytes.len();
-            tool.eprintln(format!("% ERROR: Failed to produce message ({bytes} bytes): Local: Unknown topic"));
+            tool.error_line(format!("% ERROR: Failed to produce message ({bytes} bytes): Local: Unknown topic"));
             return Some(1);
         }
         // While kcat reads it hears of no failure.
@@ -60,7 +60,7 @@ impl Unmade {
             sent += 1;
             if !options.quiet {
                 let why = if is_missing { broker_error(self.error) } else { "Local: Message timed out".to_owned() };
-                tool.eprintln(format!("% Delivery failed for message: {why}"));
+                tool.error_line(format!("% Delivery failed for message: {why}"));
             }
         }
         // A transaction is begun and ended even if there is nothing in it.

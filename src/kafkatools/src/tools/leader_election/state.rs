@@ -142,7 +142,7 @@ impl LeaderElection {
             trace.push_str(&format!("\tSuppressed: {error}\n"));
         }
         io.tool.eprintln(message);
-        io.tool.eprintln(trace);
+        io.tool.report(ottla_world::Fd::Stderr, &format!("{trace}\n"), None, crate::Cause::from_exception(&root));
         Step::Exit(1)
     }
 }

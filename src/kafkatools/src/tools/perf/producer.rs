@@ -302,7 +302,7 @@ impl Running {
                         tool.print(text.unwrap_or_default().as_bytes());
                     }
                 }
-                ProducerEvent::Failed { error, .. } => tool.eprint(crate::java::stack_trace(&error)),
+                ProducerEvent::Failed { error, .. } => tool.eprint_trace(&error),
             }
         }
     }

@@ -9,7 +9,7 @@ use super::{
     throttle,
 };
 use crate::{
-    java::{Parsed, stack_trace},
+    java::Parsed,
     tools::admin::{AdminCommand, AdminTool, Answer, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, PartitionReassignment, TopicDescription, TopicPartition};
@@ -39,7 +39,7 @@ pub struct Reassign {
 /// How the tool ends on an exception: all of it on standard output.
 fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     io.tool.println(format!("Error: {}", error.text()));
-    io.tool.println(stack_trace(error));
+    io.tool.println_trace(error);
     Step::Exit(1)
 }
 

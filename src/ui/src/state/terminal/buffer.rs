@@ -5,7 +5,7 @@ use crate::{
     model::line::{Line, Step, steps},
     shared::Shared,
 };
-use ottla_view::TerminalStream;
+use ottla_view::{Severity, TerminalChunk, TerminalStream};
 
 /// Lines in a block.
 const BLOCK: usize = 50;
@@ -70,9 +70,22 @@ impl Buffer {
 
     /// Writes text of a stream.
     pub fn write(&mut self, stream: TerminalStream, text: &str) {
+        self.write_with_severity(stream, text, None);
+    }
+
+    /// Writes a chunk from the engine.
+    pub fn write_chunk(&mut self, chunk: &TerminalChunk) {
+        self.number(chunk.line);
+        self.write_with_severity(chunk.stream, &chunk.text, chunk.severity);
+    }
+
+    fn write_with_severity(&mut self, stream: TerminalStream, text: &str, severity: Option<Severity>) {
         for step in steps(text) {
             match step {
-                Step::Text(text) => self.text(stream, text),
+                Step::Text(text) => {
+                    self.open.severity = severity.or(self.open.severity);
+                    self.text(stream, text);
+                }
                 Step::LineFeed => self.end_line(),
                 Step::Return => self.open = Line::default(),
                 Step::Clear => {
@@ -165,6 +178,19 @@ mod tests {
 
     fn all(buffer: &Buffer) -> Vec<String> {
         buffer.blocks().iter().flat_map(|block| block.lines.iter().map(Line::text)).collect()
+    }
+
+    #[test]
+    fn only_lines_reported_as_log_lines_are_warnings() {
+        let text = "[2026-01-01 00:00:00,000] WARN Connection failed (NetworkClient)";
+        let mut buffer = Buffer::default();
+        for severity in [None, Some(Severity::Failure), Some(Severity::LogWarn), None] {
+            buffer.write(Stdout, ">");
+            let text = format!("{text}\n");
+            buffer.write_chunk(&TerminalChunk { terminal: 0, stream: Stderr, text, line: None, severity });
+        }
+        let warnings: Vec<_> = buffer.blocks()[0].lines.iter().map(Line::warning).collect();
+        assert_eq!(warnings, [None, None, Some(text), None]);
     }
 
     #[test]

@@ -131,8 +131,7 @@ impl Terminals {
         for chunk in chunks {
             if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MOST) {
                 let buffer = &mut self.at(index).buffer;
-                buffer.number(chunk.line);
-                buffer.write(chunk.stream, &chunk.text);
+                buffer.write_chunk(&chunk);
             }
         }
     }
@@ -154,8 +153,7 @@ impl Terminals {
                 if chunk.stream == TerminalStream::Typed {
                     queue.heard(&chunk.text);
                 }
-                buffer.number(chunk.line);
-                buffer.write(chunk.stream, &chunk.text);
+                buffer.write_chunk(&chunk);
             }
         }
     }
@@ -227,8 +225,13 @@ mod tests {
     #[test]
     fn printing_opens_terminals_within_reason() {
         let mut terminals = Terminals::new(Vec::new());
-        let chunk =
-            |terminal| TerminalChunk { terminal, stream: TerminalStream::Stdout, text: "a\n".into(), line: None };
+        let chunk = |terminal| TerminalChunk {
+            terminal,
+            stream: TerminalStream::Stdout,
+            text: "a\n".into(),
+            line: None,
+            severity: None,
+        };
         terminals.print(vec![chunk(0), chunk(2), chunk(4_000_000_000)]);
         assert_eq!(terminals.all.len(), 3);
         assert_eq!((terminals.all[0].buffer.lines(), terminals.all[1].buffer.lines()), (1, 0));

@@ -74,7 +74,7 @@ fn line_html(line: &Line, act: &Callback<Action>) -> Html {
     }
     if line.has_error() {
         return html! {
-            <div class={classes!("terminal-row", "is-error", line.complains().then_some("is-complaint"))} title={words::STDERR}>
+            <div class={classes!("terminal-row", "is-error", line.severity.is_some().then_some("is-complaint"))} title={words::STDERR}>
                 <span class="sr">{ words::STDERR_SPOKEN }</span>{ pieces(line) }
                 if let Some(said) = line.warning() { <span aria-live="off">{ ask(act, Trouble::Complaint(said.to_owned()), WHY) }</span> }
             </div>

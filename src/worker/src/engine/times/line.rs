@@ -81,13 +81,12 @@ impl Line {
     /// Terminals show this.
     pub(super) fn printed(&mut self, now: Time, chunks: &[TerminalChunk]) {
         let now_us = now.as_micros();
-        for chunk in chunks.iter().filter(|chunk| chunk.stream != TerminalStream::Typed) {
+        for chunk in chunks.iter().filter(|chunk| chunk.severity.is_some_and(Severity::is_log_line)) {
             let is_quiet = self.complained_us.get(&chunk.terminal).is_none_or(|last| now_us - last >= COMPLAINT_US);
             if !is_quiet {
                 continue;
             }
-            let is_complaint = |line: &&str| line.contains("] WARN ") || line.contains("] ERROR ");
-            if let Some(text) = chunk.text.lines().find(is_complaint) {
+            if let Some(text) = chunk.text.lines().next() {
                 self.complained_us.insert(chunk.terminal, now_us);
                 self.add(now_us, Told::Complained { terminal: chunk.terminal, text: text.to_owned() });
             }

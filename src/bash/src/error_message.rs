@@ -1,0 +1,13 @@
+//! Marks error messages, so that terminals can tell them from other text on standard error.
+
+use std::fmt;
+
+/// The note that a small tool emits directly before it writes an error message to standard error.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ErrorMessage;
+
+impl fmt::Display for ErrorMessage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("error message")
+    }
+}
