@@ -165,7 +165,8 @@ fn installs() -> Result<()> {
     let mut node = Command::new("node");
     node.args(["--test", "tests/install"]).env("OTTLA_SITE", site::dist()).current_dir(root());
     // The long simulation runs here because it needs the optimized binary, which exists only during the install test.
-    run("installs and the long simulation", node.env("OTTLA_RUNS", "1000"))
+    node.env("OTTLA_RUNS", "1000").env("OTTLA_MUTATION_RUNS", "2000");
+    run("installs, the long simulation and all mutations", &mut node)
 }
 
 /// Runs the `ottla` binary that the native tests built. `cargo run` would rebuild the whole engine, because the tests enable other

@@ -24,6 +24,8 @@ use std::{
 
 /// After so many runs a line on standard error says how far it is.
 const PROGRESS_RUNS: u64 = 5000;
+/// A batch fails if a larger share of its runs cannot be judged.
+pub(super) const MAX_UNJUDGED_PERCENT: u64 = 2;
 
 /// What to run.
 #[derive(Clone, Copy, Debug)]
@@ -41,6 +43,8 @@ pub(super) struct Batch {
 #[derive(Debug, Default)]
 pub(super) struct Sum {
     pub(super) passed: u64,
+    /// The seeds of runs that cannot be judged. They count neither as passed nor as failed.
+    pub(super) unjudged: Vec<u64>,
     /// Failed seeds, and what is broken.
     pub(super) failed: Vec<(u64, Broken)>,
     pub(super) all: Tally,
@@ -79,6 +83,7 @@ impl Batch {
         });
         let mut sum = sum.into_inner().unwrap_or_default();
         sum.millis = clock.millis();
+        sum.unjudged.sort_unstable();
         sum.failed.sort_by_key(|(seed, _)| *seed);
         sum
     }
@@ -106,7 +111,7 @@ impl Batch {
                     sum.failed.push((seed, broken));
                 }
             }
-            let done = sum.passed + sum.failed.len() as u64;
+            let done = sum.runs();
             if done.is_multiple_of(PROGRESS_RUNS) && self.mutation.is_none() {
                 eprintln!(
                     "{done} of {} runs after {} s, {} failed",
@@ -176,8 +181,22 @@ pub(super) fn explain(seed: u64, broken: &Broken, (name, mutation): (&str, Mutat
 }
 
 impl Sum {
+    pub(super) fn runs(&self) -> u64 {
+        self.passed + (self.unjudged.len() + self.failed.len()) as u64
+    }
+
+    /// A batch too small for the percentage may have one unjudged run, provided that another run passed.
+    pub(super) fn has_too_many_unjudged(&self) -> bool {
+        let allowed = (self.runs() * MAX_UNJUDGED_PERCENT / 100).max(self.passed.min(1));
+        self.unjudged.len() as u64 > allowed
+    }
+
     fn add(&mut self, seed: u64, tally: &Tally) {
-        self.passed += 1;
+        if tally.is_unjudged {
+            self.unjudged.push(seed);
+        } else {
+            self.passed += 1;
+        }
         let all = &mut self.all;
         all.virtual_ms += tally.virtual_ms;
         all.events += tally.events;
@@ -186,8 +205,22 @@ impl Sum {
         all.acknowledged += tally.acknowledged;
         all.written += tally.written;
         all.delivered += tally.delivered;
-        all.unjudged += tally.unjudged;
         all.hash ^= tally.hash;
         self.slowest_heal = self.slowest_heal.max((tally.healed_ms, seed));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn unjudged_runs_do_not_pass_and_are_limited() {
+        let table = [(1, 0, false), (1, 1, true), (20, 1, false), (20, 2, true), (1000, 20, false), (1000, 21, true)];
+        for (runs, unjudged, fails) in table {
+            let mut sum = Sum::default();
+            (0..runs).for_each(|seed| sum.add(seed, &Tally { is_unjudged: seed < unjudged, ..Tally::default() }));
+            assert_eq!((sum.runs(), sum.passed, sum.has_too_many_unjudged()), (runs, runs - unjudged, fails));
+        }
     }
 }

@@ -4,7 +4,10 @@ use ottla_broker::{BrokerStateName, ReplicaMarks};
 use ottla_controller::{ControllerNode, MetadataImage, image::PartitionState, raft::Role};
 use ottla_lab::{Lab, NodeKind, protocol::NodeState};
 use ottla_wire::Uuid;
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
+
+/// Partitions, by topic id and number.
+pub(super) type Partitions = BTreeSet<(Uuid, i32)>;
 
 /// The topic that records go to.
 pub(super) const TOPIC: &str = "orders";
@@ -49,6 +52,11 @@ fn has_active_controller(lab: &Lab) -> bool {
 
 /// The first reason why not all nodes run, or not all replicas of all partitions are in sync.
 pub(super) fn why_not_in_sync(lab: &Lab) -> Option<String> {
+    why_not_in_sync_except(lab, &Partitions::new())
+}
+
+/// Like [`why_not_in_sync`], but the `exempt` partitions only need a leader.
+pub(super) fn why_not_in_sync_except(lab: &Lab, exempt: &Partitions) -> Option<String> {
     nodes(lab).into_iter().find_map(|id| why_not_running(lab, id)).or_else(|| {
         let image = metadata(lab).filter(|_| has_active_controller(lab));
         let Some(image) = image else { return Some("there is no active controller".to_owned()) };
@@ -56,13 +64,13 @@ pub(super) fn why_not_in_sync(lab: &Lab) -> Option<String> {
         if let Some(id) = fenced {
             return Some(format!("broker {id} is fenced"));
         }
-        why_not(image, |_| false, |state| state.has_leader() && state.isr.len() >= state.replicas.len())
+        why_not(image, exempt, |_| false, |state| state.has_leader() && state.isr.len() >= state.replicas.len())
     })
 }
 
 /// The first reason why the nodes that run can't serve: a broker that is not up, a partition without a leader. If only the broker
-/// that is kept down may lead a partition, that one has to wait for it, as in Kafka.
-pub(super) fn why_not_serving(lab: &Lab, min_isr: usize, down: Option<i32>) -> Option<String> {
+/// that is kept down may lead a partition, that one has to wait for it, as in Kafka. The `exempt` partitions only need a leader.
+pub(super) fn why_not_serving(lab: &Lab, min_isr: usize, down: Option<i32>, exempt: &Partitions) -> Option<String> {
     let waits = |state: &PartitionState| {
         let eligible = if state.isr.is_empty() && state.elr.is_empty() { &state.last_known_elr } else { &state.elr };
         let mut eligible = state.isr.iter().chain(eligible).peekable();
@@ -75,7 +83,7 @@ pub(super) fn why_not_serving(lab: &Lab, min_isr: usize, down: Option<i32>) -> O
         // A topic that is to go waits for all who have it, and is no more till then.
         let brokers = || lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
         let goes = |topic: &Uuid| brokers().any(|broker| broker.is_doomed(topic));
-        why_not(image, goes, |state| (state.has_leader() && state.isr.len() >= min_isr) || waits(state))
+        why_not(image, exempt, goes, |state| (state.has_leader() && state.isr.len() >= min_isr) || waits(state))
     })
 }
 
@@ -104,12 +112,14 @@ pub(super) fn why_not_running(lab: &Lab, id: i32) -> Option<String> {
 
 fn why_not(
     image: &MetadataImage,
+    exempt: &Partitions,
     goes: impl Fn(&Uuid) -> bool,
     well: impl Fn(&PartitionState) -> bool,
 ) -> Option<String> {
     let topics = image.topics_by_name().filter(|topic| !goes(&topic.id));
     let all = topics.flat_map(|topic| topic.partitions.iter().map(move |(n, state)| (topic, n, state)));
-    let (topic, n, state) = all.into_iter().find(|(.., state)| !well(state))?;
+    let mut checked = all.filter(|(topic, n, state)| !(state.has_leader() && exempt.contains(&(topic.id, **n))));
+    let (topic, n, state) = checked.find(|(.., state)| !well(state))?;
     Some(format!("{}-{n}: leader {}, ISR {:?}", topic.name, state.leader, state.isr))
 }
 

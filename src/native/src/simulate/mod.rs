@@ -95,7 +95,7 @@ fn simulate(options: Options) -> Result<bool, String> {
     }
     let sum = batch.run();
     report(&sum);
-    Ok(sum.failed.is_empty())
+    Ok(sum.failed.is_empty() && !sum.has_too_many_unjudged())
 }
 
 /// Runs with one rule wrong at a time, until something is broken: the table of what saw it, and when.
@@ -116,7 +116,7 @@ fn table(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
             }
             None => {
                 missed += 1;
-                println!("| {name} | not seen | more than {} |", sum.passed);
+                println!("| {name} | not seen | more than {} |", sum.runs());
             }
         }
     }
@@ -154,13 +154,13 @@ fn report(sum: &Sum) {
         all.delivered,
     );
     println!("slowest to heal: {} ms (seed {}); hash {:016x}", sum.slowest_heal.0, sum.slowest_heal.1, all.hash);
-    if all.unjudged > 0 {
-        let runs = all.unjudged;
-        println!(
-            "in {runs} of them replicas stayed apart, which Kafka with ZooKeeper does not exclude: a leader lost power unseen"
-        );
+    if !sum.unjudged.is_empty() {
+        println!("{}", msg!(simulate_unjudged, seeds = format!("{:?}", sum.unjudged)));
     }
-    let runs = sum.passed + sum.failed.len() as u64;
+    if sum.has_too_many_unjudged() {
+        println!("{}", msg!(simulate_too_many_unjudged, percent = batch::MAX_UNJUDGED_PERCENT));
+    }
+    let runs = sum.runs();
     let per_second = runs * 100_000 / sum.millis.max(1);
     println!(
         "{runs} runs in {}.{} s: {}.{:02} runs a second",
@@ -178,7 +178,7 @@ fn report(sum: &Sum) {
             println!("failed, {name}: seeds {seeds:?}");
         }
     }
-    println!("{} passed, {} failed", sum.passed, sum.failed.len());
+    println!("{} passed, {} failed, {} not judged", sum.passed, sum.failed.len(), sum.unjudged.len());
 }
 
 #[cfg(test)]
@@ -210,7 +210,9 @@ mod tests {
     #[test]
     fn what_was_once_found_holds() {
         let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/violations");
-        for file in std::fs::read_dir(directory).into_iter().flatten() {
+        let files: Vec<_> = std::fs::read_dir(directory).expect("tests/violations exists").collect();
+        assert!(!files.is_empty(), "tests/violations has no journals");
+        for file in files {
             let path = file.unwrap().path();
             let journal = ottla_lab::LabJournal::parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
             let found = check(&journal).unwrap();

@@ -7,8 +7,8 @@ use super::{
     class,
     faults::{self, Faults},
     knobs::{Knobs, ProducerKnobs},
-    look::{self, COPIES, TOPIC},
-    rest,
+    look::{self, COPIES, Partitions, TOPIC},
+    replicas, rest,
     stage::{Stage, Tail},
     verdict, work,
 };
@@ -32,8 +32,8 @@ pub(super) struct Tally {
     pub(super) delivered: u64,
     /// How long the cluster took to heal, in milliseconds.
     pub(super) healed_ms: u64,
-    /// Runs that ended in a gap of that time's Kafka (`risk`): they were watched, and their end can't be judged.
-    pub(super) unjudged: u64,
+    /// Replicas diverged in a way that Kafka with ZooKeeper permits (see `risk`), so the final checks did not run.
+    pub(super) is_unjudged: bool,
     pub(super) hash: u64,
 }
 
@@ -74,15 +74,12 @@ impl<'a> Run<'a> {
     fn phases(&mut self) -> Result<Tally, Broken> {
         self.begin()?;
         self.under_faults()?;
-        let healed_ms = match self.heal() {
-            Err(Broken::Liveness(_)) if self.stage.watch.may_differ_for_ever() => return Ok(self.unjudged(0)),
-            healed => healed?,
-        };
+        let Some(healed_ms) = self.heal()? else { return Ok(self.unjudged(0)) };
         self.drain()?;
         self.work()?;
         self.catch_up()?;
         let written = match verdict::judge(&self.stage) {
-            Err(Broken::Replicas(_)) if self.stage.watch.may_differ_for_ever() => return Ok(self.unjudged(healed_ms)),
+            Err(Broken::Replicas(_)) if self.only_exempt_logs_differ() => return Ok(self.unjudged(healed_ms)),
             written => written?,
         };
         Ok(self.tally(healed_ms, written))
@@ -176,7 +173,8 @@ impl<'a> Run<'a> {
     }
 
     /// Ends all faults and waits until the cluster is whole. If a core heals first, that one has to serve alone.
-    fn heal(&mut self) -> Result<u64, Broken> {
+    /// Returns `None` if only partitions that may diverge fail to recover.
+    fn heal(&mut self) -> Result<Option<u64>, Broken> {
         for input in self.faults.resume_clients() {
             self.stage.apply(input)?;
         }
@@ -189,20 +187,42 @@ impl<'a> Run<'a> {
             let min_isr = self.knobs.min_isr().min(2);
             let served = self.stage.wait(HEAL_LIMIT_MS, |stage| {
                 let others_up = rest::keep_down(stage, &[broker, controller])?;
-                Ok(others_up.or_else(|| look::why_not_serving(&stage.lab, min_isr, broker)))
+                Ok(others_up.or_else(|| look::why_not_serving(&stage.lab, min_isr, broker, &Partitions::new())))
             });
+            let why_not = |exempt: &Partitions| look::why_not_serving(&self.stage.lab, min_isr, broker, exempt);
             match served {
                 Err(Broken::Liveness(_)) if look::is_ahead_of_quorum(&self.stage.lab) => {}
+                Err(Broken::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => return Ok(None),
                 other => _ = other?,
             }
         }
         self.stage.apply(LabInput::HealAll)?;
-        self.stage.wait(HEAL_LIMIT_MS, |stage| {
+        let healed = self.stage.wait(HEAL_LIMIT_MS, |stage| {
             if look::nodes(&stage.lab).iter().any(|id| is_down(stage.lab.cluster().state(stage.lab.world(), *id))) {
                 // A node that was stopping, or gave up, only now is down.
                 stage.apply(LabInput::HealAll)?;
             }
             Ok(look::why_not_in_sync(&stage.lab))
+        });
+        let why_not = |exempt: &Partitions| look::why_not_in_sync_except(&self.stage.lab, exempt);
+        match healed {
+            Err(Broken::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => Ok(None),
+            other => other.map(Some),
+        }
+    }
+
+    /// Whether a check fails, but passes once the partitions that may diverge are exempt.
+    fn only_exempt_partitions_fail(&self, why_not: impl Fn(&Partitions) -> Option<String>) -> bool {
+        why_not(&Partitions::new()).is_some() && why_not(self.stage.watch.may_diverge()).is_none()
+    }
+
+    /// Whether replicas differ only in partitions that may diverge.
+    fn only_exempt_logs_differ(&self) -> bool {
+        let lab = &self.stage.lab;
+        let Some(topic) = look::metadata(lab).and_then(|image| image.topic(TOPIC)) else { return false };
+        self.only_exempt_partitions_fail(|exempt| {
+            let mut checked = (0..look::partitions(lab)).filter(|partition| !exempt.contains(&(topic.id, *partition)));
+            checked.find_map(|partition| replicas::difference(lab, partition))
         })
     }
 
@@ -277,7 +297,7 @@ impl<'a> Run<'a> {
     }
 
     fn unjudged(&self, healed_ms: u64) -> Tally {
-        Tally { unjudged: 1, ..self.tally(healed_ms, 0) }
+        Tally { is_unjudged: true, ..self.tally(healed_ms, 0) }
     }
 
     fn tally(&self, healed_ms: u64, written: u64) -> Tally {
@@ -291,7 +311,7 @@ impl<'a> Run<'a> {
             written,
             delivered: clients.consumers.values().map(|consumer| consumer.received.len() as u64).sum(),
             healed_ms,
-            unjudged: 0,
+            is_unjudged: false,
             hash: self.stage.lab.world().history_hash(),
         }
     }

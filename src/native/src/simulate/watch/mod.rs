@@ -8,7 +8,11 @@ mod replica;
 
 pub(super) use clients::{Clients, ConsumerHistory, ProducerHistory};
 
-use super::{broken::Broken, look, risk::Dirty};
+use super::{
+    broken::Broken,
+    look::{self, Partitions},
+    risk::Dirty,
+};
 use ottla_broker::BrokerNode;
 use ottla_controller::{ControllerNode, MetadataImage, image::PartitionState};
 use ottla_lab::{
@@ -51,8 +55,8 @@ pub(super) struct Watch {
     /// Beside ZooKeeper: the epoch of the controller that had decided them.
     controller_epoch: i32,
     dirty: Dirty,
-    /// Beside ZooKeeper: a leader lost power and went on in the epoch it had, with a log that may be another one from there.
-    leads_unseen: bool,
+    /// With ZooKeeper: partitions whose leader lost power and resumed in the same epoch, possibly without the tail of its log.
+    may_diverge: Partitions,
     /// More was asked for than Kafka promises to bear: acknowledged records may be lost.
     lax: bool,
 }
@@ -111,9 +115,9 @@ impl Watch {
         self.image.as_deref()
     }
 
-    /// Whether replicas may never get in sync again, or never be equal: their logs differ within one leader epoch, which followers do not see.
-    pub(super) fn may_differ_for_ever(&self) -> bool {
-        self.leads_unseen
+    /// The partitions whose replicas may never converge: their logs can differ within one leader epoch, which followers cannot detect.
+    pub(super) fn may_diverge(&self) -> &Partitions {
+        &self.may_diverge
     }
 
     /// Brokers whose logs may lack what they had acknowledged.
@@ -220,7 +224,9 @@ impl Watch {
             for (partition, state) in &topic.partitions {
                 let has_lost = state.isr.iter().any(|id| self.dirty.came_back_unseen(image, *id));
                 let resumes = self.dirty.came_back_unseen(image, state.leader);
-                self.leads_unseen |= resumes;
+                if resumes {
+                    self.may_diverge.insert((topic.id, *partition));
+                }
                 let Some(place) = self.places.get_mut(&(topic.id, *partition)) else { continue };
                 if has_lost {
                     place.grow_lax();
