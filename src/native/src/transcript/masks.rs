@@ -94,6 +94,19 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_id_mask_hides_ids_but_not_names_of_the_same_length() {
+        let masks = Masks::parse(include_str!("../../../../tests/transcripts/masks.toml")).unwrap();
+        for id in ["Lqk59iCVQROhcK_HkxOqkg", "AAAAAAAAAAAAAAAAAAAAAA", "-3fZ0aHxT1u9bQ_7mWc2Lw"] {
+            assert_eq!(masks.apply(&format!("TopicId: {id}")).as_deref(), Some("TopicId: ID22"));
+        }
+        let names =
+            ["ClassNotFoundException", "describeResourceConfig", "--reassignment-missing", "OFFSET_COMMIT_METADATA"];
+        for name in names {
+            assert_eq!((name.len(), masks.apply(name).as_deref()), (22, Some(name)));
+        }
+    }
+
+    #[test]
     fn masks_apply_in_order_and_drop_lines() {
         let text = r#"
             [[mask]]
