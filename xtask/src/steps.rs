@@ -51,7 +51,11 @@ const RUNS: &[Step] = &[
 ];
 
 /// Static checks of the code that runs in the browser.
-const PAGE_LINTS: &[Step] = &[Step { name: "types", check: types }, Step { name: "wasm lints", check: wasm_lints }];
+const PAGE_LINTS: &[Step] = &[
+    Step { name: "types", check: types },
+    Step { name: "JavaScript lints", check: javascript_lints },
+    Step { name: "wasm lints", check: wasm_lints },
+];
 
 /// The steps that only `--all` runs. It also runs more end-to-end tests; see [`Suite`].
 const SLOW: &[Step] = &[
@@ -115,6 +119,11 @@ fn types() -> Result<()> {
         run("JavaScript types", Command::new(&tsc).arg("--project").arg(project))?;
     }
     Ok(())
+}
+
+/// Runs ESLint. `tests/e2e/eslint.config.mjs` lists the files that are exempt.
+fn javascript_lints() -> Result<()> {
+    run("ESLint", Command::new("npm").args(["run", "--silent", "lint"]).current_dir(setup::end_to_end_dir()))
 }
 
 /// Runs the steps that need no browser.
