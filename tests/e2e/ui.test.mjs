@@ -176,7 +176,7 @@ test('faults are menus of buttons', async (t) => {
 
 test('what is broken stands in words, and the button that broke it mends it', async (t) => {
   const { page, sent } = await start(t);
-  for (const words of ['disk slow', 'paused', 'Link between 1 and 3 cut']) await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
+  for (const words of ['disk slow', 'paused', 'Link 1–3 cut']) await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
   await showEverything(page);
   for (const words of ['disk latency +200 ms', 'clock 5 s behind', 'link to broker 1: 20% packet loss']) {
     await settles(page, () => page.getByText(words, { exact: true }).count(), 1);

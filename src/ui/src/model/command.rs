@@ -87,6 +87,28 @@ pub fn longest_option(line: &str) -> usize {
     parts(line).iter().map(length).max().unwrap_or(0)
 }
 
+/// Lets long inline code in a lesson's HTML wrap between its parts. Shorter code stays on one line.
+pub fn wrap_long_code(html: &str) -> String {
+    const LONG: usize = 28;
+    let mut pieces = html.split("<code>");
+    let mut out = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let long = piece.split_once("</code>").filter(|(code, _)| code.len() > LONG && !out.ends_with("<pre>"));
+        let Some((code, rest)) = long else {
+            out += &format!("<code>{piece}");
+            continue;
+        };
+        let unit = |part: Part<'_>| match part {
+            Part::Plain(text) => text.to_owned(),
+            Part::Program(word) | Part::Word(word) => format!("<span>{word}</span>"),
+            Part::Option(name, value) => format!("<span>{name}{value}</span>"),
+        };
+        let units: String = parts(code).into_iter().map(unit).collect();
+        out += &format!("<code class=\"is-long\">{units}</code>{rest}");
+    }
+    out
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -114,6 +136,16 @@ mod tests {
             assert_eq!(marked(line), expected);
         }
         assert_eq!(longest_option("a --topic orders --list"), 14);
+    }
+
+    #[test]
+    fn only_long_inline_code_is_divided() {
+        let html = "<code>--topic a</code>, <code>kafka-topics.sh --topic a&amp;b --list</code>.";
+        let expected = "<code>--topic a</code>, <code class=\"is-long\"><span>kafka-topics.sh</span> \
+                        <span>--topic a&amp;b</span> <span>--list</span></code>.";
+        assert_eq!(wrap_long_code(html), expected);
+        let block = "<pre><code>kafka-topics.sh --topic orders --list</code></pre>";
+        assert_eq!(wrap_long_code(block), block);
     }
 
     #[test]

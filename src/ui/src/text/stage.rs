@@ -223,7 +223,7 @@ mod tests {
     #[test]
     fn a_link_cut_in_both_directions_counts_once() {
         assert_eq!(cuts(&[(2, 1)]), "Link from 2 to 1 cut");
-        assert_eq!(cuts(&[(2, 1), (1, 2)]), "Link between 1 and 2 cut");
+        assert_eq!(cuts(&[(2, 1), (1, 2)]), "Link 1\u{2013}2 cut");
         assert_eq!(cuts(&[(2, 0), (0, 2)]), "Link between 2 and clients cut");
         assert_eq!(cuts(&[(2, 1), (1, 2), (1, 3)]), "2 links cut");
     }

@@ -69,7 +69,7 @@ pub fn Look(props: &LookProps) -> Html {
     let is_said = there.times > 0 || (*late && is_sure);
     html! {
         <div class="hint" data-look={props.place.as_str().to_owned()} hidden={!is_said}>
-            { Glyph::Look }<div class="prose">{ Html::from_html_unchecked(AttrValue::from(props.text.clone())) }</div>
+            { Glyph::Look }<div class="prose">{ super::raw(&props.text) }</div>
         </div>
     }
 }

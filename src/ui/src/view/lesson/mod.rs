@@ -32,7 +32,7 @@ use crate::{
     course::{self, Stored},
     dom,
     messages::msg,
-    model::{order::in_order, steps::StepRow},
+    model::{command::wrap_long_code, order::in_order, steps::StepRow},
     protocol::{CommandName, GoalRow},
     shared::Shared,
     state::{OPEN_STEP, action::Action, layout::Pane, progress::Progress},
@@ -252,7 +252,7 @@ fn block_html(key: String, block: &Block) -> Html {
 }
 
 fn raw(html: &str) -> Html {
-    Html::from_html_unchecked(AttrValue::from(html.to_owned()))
+    Html::from_html_unchecked(AttrValue::from(wrap_long_code(html)))
 }
 
 /// What was said to foreseen mistakes.

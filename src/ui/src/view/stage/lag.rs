@@ -14,6 +14,7 @@ use crate::{
     },
     state::Inspected,
 };
+use ottla_prose::Mark;
 use ottla_view::{OffsetsAt, OffsetsPast, PartitionRow, Series, TopicRow};
 use yew::prelude::*;
 
@@ -64,6 +65,10 @@ fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetsPa
 
 /// The scene.
 pub fn draw(s: &Scenery<'_>) -> Html {
+    // Lag is measured from the committed offset, so this scene always marks it.
+    let mut scene = s.scene.clone();
+    scene.marks.push(Mark::Bookmarks);
+    let s = &Scenery { scene: &scene, ..*s };
     let part = |topic: &TopicRow| {
         let group = s.groups().find(|group| group.past.iter().any(|past| past.topic == topic.name));
         let pasts: Vec<&OffsetsPast> =
