@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 // `npx ottla`: serves the page to the browser on this machine, out of the package.
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
@@ -19,6 +20,14 @@ Options:
       --port <N>  The port to listen on [default: ${PORT}, or a free port if that one is in use]
   -h, --help      Print help
   -V, --version   Print version`;
+const NO_SITE = `This package was installed without its site: dist/index.html is missing.
+The package's prepare script builds the site, and npm did not run that script.
+
+Install a tarball instead. In a clone of Ottla, run \`npm pack\`; then, here, run:
+
+  npm install PATH/TO/ottla-VERSION.tgz
+
+To serve from a clone, run \`cargo xtask build\` there first.`;
 
 /** @type {Record<string, string>} */
 const TYPES = {
@@ -119,6 +128,9 @@ try {
   const { port, say } = await order();
   if (say) {
     console.log(say);
+  } else if (!existsSync(join(SITE, 'index.html'))) {
+    console.error(NO_SITE);
+    process.exitCode = 1;
   } else {
     const taken = port === undefined ? await serve(PORT).catch(() => serve(0)) : await serve(port);
     console.log(`Ottla: http://127.0.0.1:${taken}/ (press Ctrl-C to stop)`);

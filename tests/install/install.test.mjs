@@ -53,14 +53,26 @@ async function servesThePage(t, command, args, cwd) {
   assert.equal((await fetch(`${url}nothing`)).status, 404);
 }
 
-test('npm: a clone is a package, and ottla serves its page', async (t) => {
+async function tarball(t) {
+  const clone = await emptyFolder(t);
+  await git('clone', '--quiet', '--no-checkout', source, clone);
+  await run('git', ['checkout', '--quiet', commit], clone);
+  await run('npm', ['pack'], clone);
+  return join(clone, (await readdir(clone)).find((name) => name.endsWith('.tgz')));
+}
+
+test('npm: the tarball installs, and ottla serves its page', async (t) => installsWithNpm(t, await tarball(t)));
+
+test('npm: a clone is a package, and ottla serves its page', (t) => installsWithNpm(t, `git+${source}#${commit}`));
+
+async function installsWithNpm(t, spec) {
   const folder = await emptyFolder(t);
-  await run('npm', ['install', '--no-audit', '--no-fund', `git+${source}#${commit}`], folder);
+  await run('npm', ['install', '--no-audit', '--no-fund', spec], folder);
   const found = await readdir(join(folder, 'node_modules/ottla'));
   assert.deepEqual(found.sort(), ['LICENSE', 'README.md', 'dist', 'npm', 'package.json']);
   await run(process.execPath, ['-p', "require.resolve('ottla/lab.js')"], folder);
   await servesThePage(t, join(folder, 'node_modules/.bin/ottla'), ['--port', '0'], folder);
-});
+}
 
 test('cargo: the program runs anywhere', async (t) => {
   const folder = await emptyFolder(t);
