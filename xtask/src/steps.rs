@@ -6,7 +6,7 @@ use std::process::Command;
 use crate::{
     clients, lint,
     process::{Result, WASM, cargo, executable, parallel, root, run, timed},
-    setup,
+    scripts, setup,
     site::{self, Profile},
     tidy,
 };
@@ -57,6 +57,10 @@ const PAGE_LINTS: &[Step] = &[
     Step { name: "wasm lints", check: wasm_lints },
 ];
 
+/// Checks of the Python and shell scripts, and of the npm package's command.
+const SCRIPTS: &[Step] =
+    &[Step { name: "script lints", check: scripts::lint }, Step { name: "npm command", check: scripts::npm_command }];
+
 /// The steps that only `--all` runs. It also runs more end-to-end tests; see [`Suite`].
 const SLOW: &[Step] = &[
     Step { name: "wasm tests", check: || browser_tests(&[]) },
@@ -96,7 +100,8 @@ fn run_suite(suite: Suite) -> Result<()> {
         site::assemble(Profile::Release)?;
         run_steps(PAGE_LINTS)
     };
-    parallel(vec![Box::new(native), Box::new(page), Box::new(clients::install)])?;
+    let clients_and_scripts = || clients::install().and_then(|()| run_steps(SCRIPTS));
+    parallel(vec![Box::new(native), Box::new(page), Box::new(clients_and_scripts)])?;
     clients::run_suites()?;
     run_end_to_end(Profile::Release, suite, &[])
 }

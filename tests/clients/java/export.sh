@@ -5,6 +5,7 @@ lab=localhost:22692 real=localhost:22694 quorum=localhost:22695
 group="it's \$(touch ran)"
 work=$(mktemp -d)
 here=$(cd "$(dirname "$0")/../../.." && pwd)
+# shellcheck disable=SC2046 # One argument for each job.
 end() { kill -9 $(jobs -p) 2>/dev/null || true; wait; rm -r "$work"; }
 trap end EXIT
 cd "$work"

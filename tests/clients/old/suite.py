@@ -1,4 +1,5 @@
-"""kafka-python as it spoke to brokers of 0.9 and 0.10, against those at argv[1]: one line a capability, as tests/clients/README.md says."""
+"""kafka-python with the protocol of Kafka 0.9 and 0.10, against the broker at argv[1]. See tests/clients/README.md."""
+
 import sys
 import time
 
@@ -66,7 +67,10 @@ def consume(version, name):
     # Who is older reads what is newer, and the other way round.
     for reads in (VERSIONS[0], version, None):
         records = from_start(reads, name, 3)
-        check([(record.offset, record.key, record.value) for record in records], [(0, b"key", b"a"), (1, b"key", b"b"), (2, b"key", b"c")])
+        check(
+            [(record.offset, record.key, record.value) for record in records],
+            [(0, b"key", b"a"), (1, b"key", b"b"), (2, b"key", b"c")],
+        )
         knows_time = reads != VERSIONS[0] and version != VERSIONS[0]
         check([(record.timestamp or -1) > 0 for record in records], [knows_time] * 3)
 

@@ -1,9 +1,10 @@
-"""confluent-kafka (librdkafka) against the brokers at argv[1]: one line a capability, as tests/clients/README.md says."""
+"""confluent-kafka (librdkafka) against the broker at argv[1]. See tests/clients/README.md."""
+
 import sys
 import time
 
 from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
-from confluent_kafka.admin import (AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource, NewTopic, ResourceType)
+from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource, NewTopic, ResourceType
 
 SERVER = sys.argv[1]
 BASE = {"bootstrap.servers": SERVER, "broker.address.family": "v4"}
@@ -37,7 +38,9 @@ def read(consumer, count):
 
 
 def consumer(group, **settings):
-    return Consumer({**BASE, "group.id": group, "auto.offset.reset": "earliest", "session.timeout.ms": 6000, **settings})
+    return Consumer(
+        {**BASE, "group.id": group, "auto.offset.reset": "earliest", "session.timeout.ms": 6000, **settings}
+    )
 
 
 def from_start(topic, count, **settings):
@@ -145,7 +148,10 @@ def configs_of(topic):
 
 def administer():
     topic = create("py-admin", 2)
-    soon(lambda: [len(p.replicas) for p in admin.list_topics(topic, timeout=LIMIT_S).topics[topic].partitions.values()], [3, 3])
+    soon(
+        lambda: [len(p.replicas) for p in admin.list_topics(topic, timeout=LIMIT_S).topics[topic].partitions.values()],
+        [3, 3],
+    )
     entry = ConfigEntry("retention.ms", "1234", incremental_operation=AlterConfigOpType.SET)
     change = ConfigResource(ResourceType.TOPIC, topic, incremental_configs=[entry])
     admin.incremental_alter_configs([change])[change].result(LIMIT_S)
@@ -168,8 +174,15 @@ def broker_dies():
 
 
 for name, capability in [
-    ("metadata", metadata), ("codecs", codecs), ("idempotent", idempotent), ("transactional", transactional),
-    ("consume", consume), ("group", group), ("commit", commit), ("admin", administer), ("broker dies", broker_dies),
+    ("metadata", metadata),
+    ("codecs", codecs),
+    ("idempotent", idempotent),
+    ("transactional", transactional),
+    ("consume", consume),
+    ("group", group),
+    ("commit", commit),
+    ("admin", administer),
+    ("broker dies", broker_dies),
 ]:
     try:
         capability()

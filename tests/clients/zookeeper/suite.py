@@ -1,4 +1,5 @@
-"""kazoo against the ZooKeeper server at argv[2], whose cluster's first broker is at argv[1]: one line a capability, as tests/clients/README.md says."""
+"""kazoo against the ZooKeeper server at argv[2], with a broker at argv[1]. See tests/clients/README.md."""
+
 import json
 import queue
 import sys
@@ -123,7 +124,12 @@ def brokers():
 
 zk = client()
 for name, capability in [
-    ("znodes", znodes), ("watches", watches), ("brokers", brokers), ("words", words), ("locks", locks), ("sessions", sessions),
+    ("znodes", znodes),
+    ("watches", watches),
+    ("brokers", brokers),
+    ("words", words),
+    ("locks", locks),
+    ("sessions", sessions),
 ]:
     try:
         capability()

@@ -37,7 +37,7 @@ fn once(pins: &Path, stamp: &str, work: impl FnOnce() -> Result<()>) -> Result<(
 }
 
 /// A virtual environment of Python with the packages of a file.
-fn python_packages(folder: &Path, pins: &Path) -> Result<()> {
+pub fn python_packages(folder: &Path, pins: &Path) -> Result<()> {
     let mut make = Command::new("python3");
     if run("python3 -m venv", make.args(["-m", "venv"]).arg(folder)).is_err() {
         // Debian's Python comes without the module.

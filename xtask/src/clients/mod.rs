@@ -16,7 +16,7 @@ use std::{
 };
 
 use crate::process::{Result, cargo, root, run, target_dir, timed};
-pub use install::install;
+pub use install::{install, python_packages};
 pub use makers::suites;
 use server::Server;
 

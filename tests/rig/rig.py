@@ -1,0 +1,81 @@
+#!/usr/bin/env python3
+"""Runs Apache Kafka on a private loopback network, to record what Ottla is compared with."""
+
+import argparse
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+from cluster import Cluster, ClusterSpec, RigError
+from distribution import RELEASES, Distribution
+from record import parse_header, record
+
+# Set in the copy of this program that runs inside the network namespace.
+ISOLATED = "RIG_ISOLATED"
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    commands = parser.add_subparsers(dest="action", required=True)
+    fetch = commands.add_parser("fetch", help="download Kafka's jars and write its tool scripts")
+    fetch.add_argument("versions", nargs="+", choices=RELEASES)
+    run = commands.add_parser("run", help="start a cluster, run a command with Kafka's tools on PATH, then stop it")
+    run.add_argument("--version", choices=RELEASES, default=ClusterSpec.version)
+    run.add_argument("--brokers", type=int, default=ClusterSpec.brokers)
+    run.add_argument("--controllers", type=int, default=ClusterSpec.controllers)
+    run.add_argument("command", nargs="+", help="put -- before it")
+    transcripts = commands.add_parser("record", help="run transcripts and rewrite their recorded output")
+    transcripts.add_argument("files", nargs="+", type=Path)
+    return parser.parse_args()
+
+
+def isolate(versions: set[str]) -> None:
+    """Downloads the versions, then restarts this program in a network namespace where Kafka's usual ports are free."""
+    if os.environ.get(ISOLATED):
+        return
+    for version in sorted(versions):
+        Distribution(version).fetch()
+    user = [] if os.geteuid() == 0 else ["--map-root-user"]
+    loopback = ["sh", "-c", 'PATH="$PATH:/usr/sbin:/sbin" ip link set lo up && exec "$@"', "sh"]
+    command = ["unshare", "--net", *user, *loopback, sys.executable, *sys.argv]
+    os.execvpe("unshare", command, {**os.environ, ISOLATED: "1"})
+
+
+def run_command(spec: ClusterSpec, command: list[str]) -> int:
+    isolate({spec.version})
+    with Cluster(spec) as cluster:
+        return subprocess.call(command, env=cluster.environment())
+
+
+def record_files(files: list[Path]) -> int:
+    isolate({parse_header(path.read_bytes().decode()).version for path in files})
+    status = 0
+    for path in files:
+        try:
+            record(path)
+            print(f"recorded {path}")
+        except (RigError, OSError, ValueError, subprocess.SubprocessError) as error:
+            print(f"FAILED {path}: {error}", file=sys.stderr)
+            status = 1
+    return status
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    try:
+        if arguments.action == "run":
+            spec = ClusterSpec(arguments.version, arguments.brokers, arguments.controllers)
+            return run_command(spec, arguments.command)
+        if arguments.action == "record":
+            return record_files(arguments.files)
+        for version in arguments.versions:
+            Distribution(version).fetch()
+    except (RigError, OSError, ValueError, subprocess.SubprocessError) as error:
+        print(error, file=sys.stderr)
+        return 1
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,36 @@
+//! Checks the project's scripts. `tests/lint/requirements.txt` pins the linters for Python and shell.
+use std::{fs, process::Command};
+
+use crate::{
+    clients::python_packages,
+    process::{Result, root, run, target_dir},
+};
+
+const CONFIG: &str = "tests/lint/pyproject.toml";
+
+/// Runs ruff on all Python, mypy on the rig and ShellCheck on all shell scripts. Installs them first if necessary.
+pub fn lint() -> Result<()> {
+    let (folder, pins) = (target_dir().join("lint"), root().join("tests/lint/requirements.txt"));
+    let (installed, wanted) = (folder.join("installed.txt"), fs::read(&pins)?);
+    if fs::read(&installed).ok().as_ref() != Some(&wanted) {
+        python_packages(&folder, &pins)?;
+        fs::write(installed, wanted)?;
+    }
+    let check = |tool: &str, args: &[&str]| {
+        run(tool, Command::new(folder.join("bin").join(tool)).args(args).current_dir(root()))
+    };
+    check("ruff", &["check", "--config", CONFIG, "tests"])?;
+    check("ruff", &["format", "--check", "--config", CONFIG, "tests"])?;
+    check("mypy", &["--config-file", CONFIG, "tests/rig"])?;
+    // The scripts in `tests/options` and `tests/settings` are test input for Ottla's own shell.
+    let mut find = Command::new("find");
+    find.args([".ci/run", "src", "tests/clients", "-name", "node_modules", "-prune", "-o"]);
+    find.args(["(", "-name", "*.sh", "-o", "-path", ".ci/run", ")", "-exec"]).arg(folder.join("bin/shellcheck"));
+    // `load.sh` splits lists of broker ids into arrays on purpose, in a way that the bash 3 of macOS supports.
+    run("shellcheck", find.args(["--severity=warning", "--exclude=SC2206,SC2207", "{}", "+"]).current_dir(root()))
+}
+
+/// Tests the npm package's command. It needs no built site.
+pub fn npm_command() -> Result<()> {
+    run("npm command", Command::new("node").args(["--test", "tests/install/command.test.mjs"]).current_dir(root()))
+}
