@@ -25,26 +25,26 @@ pub struct Scene {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Show {
-    /// Each partition as its leader has it.
+    /// The leader's log of each partition, with producers and consumers.
     #[default]
     Lanes,
-    /// Each partition with all its copies.
+    /// Each partition with all its replicas.
     Copies,
-    /// Which broker has which partition.
+    /// Which broker has which partitions.
     Homes,
-    /// The files of a log.
+    /// The segment files of a log.
     Files,
-    /// Who read which partition, and when.
+    /// Which consumer was assigned each partition over time.
     History,
-    /// How far groups are behind.
+    /// The lag of consumer groups.
     Lag,
-    /// Controllers and their votes, or what ZooKeeper knows.
+    /// The controllers and their votes, or ZooKeeper's znodes.
     Quorum,
-    /// A topic, a program that reads it and writes another one, and that one.
+    /// An input topic, a transactional program and its output topic.
     Transactions,
-    /// What a producer holds.
+    /// A producer's buffer.
     Writer,
-    /// What programs did outside Kafka.
+    /// The effects of programs outside Kafka, such as the ledger.
     Outside,
 }
 
@@ -52,9 +52,9 @@ pub enum Show {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Mark {
-    /// Records of which the writer was told that they are written.
+    /// Acknowledged records.
     Confirmed,
-    /// Where groups go on after a restart.
+    /// Committed offsets.
     Bookmarks,
     /// The leader epoch of each record.
     Epochs,

@@ -11,16 +11,16 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum AddressPredicate {
-    /// Every broker was asked by a program that was given its address only.
+    /// Every broker was queried by a program that had only that broker as its bootstrap address.
     AskedEachBroker {},
-    /// A consumer was given the address of one broker and read the topic from another, its leader.
+    /// A consumer bootstrapped from one broker and fetched the topic from another, its leader.
     ReadThroughAnotherBroker {
         /// The topic's name.
         topic: String,
     },
-    /// A program was given addresses of brokers that do not run, and of no other; nobody answered it.
+    /// A program had only brokers that were down as bootstrap addresses, and got no response.
     OnlyDeadAddresses {},
-    /// A program was given several addresses, the first of a broker that did not run, and was answered.
+    /// A program had several bootstrap addresses, the first of a broker that was down, and got a response.
     ConnectedPastDeadAddress {},
 }
 

@@ -13,29 +13,29 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ClusterPredicate {
-    /// A broker was killed (SIGKILL or power) while it led a partition of the topic.
+    /// A broker was killed or lost power while it was the leader of a partition of the topic.
     LeaderKilled {
         /// The topic's name.
         topic: String,
     },
-    /// A broker was stopped in good order (SIGTERM) while it led a partition of the topic.
+    /// A broker had a controlled shutdown (SIGTERM) while it was the leader of a partition of the topic.
     LeaderStopped {
         /// The topic's name.
         topic: String,
     },
-    /// A partition of the topic has a leader of a later epoch than its first.
+    /// A partition of the topic has a leader in a later leader epoch than its first.
     LeaderMoved {
         /// The topic's name.
         topic: String,
     },
-    /// So many brokers run and take clients.
+    /// At least `at_least` brokers are running and accept clients.
     BrokersUp {
         /// How many.
         at_least: u32,
     },
-    /// A server that somebody had started was told to stop, and ended in good order.
+    /// A server that was started from a terminal was asked to stop and shut down cleanly.
     ServerStopped {},
-    /// So many records were acknowledged after a leader of the topic was killed.
+    /// At least `at_least` records were acknowledged after a leader of the topic was killed.
     WrittenAfterLeaderKilled {
         /// The topic's name.
         topic: String,

@@ -12,7 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ConsumingPredicate {
-    /// A consumer read for ten seconds, asked for records seldom enough, and each record reached it soon enough.
+    /// Over ten seconds, a consumer sent at most `fetches` fetch requests and received each record within `within_ms`
+    /// of its timestamp.
     SeldomAndSoon {
         /// The topic.
         topic: String,
@@ -21,7 +22,8 @@ pub enum ConsumingPredicate {
         /// From a record's timestamp to its consumer, at most, in milliseconds.
         within_ms: u32,
     },
-    /// Of a topic's orders so many stand twice in the external ledger, and all are booked.
+    /// All `orders` orders of the topic are in the external ledger, and between `at_least` and `at_most` of them are in
+    /// it twice.
     BookedAgain {
         /// The topic.
         topic: String,
@@ -33,15 +35,16 @@ pub enum ConsumingPredicate {
         #[serde(default = "any_number")]
         at_most: u32,
     },
-    /// Somebody wrote `ASSIGNOR=NUMBER` to the topic before a group with this assignor had two members, and was right about how many
-    /// partitions the member with most of them got.
+    /// The learner produced `ASSIGNOR=NUMBER` to the topic before a group with that assignor had two members, and the
+    /// number is the size of the largest assignment.
     MostForetold {
         /// The topic with what was foretold.
         topic: String,
         /// The assignor, as the group names it.
         assignor: String,
     },
-    /// The same for how many partitions changed hands when the third member came: `ASSIGNOR moves=NUMBER`.
+    /// The learner produced `ASSIGNOR moves=NUMBER` to the topic in advance, and that many partitions moved when the
+    /// third member joined.
     MovesForetold {
         /// The topic with what was foretold.
         topic: String,

@@ -11,29 +11,31 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum EffectPredicate {
-    /// Every record that consumers may read of the topic is booked, and there are at least so many.
+    /// Every readable record of the topic is in the external ledger, and there are at least `at_least`.
     AllBooked {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// So many records are booked more than once by the same group.
+    /// One group entered at least `at_least` records in the external ledger more than once.
     BookedTwice {
         /// How many.
         at_least: u32,
     },
-    /// So many bookings were repeated without effect, and no record is booked twice.
+    /// The external ledger ignored at least `at_least` repeated entries, and has no record twice.
     RepeatsIgnored {
         /// How many.
         at_least: u32,
     },
-    /// A processor was killed after it had booked a record, and before the group committed its offset.
+    /// A processor was killed after it entered a record in the external ledger and before the group committed its
+    /// offset.
     KilledBeforeCommit {
         /// The group.
         group: String,
     },
-    /// The group committed a record that nobody booked, and whoever had read it is dead.
+    /// The group committed past a record that is not in the external ledger, and its consumer is dead. With `passed`, a
+    /// later record of the partition is in the ledger.
     NeverBooked {
         /// The topic's name.
         topic: String,

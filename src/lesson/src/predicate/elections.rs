@@ -12,59 +12,59 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ElectionPredicate {
-    /// The partitions of the topic got another leader exactly so often, all together.
+    /// The topic's partitions changed leader `exactly` this many times in total.
     LeaderChanges {
         /// The topic's name.
         topic: String,
         /// How often.
         exactly: u32,
     },
-    /// A partition of the topic had no leader for a while.
+    /// A partition of the topic had no leader for some time.
     WentLeaderless {
         /// The topic's name.
         topic: String,
     },
-    /// A replica became leader that was neither in sync nor eligible.
+    /// A replica that was neither in the ISR nor an eligible leader replica became leader.
     UncleanElection {
         /// The topic's name.
         topic: String,
     },
-    /// A partition without a leader got one that had everything.
+    /// A partition without a leader elected a replica that had all committed records.
     CleanElection {
         /// The topic's name.
         topic: String,
     },
-    /// So many acknowledged records of the topic are in its leaders' logs no more.
+    /// At least `at_least` acknowledged records of the topic are no longer in the leaders' logs.
     AcknowledgedLost {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// A consumer that was started after an unclean election has read so many records of the topic.
+    /// A consumer that started after an unclean election has consumed at least `at_least` records of the topic.
     ReadSinceUncleanElection {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// A replica of the topic threw away records that the leader does not have.
+    /// A replica of the topic truncated records that the leader does not have.
     TailTruncated {
         /// The topic's name.
         topic: String,
     },
-    /// Leadership went from the preferred replicas and all of it came back.
+    /// Leadership moved away from the preferred replicas, and all of it has returned.
     PreferredLeaderBack {
         /// The topic's name.
         topic: String,
     },
     /// The active controller was killed or lost power.
     ActiveControllerKilled {},
-    /// After that another controller became active.
+    /// Another controller became active after the active one was killed.
     ControllerMoved {},
-    /// Most controllers do not run.
+    /// A majority of the controllers is down.
     ControllerMajorityDown {},
-    /// A topic was asked for and never made, while records went on being acknowledged.
+    /// A topic could not be created, while records were still being acknowledged.
     CreateFailedWhileRecordsFlowed {},
 }
 

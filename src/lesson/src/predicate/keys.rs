@@ -9,21 +9,21 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum KeyPredicate {
-    /// Records with one key stand in so many partitions of the topic.
+    /// Records with the same key are in at least `at_least` partitions of the topic.
     KeyInPartitions {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// So many different keys were written with the number of their partition as the value, right at the first attempt.
+    /// For at least `at_least` keys, the value of the first record is the number of the partition that it went to.
     PartitionsPredicted {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// Records without a key stand in so many partitions of the topic.
+    /// Records without a key are in at least `at_least` partitions of the topic.
     KeylessInPartitions {
         /// The topic's name.
         topic: String,

@@ -10,22 +10,22 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum LogPredicate {
-    /// The log of a partition of the topic begins at this offset or later, whatever moved it.
+    /// The log start offset of a partition of the topic is at least `at_least`, for any reason.
     LogStartsAt {
         /// The topic's name.
         topic: String,
         /// The offset.
         at_least: u32,
     },
-    /// A client had records deleted from the beginning (DeleteRecords); the log begins there, at this offset or later, and
-    /// still holds records at the offsets they were given.
+    /// DeleteRecords moved a log start offset to at least `at_least`, and later records remain at their offsets.
     BeginningDeleted {
         /// The topic's name.
         topic: String,
         /// The offset.
         at_least: u32,
     },
-    /// Retention let segments go, and the log of a partition begins after them, further than any client had deleted.
+    /// Retention deleted segments and moved a log start offset beyond any DeleteRecords request. `by` is `time` or
+    /// `size`.
     StartMovedByRetention {
         /// The topic's name.
         topic: String,

@@ -12,46 +12,46 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum MembershipPredicate {
-    /// The group is stable with so many members, and one of them has no partition.
+    /// The group is stable with `members` members, and one of them has no partition.
     IdleMember {
         /// The group.
         group: String,
         /// How many members.
         members: u32,
     },
-    /// A member that stayed in the group had no partition at all for a while, in a rebalance.
+    /// During a rebalance, a member that stayed in the group had no partitions for `at_least_ms` or longer.
     StoodStill {
         /// The group.
         group: String,
         /// How long, in milliseconds.
         at_least_ms: u32,
     },
-    /// A partition went from one living member to another while a member read on in another partition.
+    /// A partition moved between two live members while a member kept consuming another partition.
     MovedWithoutStopping {
         /// The group.
         group: String,
     },
-    /// A member was killed, and another one got a partition of its after its session timeout, within one heartbeat.
+    /// A member was killed, and one of its partitions was reassigned within one heartbeat after its session timeout.
     TakenOverAfterSession {
         /// The group.
         group: String,
     },
-    /// A member left as it ended, and another one got a partition of its within one heartbeat.
+    /// A member left the group as it shut down, and one of its partitions was reassigned within one heartbeat.
     TakenOverAtOnce {
         /// The group.
         group: String,
     },
-    /// A member left the group although its process went on: its application did not poll in time.
+    /// A running member left the group because its application did not poll in time.
     LeftByItself {
         /// The group.
         group: String,
     },
-    /// A static member ended and came back in the same generation.
+    /// A static member restarted and rejoined in the same generation.
     RestartedWithoutRebalance {
         /// The group.
         group: String,
     },
-    /// A member was refused because another one took its `group.instance.id`.
+    /// A member was fenced because another one used its `group.instance.id`.
     TwinFenced {
         /// The group.
         group: String,

@@ -100,51 +100,51 @@ macro_rules! concerns {
 }
 
 concerns! {
-    /// What topics there are and how they are set.
+    /// Topics and their configuration.
     Topic: topics::TopicPredicate,
-    /// What was written and read.
+    /// Produced and consumed records.
     Record: records::RecordPredicate,
-    /// From where consumers read, and in which order.
+    /// Start offsets and ordering.
     Reading: reading::ReadingPredicate,
-    /// Where logs begin and what moved that.
+    /// Retention and the log start offset.
     Log: logs::LogPredicate,
-    /// Segments on disk, and compaction.
+    /// Segments and compaction.
     Segment: segments::SegmentPredicate,
-    /// Brokers, leaders, replicas, controllers, and what was done to them.
+    /// Broker failures.
     Cluster: cluster::ClusterPredicate,
-    /// Followers, high watermarks, refused writes.
+    /// Replication.
     Replication: replication::ReplicationPredicate,
-    /// Elections of leaders and controllers.
+    /// Leader and controller elections.
     Election: elections::ElectionPredicate,
     /// Bootstrap addresses.
     Address: addresses::AddressPredicate,
-    /// Which broker holds what.
+    /// Replica placement.
     Placement: placement::PlacementPredicate,
-    /// Members of groups.
+    /// Group membership.
     Membership: membership::MembershipPredicate,
-    /// Groups' offsets and lag.
+    /// Committed offsets and lag.
     Progress: progress::ProgressPredicate,
-    /// What reading costs and brings about.
+    /// Fetching, redelivery and assignors.
     Consuming: consuming::ConsumingPredicate,
-    /// What processors did outside Kafka.
+    /// Effects outside Kafka.
     Effect: effects::EffectPredicate,
-    /// What share groups did with records.
+    /// Share groups.
     Sharing: sharing::SharingPredicate,
-    /// What became of promises to producers.
+    /// Delivery guarantees.
     Promise: promises::PromisePredicate,
-    /// Where keys went.
+    /// Keys and partitioning.
     Key: keys::KeyPredicate,
-    /// What writing cost.
+    /// Batching and compression.
     Thrift: thrift::ThriftPredicate,
-    /// What came out of topics on the other side.
+    /// Pipelines.
     Pipeline: pipelines::PipelinePredicate,
-    /// Transactions: what they hide, how they end.
+    /// Transactions.
     Transaction: transactions::TransactionPredicate,
-    /// What was run and what it said.
+    /// Commands.
     Tool: tools::ToolPredicate,
     /// Commands that succeeded.
     Command: commands::CommandPredicate,
-    /// How things are at this moment.
+    /// Current state.
     Present: present::PresentPredicate,
 }
 

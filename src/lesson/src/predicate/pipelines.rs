@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PipelinePredicate {
-    /// Every record of the topic is a document of the index, none is there twice, and there are at least so many.
+    /// Every record of the topic is in the search index exactly once, and there are at least `at_least`. With `again`,
+    /// a redelivered record overwrote its document.
     Indexed {
         /// The topic's name.
         topic: String,
@@ -24,12 +25,13 @@ pub enum PipelinePredicate {
         #[serde(default)]
         again: bool,
     },
-    /// A record of the topic is in the index as more than one document.
+    /// A record is in the search index as more than one document.
     IndexedTwice {
         /// The index.
         index: String,
     },
-    /// The last count written for each key is the number of its records in the source, of which there are at least so many.
+    /// For each key, the last count in topic `to` equals its number of records in topic `from`, which has at least
+    /// `at_least` records.
     CountsRight {
         /// The topic that was counted.
         from: String,
@@ -38,14 +40,15 @@ pub enum PipelinePredicate {
         /// How many records.
         at_least: u32,
     },
-    /// Every record of the topic is booked in the ledger or kept among the dead letters, and some are there.
+    /// Every record of the topic is in the external ledger or in the topic `dead_letters`, which is not empty.
     BookedOrKept {
         /// The topic.
         topic: String,
         /// The topic with dead letters.
         dead_letters: String,
     },
-    /// So many programs that were started after the last record was written were handed every record of the topic.
+    /// The topic has at least `at_least` records, and `readers` programs that started after the last one was produced
+    /// consumed all of them.
     ReadWhole {
         /// The topic.
         topic: String,
@@ -54,7 +57,7 @@ pub enum PipelinePredicate {
         /// How many programs.
         readers: u32,
     },
-    /// A program was killed, and the same program was started again later.
+    /// The program was killed and later started again, both times with the words `with` among its arguments.
     RestartedAfterKill {
         /// Its name.
         program: String,

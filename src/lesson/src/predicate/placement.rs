@@ -11,40 +11,40 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PlacementPredicate {
-    /// The topic's partitions have exactly these replicas, in order.
+    /// The topic's partitions have exactly these replicas, with the preferred leader first.
     Placed {
         /// The topic's name.
         topic: String,
         /// For each partition its replicas, preferred leader first.
         replicas: Vec<Vec<i32>>,
     },
-    /// A topic could not be made, with this error.
+    /// Creating a topic failed with this Kafka error.
     CreateRefused {
         /// The error's Kafka name.
         error: String,
     },
-    /// A broker holds nothing of the topic.
+    /// The topic has `partitions` partitions, and some broker has no replica of it.
     BrokerWithout {
         /// The topic's name.
         topic: String,
         /// How many partitions the topic has.
         partitions: u32,
     },
-    /// The topic was moved away from these brokers, and every replica is in sync.
+    /// The topic was reassigned away from the brokers `from`, and all replicas are in sync.
     MovedAway {
         /// The topic's name.
         topic: String,
         /// The brokers.
         from: Vec<i32>,
     },
-    /// A partition of the topic was given more replicas than it had, at least so many, and every replica is in sync.
+    /// A partition's replication factor was raised to at least `at_least`, and all replicas are in sync.
     ReplicaAdded {
         /// The topic's name.
         topic: String,
         /// How many replicas.
         at_least: u32,
     },
-    /// After its last move the topic's reassignment was verified, successfully.
+    /// The topic's last reassignment was verified successfully.
     MoveVerified {
         /// The topic's name.
         topic: String,

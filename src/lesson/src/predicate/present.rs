@@ -10,19 +10,19 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PresentPredicate {
-    /// Nothing gets through in this direction; 0 is the laptop, where clients are.
+    /// The link from node `from` to node `to` is cut. Node 0 is the clients' machine.
     LinkIsCut {
         /// From this node.
         from: i32,
         /// To this node.
         to: i32,
     },
-    /// A node is paused: its process is there and does nothing.
+    /// The node is paused.
     NodeIsPaused {
         /// The node.
         node: i32,
     },
-    /// A tool runs with these words among its arguments, so many times at once.
+    /// At least `at_least` instances of the tool (default 1) are running with the words `with` among their arguments.
     ToolRuns {
         /// Its name without `.sh`.
         tool: String,
@@ -33,7 +33,7 @@ pub enum PresentPredicate {
         #[serde(default = "once")]
         at_least: u32,
     },
-    /// Producers hold so many records of the topic about which they have not been told yet.
+    /// Producers are waiting for a response for at least `at_least` records of the topic (default 1).
     AnswersAwaited {
         /// The topic's name.
         topic: String,
@@ -41,14 +41,14 @@ pub enum PresentPredicate {
         #[serde(default = "once")]
         at_least: u32,
     },
-    /// The leaders' logs of the topic hold so many records, whether anybody was told so or not.
+    /// The leaders' logs of the topic hold at least `at_least` records, acknowledged or not.
     RecordsLogged {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// A broker's copies of the topic are in sync.
+    /// The broker's replicas of the topic are in the ISR.
     InSync {
         /// The topic's name.
         topic: String,

@@ -12,47 +12,47 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ProgressPredicate {
-    /// A member began exactly where another one, which has ended, had committed; not at 0.
+    /// A member started at a nonzero offset that a member that has since exited had committed.
     ResumedWhereCommitted {
         /// The group.
         group: String,
     },
-    /// A member without a committed offset began where its policy says.
+    /// A member without a committed offset started where `policy` says: `earliest`, `latest` or `by_duration`.
     BeganByPolicy {
         /// The topic.
         topic: String,
         /// The policy.
         policy: ResetPolicy,
     },
-    /// A consumer without a committed offset ended by itself rather than guess (`auto.offset.reset=none`).
+    /// A consumer without a committed offset exited because of `auto.offset.reset=none`.
     RefusedToGuess {
         /// The topic.
         topic: String,
     },
-    /// A member asked for an offset that is not in the log.
+    /// A member fetched an offset that is out of range.
     AskedOutOfRange {
         /// The topic.
         topic: String,
     },
-    /// The group is behind by no more than what its members work on, a record each, and there are more of them than when it was
-    /// behind most.
+    /// The group's lag peaked at `from` or more. It now has more members than then, and a lag of at most one record per
+    /// member.
     CaughtUpByMoreMembers {
         /// The group.
         group: String,
         /// How many records it was behind, at least, when it was worst.
         from: u32,
     },
-    /// The group has committed offsets, and is behind by nothing.
+    /// The group has committed offsets and no lag.
     CaughtUp {
         /// The group.
         group: String,
     },
-    /// Somebody tried to move the offsets of the group while it had members.
+    /// Someone tried to reset the group's offsets while it had members.
     ResetRefused {
         /// The group.
         group: String,
     },
-    /// Somebody outside the group moved its offset of a partition to exactly this one, and a member began there.
+    /// The group's offset for the partition was reset to `offset`, and a member started there.
     ResetAndReadFrom {
         /// The group.
         group: String,
@@ -63,7 +63,7 @@ pub enum ProgressPredicate {
         /// The offset.
         offset: u32,
     },
-    /// So many records were given to one member of the group and later to another.
+    /// At least `at_least` records were delivered to one member of the group and later to another.
     GivenTwice {
         /// The group.
         group: String,

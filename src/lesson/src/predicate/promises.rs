@@ -11,7 +11,7 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PromisePredicate {
-    /// So many records are gone that were acknowledged to a producer with these `acks`.
+    /// At least `at_least` records that were acknowledged with these `acks` (1, or -1 for all) are lost.
     LostWithAcks {
         /// The topic's name.
         topic: String,
@@ -20,29 +20,30 @@ pub enum PromisePredicate {
         /// How many.
         at_least: u32,
     },
-    /// So many records were on their way with `acks=all` when the leader they had been sent to died; another broker
-    /// acknowledged them, and nothing of the topic is lost.
+    /// At least `at_least` records were in flight with `acks=all` when their leader died, another broker acknowledged
+    /// them, and the topic lost nothing.
     KeptThroughFailover {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// So many records stand in the log once more than they were sent.
+    /// At least `at_least` records are duplicated in the log.
     Duplicated {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// So many records stand behind others that their producer sent later.
+    /// At least `at_least` records are in the log after records that their producer sent later.
     OutOfOrder {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// So many batches reached brokers more than once and were written once; nothing of the topic is duplicated.
+    /// At least `at_least` batches reached a broker more than once and were written once, and the topic has no
+    /// duplicates.
     RepeatedWithoutHarm {
         /// The topic's name.
         topic: String,

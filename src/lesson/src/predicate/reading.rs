@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ReadingPredicate {
-    /// A consumer began to read the partition at exactly this offset and was handed the record that lies there.
+    /// A consumer started at exactly this offset of the partition and received that record.
     ReadFromOffset {
         /// The topic's name.
         topic: String,
@@ -21,7 +21,7 @@ pub enum ReadingPredicate {
         /// The offset.
         offset: u32,
     },
-    /// Records with this offset were handed to consumers from so many partitions of the topic.
+    /// Consumers received a record with this offset from `partitions` partitions of the topic.
     SameOffsetRead {
         /// The topic's name.
         topic: String,
@@ -30,29 +30,30 @@ pub enum ReadingPredicate {
         /// How many partitions.
         partitions: u32,
     },
-    /// A consumer was handed records of several partitions in another order than that of their timestamps.
+    /// A consumer received records of several partitions out of timestamp order.
     ReadInAnotherOrder {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer that read several partitions was handed so many records of one key, in the order of their timestamps.
+    /// A consumer of several partitions received at least `at_least` records with the same key in timestamp order.
     KeyReadInOrder {
         /// The topic's name.
         topic: String,
         /// How many records of that key.
         at_least: u32,
     },
-    /// A broker was asked which offset belongs to a time, and the answer is an offset after the log's first.
+    /// A lookup by timestamp returned an offset after the log start offset.
     OffsetForTimeFound {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer began to read at an offset that was found so.
+    /// A consumer started at an offset that a lookup by timestamp returned.
     ReadFromTime {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer was handed a record whose timestamp the broker set (`LogAppendTime`).
+    /// A consumer received a record with a `LogAppendTime` timestamp, at least `off_by_ms` away from the producer's
+    /// time.
     AppendTimeRead {
         /// The topic's name.
         topic: String,
@@ -60,12 +61,12 @@ pub enum ReadingPredicate {
         #[serde(default)]
         off_by_ms: u32,
     },
-    /// The log of a partition begins later than at offset 0, and a consumer began to read right there.
+    /// A partition's log start offset is above 0, and a consumer started there.
     ReadFromMovedStart {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer began to read where a segment begins that is not the log's first.
+    /// A consumer started at the base offset of a segment other than the first.
     ReadFromSegment {
         /// The topic's name.
         topic: String,

@@ -11,14 +11,14 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum RecordPredicate {
-    /// So many records of the topic were acknowledged to producers.
+    /// At least `at_least` records of the topic were acknowledged.
     RecordsWritten {
         /// Its name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// So many records with this key were acknowledged to producers, in small batches.
+    /// At least `at_least` records with this key were acknowledged. Only small batches are counted.
     KeyWritten {
         /// The topic's name.
         topic: String,
@@ -27,21 +27,21 @@ pub enum RecordPredicate {
         /// How many.
         at_least: u32,
     },
-    /// One consumer was handed so many records of the topic.
+    /// One consumer received at least `at_least` records of the topic.
     RecordsRead {
         /// Its name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// Every partition of the topic has a record, and there are at least so many partitions.
+    /// The topic has at least `partitions` partitions, and each has a record.
     RecordsOnEveryPartition {
         /// Its name.
         topic: String,
         /// How many partitions at least.
         partitions: u32,
     },
-    /// At least so many records of the topic were acknowledged, and none of them is lost.
+    /// At least `at_least` records of the topic were acknowledged, and none is lost.
     NothingLost {
         /// The topic's name.
         topic: String,

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ReplicationPredicate {
-    /// A follower whose process lives left the in-sync replicas of the topic.
+    /// A follower whose process is alive left the ISR. With `by_leader`, the leader removed it and it was not fenced.
     FollowerLeftIsr {
         /// The topic's name.
         topic: String,
@@ -20,7 +20,8 @@ pub enum ReplicationPredicate {
         #[serde(default)]
         by_leader: bool,
     },
-    /// A follower that left so, and was not restarted, is in sync again.
+    /// A follower that left the ISR while alive has rejoined it without a restart. With `by_leader`, the leader had
+    /// removed it.
     FollowerBackInIsr {
         /// The topic's name.
         topic: String,
@@ -28,52 +29,51 @@ pub enum ReplicationPredicate {
         #[serde(default)]
         by_leader: bool,
     },
-    /// A record of the topic was acknowledged to a producer that asked for so many acknowledgements.
+    /// A record of the topic was acknowledged with these `acks` (1, or -1 for all).
     AcknowledgedWith {
         /// The topic's name.
         topic: String,
         /// 1, or -1 for all.
         acks: i16,
     },
-    /// So many records were acknowledged while such a follower was out.
+    /// At least `at_least` records were acknowledged while a live follower was out of the ISR.
     WrittenWhileFollowerOut {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// A broker that holds the topic was killed, stopped or lost power.
+    /// A broker with a replica of the topic was killed, was stopped or lost power.
     ReplicaDied {
         /// The topic's name.
         topic: String,
     },
-    /// Every replica of every partition of the topic is alive, in sync and holds the leader's whole log, and one partition
-    /// has so many records.
+    /// All replicas of the topic are alive, in sync and have the leader's whole log, and one partition has at least
+    /// `at_least` records.
     CopiedEverywhere {
         /// The topic's name.
         topic: String,
         /// How many records.
         at_least: u32,
     },
-    /// A consumer was given nothing although the record it asked for was in the leader's log: it was above the high
-    /// watermark.
+    /// A consumer's fetch returned nothing because the record was in the leader's log but above the high watermark.
     WaitedAtHighWatermark {
         /// The topic's name.
         topic: String,
     },
-    /// The record for which a consumer waited so was read later, by it or by the next one.
+    /// A record that a consumer waited for at the high watermark was consumed later.
     ReadAfterWaiting {
         /// The topic's name.
         topic: String,
     },
-    /// A producer was refused with this error.
+    /// A produce request failed with this Kafka error.
     WriteRefused {
         /// The topic's name.
         topic: String,
         /// The error's Kafka name.
         error: String,
     },
-    /// After such a refusal a record was acknowledged to a producer that asked for all.
+    /// After a produce request failed with this Kafka error, a record was acknowledged with `acks=all`.
     AcceptedAfterRefusal {
         /// The topic's name.
         topic: String,

@@ -12,28 +12,28 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum SegmentPredicate {
-    /// The log of a partition of the topic has at least so many segments.
+    /// A partition of the topic has at least `at_least` segments.
     SegmentsOnDisk {
         /// The topic's name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// A file of one of the topic's segments was printed with kafka-dump-log.
+    /// `kafka-dump-log.sh` printed a segment file of the topic. `file` is `log`, `index` or `timeindex`.
     SegmentDumped {
         /// The topic's name.
         topic: String,
         /// Which file: `log`, `index` or `timeindex`.
         file: String,
     },
-    /// Compaction took away so many records of the topic, and below its last segment each key stands once.
+    /// Compaction removed at least `at_least` records of the topic, and each key occurs once before the active segment.
     Compacted {
         /// The topic's name.
         topic: String,
         /// How many records.
         at_least: u32,
     },
-    /// A record without a value was written to the topic, and compaction has taken it away with all that its key had before.
+    /// A tombstone was produced, and compaction has removed it and all earlier records of its key.
     TombstoneVanished {
         /// The topic's name.
         topic: String,

@@ -11,26 +11,26 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum SharingPredicate {
-    /// So many members of one share group got records of the same partition.
+    /// `members` members of one share group received records of the same partition.
     PartitionShared {
         /// The topic's name.
         topic: String,
         /// How many members.
         members: u32,
     },
-    /// A record was given back, and a member of the group got it again.
+    /// A record was released and delivered again in the share group.
     Redelivered {
         /// The topic's name.
         topic: String,
     },
-    /// A record was given back after so many deliveries, and nobody got it since.
+    /// A record was released after `deliveries` deliveries and has not been delivered since.
     GivenUp {
         /// The topic's name.
         topic: String,
         /// How often it was handed out.
         deliveries: u32,
     },
-    /// A member refused a record.
+    /// A member of a share group rejected a record.
     RecordRejected {
         /// The topic's name.
         topic: String,

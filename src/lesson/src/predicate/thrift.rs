@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ThriftPredicate {
-    /// Two producers wrote the same number of records to the topic, and one of them needed so many times fewer requests.
+    /// Two producers sent the same number of records, at least `records`, and one needed `times` times fewer requests.
     FewerRequests {
         /// The topic's name.
         topic: String,
@@ -19,7 +19,7 @@ pub enum ThriftPredicate {
         /// How many records at least.
         records: u32,
     },
-    /// Into topics whose names begin so, records were written with each of these codecs, so many each.
+    /// For each of the `codecs`, `records` records were produced to topics whose names start with `measured`.
     CodecsMeasured {
         /// How the names of the topics begin.
         measured: String,
@@ -28,8 +28,7 @@ pub enum ThriftPredicate {
         /// How many records of each.
         records: u32,
     },
-    /// After such a measurement the newest records of another topic are compressed with the codec that left the fewest
-    /// bytes a record.
+    /// After that measurement, the newest records of `topic` use the codec with the fewest bytes per record.
     BestCodecChosen {
         /// That topic's name.
         topic: String,

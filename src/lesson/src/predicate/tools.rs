@@ -9,7 +9,7 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ToolPredicate {
-    /// A tool was run with these words among its arguments.
+    /// The tool (named without `.sh`) was run with the words `with` among its arguments.
     ToolRan {
         /// Its name without `.sh`.
         tool: String,
@@ -17,7 +17,8 @@ pub enum ToolPredicate {
         #[serde(default)]
         with: Vec<String>,
     },
-    /// A tool reported a warning or an error that matches every field given.
+    /// A tool reported a warning or an error that matches every field given: a Kafka `error` code, an `exception` class without
+    /// its package, or the client `setting` that caused it.
     ToolReported {
         /// Its name without `.sh`.
         tool: String,
@@ -36,7 +37,7 @@ pub enum ToolPredicate {
         /// The words, as they stand there.
         of: String,
     },
-    /// A tool with these words among its arguments ended by itself with an error.
+    /// The tool exited with an error, with the words `with` among its arguments.
     ToolFailed {
         /// Its name without `.sh`.
         tool: String,

@@ -10,33 +10,33 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum TopicPredicate {
-    /// The topic is there.
+    /// The topic exists.
     TopicExists {
         /// Its name.
         topic: String,
     },
-    /// The topic has at least so many partitions.
+    /// The topic has at least `at_least` partitions.
     TopicHasPartitions {
         /// Its name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// Every partition of the topic has at least so many replicas.
+    /// Every partition of the topic has at least `at_least` replicas.
     TopicReplicated {
         /// Its name.
         topic: String,
         /// How many.
         at_least: u32,
     },
-    /// So many topics were written to that no client had asked to make: brokers made them by themselves.
+    /// At least `at_least` topics were created automatically and then produced to.
     MadeByWriting {
         /// How many.
         at_least: u32,
     },
-    /// A program asked for a topic that is not there, and ended without it.
+    /// A program requested a topic that does not exist, and exited without it being created.
     AskedInVain {},
-    /// The topic's own configuration says so.
+    /// The topic's own configuration sets `key` to `value`.
     TopicSetting {
         /// Its name.
         topic: String,

@@ -12,33 +12,34 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum TransactionPredicate {
-    /// An open transaction holds back records of others: the last stable offset is behind the high watermark, and a record without an
-    /// open transaction lies between the two.
+    /// An open transaction blocks other producers' records: one of them is between the last stable offset and the high
+    /// watermark.
     OpenTransactionHides {
         /// The topic's name.
         topic: String,
     },
-    /// No open transaction holds back what was written behind it.
+    /// No open transaction blocks later records.
     NothingHangs {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer was handed a record whose transaction was aborted, or never ended.
+    /// A consumer received a record of a transaction that was aborted or never ended.
     UncommittedRead {
         /// The topic's name.
         topic: String,
     },
-    /// Among the last records of the topic are some of an aborted transaction, and none is open any more.
+    /// Recent records of the topic include some of an aborted transaction, and no transaction is open.
     TransactionAborted {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer was handed records before and behind those of an aborted transaction, and none of these.
+    /// A consumer received the records before and after an aborted transaction, but none of that transaction.
     AbortedSkipped {
         /// The topic's name.
         topic: String,
     },
-    /// Every record of one topic stands in the other, none twice as far as committed records go, and there are at least so many.
+    /// Every record of topic `from` is among the committed records of topic `to` exactly once, and there are at least
+    /// `at_least`.
     CopiedOnce {
         /// The topic that was read.
         from: String,
@@ -47,7 +48,7 @@ pub enum TransactionPredicate {
         /// How many records.
         at_least: u32,
     },
-    /// A record of one topic stands more than once among the committed ones of the other.
+    /// A record of topic `from` is among the committed records of topic `to` more than once.
     CopiedTwice {
         /// The topic that was read.
         from: String,
