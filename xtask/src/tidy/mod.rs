@@ -4,7 +4,9 @@
 //! to findings, tested on text that breaks it, so that a rule that has stopped working fails too.
 mod floors;
 mod lessons;
+mod links;
 mod prose;
+mod reference;
 mod rust;
 mod scrub;
 mod suites;
@@ -12,7 +14,7 @@ mod text;
 mod vocabulary;
 
 use std::{
-    fmt, fs, io,
+    env, fmt, fs, io,
     path::{Path, PathBuf},
 };
 
@@ -77,6 +79,9 @@ fn check(root: &Path) -> io::Result<Vec<Finding>> {
     let mut sources = Vec::new();
     read_tree(root, Path::new(""), &mut sources)?;
     sources.sort_by(|a, b| a.path.cmp(&b.path));
+    if env::var_os("UPDATE_DOCS").is_some() {
+        reference::update(root, &mut sources)?;
+    }
     let mut findings = Vec::new();
     for source in &sources {
         findings.extend(text::check(source));
@@ -90,6 +95,8 @@ fn check(root: &Path) -> io::Result<Vec<Finding>> {
     }
     findings.extend(lessons::check(&sources));
     findings.extend(suites::check(&sources));
+    findings.extend(links::check(&sources, &|path| root.join(path).exists()));
+    findings.extend(reference::check(&sources));
     Ok(findings)
 }
 

@@ -1,0 +1,111 @@
+//! The reference tables of `docs/lessons.md`, from the enums that lesson files are parsed into and their doc comments.
+use std::mem::take;
+
+use super::{Source, code_list, strings, table, text_of};
+
+const PREDICATES: &str = "src/lesson/src/predicate";
+
+/// A variant of an enum, named as in lesson files.
+#[derive(Debug, PartialEq, Eq)]
+struct Variant {
+    name: String,
+    doc: String,
+    /// Each field with its type, as Markdown.
+    fields: Vec<String>,
+}
+
+pub fn scenes(sources: &[Source]) -> Option<String> {
+    let text = text_of(sources, "src/prose/src/scene.rs")?;
+    let rows = |name| Some(variants(text, name)?.into_iter().map(|one| [format!("`{}`", one.name), one.doc]));
+    let constant = |name: &str| {
+        let value = text.split_once(&format!("pub const {name}:"))?.1.split_once("];")?.0;
+        Some(strings(value).map(|(string, _)| string).collect::<Vec<_>>())
+    };
+    let places: Vec<String> = constant("PLACES")?.chunks(2).map(|pair| pair.join(":")).collect();
+    Some(format!(
+        "{}\n{}\nPlaces: {}.\n\nWords for `mark:WORD`: {}.\n",
+        table(["`show`", "The diagram shows"], rows("Show")?)?,
+        table(["`marks`", "The diagram also marks"], rows("Mark")?)?,
+        code_list(places.iter().map(String::as_str)),
+        code_list(constant("MARKS")?),
+    ))
+}
+
+/// One table for each row of the `concerns!` macro, such as `Topic: topics::TopicPredicate,`.
+pub fn predicates(sources: &[Source]) -> Option<String> {
+    let list = text_of(sources, &format!("{PREDICATES}/mod.rs"))?.split_once("\nconcerns! {\n")?.1.split_once("\n}")?.0;
+    let (mut sections, mut title) = (Vec::new(), "");
+    for line in list.lines().map(str::trim) {
+        if let Some(doc) = line.strip_prefix("/// ") {
+            title = doc.trim_end_matches('.');
+            continue;
+        }
+        let (file, name) = line.split_once(": ")?.1.trim_end_matches(',').split_once("::")?;
+        let variants = variants(text_of(sources, &format!("{PREDICATES}/{file}.rs"))?, name)?;
+        let rows = variants.into_iter().map(|one| [format!("`{}`", one.name), one.fields.join(", "), one.doc]);
+        sections.push(format!("### {title}\n\n{}", table(["Predicate", "Arguments", "True when"], rows)?));
+    }
+    Some(sections.join("\n"))
+}
+
+/// The variants of a public enum in formatted Rust.
+fn variants(rust: &str, name: &str) -> Option<Vec<Variant>> {
+    let body = rust.split_once(&format!("pub enum {name} {{\n"))?.1.split_once("\n}")?.0;
+    let (mut variants, mut doc, mut is_optional) = (Vec::<Variant>::new(), Vec::new(), false);
+    for line in body.lines().map(str::trim) {
+        if let Some(text) = line.strip_prefix("/// ") {
+            doc.push(text);
+        } else if line.starts_with("#[") {
+            is_optional |= line.starts_with("#[serde(default");
+        } else if line.starts_with(|c: char| c.is_ascii_uppercase()) {
+            let name = snake_case(line.split([' ', ',']).next()?);
+            variants.push(Variant { name, doc: take(&mut doc).join(" "), fields: Vec::new() });
+        } else if let Some((field, kind)) = line.trim_end_matches(',').split_once(": ") {
+            let inner = kind.strip_prefix("Option<").and_then(|rest| rest.strip_suffix('>'));
+            let optional = if take(&mut is_optional) || inner.is_some() { ", optional" } else { "" };
+            let kind = inner.unwrap_or(kind);
+            variants.last_mut()?.fields.push(format!("`{field}` ({}{optional})", toml_type(kind)));
+            doc.clear();
+        }
+    }
+    Some(variants)
+}
+
+fn toml_type(rust: &str) -> String {
+    match rust.strip_prefix("Vec<").and_then(|rest| rest.strip_suffix('>')) {
+        Some(element) => format!("[{}]", toml_type(element)),
+        None if rust == "bool" => "boolean".to_owned(),
+        None if rust.starts_with(['i', 'u']) => "integer".to_owned(),
+        None => "string".to_owned(),
+    }
+}
+
+fn snake_case(name: &str) -> String {
+    let mut snake = String::new();
+    for letter in name.chars() {
+        if letter.is_ascii_uppercase() && !snake.is_empty() {
+            snake.push('_');
+        }
+        snake.push(letter.to_ascii_lowercase());
+    }
+    snake
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn predicates_are_listed_with_their_arguments() {
+        let list = "\nconcerns! {\n    /// Tools.\n    Tool: tools::ToolPredicate,\n}\n";
+        let tools = "pub enum ToolPredicate {\n    /// A tool\n    /// ran.\n    ToolRan {\n        /// Its name: any.\n        \
+                     tool: Option<u32>,\n        #[serde(default)]\n        with: Vec<i32>,\n    },\n    /// Nothing ran.\n    \
+                     Idle {},\n}\n";
+        let source = |file: &str, text| Source::of(&format!("{PREDICATES}/{file}.rs"), text);
+        let expected = "### Tools\n\n| Predicate | Arguments | True when |\n|---|---|---|\n\
+                        | `tool_ran` | `tool` (integer, optional), `with` ([integer], optional) | A tool ran. |\n\
+                        | `idle` |  | Nothing ran. |\n";
+        assert_eq!(predicates(&[source("mod", list), source("tools", tools)]).as_deref(), Some(expected));
+        assert_eq!(predicates(&[source("mod", list)]), None);
+    }
+}
