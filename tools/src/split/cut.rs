@@ -14,7 +14,8 @@ use walrus::{
 
 use crate::rules::{Placement, Rules};
 
-/// A function of at most this many instructions is placed with its callers: a stub would be nearly as large.
+/// The rules ignore functions of at most this many instructions. A stub would be nearly as large, and the compiler merges identical
+/// small functions under the name of any one of them.
 const SMALL: u64 = 40;
 
 /// The script's function that loads the rest, as `wasm-bindgen` names its import.
@@ -43,10 +44,9 @@ pub fn cut([mut first, mut rest]: [Module; 2], rules: &Rules) -> Result<(Vec<u8>
 
 /// Indices of the functions that move to the chunk: the lazy ones, and those that only they reach.
 fn later(module: &Module, rules: &Rules) -> BTreeSet<usize> {
-    let place = |function: &Function| function.name.as_deref().map_or(Placement::Eager, |name| rules.place(name));
-    let is_lazy = |function: &Function| {
-        matches!(&function.kind, FunctionKind::Local(local) if local.size() > SMALL)
-            && place(function) == Placement::Lazy
+    let place = |function: &Function| match (&function.kind, &function.name) {
+        (FunctionKind::Local(local), Some(name)) if local.size() > SMALL => rules.place(name),
+        _ => Placement::Eager,
     };
     let mut needed = BTreeSet::new();
     let mut found = exported(module);
@@ -58,7 +58,7 @@ fn later(module: &Module, rules: &Rules) -> BTreeSet<usize> {
     found.extend(in_table.filter(|id| place(module.funcs.get(*id)) == Placement::Eager));
     while let Some(id) = found.pop() {
         let function = module.funcs.get(id);
-        if is_lazy(function) || !needed.insert(id.index()) {
+        if place(function) == Placement::Lazy || !needed.insert(id.index()) {
             continue;
         }
         if let FunctionKind::Local(local) = &function.kind {
