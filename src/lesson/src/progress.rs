@@ -2,7 +2,7 @@
 //!
 //! Progress is a log with a moment for each entry, so the progress at any earlier moment of the run is a prefix of it.
 
-use crate::task::{Attempts, Task};
+use crate::task::{Attempts, Met, Task};
 use ottla_lab::{Action, ActionId, Lab};
 use ottla_view::{LessonStatus, TaskStatus};
 use serde::{Deserialize, Serialize};
@@ -37,8 +37,8 @@ impl RunPosition {
 enum Event {
     /// A step was opened after this action.
     Opened { step: u32, cursor: ActionId },
-    /// This action completed a task.
-    Done { task: u32, action: ActionId, name: Option<(String, String)> },
+    /// A task was completed.
+    Done { task: u32, met: Met },
     /// In this step the learner changed the cluster in a way that the lesson did not ask for.
     Detour { step: u32 },
 }
@@ -61,7 +61,7 @@ impl Progress {
 
     fn done(&self) -> impl DoubleEndedIterator<Item = (u32, ActionId)> {
         self.0.iter().filter_map(|(_, event)| match event {
-            Event::Done { task, action, .. } => Some((*task, *action)),
+            Event::Done { task, met } => Some((*task, met.action)),
             _ => None,
         })
     }
@@ -78,7 +78,7 @@ impl Progress {
 
     /// Marks tasks as done without a verdict.
     pub(crate) fn assume(&mut self, tasks: &[u32], lab: &Lab) {
-        let done = |task: &u32| Event::Done { task: *task, action: lab.action_cursor(), name: None };
+        let done = |task: &u32| Event::Done { task: *task, met: Met { action: lab.action_cursor(), ..Met::default() } };
         self.0.extend(tasks.iter().map(|task| (RunPosition::of(lab), done(task))));
     }
 
@@ -110,9 +110,7 @@ impl Progress {
                 return None;
             };
             match task.judge(attempts) {
-                Ok(met) => self
-                    .0
-                    .push((RunPosition::of(lab), Event::Done { task: number, action: met.action, name: met.name })),
+                Ok(met) => self.0.push((RunPosition::of(lab), Event::Done { task: number, met })),
                 Err(status) => {
                     if status.mistake.is_some() {
                         self.note_detour(lab, attempts.after.max(attempts.opened));
@@ -151,7 +149,7 @@ impl Progress {
             if task.step != progress.step() {
                 progress.0.push((at, Event::Opened { step: task.step, cursor: attempts.after }));
             }
-            progress.0.push((at, Event::Done { task: number, action: met.action, name: met.name }));
+            progress.0.push((at, Event::Done { task: number, met }));
         }
         progress
     }
@@ -175,7 +173,11 @@ impl Progress {
         });
         let has_mistake = task.as_ref().is_some_and(|task| task.mistake.is_some());
         let names = self.0.iter().filter_map(|(_, event)| match event {
-            Event::Done { name, .. } => name.clone().filter(|(own, chosen)| own != chosen),
+            Event::Done { met, .. } => met.name.clone().filter(|(own, chosen)| own != chosen),
+            _ => None,
+        });
+        let texts = self.0.iter().filter_map(|(_, event)| match event {
+            Event::Done { task, met } => Some((*task, met.text.clone()?)),
             _ => None,
         });
         LessonStatus {
@@ -183,6 +185,7 @@ impl Progress {
             done: self.done().map(|(task, _)| task).collect(),
             task,
             names: names.collect(),
+            texts: texts.collect(),
             is_stuck,
             go_back_to: if is_stuck { detour.or(step.checked_sub(1)) } else { detour.filter(|_| has_mistake) },
             is_completed: false,

@@ -14,6 +14,8 @@ pub struct LessonStatus {
     pub task: Option<TaskStatus>,
     /// Names that the learner chose, each after the lesson's own name that it replaces.
     pub names: Vec<(String, String)>,
+    /// What the learner typed for completed tasks that left them a choice, by task.
+    pub texts: Vec<(u32, String)>,
     /// The open step has waited too long for its task or its goals.
     pub is_stuck: bool,
     /// An earlier step that may be the cause of a mistake or of being stuck.

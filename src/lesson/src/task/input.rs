@@ -1,9 +1,8 @@
 //! Judges a line that is typed into a running program, usually a record for the console producer.
 
 use super::{
-    Attempts, Judgement,
+    Attempts, Judgement, Met,
     arguments::Arguments,
-    met,
     program::{ProgramRequirement, failure},
 };
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
@@ -11,6 +10,8 @@ use ottla_view::{Mistake, TaskStatus};
 
 /// How long the program must survive the line: a producer exits on a line that it cannot parse.
 const SETTLE_MS: u64 = 50;
+/// How much of the line the completed task shows.
+const MAX_SHOWN_CHARS: usize = 100;
 
 /// A line that a program must read.
 #[derive(Clone, Debug)]
@@ -50,7 +51,11 @@ impl InputRequirement {
             status.mistake = failure.or_else(|| self.compare(&line.text));
             status.is_running = status.mistake.is_none() && run.exit.is_none();
             if has_read && status.mistake.is_none() {
-                return met(id);
+                return Ok(Met {
+                    action: id,
+                    name: None,
+                    text: Some(line.text.chars().take(MAX_SHOWN_CHARS).collect()),
+                });
             }
         }
         status.terminal = runs.iter().rev().find(|run| is_in_foreground(lab, run)).map(|run| run.terminal);

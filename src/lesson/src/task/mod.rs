@@ -21,6 +21,7 @@ use crate::{Block, Given, Lesson};
 use ottla_lab::{Action, ActionId, Lab};
 use ottla_prose::TaskCheck;
 use ottla_view::{Mistake, TaskStatus};
+use serde::{Deserialize, Serialize};
 
 /// One thing that a lesson asks the learner to do.
 #[derive(Clone, Debug)]
@@ -55,19 +56,21 @@ impl<'a> Attempts<'a> {
 }
 
 /// A requirement or task that is met.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Met {
     /// The last action that was needed.
     pub(crate) action: ActionId,
     /// The lesson's own name, and the one that the learner chose instead.
     pub(crate) name: Option<(String, String)>,
+    /// What the learner typed, where they were free to choose.
+    pub(crate) text: Option<String>,
 }
 
 /// The verdict on a requirement or task.
 pub(crate) type Judgement = Result<Met, TaskStatus>;
 
 fn met(action: ActionId) -> Judgement {
-    Ok(Met { action, name: None })
+    Ok(Met { action, ..Met::default() })
 }
 
 fn running() -> Judgement {
@@ -86,11 +89,11 @@ impl Task {
 
     /// Judges the attempts. Programs must run in the task's order; its faults may come in any order.
     pub(crate) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
-        let mut done = Met { action: attempts.after, name: None };
+        let mut done = Met { action: attempts.after, ..Met::default() };
         for (index, requirement) in self.requirements.iter().enumerate() {
             let after = if matches!(requirement, Requirement::Faults(_)) { attempts.after } else { done.action };
             match requirement.judge(Attempts { after, ..attempts }) {
-                Ok(met) => done = Met { action: done.action.max(met.action), name: met.name.or(done.name) },
+                Ok(met) => done = Met { action: done.action.max(met.action), ..met },
                 Err(mut status) => {
                     // The rest of a command of several lines may still be waiting for the shell.
                     status.is_running |= index > 0 && status.mistake.is_none() && is_busy(attempts.lab, self.terminal);

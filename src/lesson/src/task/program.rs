@@ -15,6 +15,8 @@ use ottla_world::Time;
 const SETTLE_MS: u64 = 300;
 /// After this long without a response the bootstrap address counts as unreachable.
 const CONNECT_MS: u64 = 2_000;
+/// How long a program with wrong arguments gets to report its own error first.
+const FIRST_ERROR_MS: u64 = 1_000;
 /// The exit statuses of Ctrl-C and SIGTERM.
 const STOPPED: [u8; 2] = [130, 143];
 
@@ -92,14 +94,15 @@ impl ProgramRequirement {
             // The program's own error says more than a comparison of arguments, unless an error is what the task wants.
             let failure = failure(lab, run).filter(|_| self.outcome != Outcome::Failure);
             let is_looping = self.call.is_in_loop && line_is_running(lab, run);
-            return if is_looping { running() } else { open(failure.or(Some(mistake))) };
+            let may_fail_soon = run.exit.is_none() && lab.now() < id.at().plus_millis(FIRST_ERROR_MS);
+            return if is_looping || may_fail_soon { running() } else { open(failure.or(Some(mistake))) };
         }
         let name = self.free().and_then(|own| Some((own.value.clone(), typed.get(&own.name)?.value.clone())));
         let is_own_command = self.is_lenient && self.extra(&typed).next().is_none();
         let is_over = run.exit.is_some() || lab.now() >= id.at().plus_millis(CONNECT_MS);
         match self.outcome_of(lab, id.at(), run, &typed) {
             Err(status) if !(is_own_command && is_over) => Err(status),
-            _ => Ok(Met { action: id, name }),
+            _ => Ok(Met { action: id, text: name.is_some().then(|| run.command.clone()), name }),
         }
     }
 

@@ -53,7 +53,8 @@ fn input_follows_its_program_to_another_terminal() {
     assert_eq!(attempt(&mut walker, 0, "hello").unwrap().terminal, Some(1), "bash is not the producer");
     walker.take(&Step::Type(1, "my own words".to_owned()));
     walker.pass(500);
-    assert_eq!(walker.status().done, [0, 1, 2]);
+    let LessonStatus { done, texts, .. } = walker.status();
+    assert_eq!((done, texts), (vec![0, 1, 2], vec![(2, "my own words".to_owned())]));
 }
 
 #[test]

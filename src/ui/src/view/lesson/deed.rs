@@ -38,7 +38,8 @@ fn did(key: &str, block: &Block, act: &Callback<Action>) -> Html {
         Block::Type { terminal, line } => (*terminal, line),
         _ => return Html::default(),
     };
-    let is_harmless = ["--describe", "--list", "--verify", "fault heal"].iter().any(|word| text.contains(word));
+    let is_harmless = !matches!(block, Block::Type { .. })
+        && ["--describe", "--list", "--verify", "fault heal"].iter().any(|word| text.contains(word));
     let run = {
         let (terminal, command) = (usize::try_from(terminal).unwrap_or(0), text.clone());
         act.reform(move |_: MouseEvent| Action::Run { terminal, command: command.clone() })

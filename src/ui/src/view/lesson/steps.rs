@@ -176,7 +176,10 @@ fn piece_html(props: &Steps<'_>, nth: &str, piece: &Piece, act: &Callback<Action
         Block::Run { .. } | Block::Type { .. } | Block::Find { .. } => {
             let done = !props.all && props.progress.deeds.contains(&piece.number);
             let status = props.status.task.as_ref().filter(|task| task.number == piece.number && !props.all);
-            deed(nth, &piece.block, done, status, act)
+            match props.status.texts.iter().find(|(task, _)| done && *task == piece.number) {
+                Some((_, text)) => deed(nth, &Block::Type { terminal: 0, line: text.clone() }, done, None, act),
+                None => deed(nth, &piece.block, done, status, act),
+            }
         }
         other => block_html(key, other),
     }
