@@ -1,6 +1,6 @@
 // The engine's lazy chunk: the functions that `src/worker/lazy.rules` moves out of the engine's module.
 //
-// The window normally downloads the chunk and posts it to the worker; see `engine-loader.js`.
+// The window normally downloads the chunk and posts it to the worker; see www/engine-loader.js.
 
 export const CHUNK_URL = new URL('./engine_lazy.wasm', import.meta.url).href;
 
