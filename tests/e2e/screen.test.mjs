@@ -24,8 +24,8 @@ const isInView = (locator, until) => locator.evaluate((element, until) => {
   return box.width > 0 && frames.every(contains);
 }, until);
 
-/// The number of lines on which each match of `pattern` in an element's text is drawn, whatever the markup is.
-const lineCounts = (locator, pattern) => locator.evaluate((element, source) => {
+/// The number of lines on which each match of `patterns` in an element's text is drawn, whatever the markup is.
+const lineCounts = (locator, ...patterns) => locator.evaluate((element, sources) => {
   const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   const tops = [];
   while (walker.nextNode()) {
@@ -36,8 +36,9 @@ const lineCounts = (locator, pattern) => locator.evaluate((element, source) => {
       tops.push(Math.round(range.getBoundingClientRect().top));
     }
   }
-  return [...element.textContent.matchAll(new RegExp(source, 'g'))].map((match) => new Set(tops.slice(match.index, match.index + match[0].length)).size);
-}, pattern.source);
+  const matches = sources.flatMap((source) => [...element.textContent.matchAll(new RegExp(source, 'g'))]);
+  return matches.map((match) => new Set(tops.slice(match.index, match.index + match[0].length)).size);
+}, patterns.map((pattern) => pattern.source));
 
 const legend = async (page) => (await page.locator('.legend li').filter({ visible: true }).allInnerTexts()).join(', ');
 
@@ -58,8 +59,9 @@ for (const viewport of [LAPTOP, PHONE]) {
     await hasBrokers(page);
     const command = page.locator('.step.is-open .command').first();
     const check = async (text) => {
-      assert.deepEqual(await lineCounts(text, /--[a-z-]+ \S+/), [1, 1, 1, 1]);
-      assert.ok((await lineCounts(text, /.+/))[0] > 1, 'the command is long enough to wrap');
+      // The first count is that of the whole command, which has to wrap for this test to mean anything.
+      const lines = async () => (await lineCounts(text, /.+/, /--[a-z-]+ \S+/)).map((count) => (count > 1 ? 'wraps' : 'whole')).join();
+      await settles(page, lines, 'wraps,whole,whole,whole,whole');
       const colours = await text.locator('span').evaluateAll((spans) => spans.map((span) => getComputedStyle(span).color));
       assert.equal(new Set(colours).size, 3, 'program, options and values have different colours');
     };
@@ -96,6 +98,7 @@ test('a group table has one line per row, and its header stays visible', async (
   const rows = output(page, 1).locator('.terminal-row', { hasText: /^billing +orders/ });
   await rows.nth(11).waitFor();
   assert.deepEqual(await lineCounts(rows.last(), /\S.*\S/), [1]);
+  await settles(page, () => isInView(rows.last(), 'billing'), true);
   assert.equal(await isInView(rows.first(), 'billing'), false, 'the table is taller than the terminal');
   await settles(page, () => isInView(output(page, 1).locator('.terminal-row', { hasText: /^GROUP/ }), ' LAG'), true);
   await shot(page, 'screen-group-table');
@@ -134,13 +137,16 @@ test('a lesson labels its replicas and ends with a summary, references and the n
   assert.match(await tips.innerText(), /Leader\s+2\s+Follower\s+3\s+Follower\s+High watermark: 0.*Log end offset: 0/s);
   assert.equal(await legend(page), 'In-sync replicas (ISR), High watermark, Log end offset');
   await learn(page);
-  await page.getByText('Lesson complete').waitFor();
+  await page.locator('.lesson-about.is-complete').waitFor();
   assert.equal(await page.locator('.step').count(), 0);
   assert.ok(await page.locator('.summary li').count() >= 3);
   assert.match(await page.locator('.doc-links a').first().getAttribute('href'), /^https:\/\/kafka\.apache\.org\//);
   assert.equal(await isInView(page.locator('.onward a')), true);
   await shot(page, 'screen-summary');
   assert.deepEqual(await violations(page), []);
+  await page.locator('.used').getByRole('button', { name: 'min.insync.replicas' }).click();
+  assert.equal(await page.locator('.search-dialog input').inputValue(), 'min.insync.replicas');
+  await page.keyboard.press('Escape');
   await page.locator('.used').getByRole('link', { name: 'kafka-console-producer.sh' }).click();
   await page.getByRole('dialog', { name: /^kafka-console-producer/ }).getByRole('heading', { name: 'Examples' }).waitFor();
   assert.deepEqual(errors, []);

@@ -49,3 +49,5 @@ sandbox-why-about = "Why?" appears beside lost records and client warnings, and 
 sandbox-what-if = What-if runs
 sandbox-what-if-about = Replay your run with one change, such as acks=all instead of acks=1, and compare the outcomes side by side.
 sandbox-what-if-open = Start a what-if run
+sandbox-reset = Reset sandbox
+sandbox-reset-about = Resetting discards the sandbox's topics, records and terminals. Your course progress stays saved.

@@ -22,7 +22,7 @@ pub fn dialogs(state: &State, act: &Callback<Action>) -> Html {
         None => Html::default(),
         Some(Dialog::Help) => help(&state.commands),
         Some(Dialog::Share) => share(state, act),
-        Some(Dialog::Again) => again_dialog(act),
+        Some(Dialog::Again) => again_dialog(state.lesson.is_none(), act),
         Some(Dialog::Tool) => tool_page(&state.manual),
         Some(Dialog::Settings) => settings_dialog(&state.settings, &state.labs, act),
         Some(Dialog::Xray) => xray_dialog(&state.looked, act),

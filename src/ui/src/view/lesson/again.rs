@@ -1,24 +1,30 @@
-//! Begins a lesson anew. Serves lessons; invariant: it asks only if something would be lost.
+//! Restarts a lesson or resets the sandbox. The confirmation is shown only if something would be lost.
 
 use crate::{
+    messages::msg,
     state::action::Action,
     text::pause as words,
     view::kit::{Button, Dialog},
 };
 use yew::prelude::*;
 
-/// The button, in sight while the lesson scrolls.
-pub fn start_again(act: &Callback<Action>) -> Html {
-    html! { <Button label={words::AGAIN} class="is-quiet start-again" on={act.reform(|_| Action::Again)} /> }
+fn label(is_sandbox: bool) -> &'static str {
+    if is_sandbox { msg!(sandbox_reset) } else { words::AGAIN }
 }
 
-/// The question.
-pub fn again_dialog(act: &Callback<Action>) -> Html {
+/// The button in the pane's footer.
+pub fn start_again(is_sandbox: bool, act: &Callback<Action>) -> Html {
+    html! { <Button label={label(is_sandbox)} class="is-quiet start-again" on={act.reform(|_| Action::Again)} /> }
+}
+
+/// The confirmation.
+pub fn again_dialog(is_sandbox: bool, act: &Callback<Action>) -> Html {
+    let about = if is_sandbox { msg!(sandbox_reset_about) } else { words::AGAIN_ABOUT };
     html! {
-        <Dialog title={words::AGAIN}>
-            <p>{ words::AGAIN_ABOUT }</p>
+        <Dialog title={label(is_sandbox)}>
+            <p>{ about }</p>
             <div class="row">
-                <Button label={words::AGAIN} class="is-main" on={act.reform(|_| Action::Reset)} />
+                <Button label={label(is_sandbox)} class="is-main" on={act.reform(|_| Action::Reset)} />
                 <Button label={words::STAY} on={act.reform(|_| Action::Dialog(None))} />
             </div>
         </Dialog>

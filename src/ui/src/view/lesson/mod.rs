@@ -101,7 +101,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             <div class="lesson-foot">
                 if props.lesson.is_some() && props.steps.steps.is_empty() { { goal_bar(&props.goals) } }
                 if !props.steps.steps.is_empty() { { step_controls(props, &act) } }
-                { start_again(&act) }
+                { start_again(props.lesson.is_none(), &act) }
             </div>
         </PaneFrame>
     }

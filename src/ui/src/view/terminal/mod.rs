@@ -4,10 +4,11 @@
 mod editor;
 mod input;
 mod output;
+mod tail;
 mod waits;
 
 pub use self::editor::Editor;
-use self::{input::InputLine, output::Output};
+use self::{input::InputLine, output::Output, tail::Tail};
 use super::{
     kit::{Button, Glyph, time_stands, use_act},
     panes::PaneFrame,
@@ -108,49 +109,29 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
     let act = use_act();
     let index = props.index;
     let screen = use_node_ref();
-    let at_end = use_mut_ref(|| true);
-    {
-        // Whoever reads further up is left there.
-        let (screen, at_end) = (screen.clone(), at_end.clone());
-        use_effect_with(props.terminal.clone(), move |_| {
-            if *at_end.borrow() {
-                to_end(&screen);
-            }
-        });
-    }
+    let tail = use_memo((), |()| Tail::new(screen.clone()));
+    use_effect_with(props.terminal.clone(), {
+        let tail = tail.clone();
+        move |_| tail.follow()
+    });
     use_effect_with((), {
-        let (screen, at_end) = (screen.clone(), at_end.clone());
+        let (screen, tail) = (screen.clone(), tail.clone());
         move |()| {
-            // A terminal that changes its size keeps showing its last line.
-            let element = screen.cast::<Element>();
-            let follow = move || {
-                if *at_end.borrow() {
-                    to_end(&screen);
-                }
-            };
-            let observer = element.and_then(|element| SizeObserver::new(&element, follow));
+            let observer =
+                screen.cast::<Element>().and_then(|element| SizeObserver::new(&element, move || tail.follow()));
             move || drop(observer)
         }
     });
     let onscroll = {
-        let (screen, at_end) = (screen.clone(), at_end.clone());
-        Callback::from(move |_: Event| *at_end.borrow_mut() = is_at_end(&screen))
+        let tail = tail.clone();
+        Callback::from(move |_: Event| tail.scrolled())
     };
     let onclick = Callback::from(move |_: MouseEvent| {
         if !dom::has_selection() {
             dom::focus(&input_id(index));
         }
     });
-    let sent = {
-        let (screen, at_end) = (screen.clone(), at_end.clone());
-        Callback::from(move |()| {
-            *at_end.borrow_mut() = true;
-            to_end(&screen);
-            if let Some(screen) = screen.cast::<Element>() {
-                screen.set_scroll_left(0);
-            }
-        })
-    };
+    let sent = Callback::from(move |()| tail.resume());
     let key = |label: &'static str, action: fn(usize) -> Action| {
         html! { <Button {label} class="terminal-key" on={act.reform(move |_| action(index))} /> }
     };
@@ -189,18 +170,6 @@ fn status(terminal: &Terminal) -> String {
         Some(running) => ottla_prose::tool(&running.command).trim_start_matches("kafka-").to_owned(),
         None => msg!(terminal_status_idle).to_owned(),
     }
-}
-
-fn to_end(screen: &NodeRef) {
-    if let Some(screen) = screen.cast::<Element>() {
-        screen.set_scroll_top(screen.scroll_height());
-    }
-}
-
-fn is_at_end(screen: &NodeRef) -> bool {
-    screen
-        .cast::<Element>()
-        .is_none_or(|screen| screen.scroll_height() - screen.scroll_top() - screen.client_height() < 24)
 }
 
 #[cfg(test)]
