@@ -10,10 +10,10 @@ use anyhow::{Result, bail};
 pub enum Placement {
     /// No lazy path occurs in its name.
     Eager,
-    /// It is defined under a lazy path. A direct call from eager code loads the chunk.
+    /// It is defined under a lazy path, or instantiated with a lazy type. A direct call from eager code loads the chunk.
     Lazy,
-    /// It is generic code instantiated with a lazy type, such as the destructor of an empty `Vec<LazyType>`. It is eager if eager code
-    /// calls it directly, and lazy otherwise.
+    /// It is standard library code instantiated with a lazy type, such as the destructor of an empty `Vec<LazyType>`. It is eager if
+    /// eager code calls it directly, and lazy otherwise.
     WithCallers,
 }
 
@@ -51,10 +51,12 @@ impl Rules {
 
     /// Places a function by its demangled name.
     pub fn place(&self, name: &str) -> Placement {
-        match paths(name).iter().position(|path| self.is_lazy(path)) {
+        let paths = paths(name);
+        let is_std = |path: &str| ["core::", "alloc::", "std::"].iter().any(|root| path.starts_with(root));
+        match paths.iter().position(|path| self.is_lazy(path)) {
             None => Placement::Eager,
-            Some(0) => Placement::Lazy,
-            Some(_) => Placement::WithCallers,
+            Some(index) if index > 0 && is_std(&paths[0]) => Placement::WithCallers,
+            Some(_) => Placement::Lazy,
         }
     }
 
@@ -147,6 +149,7 @@ mod tests {
             ("<shell[3d]::awk::Program<fn() -> u8>>::new::{closure#1}", Placement::Eager),
             ("<&[shell[3d]::awk::Value; 4] as core[c5]::fmt::Debug>::fmt", Placement::Lazy),
             ("core[c5]::ptr::drop_in_place::<alloc[a1]::vec::Vec<shell[3d]::awk::Value>>", Placement::WithCallers),
+            ("wire[4c]::encode::<shell[3d]::awk::Value>", Placement::Lazy),
             ("memcpy", Placement::Eager),
         ] {
             assert_eq!(rules.place(name), placement, "{name}");
