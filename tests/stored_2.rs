@@ -54,7 +54,7 @@ fn output(lab: &Lab, script: &str) -> String {
 }
 
 fn records(lab: &Lab, topic: &str) -> String {
-    output(lab, &format!("kafka-console-consumer.sh {SERVER} --topic {topic} --from-beginning --timeout-ms 8000"))
+    output(lab, &format!("kafka-console-consumer.sh {SERVER} --topic {topic} --partition 0 --offset earliest"))
 }
 
 #[test]

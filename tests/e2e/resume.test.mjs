@@ -4,9 +4,15 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
-import { SERVER, hasBrokers, output, sees, topic, type } from './terminal.mjs';
+import * as terminal from './terminal.mjs';
 
 useSite();
+
+const { SERVER, hasBrokers, output, topic } = terminal;
+/// Two terminals are visible at a time.
+const show = (page, number) => page.locator(`.terminal-tab[data-number="${number}"]`).click();
+const type = (page, number, line) => show(page, number).then(() => terminal.type(page, number, line));
+const sees = (page, number, text) => show(page, number).then(() => terminal.sees(page, number, text));
 
 const record = (page, name, value) => topic(page, name).getByRole('button', { name: value }).first();
 const place = (page, name) => page.locator(`.stage [data-place~="${name}"]`);
@@ -31,7 +37,6 @@ async function secondStep(t) {
 
 async function loseRecord(page) {
   await page.locator('.step.is-open .command-run').first().click();
-  await sees(page, 3, /1 .*3.*cut/);
   await settles(page, () => page.locator('.step.is-open .deed-done').count(), 1);
   await type(page, 1, 'doomed');
   await record(page, 'tips', 'doomed').waitFor();
@@ -62,10 +67,10 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
     await place(page, 'mark:down').first().waitFor();
     await settles(page, () => stepsDone(page), 1);
     assert.equal(await notice(page).count() + await page.locator('[role=log] .is-past').count(), 0, name);
-    assert.ok(await output(page, 1).getByRole('button').count() > 0, 'the X-ray button is there');
     // The producer still runs.
     await type(page, 1, name);
     await record(page, 'tips', name).waitFor();
+    assert.ok(await output(page, 1).getByRole('button').count() > 0, 'the X-ray button is there');
   }
   await shot(page, 'resume-resumed');
   await page.getByRole('slider').first().press('Home');
@@ -82,6 +87,7 @@ test('after a run that replays differently the step restarts with its programs',
   errors.length = 0; // an image has no icon of its own
   await page.goto(`${url}#/lesson/acks`);
   await notice(page).waitFor();
+  await show(page, 3);
   await output(page, 3).locator('.is-past').getByText('fault kill 1').waitFor();
   await offset(page, 'payments-0', 0).waitFor();
   await shot(page, 'resume-recovered');

@@ -83,7 +83,7 @@ impl Tab {
     fn records(&mut self, topic: &str) -> String {
         let terminal = self.engine.terminals;
         self.send(ToEngine::Input(LabInput::OpenTerminal), 200);
-        let consume = format!("kafka-console-consumer.sh {SERVER} --topic {topic} --from-beginning --timeout-ms 5000");
+        let consume = format!("kafka-console-consumer.sh {SERVER} --topic {topic} --partition 0 --offset earliest");
         self.type_line(terminal, &consume, 12_000)
     }
 }
