@@ -62,4 +62,4 @@ what-if-revoked =
         [one] This run revoked 1 partition; the what-if run revoked { $other }.
        *[other] This run revoked { $this } partitions; the what-if run revoked { $other }.
     }
-what-if-waited = A producer waited up to { $this } in this run and up to { $other } in the what-if run.
+what-if-waited = The longest producer wait was { $this } in this run and { $other } in the what-if run.

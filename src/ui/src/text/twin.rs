@@ -90,7 +90,7 @@ mod tests {
                 Bill { lost: 1, ..healthy },
                 Bill { waited_ms: 12_345, ..healthy },
                 "This run lost 1 acknowledged record; the what-if run lost 0. \
-                 A producer waited up to 900 ms in this run and up to 12.3 s in the what-if run.",
+                 The longest producer wait was 900 ms in this run and 12.3 s in the what-if run.",
             ),
             (
                 Bill { lost: 3, ..healthy },
