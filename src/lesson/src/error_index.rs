@@ -9,6 +9,8 @@ use std::{collections::BTreeSet, iter};
 /// Virtual time after each step of a solution.
 const STEP_MS: u64 = 4000;
 const MAX_SHOWN_LINES: usize = 8;
+/// Names that identify no particular error.
+const GENERIC_EXCEPTIONS: [&str; 2] = ["Exception", "RuntimeException"];
 
 #[derive(Deserialize)]
 struct ErrorsFile {
@@ -51,7 +53,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 /// The Java exceptions and Kafka error codes that a text names.
 fn error_names(text: &str) -> BTreeSet<&str> {
     let codes: BTreeSet<&str> = ErrorCode::ALL.iter().filter(|code| !code.is_none()).map(|code| code.name()).collect();
-    let is_exception = |word: &str| word.strip_suffix("Exception").is_some_and(|rest| !rest.is_empty());
+    let is_exception = |word: &str| word.ends_with("Exception") && !GENERIC_EXCEPTIONS.contains(&word);
     words(text).filter(|word| is_exception(word) || codes.contains(word)).collect()
 }
 
