@@ -9,21 +9,26 @@ use super::{
 const TOTAL: usize = 80;
 const GAP: usize = 2;
 
-/// How wide the help of Kafka's tools is where their longest line is longer than ours; a version may stand behind a name.
+/// The width of each real tool's help table, which ours must match whatever its descriptions say. A name may end in a version.
 const WIDTHS: &[(&str, usize)] = &[
     ("kafka-acls", 80),
     ("kafka-broker-api-versions", 76),
     ("kafka-client-metrics", 78),
+    ("kafka-configs", 78),
     ("kafka-console-consumer", 80),
     ("kafka-console-producer 2.8", 80),
     ("kafka-console-producer 3.9", 80),
+    ("kafka-console-share-consumer", 79),
     ("kafka-consumer-groups", 79),
     ("kafka-delete-records", 77),
     ("kafka-groups", 77),
+    ("kafka-leader-election", 78),
     ("kafka-log-dirs", 78),
     ("kafka-reassign-partitions", 79),
     ("kafka-reassign-partitions 2.8", 78),
     ("kafka-reassign-partitions 3.9", 78),
+    ("kafka-share-groups", 77),
+    ("kafka-streams-groups", 78),
     ("kafka-topics", 80),
 ];
 
@@ -40,13 +45,21 @@ pub fn help(tool: &str, table: &[OptionSpec]) -> String {
         widest(|r| r.1.lines().map(|l| l.chars().count()).max().unwrap_or(0), "Description").min(TOTAL - GAP - left);
     let line = "-".repeat(title.len());
     let heads = [(title, "Description"), (&line, "-----------")].map(|(a, b)| (a.to_owned(), b.to_owned()));
-    let lines: Vec<(String, String)> = heads.iter().chain(&rows).flat_map(|row| broken(row, left, right)).collect();
+    let layout = |right: usize| -> Vec<(String, String)> {
+        heads.iter().chain(&rows).flat_map(|row| broken(row, left, right)).collect()
+    };
+    let mut lines = layout(right);
     // What is left after breaking lines decides how wide the columns are (`Rows.fitToWidth`).
     let left = lines.iter().map(|line| line.0.chars().count()).max().unwrap_or(0);
-    let right = lines.iter().map(|line| line.1.chars().count()).max().unwrap_or(0);
+    let mut right = lines.iter().map(|line| line.1.chars().count()).max().unwrap_or(0);
     let of = |name: &str| WIDTHS.iter().find(|(known, _)| *known == name);
-    let theirs = of(tool).or_else(|| of(tool.split_once(' ')?.0)).map_or(0, |(_, width)| width - left - GAP);
-    let right = right.max(theirs);
+    if let Some((_, width)) = of(tool).or_else(|| of(tool.split_once(' ')?.0)) {
+        let real = width - left - GAP;
+        if right > real {
+            lines = layout(real);
+        }
+        right = real;
+    }
     lines.iter().map(|(option, description)| format!("{option:<left$}  {description:<right$}\n")).collect()
 }
 
