@@ -61,10 +61,12 @@ function answerNodes(answer) {
  * @param {string} query
  */
 function optionNode({ route, title, text, sample, lesson, foundIn }, id, query) {
-  const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, element('strong', {}, ...highlighted(title, query)));
+  // Beside a line of terminal output, only that line is about the query.
+  const marked = sample ? '' : query;
+  const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, element('strong', {}, ...highlighted(title, marked)));
   if (lesson) option.append(element('small', {}, message('search-lesson-details', { chapter: lesson.chapter, minutes: lesson.minutes })));
   if (foundIn) option.append(element('small', {}, message('search-in-lesson', { title: foundIn.title })));
-  if (text) option.append(element('span', {}, ...highlighted(text, query, true)));
+  if (text) option.append(element('span', {}, ...highlighted(text, marked, true)));
   if (sample) option.append(element('samp', {}, ...highlighted(sample, query)));
   return option;
 }
@@ -77,7 +79,7 @@ const groupNode = ({ kind, hits }, query) => element(
   'div',
   { role: 'group', 'aria-labelledby': `search-${kind}` },
   element('p', { id: `search-${kind}`, role: 'presentation' }, message(`search-group-${kind}`)),
-  ...hits.map((hit, index) => optionNode(hit, `search-${kind}-${index}`, query)),
+  ...hits.map((hit, index) => optionNode(hit, `search-${kind}-${index}`, kind === 'related' ? '' : query)),
 );
 
 /**
