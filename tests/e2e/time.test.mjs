@@ -49,7 +49,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     await shot(page, `time-runs-${name}`);
     assert.deepEqual(await violations(page), []);
     await isInside(page);
-    await page.getByRole('button', { name: 'Collapse' }).click();
+    await page.getByRole('button', { name: 'Timeline ▾' }).click();
     await past.getByRole('button', { name: 'Back to now' }).click();
     await past.waitFor({ state: 'detached' });
     assert.deepEqual(errors, []);
