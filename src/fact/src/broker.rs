@@ -1,6 +1,7 @@
 //! What happens to a broker, and to members of the groups it coordinates. Serves brokers and clients, who say it; invariant: what
 //! did not happen in time is a fact as well, with how long it was waited for.
 
+use crate::messages::msg;
 use std::fmt::{Display, Formatter, Result};
 
 /// Something that happened to a broker.
@@ -36,11 +37,11 @@ pub enum BrokerFact {
 impl Display for BrokerFact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            BrokerFact::Registered { epoch } => write!(f, "registered, broker epoch {epoch}"),
-            BrokerFact::RegistrationRefused(error) => write!(f, "registration refused: {error}"),
-            BrokerFact::HeartbeatRefused(error) => write!(f, "heartbeat refused: {error}"),
-            BrokerFact::Fenced => f.write_str("fenced"),
-            BrokerFact::Unfenced => f.write_str("unfenced"),
+            BrokerFact::Registered { epoch } => f.write_str(&msg!(event_registered, epoch)),
+            BrokerFact::RegistrationRefused(error) => f.write_str(&msg!(event_registration_rejected, error)),
+            BrokerFact::HeartbeatRefused(error) => f.write_str(&msg!(event_heartbeat_rejected, error)),
+            BrokerFact::Fenced => f.write_str(msg!(event_fenced)),
+            BrokerFact::Unfenced => f.write_str(msg!(event_unfenced)),
             BrokerFact::DirFailed { dir, error } => write!(f, "Stopping serving logs in dir {dir}: {error}"),
             BrokerFact::NoDirLeft { dir } => write!(f, "Shutdown broker because all log dirs in {dir} have failed"),
         }
@@ -74,11 +75,10 @@ pub enum Missed {
 impl Display for MemberFact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let MemberFact { group, member, missed, allowed_ms } = self;
-        let (what, setting) = match missed {
-            Missed::Heartbeat => ("is put out, no heartbeat", "session timeout"),
-            Missed::Poll => ("leaves, no poll", "max.poll.interval.ms"),
-            Missed::Rebalance => ("is put out, not there for the rebalance", "rebalance timeout"),
-        };
-        write!(f, "group {group}: member {member} {what} for {allowed_ms} ms ({setting})")
+        f.write_str(&match missed {
+            Missed::Heartbeat => msg!(event_member_expired, group, member, allowed_ms),
+            Missed::Poll => msg!(event_member_poll_timeout, group, member, allowed_ms),
+            Missed::Rebalance => msg!(event_member_rebalance_timeout, group, member, allowed_ms),
+        })
     }
 }

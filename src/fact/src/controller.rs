@@ -2,6 +2,7 @@
 //! sentence names a few partitions and counts the others.
 
 use super::{PartitionName, listed};
+use crate::messages::msg;
 use std::fmt::{Display, Formatter, Result};
 
 /// So many partitions are named in a decision's sentence; the rest is counted.
@@ -150,8 +151,8 @@ pub struct PartitionChange {
 impl Display for ControllerFact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            ControllerFact::Active { epoch } => write!(f, "active, epoch={epoch}"),
-            ControllerFact::NoLongerActive => f.write_str("no longer active"),
+            ControllerFact::Active { epoch } => f.write_str(&msg!(event_controller_active, epoch)),
+            ControllerFact::NoLongerActive => f.write_str(msg!(event_controller_inactive)),
         }
     }
 }
@@ -163,12 +164,10 @@ impl Display for QuorumFact {
                 write!(f, "{role:?} epoch={epoch} leader={leader}")
             }
             QuorumFact::Role { role, epoch, leader: None } => write!(f, "{role:?} epoch={epoch} leader=none"),
-            QuorumFact::MajorityLate => f.write_str("no majority fetches, resigning"),
-            QuorumFact::Truncated { to } => write!(f, "truncating the metadata log to {to}"),
-            QuorumFact::FetchesSnapshot { offset, epoch } => {
-                write!(f, "fetching snapshot {offset} of epoch {epoch}")
-            }
-            QuorumFact::DamagedSnapshot => f.write_str("a damaged snapshot of the leader, not used"),
+            QuorumFact::MajorityLate => f.write_str(msg!(event_quorum_resigning)),
+            QuorumFact::Truncated { to } => f.write_str(&msg!(event_metadata_truncated, to)),
+            QuorumFact::FetchesSnapshot { offset, epoch } => f.write_str(&msg!(event_fetching_snapshot, offset, epoch)),
+            QuorumFact::DamagedSnapshot => f.write_str(msg!(event_damaged_snapshot)),
         }
     }
 }

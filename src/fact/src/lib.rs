@@ -8,6 +8,10 @@ mod controller;
 mod log;
 mod partition;
 
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
 pub use broker::{BrokerFact, MemberFact, Missed};
 pub use controller::{BrokerChange, Change, ControllerFact, Decision, PartitionChange, QuorumFact, Reason, RoleName};
 pub use log::{Because, DeletedSegment, LogFact, Stored};

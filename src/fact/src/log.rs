@@ -1,6 +1,7 @@
 //! What happens to a partition's replica. Serves brokers, who say it; invariant: the sentences are those that recordings have.
 
 use super::{PartitionName, listed};
+use crate::messages::msg;
 use std::fmt::{Display, Formatter, Result};
 
 /// Something that happened to a replica.
@@ -116,44 +117,51 @@ pub enum Because {
 impl Display for LogFact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            LogFact::Leads { epoch } => write!(f, "leader, epoch {epoch}"),
-            LogFact::InSync { isr } => write!(f, "ISR {isr:?}"),
-            LogFact::InSyncRefused { isr, error } => write!(f, "ISR {isr:?} refused: {error}"),
-            LogFact::FollowerLate { follower, behind_ms, allowed_ms } => write!(
-                f,
-                "replica {follower} has not caught up for {behind_ms} ms (replica.lag.time.max.ms={allowed_ms})"
-            ),
-            LogFact::TooFewInSync { isr, needed } => write!(f, "ISR {} is too small, {needed} needed", listed(isr)),
-            LogFact::Truncated { from, to, epoch } => write!(f, "truncated from {from} to {to}, epoch {epoch}"),
-            LogFact::BegunAnew { end, start } => {
-                write!(f, "its end {end} is out of the leader's range, starts anew at {start}")
+            LogFact::Leads { epoch } => f.write_str(&msg!(event_leader, epoch)),
+            LogFact::InSync { isr } => f.write_str(&msg!(event_isr_updated, isr = listed(isr))),
+            LogFact::InSyncRefused { isr: Some(isr), error } => {
+                f.write_str(&msg!(event_isr_rejected, isr = listed(isr), error))
             }
-            LogFact::TornTail { bytes } => write!(f, "torn tail truncated, {bytes} bytes"),
+            LogFact::InSyncRefused { isr: None, error } => f.write_str(&msg!(event_isr_change_rejected, error)),
+            LogFact::FollowerLate { follower, behind_ms, allowed_ms } => {
+                f.write_str(&msg!(event_follower_lagging, follower, behind_ms, allowed_ms))
+            }
+            LogFact::TooFewInSync { isr, needed } => f.write_str(&msg!(event_isr_too_small, isr = listed(isr), needed)),
+            LogFact::Truncated { from, to, epoch } => f.write_str(&msg!(event_truncated, from, to, epoch)),
+            LogFact::BegunAnew { end, start } => f.write_str(&msg!(event_log_restarted, end, start)),
+            LogFact::TornTail { bytes } => f.write_str(&msg!(event_torn_tail, count = bytes)),
             LogFact::SegmentsDeleted { segments, rolled, log_start_offset } => {
                 let segments: Vec<String> = segments.iter().map(DeletedSegment::to_string).collect();
-                let rolled = if *rolled { ", a new segment begun" } else { "" };
-                write!(f, "{}{rolled}; log start offset {log_start_offset}", segments.join(", "))
+                let segments = segments.join(", ");
+                f.write_str(&if *rolled {
+                    msg!(event_segments_deleted_rolled, segments, log_start_offset)
+                } else {
+                    msg!(event_segments_deleted, segments, log_start_offset)
+                })
             }
-            LogFact::Compacted { end_offset, records, bytes } => write!(
-                f,
-                "compacted up to offset {end_offset}: {} of {} records, {} of {} bytes stay",
-                records[1], records[0], bytes[1], bytes[0]
-            ),
-            LogFact::Loaded(Stored::Groups) => f.write_str("groups loaded"),
-            LogFact::Loaded(Stored::Transactions(epoch)) => write!(f, "transactions loaded, epoch {epoch}"),
-            LogFact::Loaded(Stored::ShareStates) => f.write_str("states of share partitions loaded"),
+            LogFact::Compacted { end_offset, records, bytes } => f.write_str(&msg!(
+                event_compacted,
+                end_offset,
+                records_after = records[1],
+                records_before = records[0],
+                bytes_after = bytes[1],
+                bytes_before = bytes[0]
+            )),
+            LogFact::Loaded(Stored::Groups) => f.write_str(msg!(event_groups_loaded)),
+            LogFact::Loaded(Stored::Transactions(epoch)) => f.write_str(&msg!(event_transactions_loaded, epoch)),
+            LogFact::Loaded(Stored::ShareStates) => f.write_str(msg!(event_share_state_loaded)),
         }
     }
 }
 
 impl Display for DeletedSegment {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        write!(f, "segment {} deleted (", self.base_offset)?;
-        match self.because {
-            Because::LogStart => f.write_str("before the log start offset)"),
-            Because::Size(bytes) => write!(f, "retention.bytes={bytes} exceeded)"),
-            Because::Time(ms) => write!(f, "retention.ms={ms} over)"),
-        }
+        let offset = self.base_offset;
+        f.write_str(&match self.because {
+            Because::LogStart => msg!(event_segment_below_start, offset),
+            Because::Size(bytes) => msg!(event_segment_over_size, offset, bytes),
+            Because::Time(ms) => msg!(event_segment_expired, offset, ms),
+        })
     }
 }
 

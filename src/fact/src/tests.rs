@@ -20,11 +20,11 @@ fn sentences() {
     let decided = |changes| Fact::Decided(Decision { reason: Reason::SessionOver, changes });
     let deleted = |base_offset, because| DeletedSegment { base_offset, because };
     let facts = [
-        (Fact::Log(place(), LogFact::Leads { epoch: 4 }), "orders-2: leader, epoch 4"),
-        (Fact::Log(place(), LogFact::InSync { isr: vec![1, 3] }), "orders-2: ISR [1, 3]"),
+        (Fact::Log(place(), LogFact::Leads { epoch: 4 }), "orders-2: became leader, epoch 4"),
+        (Fact::Log(place(), LogFact::InSync { isr: vec![1, 3] }), "orders-2: ISR updated to 1,3"),
         (
             Fact::Log(place(), LogFact::Truncated { from: 9, to: 7, epoch: 1 }),
-            "orders-2: truncated from 9 to 7, epoch 1",
+            "orders-2: log truncated from offset 9 to 7, epoch 1",
         ),
         (
             Fact::Log(place(), LogFact::TooFewInSync { isr: vec![1, 3], needed: 3 }),
@@ -40,8 +40,8 @@ fn sentences() {
                     log_start_offset: 3,
                 },
             ),
-            "orders-2: segment 0 deleted (retention.ms=20000 over), segment 2 deleted (retention.bytes=100 exceeded), a new \
-             segment begun; log start offset 3",
+            "orders-2: segment 0 deleted (retention.ms=20000 exceeded), segment 2 deleted (retention.bytes=100 exceeded); new \
+             segment rolled; log start offset 3",
         ),
         (Fact::Controller(11, ControllerFact::Active { epoch: 3 }), "controller 11: active, epoch=3"),
         (Fact::SessionOver { broker: 3, allowed_ms: 9000 }, "Fencing broker 3 because its session has timed out."),

@@ -273,7 +273,7 @@ fn one_old_broker_is_enough_for_the_tools() {
     lab.settle();
     let create = "kafka-topics.sh --zookeeper localhost:2181 --create --topic t --partitions 1 --replication-factor 1";
     let (code, out, _) = run(&mut lab, &format!("{create} --config message.format.version=0.10.0"));
-    assert!(code == Some(1) && out.contains("[ottla] message.format.version: logs have the format"), "{out}");
+    assert!(code == Some(1) && out.contains("[ottla] message.format.version: Message formats older than"), "{out}");
     for line in [
         create,
         "sleep 1; kafka-producer-perf-test.sh --topic t --num-records 1 --record-size 5 --throughput -1 --transactional-id x \

@@ -130,8 +130,8 @@ fn one_thing_leads_to_another() {
     let why = |event: &&EventLine| event.because.map(|id| &events[id as usize]);
     let chain: Vec<&str> = std::iter::successors(Some(cut), why).map(|event| event.text.as_str()).collect();
     let expected = [
-        "t-0: truncated from 3 to 0, epoch 0",
-        "t-0: leader, epoch 1",
+        "t-0: log truncated from offset 3 to 0, epoch 0",
+        "t-0: became leader, epoch 1",
         "controller: t-0 leader=2->3 epoch=1 isr=3,1; broker 2 fenced",
         "Fencing broker 2 because its session has timed out.",
         "exited with code 137",

@@ -236,7 +236,7 @@ const CASES: &[Case] = &[
             $ pkill -9 -f max-messages
             ~ 15",
         asks: |_| Trouble::SharedOut("south".into()),
-        chain: &["group south: rebalanced, generation *", "group south: member * is put out, no heartbeat *", "process N exited with code 137"],
+        chain: &["group south: rebalanced, generation *", "group south: member * removed after * ms without a heartbeat *", "process N exited with code 137"],
     },
     Case {
         name: "a reader that asks too seldom",
@@ -246,7 +246,7 @@ const CASES: &[Case] = &[
             & order-processor --group billing --work-ms 1500 --property max.poll.interval.ms=10000
             ~ 16",
         asks: |lab| Trouble::PutOut(program(lab, "order-processor")),
-        chain: &["group billing: member * leaves, no poll *", "process N did not call poll() again for 10000 ms"],
+        chain: &["group billing: member * left after * ms without a poll *", "process N did not call poll() again for 10000 ms"],
     },
     Case {
         name: "orders that are booked again",

@@ -26,6 +26,10 @@ pub mod text;
 mod topic_names;
 mod version;
 
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
 pub use error_code::ErrorCode;
 pub use frame::{
     FrameSplitter, MAX_FRAME_BYTES, Request, WireError, decode_request, decode_response, encode_message,

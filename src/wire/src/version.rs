@@ -1,6 +1,7 @@
 //! Which Kafka a cluster is. Serves whoever has to know what a version speaks, offers or calls something; invariant: what differs between
 //! versions stands in tables by version, never in the version's name.
 
+use crate::messages::msg;
 use std::{fmt, str::FromStr};
 
 /// A version of Apache Kafka, by the number that people say.
@@ -17,7 +18,7 @@ pub enum KafkaVersion {
 
 /// A version that is not here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("no such version: there are 2.8, 3.9 and 4.3")]
+#[error("{}", msg!(unsupported_version))]
 pub struct UnknownVersion;
 
 impl KafkaVersion {

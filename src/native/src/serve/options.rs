@@ -142,13 +142,13 @@ mod tests {
         for (args, word) in [
             (&["--broker", "1"][..], "--brokers"),
             (&["--brokers"], "a value"),
-            (&["--version", "2.7"], "there are 2.8, 3.9 and 4.3"),
+            (&["--version", "2.7"], "use 2.8, 3.9 or 4.3"),
             (&["--brokers", "many"], "many"),
             (&["--config", "num.partitions"], "KEY=VALUE"),
             (&["--config", "num.partition=1"], "no setting"),
             (&["--config", "num.partitions=x"], "num.partitions"),
             (&["--config", "listeners=PLAINTEXT://:9999"], "--base-port"),
-            (&["--config", "authorizer.class.name=a.B"], "there is no authorizer here"),
+            (&["--config", "authorizer.class.name=a.B"], "Authorizers and ACLs are not supported"),
         ] {
             let error = parse(args).unwrap_err();
             assert!(error.contains(word), "{error}");

@@ -5,19 +5,16 @@
 //! from earlier is opened all the same, with the sentence as a notice.
 
 use super::{ConfigKey, ConfigKind, config_key, config_key_in, group_config, parse};
-use crate::KafkaVersion;
+use crate::{KafkaVersion, messages::msg};
 use std::collections::BTreeMap;
 
 /// A reason, with the settings it is for: whole names, or beginnings that end with a dot.
 type Reason = (&'static str, &'static [&'static str]);
 
 const BROKER: &[Reason] = &[
+    (msg!(unsupported_authorizer), &["authorizer.class.name", "early.start.listeners"]),
     (
-        "there is no authorizer here, so everybody could still do everything.",
-        &["authorizer.class.name", "early.start.listeners"],
-    ),
-    (
-        "connections are plain here: there is neither TLS nor SASL, and there are no tokens.",
+        msg!(unsupported_broker_security),
         &[
             "connection.failed.authentication.delay.ms",
             "connections.max.reauth.ms",
@@ -27,9 +24,9 @@ const BROKER: &[Reason] = &[
             "ssl.",
         ],
     ),
-    ("there is no tiered storage here.", &["follower.fetch.last.tiered.offset.enable", "remote."]),
+    (msg!(unsupported_tiered_storage), &["follower.fetch.last.tiered.offset.enable", "remote."]),
     (
-        "classes of your own can't run here.",
+        msg!(unsupported_custom_classes),
         &[
             "alter.config.policy.class.name",
             "client.quota.callback.class",
@@ -42,11 +39,11 @@ const BROKER: &[Reason] = &[
             "principal.builder.class",
         ],
     ),
-    ("there are no streams groups here.", &["group.streams."]),
-    ("the controllers of a cluster do not change here.", &["controller.quorum.auto.join.enable"]),
-    ("each server keeps one log directory here.", &["cordoned.log.dirs", "metadata.log.dir"]),
+    (msg!(unsupported_streams_groups), &["group.streams."]),
+    (msg!(unsupported_dynamic_quorum), &["controller.quorum.auto.join.enable"]),
+    (msg!(unsupported_log_dirs), &["cordoned.log.dirs", "metadata.log.dir"]),
     (
-        "the servers here do not go by it.",
+        msg!(unsupported_server_setting),
         &[
             "controller.quorum.fetch.max.bytes",
             "controller.quorum.fetch.snapshot.max.bytes",
@@ -75,26 +72,20 @@ const BROKER: &[Reason] = &[
 ];
 
 const CLIENT: &[Reason] = &[
-    ("connections are plain here: there is neither TLS nor SASL.", &["security.protocol", "security.providers"]),
-    ("classes of your own can't run here.", &["config.providers"]),
-    (
-        "the clients here do not go by it.",
-        &["partitioner.availability.timeout.ms", "transaction.two.phase.commit.enable"],
-    ),
+    (msg!(unsupported_client_security), &["security.protocol", "security.providers"]),
+    (msg!(unsupported_custom_classes), &["config.providers"]),
+    (msg!(unsupported_client_setting), &["partitioner.availability.timeout.ms", "transaction.two.phase.commit.enable"]),
 ];
 
 /// Of brokers and topics beside ZooKeeper.
 const FORMER: &[Reason] = &[
+    (msg!(unsupported_zookeeper_security), &["zookeeper.clientCnxnSocket", "zookeeper.set.acl", "zookeeper.ssl."]),
+    (msg!(unsupported_migration), &["zookeeper.metadata.migration.enable"]),
+    (msg!(unsupported_protocol_version), &["inter.broker.protocol.version"]),
+    (msg!(unsupported_message_format), FORMATS),
+    (msg!(unsupported_static_quotas), &["quota.consumer.default", "quota.producer.default"]),
     (
-        "connections to ZooKeeper are plain here, and everybody may change its nodes.",
-        &["zookeeper.clientCnxnSocket", "zookeeper.set.acl", "zookeeper.ssl."],
-    ),
-    ("a cluster stays with ZooKeeper here.", &["zookeeper.metadata.migration.enable"]),
-    ("brokers speak their own version here.", &["inter.broker.protocol.version"]),
-    ("logs have the format of Kafka 0.11 and later here.", FORMATS),
-    ("quotas are set with kafka-configs.sh here.", &["quota.consumer.default", "quota.producer.default"]),
-    (
-        "the servers here do not go by it.",
+        msg!(unsupported_server_setting),
         &[
             "control.plane.listener.name",
             "leader.imbalance.per.broker.percentage",
@@ -107,7 +98,7 @@ const FORMER: &[Reason] = &[
 ];
 const FORMATS: &[&str] = &["log.message.format.version", "message.format.version"];
 
-const GROUP: &[Reason] = &[("there are no streams groups here.", &["streams."])];
+const GROUP: &[Reason] = &[(msg!(unsupported_streams_groups), &["streams."])];
 
 fn sentence(reasons: &[Reason], key: &ConfigKey, value: &str) -> Option<String> {
     let covers = |name: &&str| key.name == *name || (name.ends_with('.') && key.name.starts_with(name));
@@ -179,7 +170,7 @@ fn secured_listener(given: &BTreeMap<String, String>) -> Option<String> {
         ["SSL", "SASL_PLAINTEXT", "SASL_SSL"].contains(&protocol_of(name).as_str())
     };
     let listener = given.get("listeners")?.split(',').map(str::trim).find(is_secured)?;
-    Some(format!("[ottla] listeners: {listener} can't be: connections are plain here, without TLS and SASL."))
+    Some(format!("[ottla] listeners: {}", msg!(unsupported_listener, listener)))
 }
 
 #[cfg(test)]
@@ -213,17 +204,14 @@ mod tests {
         let authorizer = told("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         assert_eq!(
             authorizer,
-            "[ottla] authorizer.class.name: there is no authorizer here, so everybody could still do everything."
+            "[ottla] authorizer.class.name: Authorizers and ACLs are not supported. Remove this setting; see docs/compatibility.md."
         );
+        assert!(told("listener.name.internal.ssl.keystore.location", "/keys").contains("ssl.keystore.location: TLS"));
         assert!(
-            told("listener.name.internal.ssl.keystore.location", "/keys")
-                .contains("ssl.keystore.location: connections")
-        );
-        assert!(
-            told("remote.log.storage.system.enable", "TRUE").contains("tiered")
+            told("remote.log.storage.system.enable", "TRUE").contains("Tiered")
                 && told("num.partitions", "3").is_empty()
         );
-        assert!(group_absence("streams.num.standby.replicas", "1").is_some_and(|text| text.contains("streams groups")));
+        assert!(group_absence("streams.num.standby.replicas", "1").is_some_and(|text| text.contains("Streams groups")));
         let server = |listeners: &str, map: &str| {
             let given = [("listeners", listeners), ("listener.security.protocol.map", map)];
             let given = given.map(|(name, value)| (name.to_owned(), value.to_owned())).into();

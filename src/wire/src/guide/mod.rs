@@ -9,7 +9,7 @@ mod records;
 #[cfg(test)]
 mod tests;
 
-use crate::ErrorCode;
+use crate::{ErrorCode, messages::msg};
 use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
 use layout::{Field, Side};
@@ -67,10 +67,10 @@ pub fn explain_response(api_key: i16, version: i16, frame: &Bytes) -> Explained 
 }
 
 fn too_short() -> Explained {
-    Explained { parts: Vec::new(), problem: Some("the frame is too short for a header".to_owned()) }
+    Explained { parts: Vec::new(), problem: Some(msg!(xray_no_header).to_owned()) }
 }
 
 fn unknown(api_key: i16) -> Explained {
     let name = crate::api::api_name(api_key);
-    Explained { parts: Vec::new(), problem: Some(format!("the fields of {name} are not listed here")) }
+    Explained { parts: Vec::new(), problem: Some(msg!(xray_no_schema, api = name)) }
 }

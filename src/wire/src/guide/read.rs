@@ -2,7 +2,7 @@
 //! left before anything is made of it.
 
 use super::{Explained, Part, layout::Field, records};
-use crate::{ErrorCode, java::uuid_text, schema::quoted};
+use crate::{ErrorCode, java::uuid_text, messages::msg, schema::quoted};
 use bytes::Bytes;
 use uuid::Uuid;
 
@@ -34,7 +34,7 @@ impl<'f> Reader<'f> {
         let left = self.frame.len() - self.at;
         let problem = match read {
             Err(problem) => Some(problem),
-            Ok(()) if left > 0 => Some(format!("{left} bytes stand behind the message")),
+            Ok(()) if left > 0 => Some(msg!(xray_trailing_bytes, count = left)),
             Ok(()) => None,
         };
         Explained { parts, problem }
@@ -42,7 +42,7 @@ impl<'f> Reader<'f> {
 
     fn take(&mut self, length: usize) -> Read<&'f [u8]> {
         let end = self.at.checked_add(length).filter(|end| *end <= self.frame.len());
-        let end = end.ok_or("the frame ends too early")?;
+        let end = end.ok_or(msg!(xray_truncated))?;
         let bytes = &self.frame[self.at..end];
         self.at = end;
         Ok(bytes)
@@ -70,7 +70,7 @@ impl<'f> Reader<'f> {
             // Whatever is counted has a byte at least.
             Ok(length) if length <= self.frame.len() - self.at => Ok(Some(length)),
             Err(_) if length == -1 => Ok(None),
-            _ => Err(format!("a length of {length} can't be")),
+            _ => Err(msg!(xray_bad_length, length)),
         }
     }
 
@@ -100,7 +100,7 @@ impl<'f> Reader<'f> {
                 }
             }
             if self.at != end {
-                return Err(format!("tagged field {tag} has another size than it says"));
+                return Err(msg!(xray_bad_tag_size, tag));
             }
         }
         Ok(())
@@ -121,7 +121,7 @@ impl<'f> Reader<'f> {
         (part.start, part.end) = (start as u32, self.at as u32);
         into.push(part);
         self.parts += 1;
-        if self.parts > MOST_PARTS { Err(format!("the first {MOST_PARTS} fields are shown")) } else { Ok(()) }
+        if self.parts > MOST_PARTS { Err(msg!(xray_too_many_fields, limit = MOST_PARTS)) } else { Ok(()) }
     }
 
     fn list(&mut self, field: &Field, part: &mut Part) -> Read<()> {
@@ -147,8 +147,10 @@ impl<'f> Reader<'f> {
                 values.push(item.value);
             }
         }
-        let more = if length > MOST_SHOWN { format!(", and {} more", length - MOST_SHOWN) } else { String::new() };
-        part.value = format!("[{}{more}]", values.join(", "));
+        let values = values.join(", ");
+        let values =
+            if length > MOST_SHOWN { msg!(xray_more_values, values, count = length - MOST_SHOWN) } else { values };
+        part.value = format!("[{values}]");
         Ok(())
     }
 
@@ -195,10 +197,10 @@ impl<'f> Reader<'f> {
                     self.take(length)?;
                     part.parts = records::explain(self.frame.slice(start..self.at), start, MOST_PARTS - self.parts);
                     self.parts += part.parts.iter().map(|batch| batch.parts.len()).sum::<usize>();
-                    if length == 0 { "no records".to_owned() } else { String::new() }
+                    if length == 0 { msg!(xray_no_records).to_owned() } else { String::new() }
                 }
             },
-            other => return Err(format!("the type {other} is not known here")),
+            other => return Err(msg!(xray_unknown_type, name = other)),
         };
         Ok(())
     }
@@ -208,7 +210,7 @@ impl<'f> Reader<'f> {
 pub(super) fn shown_text(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
     match text.char_indices().nth(MOST_SHOWN) {
-        Some((end, _)) => format!("{}… ({} bytes)", quoted(&text[..end]), bytes.len()),
+        Some((end, _)) => msg!(xray_long_text, text = quoted(&text[..end]), count = bytes.len()),
         None => quoted(&text),
     }
 }
@@ -217,6 +219,6 @@ pub(super) fn shown_text(bytes: &[u8]) -> String {
 pub(super) fn shown_bytes(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
         Ok(text) if !text.chars().any(|letter| letter.is_control() && !letter.is_whitespace()) => shown_text(bytes),
-        _ => format!("{} bytes", bytes.len()),
+        _ => msg!(xray_bytes, count = bytes.len()),
     }
 }

@@ -5,6 +5,7 @@ use super::{
     Part,
     read::{shown_bytes, shown_text},
 };
+use crate::messages::msg;
 use bytes::Bytes;
 use ottla_records::{BATCH_OVERHEAD, Batch, Batches, Compression, Limits, Record, varint};
 
@@ -32,7 +33,7 @@ pub(super) fn explain(bytes: Bytes, start: usize, most: usize) -> Vec<Part> {
         let end = at + batch.bytes.len();
         let inner = fields(&batch, at, left);
         left = left.saturating_sub(inner.iter().map(|part| 1 + part.parts.len()).sum());
-        let name = format!("batch {index}");
+        let name = msg!(xray_batch, index);
         parts.push(Part { name, value: String::new(), start: at as u32, end: end as u32, parts: inner });
         at = end;
         if left == 0 {
@@ -42,7 +43,7 @@ pub(super) fn explain(bytes: Bytes, start: usize, most: usize) -> Vec<Part> {
     let end = start + bytes.len();
     if at < end {
         // A fetch may end within a batch.
-        let value = format!("{} bytes more", end - at);
+        let value = msg!(xray_more_bytes, count = end - at);
         parts.push(Part { name: "rest".to_owned(), value, start: at as u32, end: end as u32, parts: Vec::new() });
     }
     parts
@@ -74,7 +75,7 @@ fn fields(batch: &Batch, start: usize, most: usize) -> Vec<Part> {
         parts.push(explain_record(record, (at + from) as u32, (at + to) as u32));
     }
     if parts.len() < HEADER.len() + records.len() {
-        let value = format!("{} records more", HEADER.len() + records.len() - parts.len());
+        let value = msg!(xray_more_records, count = HEADER.len() + records.len() - parts.len());
         let end = (start + batch.bytes.len()) as u32;
         parts.push(Part { name: "rest".to_owned(), value, start: end, end, parts: Vec::new() });
     }
@@ -113,7 +114,10 @@ fn explain_record(record: &Record, start: u32, end: u32) -> Part {
         part("value", text(&record.value)),
     ];
     parts.extend(
-        record.headers.iter().map(|header| part(&format!("header {}", shown_text(&header.key)), text(&header.value))),
+        record
+            .headers
+            .iter()
+            .map(|header| part(&msg!(xray_header, key = shown_text(&header.key)), text(&header.value))),
     );
-    Part { parts, ..part(&format!("record at offset {}", record.offset), String::new()) }
+    Part { parts, ..part(&msg!(xray_record, offset = record.offset), String::new()) }
 }

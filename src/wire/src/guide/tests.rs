@@ -138,6 +138,6 @@ fn a_list_that_is_long_is_cut() {
     let body = ResponseKind::UpdateFeatures(UpdateFeaturesResponse::default().with_results(vec![result; 9_000]));
     let frame = encode_response(1, 3, &body).unwrap();
     let explained = explain_response(ApiKey::UpdateFeatures as i16, 1, &frame);
-    assert_eq!(explained.problem.as_deref(), Some("the first 4000 fields are shown"));
+    assert_eq!(explained.problem.as_deref(), Some("only the first 4000 fields are shown"));
     assert!(lines(&explained.parts, 0).len() <= 4_010);
 }

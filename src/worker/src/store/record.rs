@@ -204,7 +204,7 @@ mod tests {
             ("{", "metadata is damaged"),
             ("[1]", "no saved state"),
             (&text.replace("\"format\":2", "\"format\":3"), "newer version"),
-            (&text.replace("\"brokers\":3", "\"brokers\":3,\"version\":\"5.0\""), "no such version"),
+            (&text.replace("\"brokers\":3", "\"brokers\":3,\"version\":\"5.0\""), "unsupported Kafka version"),
             (&text.replace("\"brokers\":3", "\"brokers\":3,\"racks\":2"), "racks"),
             (&text.replace("\"brokers\":3", "\"brokers\":30"), "1 to 9 brokers"),
         ];

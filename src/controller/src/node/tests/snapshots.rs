@@ -62,7 +62,7 @@ fn logs_stay_short_and_nodes_that_were_away_fetch_a_snapshot() {
     assert!(start(&c, active) > 300, "{}", start(&c, active));
     assert!(metadata_bytes(c.bench.disk(active), active) < 12_000);
     assert!(metadata_bytes(c.disk(1), 1) < 12_000, "brokers write snapshots too");
-    let fetched = |c: &Cluster| c.bench.notes.iter().filter(|note| note.contains("fetching snapshot")).count();
+    let fetched = |c: &Cluster| c.bench.notes.iter().filter(|note| note.contains("fetching the snapshot")).count();
     assert_eq!(fetched(&c), 0);
     c.bench.start(away);
     c.start(2, -1);
