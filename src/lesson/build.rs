@@ -1,7 +1,7 @@
 //! Takes the course into the program: each lesson's file as it is, for who checks it, and what a lab needs of it as JSON, so that the page
 //! has no reader of TOML or markdown.
 
-use ottla_prose::{Block, Chapter, blocks, course, halves};
+use ottla_prose::{Block, Chapter, Given, blocks, course, halves};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
@@ -44,7 +44,18 @@ fn parts(text: &str) -> Result<(String, String), String> {
                 | Block::Remember(_)
         )
     };
-    let steps: Vec<Block> = blocks(body)?.into_iter().filter(is_played).collect();
+    let steps: Vec<Block> = blocks(body)?.into_iter().filter(is_played).map(without_prose).collect();
     let json = |error: serde_json::Error| error.to_string();
     Ok((serde_json::to_string(&head).map_err(json)?, serde_json::to_string(&steps).map_err(json)?))
+}
+
+/// Drops the text that only the window shows, which would add to the engine's download size.
+fn without_prose(mut block: Block) -> Block {
+    match &mut block {
+        Block::Predict { question, answers, because, .. } => (*question, *answers, *because) = Default::default(),
+        Block::Find { given: Given::Words(text) | Given::Blank { instruction: text, .. }, .. } => text.clear(),
+        Block::Step(head) => (head.later, head.scene) = (None, None),
+        _ => {}
+    }
+    block
 }
