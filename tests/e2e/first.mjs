@@ -35,7 +35,7 @@ export async function firstLesson(page, look = async () => {}) {
   await press(page, /^Run in terminal 3: kafka-console-consumer.sh .*--from-beginning/);
   await sees(page, 3, /^goodbye$/m);
   await look('middle');
-  await press(page, 'Next: Produce to both consumers');
+  await press(page, 'Next: Produce one more record');
   await press(page, 'Type in terminal 1: still there?');
   await sees(page, 2, 'still there?');
   await press(page, 'Finish');
