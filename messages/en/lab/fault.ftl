@@ -2,7 +2,7 @@
 
 fault-help =
     Usage: fault ACTION ...
-    Injects a fault into this lab, or heals one. It is Ottla's command, not Kafka's.
+    Injects a fault into this lab, or heals one. This is an Ottla command, not a Kafka tool.
 
     NODE is a broker or controller ID, `leader TOPIC PARTITION`, or `controller` for
     the active controller. In a link, 0 or `clients` is the machine that runs the
@@ -17,7 +17,7 @@ fault-help =
       fault link A B cut            drop all traffic in both directions
       fault link A B one-way        drop all traffic from A to B
       fault link A B slow DURATION  add latency in both directions
-      fault link A B lossy PERCENT  drop this share of packets; TCP retransmits them
+      fault link A B lossy PERCENT  drop PERCENT of the packets; TCP retransmits them
       fault link A B lose NUMBER    drop the next NUMBER packets each way, once
       fault link A B heal           heal the link
       fault disk NODE slow DURATION add latency to every flush

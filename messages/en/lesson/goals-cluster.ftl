@@ -38,7 +38,7 @@ goal-holds-leader-changes = { $count ->
 }
 goal-holds-went-leaderless = A partition of { $topic } had no leader.
 goal-holds-unclean-election = { $topic } had an unclean leader election.
-goal-holds-clean-election = A leaderless partition of { $topic } got a leader in a clean election.
+goal-holds-clean-election = A leaderless partition of { $topic } recovered through a clean leader election.
 goal-holds-acknowledged-lost = { $count ->
     [one] { $topic } has lost at least { $count } acknowledged record.
    *[other] { $topic } has lost at least { $count } acknowledged records.
@@ -59,7 +59,7 @@ goal-leader-changes = { $count ->
 }
 goal-never-leaderless = No partition of { $topic } has been without a leader yet.
 goal-no-unclean-election = { $topic } has not had an unclean leader election yet.
-goal-no-clean-election = No leaderless partition of { $topic } has got a leader in a clean election yet.
+goal-no-clean-election = No leaderless partition of { $topic } has recovered through a clean leader election yet.
 goal-acknowledged-lost = { $wanted ->
     [one] { $count } of { $wanted } acknowledged record lost.
    *[other] { $count } of { $wanted } acknowledged records lost.

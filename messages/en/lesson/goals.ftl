@@ -23,14 +23,14 @@ goal-holds-made-by-writing = { $count ->
     [one] At least { $count } topic was created automatically by producing to it.
    *[other] At least { $count } topics were created automatically by producing to them.
 }
-goal-holds-asked-in-vain = A client exited without finding the topic it asked for.
+goal-holds-asked-in-vain = A client requested a nonexistent topic and exited without creating it.
 goal-holds-topic-setting = { $topic } has { $key }={ $value }.
 goal-replication-factor-low = { $topic } has a replication factor of { $count }; it needs at least { $wanted }.
 goal-topics-auto-created = { $wanted ->
     [one] { $count } of { $wanted } topic created automatically by a producer.
    *[other] { $count } of { $wanted } topics created automatically by a producer.
 }
-goal-no-unknown-topic = No client has asked for a missing topic and exited without it yet.
+goal-no-unknown-topic = So far, no client has requested a nonexistent topic and exited without creating it.
 goal-topic-config-differs = { $topic } currently has { $key }={ $value }.
 goal-topic-config-unset = { $key } is not set on topic { $topic }.
 goal-no-topic = Topic { $topic } does not exist yet.

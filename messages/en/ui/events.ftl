@@ -56,7 +56,7 @@ event-packets-dropped =
 event-topic-created = Topic { $topic } was created
 event-topic-deleted = Topic { $topic } was deleted
 event-broker-fenced = Broker { $id } was fenced
-event-broker-unfenced = Broker { $id } joined the cluster
+event-broker-unfenced = Broker { $id } was unfenced
 event-broker-stopping = Broker { $id } began a controlled shutdown
 event-broker-unregistered = Broker { $id } was unregistered
 event-no-leader = No leader is available for { $topics }
@@ -75,7 +75,7 @@ event-isr-expanded =
         [one] Broker { $brokers } joined the ISR of { $topics }
        *[other] Brokers { $brokers } joined the ISR of { $topics }
     }
-event-stale-leader = A producer must find the new leader of { $topic } ({ $error })
+event-stale-leader = A write went to a broker that is not the leader of { $topic } ({ $error })
 event-write-rejected = A write to { $topic } failed with { $error }
 event-missed-heartbeat = A consumer was removed from group { $group }: no heartbeat for { $timeout }
 event-missed-poll = A consumer left group { $group }: no poll() for { $timeout } (max.poll.interval.ms)

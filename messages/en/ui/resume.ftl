@@ -9,7 +9,7 @@ resume-restart-lesson = Restart the lesson
 
 ## Leaving a branch
 
-fork-ahead = You have completed steps in this branch. Your earlier run is still at step { $step }, and going back returns you there. This branch stays in the list of runs.
+fork-ahead = You have completed steps in this run. Your earlier run is still at step { $step }, and going back returns you there. This run stays in the list of runs.
 fork-go-back = Go back anyway
 
 ## Opening a link

@@ -1,6 +1,6 @@
 ## Header
 
-nav-home = Front page
+nav-home = Home
 nav-search = Search
 nav-breadcrumb = Breadcrumb
 nav-lessons = Previous and next lesson
@@ -43,7 +43,7 @@ sandbox-start-about = Create a topic, start a consumer and a producer, then type
 sandbox-faults = Inject faults
 sandbox-faults-about = Click a broker's number above the diagram to kill or pause it, fill its disk or cut its network links. In a terminal, use the fault command.
 sandbox-rewind = Rewind
-sandbox-rewind-about = Drag the timeline at the bottom to see the cluster at any earlier moment. If you act in the past, a new run starts there and the old one is saved.
+sandbox-rewind-about = Drag the timeline at the bottom to see the cluster at any earlier moment. If you run a command or inject a fault there, a new run starts and the old one is saved.
 sandbox-why = Ask why
 sandbox-why-about = "Why?" appears beside lost records and client warnings, and when you click an unhealthy partition or client. It lists the events that caused the problem.
 sandbox-what-if = What-if runs

@@ -46,5 +46,5 @@ mistake-name-in-use = This lesson already uses the name { $name }. Choose a new 
 mistake-wrong-key = This record needs the key shown above. Start the line with { $key }
 mistake-wrong-record = This lesson depends on the exact record. Type the line as shown.
 mistake-wrong-fault = That is not the fault that this task asks for. Restart the step to undo it.
-mistake-wrong-signal = The process did not get the signal that this task asks for. Check the signal and the process ID.
-mistake-process-gone = The process has already ended, so it cannot get the signal that this task asks for. Restart the step.
+mistake-wrong-signal = The process did not receive the signal that this task asks for. Check the signal and the process ID.
+mistake-process-gone = The process has already exited, so it cannot receive the signal that this task asks for. Restart the step.

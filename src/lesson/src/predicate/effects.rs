@@ -206,7 +206,7 @@ mod tests {
                 ),
                 (
                     "{ never_booked = { topic = \"orders\", group = \"billing\" } }",
-                    "Every order that group billing has committed is in the ledger or is still being processed.",
+                    "Every order before the committed offsets of group billing is in the ledger or is still being processed.",
                 ),
             ]),
         );

@@ -278,8 +278,8 @@ mod tests {
                 ),
                 row(
                     r#"{ clean_election = { topic = "t" } }"#,
-                    "No leaderless partition of t has got a leader in a clean election yet.",
-                    "No leaderless partition of t has got a leader in a clean election yet.",
+                    "No leaderless partition of t has recovered through a clean leader election yet.",
+                    "No leaderless partition of t has recovered through a clean leader election yet.",
                 ),
                 row(
                     r#"{ acknowledged_lost = { topic = "t", at_least = 1 } }"#,
@@ -314,7 +314,7 @@ mod tests {
             &[
                 row(
                     r#"{ clean_election = { topic = "t" } }"#,
-                    "No leaderless partition of t has got a leader in a clean election yet.",
+                    "No leaderless partition of t has recovered through a clean leader election yet.",
                     "done",
                 ),
                 row(

@@ -206,7 +206,7 @@ mod tests {
                 row(r#"{ start_moved_by_retention = { topic = "t", by = "time" } }"#, "done"),
                 row(
                     r#"{ start_moved_by_retention = { topic = "t", by = "size" } }"#,
-                    "The log start offset of t is 1, but a different retention rule advanced it.",
+                    "The log start offset of t is 1, but a different retention setting advanced it.",
                 ),
                 row(
                     r#"{ beginning_deleted = { topic = "t", at_least = 1 } }"#,

@@ -303,8 +303,8 @@ mod tests {
                 ),
                 row(
                     r#"{ taken_over_after_session = { group = "g" } }"#,
-                    "No member of group g has been killed while it had a partition assigned yet.",
-                    "No member of group g has been killed while it had a partition assigned yet.",
+                    "So far, no member of group g has been killed while it had a partition assigned.",
+                    "So far, no member of group g has been killed while it had a partition assigned.",
                 ),
                 row(
                     r#"{ moved_without_stopping = { group = "g" } }"#,
@@ -313,8 +313,8 @@ mod tests {
                 ),
                 row(
                     r#"{ left_by_itself = { group = "g" } }"#,
-                    "No consumer has left group g while its process kept running yet.",
-                    "No consumer has left group g while its process kept running yet.",
+                    "So far, no consumer has left group g while its process kept running.",
+                    "So far, no consumer has left group g while its process kept running.",
                 ),
             ],
         );

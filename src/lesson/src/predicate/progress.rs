@@ -345,8 +345,8 @@ mod tests {
                 ),
                 row(
                     r#"{ reset_refused = { group = "g" } }"#,
-                    "You have not tried to reset the offsets of group g while it has active members yet.",
-                    "You have not tried to reset the offsets of group g while it has active members yet.",
+                    "You have not yet tried to reset the offsets of group g while it has active members.",
+                    "You have not yet tried to reset the offsets of group g while it has active members.",
                 ),
                 row(
                     r#"{ caught_up = { group = "g" } }"#,

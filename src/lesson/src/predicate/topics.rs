@@ -168,7 +168,7 @@ mod tests {
                 ),
                 row(
                     "{ asked_in_vain = {} }",
-                    "No client has asked for a missing topic and exited without it yet.",
+                    "So far, no client has requested a nonexistent topic and exited without creating it.",
                     "done",
                 ),
                 row(r#"{ topic_exists = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
