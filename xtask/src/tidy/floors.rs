@@ -50,7 +50,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("src/window", &["ui", "view", "world"]),
     ("src/worker", &["lab", "lesson", "view", "world"]),
     ("src/native", HOST),
-    ("", &["window", "worker", "view", "lab", "world"]),
+    ("", &["window", "worker", "view", "lesson", "lab", "world"]),
 ];
 
 /// The dependencies that point upward.

@@ -175,7 +175,8 @@ fn goals_are_kept_when_they_are_news() {
     assert_eq!(state.apply(heard(FromEngine::Goals(vec![goal(false)]))), []);
     assert_eq!(state.apply(heard(FromEngine::Goals(vec![goal(true)]))), [Effect::KeepProgress]);
     assert_eq!(state.apply(heard(FromEngine::Goals(vec![goal(true)]))), []);
-    assert!(state.progress.lessons["first-records"].done);
+    let progress = &state.progress.lessons["first-records"];
+    assert_eq!((progress.reached, progress.done), (1, false), "only the last step completes a lesson");
 }
 
 #[test]
@@ -343,6 +344,17 @@ fn told(state: &State) -> Vec<u64> {
     state.told().iter().map(|event| event.at_us).collect()
 }
 
+/// The engine's verdict: the open step, the completed tasks, and the task whose attempt is under way.
+fn verdict(step: u32, done: &[u32], running: Option<u32>) -> Action {
+    let task = running.map(|number| ottla_view::TaskStatus { number, is_running: true, ..Default::default() });
+    heard(FromEngine::Progress(Box::new(ottla_view::LessonStatus {
+        step,
+        done: done.to_vec(),
+        task,
+        ..Default::default()
+    })))
+}
+
 #[test]
 fn the_line_of_time_answers_no_open_question() {
     use ottla_view::{Change, Fault, FaultKind, Happened, Reason};
@@ -360,11 +372,8 @@ fn the_line_of_time_answers_no_open_question() {
     state.apply(seen(30));
     assert_eq!(told(&state), [1, 20, 21]);
     // The topic is made by what the first step asks for; where it is, the second one asks.
-    let command = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic invoises";
-    state.apply(Action::Line { terminal: 0, text: command.into() });
-    let busy = Running { command: "kafka-console-producer.sh".into(), reads: true };
-    state.apply(heard(FromEngine::Running(vec![Some(busy), None])));
-    state.apply(Action::Line { terminal: 0, text: "invoice 1, 20 euros".into() });
+    state.apply(verdict(0, &[0], None));
+    state.apply(verdict(0, &[0, 1], None));
     state.apply(heard(FromEngine::Events(vec![made(40), broken(41)])));
     state.apply(seen(50));
     assert_eq!(told(&state), [1, 20, 21, 41], "what people do is no answer");
@@ -390,8 +399,7 @@ fn time_slows_for_what_the_step_is_about() {
     for step in 0..3 {
         state.apply(Action::Step(step));
     }
-    let second = "kafka-producer-perf-test.sh --payload-monotonic --transactional-id shop";
-    let does = || Action::Line { terminal: 1, text: second.into() };
+    let does = || verdict(2, &[0], Some(1));
     state.apply(does());
     assert_eq!(state.apply(refused(20, "others")), []);
     assert_eq!(state.apply(refused(21, "orders")), [speed(250)]);
@@ -404,7 +412,7 @@ fn time_slows_for_what_the_step_is_about() {
     assert!(!state.clock.watches);
     assert_eq!(state.apply(refused(900_000, "orders")), [], "once for each thing that was done");
     // Whoever chooses a speed has it.
-    state.apply(Action::TryAgain);
+    state.apply(verdict(2, &[0], None));
     state.apply(does());
     assert_eq!(state.apply(refused(1_000_000, "orders")), [speed(250)]);
     assert_eq!(state.apply(Action::Speed(2000)), [speed(2000)]);

@@ -269,9 +269,7 @@ impl Engine {
                 self.lab.xray_exchange(*line, *number).map(Box::new).map(FromEngine::XrayExchange).into_iter().collect()
             }
             ToEngine::Why(trouble) => vec![FromEngine::Why(self.lab.why(trouble).map(Box::new))],
-            ToEngine::Script { terminal } => {
-                vec![FromEngine::Script { terminal: *terminal, text: self.lab.script(*terminal) }]
-            }
+            &ToEngine::Script { terminal } => vec![FromEngine::Script { terminal, text: self.lab.script(terminal) }],
             ToEngine::Complete { terminal, before } => {
                 vec![FromEngine::Offers(self.lab.offers(*terminal, before, &self.last_view))]
             }
