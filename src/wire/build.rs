@@ -1,5 +1,5 @@
 //! Compiles the messages of this crate.
 
 fn main() {
-    ottla_catalog::generate("wire");
+    ottla_catalog::generate_for_module("wire", "catalog");
 }

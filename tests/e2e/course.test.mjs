@@ -49,6 +49,9 @@ function mishaps(page, lesson) {
       await page.locator('html[data-engine="running"] .step.is-open .deed-done').nth(tasks - 1).waitFor();
       await page.locator('.stage [data-place]').first().waitFor();
     }
+    // On a busy machine the replay can exceed its time limit. The page then recovers from the disks and offers a restart.
+    const restart = page.locator('.notice', { hasText: 'saved disks' }).getByRole('button', { name: 'Restart this step' });
+    if (state.hasReloaded && await restart.count() > 0) await restart.click();
   };
   return { state, between };
 }

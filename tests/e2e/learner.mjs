@@ -141,7 +141,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
       return passed;
     }
     await between(now);
-    if (now.at !== at) [at, since, clock] = [now.at, Date.now(), now.clock];
+    if (now.at !== at) [at, since, clock, pressed] = [now.at, Date.now(), now.clock, ''];
     for (const place of now.said) said.add(`${now.step} ${place}`);
     const unsaid = (places[now.step] ?? []).filter((place) => !said.has(`${now.step} ${place}`));
     const waited = Date.now() - since;

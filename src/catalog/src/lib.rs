@@ -58,12 +58,20 @@ type File = (String, String);
 /// # Panics
 /// If a catalogue cannot be compiled, which fails the build with the file and line.
 pub fn generate(name: &str) {
-    if let Err(error) = write(name) {
+    generate_for_module(name, "messages");
+}
+
+/// As [`generate`], for a crate that includes the result in a module with another name.
+///
+/// # Panics
+/// As [`generate`].
+pub fn generate_for_module(name: &str, module: &str) {
+    if let Err(error) = write(name, module) {
         panic!("{error}");
     }
 }
 
-fn write(name: &str) -> Result<(), CatalogError> {
+fn write(name: &str, module: &str) -> Result<(), CatalogError> {
     let folder = |variable: &str| PathBuf::from(env::var_os(variable).expect("cargo sets it for build scripts"));
     let messages = folder("CARGO_MANIFEST_DIR").join("../../messages");
     println!("cargo::rerun-if-env-changed=OTTLA_LANGUAGE");
@@ -72,7 +80,9 @@ fn write(name: &str) -> Result<(), CatalogError> {
     let translated = messages.join(&language).join(name);
     let translated = if language != ENGLISH && translated.is_dir() { read(&translated)? } else { Vec::new() };
     let out = folder("OUT_DIR").join("messages.rs");
-    fs::write(&out, code::module(&english, &language, &translated)?).map_err(|error| CatalogError::Io(out, error))
+    let code =
+        code::module(&english, &language, &translated)?.replace("$crate::messages", &format!("$crate::{module}"));
+    fs::write(&out, code).map_err(|error| CatalogError::Io(out, error))
 }
 
 fn read(folder: &Path) -> Result<Vec<File>, CatalogError> {

@@ -26,7 +26,8 @@ pub mod text;
 mod topic_names;
 mod version;
 
-mod messages {
+// `messages` is the name of the protocol's request and response types.
+mod catalog {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 

@@ -1,7 +1,7 @@
 //! Which Kafka a cluster is. Serves whoever has to know what a version speaks, offers or calls something; invariant: what differs between
 //! versions stands in tables by version, never in the version's name.
 
-use crate::messages::msg;
+use crate::catalog::msg;
 use std::{fmt, str::FromStr};
 
 /// A version of Apache Kafka, by the number that people say.

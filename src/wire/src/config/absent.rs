@@ -5,7 +5,7 @@
 //! from earlier is opened all the same, with the sentence as a notice.
 
 use super::{ConfigKey, ConfigKind, config_key, config_key_in, group_config, parse};
-use crate::{KafkaVersion, messages::msg};
+use crate::{KafkaVersion, catalog::msg};
 use std::collections::BTreeMap;
 
 /// A reason, with the settings it is for: whole names, or beginnings that end with a dot.

@@ -9,7 +9,7 @@ mod records;
 #[cfg(test)]
 mod tests;
 
-use crate::{ErrorCode, messages::msg};
+use crate::{ErrorCode, catalog::msg};
 use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
 use layout::{Field, Side};

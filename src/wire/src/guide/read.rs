@@ -2,7 +2,7 @@
 //! left before anything is made of it.
 
 use super::{Explained, Part, layout::Field, records};
-use crate::{ErrorCode, java::uuid_text, messages::msg, schema::quoted};
+use crate::{ErrorCode, catalog::msg, java::uuid_text, schema::quoted};
 use bytes::Bytes;
 use uuid::Uuid;
 

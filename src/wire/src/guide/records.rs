@@ -5,7 +5,7 @@ use super::{
     Part,
     read::{shown_bytes, shown_text},
 };
-use crate::messages::msg;
+use crate::catalog::msg;
 use bytes::Bytes;
 use ottla_records::{BATCH_OVERHEAD, Batch, Batches, Compression, Limits, Record, varint};
 
