@@ -22,7 +22,7 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
   await shot(page, 'lab-running');
 
   // Kill the leader where it stands.
-  const led = (broker) => topic(page, 'orders').getByRole('button', { name: new RegExp(`^partition 0 on broker ${broker}`) }).waitFor();
+  const led = (broker) => topic(page, 'orders').locator('.lane-name .is-leader', { hasText: String(broker) }).waitFor();
   await led(2);
   await node(page, 'broker 2').click();
   await page.getByRole('button', { name: 'Kill (kill -9)' }).click();

@@ -137,6 +137,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
     const now = await look(page);
     if (until && now.title.includes(until)) return passed;
     if (now.isWon) {
+      assert.ok(!until, `the lesson has no step named ${until}`);
       await see(now.step);
       return passed;
     }

@@ -10,18 +10,14 @@ useSite();
 const lessonOf = (page) => page.getByRole('region', { name: 'Lesson', exact: true });
 const place = (page, name) => page.locator(`.stage [data-place~="${name}"]`);
 
-/// Does what the open step asks for next.
-async function run(page) {
-  const lesson = lessonOf(page);
-  const show = lesson.locator('.step.is-open .command .button.is-quiet');
-  if (await show.count() > 0) await show.first().click();
-  await lesson.locator('.step.is-open .command .command-run').first().click();
-}
+/// Runs the next command of the open step.
+const run = (page) => lessonOf(page).locator('.step.is-open .command .command-run').first().click();
 
 test('a writer that is refused says so itself, also when it has ended of it', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/fencing' });
   await hasBrokers(page);
-  await learn(page, { until: 'Start another one' });
+  await learn(page, { until: 'Start a second instance' });
+  await lessonOf(page).getByLabel('fill in the blank').fill('shop');
   await run(page);
   const refused = place(page, 'mark:refused');
   await refused.waitFor();
@@ -35,7 +31,7 @@ test('a writer that is refused says so itself, also when it has ended of it', as
 test('each job says who has it or did it', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/queues' });
   await hasBrokers(page);
-  await learn(page, { until: 'Send some posters' });
+  await learn(page, { until: 'Produce six jobs' });
   await run(page);
   const jobs = page.locator('.stage .record em', { hasText: 'acknowledged' });
   // Whoever asks first gets the next one: how many each has done by then is chance.
@@ -66,7 +62,7 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
   test(`all bookings are on the stage, ${name}`, async (t) => {
     const { page, errors } = await open(t, { path: '#/lesson/commits', viewport });
     await hasBrokers(page);
-    await learn(page, { until: 'Crash it' });
+    await learn(page, { until: 'Commit every 5 seconds' });
     await run(page);
     const twice = place(page, 'mark:twice');
     await twice.nth(7).waitFor();
