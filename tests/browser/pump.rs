@@ -49,5 +49,5 @@ async fn a_death_is_told() {
     let (_client, heard) = spawn("throw new Error('asked to');");
     assert!(wait_for(&heard, 1).await[0].contains("asked to"));
     let (_client, heard) = spawn("postMessage('neither');");
-    assert!(wait_for(&heard, 1).await[0].contains("what nobody understands"));
+    assert!(wait_for(&heard, 1).await[0].contains("The engine sent an invalid message: "));
 }
