@@ -65,7 +65,7 @@ test('a run stands in a blog, at its moment', async (t) => {
   await type(frame, 1, `echo look; ${CREATE}`);
   await topic(frame, 'greetings').waitFor();
   await frame.getByRole('button', { name: 'Share' }).click();
-  const link = await frame.locator('.share-link').innerText();
+  const link = await frame.locator('.share-link', { hasText: '#/run/' }).innerText();
   const lab = page.locator('ottla-lab');
   for (const run of [link, link.slice(link.indexOf('#/run/') + 6)]) {
     await lab.evaluate((element, value) => element.setAttribute('run', value), run);

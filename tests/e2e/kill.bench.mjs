@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 import { fileURLToPath } from 'node:url';
 import { serve } from './server.mjs';
+import { storedValue } from './stored.mjs';
 
 const KILLS = Number(process.env.KILLS ?? 300);
 /// A machine brings its page cache to the disk after a second; the storage gets it a moment later.
@@ -87,6 +88,8 @@ for (let kill = 1; kill <= KILLS; kill += 1) {
   const quiet = await context.newPage();
   await quiet.goto(`${site.url}icon.svg`);
   const kept = await keptMs(quiet);
+  // Without its journal the run cannot resume, so the cluster recovers from the disks.
+  await storedValue(quiet, 'run:sandbox', 'damaged');
   await quiet.close();
   page = await visit();
   const promised = samples.findLast((sample) => sample.ms <= kept - FLUSHED_MS)?.records ?? 0;

@@ -5,6 +5,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { eventually } from './browsers/tab.mjs';
 import { firstLesson } from './first.mjs';
 import { DIST, open, site, useSite } from './site.mjs';
 import { SERVER, sees, type } from './terminal.mjs';
@@ -71,7 +72,7 @@ test('a newer build is told, waits, and keeps the lab', async (t) => {
   await type(page, 1, `kafka-topics.sh ${SERVER} --list`);
   await sees(page, 1, /^precious$/m);
   // What the former build was made of has gone.
-  while ((await builds(page)).includes(before)) await page.waitForTimeout(100);
+  await eventually('the former cache is deleted', async () => !(await builds(page)).includes(before));
   assert.deepEqual(await builds(page), ['ottla:/some/path/:newer']);
   assert.deepEqual(errors, []);
 });

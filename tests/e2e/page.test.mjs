@@ -32,7 +32,9 @@ test('a program that cannot be loaded is told, and the text stays', async (t) =>
   const prepare = (page) => page.route('**/window_bg-*.wasm*', (route) => route.abort());
   const { page } = await open(t, { ready: false, prepare });
   await page.locator('[data-failure=page]').waitFor();
-  assert.ok((await page.getByRole('region', { name: 'Lesson' }).innerText()).length > 200);
+  const lesson = page.getByRole('region', { name: 'Lesson' });
+  await lesson.getByText(/^kafka-topics/).waitFor();
+  assert.ok((await lesson.innerText()).length > 200);
 });
 
 test('an engine that cannot be loaded is noticed, and the lesson can be read', async (t) => {

@@ -4,6 +4,7 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
 import { built, open, useSite } from './site.mjs';
+import { storedValue } from './stored.mjs';
 import { sees, type } from './terminal.mjs';
 
 const SERVER = '--bootstrap-server localhost:9092';
@@ -47,7 +48,7 @@ async function held() {
 }
 
 test('rewind', async (t) => {
-  const { page } = await open(t, { path: '#/sandbox', prepare: (page) => page.addInitScript(listen) });
+  const { page, url } = await open(t, { path: '#/sandbox', prepare: (page) => page.addInitScript(listen) });
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic t --partitions 6 --replication-factor 3`);
   await sees(page, 1, 'Created topic t.');
   await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic t --group g`);
@@ -71,9 +72,11 @@ test('rewind', async (t) => {
   const script = new URL(await built('engine.js'), page.url()).href;
   const bytes = () => page.workers()[0].evaluate(async (script) => (await import(script)).exported().memory.buffer.byteLength, script);
   const sizes = [await bytes(), all];
-  // The same lab without a past: that begins anew when the page does.
+  // The same lab without its history: with a damaged journal, it recovers from the disks.
   await page.waitForTimeout(3_000);
-  await page.reload();
+  await page.goto(`${url}icon.svg`);
+  await storedValue(page, 'run:sandbox', 'damaged');
+  await page.goto(`${url}#/sandbox`);
   await page.locator('html[data-engine="running"]').waitFor({ state: 'attached' });
   await page.waitForTimeout(5_000);
   sizes.push(await bytes(), await held());

@@ -246,7 +246,7 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   await page.getByRole('button', { name: 'Open run: fault pause 3' }).waitFor();
 
   await page.getByRole('button', { name: 'Share' }).click();
-  const link = await page.locator('.share-link').innerText();
+  const link = await page.locator('.share-link', { hasText: '#/run/' }).innerText();
   const { page: other, errors: others } = await open(t, { path: link.slice(link.indexOf('#')) });
   await other.getByText('Shared run ·').waitFor();
   await isDown(other, 1);

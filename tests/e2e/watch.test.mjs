@@ -50,7 +50,7 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
   await page.getByRole('button', { name: 'Discard this lab?' }).click();
   await running(page);
   await picture(page);
-  assert.equal(await page.getByText('The cluster was restored from its saved disks').count(), 0, 'the disks are empty');
+  assert.equal(await page.getByText('restarted from its saved disks').count(), 0, 'the disks are empty');
 });
 
 test('halves of two builds are not started: the right ones are fetched, once', async (t) => {

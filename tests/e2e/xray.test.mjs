@@ -43,8 +43,8 @@ test('the keyboard reaches the X-ray and comes back', async (t) => {
   await dialog.getByText('Requests and responses').waitFor();
   const rows = await dialog.getByRole('table', { name: 'Cluster changes while the command ran' }).getByRole('row').allInnerTexts();
   assert.deepEqual(rows.map((row) => row.split(/\s*\t\s*/)), [
-    ['What', 'Which', 'Before', 'After'], ['topic: partitions', 'orders', '\u2013', '3'],
-    ['setting', 'orders: retention.ms', '604800000', '60000'],
+    ['Property', 'Resource', 'Before', 'After'], ['topic: partitions', 'orders', '\u2013', '3'],
+    ['configuration', 'orders: retention.ms', '604800000', '60000'],
   ]);
   await page.keyboard.press('Escape');
   await settles(page, () => dialog.count(), 0);
@@ -69,7 +69,7 @@ test('what was typed at a real engine', async (t) => {
   await page.getByRole('button', { name: `X-ray: ${create}` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('row', { name: /topic: partitions looked/ }).waitFor();
-  await dialog.getByRole('button', { name: /^CreateTopics v/ }).click();
+  await dialog.getByRole('button', { name: /^Show the fields of CreateTopics v/ }).click();
   const request = dialog.getByRole('table', { name: 'Request', exact: true });
   await request.getByRole('row', { name: /^Name "looked" 07 6c 6f 6f 6b 65 64/ }).waitFor();
   await shot(page, 'xray-real');

@@ -92,6 +92,6 @@ test('cargo: the program runs anywhere', async (t) => {
   if (site) {
     await servesThePage(t, ottla, ['page', '--port', '0'], folder);
   } else {
-    await assert.rejects(run(ottla, ['page'], folder), /built without the page/);
+    await assert.rejects(run(ottla, ['page'], folder), /built without the web app/);
   }
 });

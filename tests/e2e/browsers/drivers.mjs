@@ -34,7 +34,10 @@ export async function firefox() {
   const { default: puppeteer } = await import('puppeteer-core');
   const executablePath = process.env.FIREFOX ?? '/usr/bin/firefox-esr';
   const browser = await puppeteer.launch({ browser: 'firefox', executablePath, defaultViewport: WIDE });
-  return tabOf(browser, await browser.newPage());
+  const page = await browser.newPage();
+  // The page asks before it unloads while a program runs. Unlike the other drivers, Puppeteer leaves that prompt open.
+  page.on('dialog', (dialog) => dialog.accept().catch(console.warn));
+  return tabOf(browser, page);
 }
 
 /** WebDriver's name for an element reference, and its code for the Enter key. */

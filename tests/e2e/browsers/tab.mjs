@@ -53,6 +53,16 @@ export const waitUntilCached = (tab) => eventually('the service worker controls 
   return worker?.state === 'activated' && worker.scriptURL === new URL('sw.js', location.href).href;
 }));
 
+/** Clicks an element, and returns whether it received the click: text that appears above it can move it from under the pointer. */
+async function clickHits(tab, selector) {
+  await tab.evaluate((selector) => {
+    globalThis.isHit = false;
+    document.querySelector(selector).addEventListener('click', () => { globalThis.isHit = true; });
+  }, selector);
+  await tab.click(selector);
+  return tab.evaluate(() => globalThis.isHit);
+}
+
 /** The buttons that move a lesson forward, in order of preference. */
 const NEXT_ACTIONS = ['.answer', '.command-run', '.step-next'].map((button) => `.step.is-open ${button}`);
 
@@ -68,8 +78,7 @@ export async function finishLesson(tab) {
       const now = await look();
       if (now.isFinished) return now;
       if (!now.action || now.position === last.position) return false;
-      await tab.click(now.action);
-      return now;
+      return await clickHits(tab, now.action) && now;
     });
   }
 }
