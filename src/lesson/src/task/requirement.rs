@@ -127,10 +127,9 @@ fn line_mistake(attempts: Attempts<'_>, program: &str, earlier: Option<Mistake>)
     });
     let Some((id, line)) = last else { return earlier };
     let failed = |status| Some(Mistake::Failed { terminal: line.terminal, status, error: None });
-    let is_command = || if program.is_empty() { ottla_lab::is_command(&line.text) } else { uses(&line.text, program) };
     let is_attempt = || program.is_empty() || uses(&line.text, program) || calls(&line.text).is_empty();
     match attempts.lab.command_line(line.number).map(|command| command.status) {
-        None if attempts.lab.receiver_of(line, id.at()).is_some() && is_command() => {
+        None if attempts.lab.receiver_of(line, id.at()).is_some() && ottla_lab::is_command(&line.text) => {
             Some(Mistake::TerminalBusy(line.terminal))
         }
         Some(Some(NOT_FOUND)) => failed(NOT_FOUND),
