@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { saved } from './stored.mjs';
 import { hasBrokers, output, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -86,7 +87,7 @@ test('the open step and what was done in it are there again after a reload', asy
   await press(/^Run in terminal 3: fault link/);
   await lesson.getByRole('button', { name: 'Type in terminal 1: two euros' }).waitFor();
   await sees(page, 3, 'fault link');
-  await page.waitForTimeout(2500); // the disks reach the browser's storage
+  await saved(page, 'acks');
   await page.reload();
   await lesson.getByRole('heading', { name: 'Current: Cut the leader\'s replication links' }).waitFor();
   await lesson.getByText('fault link 1 2 cut; fault link 1 3 cut').waitFor();
@@ -94,6 +95,7 @@ test('the open step and what was done in it are there again after a reload', asy
   assert.equal(await lesson.getByRole('button', { name: /^Run in terminal 3/ }).count(), 0, 'that is done');
   await lesson.getByRole('heading', { name: 'Completed: Start two producers' }).waitFor();
   await record('tips', 'one euro').waitFor();
+  assert.deepEqual(await page.locator('.notice', { hasText: 'saved disks' }).allInnerTexts(), [], 'the run resumed');
   await type(page, 1, 'still running');
   await record('tips', 'still running').waitFor();
   assert.deepEqual(errors, []);
