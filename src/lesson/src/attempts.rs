@@ -7,7 +7,7 @@ use crate::{
     task::{Arguments, Requirement, Task},
     walk::{Blocked, Walker},
 };
-use ottla_lab::{FaultOrder, Lab, Whom, protocol::LabInput};
+use ottla_lab::{Action, FaultOrder, Lab, ProgramRun, Whom, protocol::LabInput};
 use ottla_prose::Outcome;
 use ottla_view::LessonStatus;
 use ottla_world::Signal;
@@ -19,6 +19,8 @@ const OTHER_TERMINALS: u32 = 4;
 enum Attempt {
     /// Runs this command in the task's terminal.
     Run(String),
+    /// Runs this command, unless it does not fail: some of Kafka's scripts ignore unknown options.
+    Failing(String),
     /// Starts the task's command and presses Ctrl-C before it has finished.
     Interrupt,
     /// Types the task's command into a program that is running.
@@ -143,7 +145,7 @@ fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
                 true => format!("{} --no-such-option ", word.trim_end()),
                 false => word.to_owned(),
             };
-            all.push(Attempt::Run(task.text.split_inclusive([' ', '\n']).map(broken).collect()));
+            all.push(Attempt::Failing(task.text.split_inclusive([' ', '\n']).map(broken).collect()));
             all.extend((program.outcome == Outcome::Success).then_some(Attempt::Interrupt));
         }
         Requirement::Faults(orders) => {
@@ -192,6 +194,17 @@ fn make(walker: &mut Walker<'_>, task: &Task, attempt: &Attempt) -> Option<Strin
         Attempt::Run(command) => {
             walker.run(terminal, command, LOOK_MS / 4);
             format!("the attempt {command:?}")
+        }
+        Attempt::Failing(command) => {
+            let mut trial = walker.clone();
+            trial.run(terminal, command, LOOK_MS / 4);
+            let is_failure =
+                |action: &Action| matches!(action, Action::Program(ProgramRun { exit: Some((_, 1..)), .. }));
+            if !trial.lab.actions_after(walker.lab.action_cursor()).any(|(_, action)| is_failure(action)) {
+                return None;
+            }
+            *walker = trial;
+            format!("the failing command {command:?}")
         }
         Attempt::Interrupt => {
             let mut trial = walker.clone();
