@@ -188,10 +188,10 @@ mod tests {
         let text = lab.link(Time::ZERO, None, "").unwrap();
         let half = &text[..text.len() / 2];
         for (text, reason) in [
-            ("", "begin"),
-            ("abc", "begin"),
-            ("x.abc", "begin"),
-            ("2.abc", "later"),
+            ("", "does not start"),
+            ("abc", "does not start"),
+            ("x.abc", "does not start"),
+            ("2.abc", "newer"),
             ("1.", "changed"),
             (half, "changed"),
         ] {
