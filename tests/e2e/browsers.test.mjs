@@ -1,5 +1,5 @@
 // The site opens in every browser: on a first visit, after a reload, from a shared link, offline and after a deployment.
-// Chromium and Firefox run in CI, and WebKitGTK in `cargo xtask test --all`.
+// CI runs all tests in Chromium and the first one in Firefox. `cargo xtask test --all` runs all in those and in WebKitGTK.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { buildOf, hasWaitingUpdate, nextBuild, serveUncached } from './browsers/deployment.mjs';
@@ -49,6 +49,8 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
       await waitForOutput(recipient, /goodbye/);
       await eventually('the records are shown', async () => (await textOf(recipient, '.stage')).includes('goodbye'));
     });
+
+    if (name !== 'chromium' && !WHOLE) return;
 
     test(`${name}: lessons that were never opened work after the server has stopped`, async (t) => {
       const { site, tab } = await firstVisit(t, start);
