@@ -156,6 +156,7 @@ test('the line is dragged, and a mark is gone to by a click', async (t) => {
   const mark = await page.locator('.dot', { has: page.locator('.is-down') }).boundingBox();
   await page.mouse.click(mark.x + 4, y);
   await page.getByText('Broker 1 was killed').first().waitFor();
+  await settles(page, () => visits(sent).length, 1);
   assert.deepEqual(visits(sent), [60.1]);
   await page.mouse.move(mark.x + 9, y);
   await page.mouse.down();

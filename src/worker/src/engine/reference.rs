@@ -46,6 +46,8 @@ mod tests {
         let lines = include_str!("../../../../lessons/tools.toml").lines();
         let mut listed: Vec<&str> = lines.filter_map(|line| Some(line.split_once(" = ")?.0)).collect();
         let mut pages: Vec<String> = names().into_iter().filter(|name| name.has_manual).map(|name| name.name).collect();
+        // The former name of kcat opens the same page.
+        pages.retain(|name| name != "kafkacat");
         listed.sort_unstable();
         pages.sort();
         assert_eq!(listed, pages);
