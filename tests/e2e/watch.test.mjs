@@ -61,15 +61,16 @@ test('halves of two builds are not started: the right ones are fetched, once', a
   });
   const words = { window: 'Ottla could not start', engine: 'The site has been updated' };
   for (const [half, told] of Object.entries(words)) {
-    old = (await readFile(`${DIST}/${await built(`${half}.js`)}`, 'utf8')).replace(/BUILD = '\w+'/, "BUILD = 'old'");
+    const script = await built(`${half}.js`);
+    old = (await readFile(`${DIST}/${script}`, 'utf8')).replace(/BUILD = '\w+'/, "BUILD = 'old'");
     asked = 0;
-    const { page, errors } = await open(t, { prepare: cached(`**/${half}-*.js`) });
+    const { page, errors } = await open(t, { prepare: cached(`**/${script}`) });
     await picture(page);
     assert.ok(asked > 0);
     assert.deepEqual(errors, []);
 
     asked = 0;
-    const { page: other } = await open(t, { prepare: cached(`**/${half}-*.js*`), ready: false });
+    const { page: other } = await open(t, { prepare: cached(`**/${script}*`), ready: false });
     await other.getByText(told).first().waitFor();
     await other.locator('[data-failure] button').waitFor();
     assert.ok(asked <= 4, `${half}: asked for ${asked} times`);
