@@ -127,9 +127,11 @@ fn line_mistake(attempts: Attempts<'_>, program: &str, earlier: Option<Mistake>)
     });
     let Some((id, line)) = last else { return earlier };
     let failed = |status| Some(Mistake::Failed { terminal: line.terminal, status, error: None });
+    // The tools of clusters with ZooKeeper are not among the commands that every lab has.
+    let is_command = || ottla_lab::is_command(&line.text) || (!program.is_empty() && uses(&line.text, program));
     let is_attempt = || program.is_empty() || uses(&line.text, program) || calls(&line.text).is_empty();
     match attempts.lab.command_line(line.number).map(|command| command.status) {
-        None if attempts.lab.receiver_of(line, id.at()).is_some() && ottla_lab::is_command(&line.text) => {
+        None if attempts.lab.receiver_of(line, id.at()).is_some() && is_command() => {
             Some(Mistake::TerminalBusy(line.terminal))
         }
         Some(Some(NOT_FOUND)) => failed(NOT_FOUND),
