@@ -52,7 +52,10 @@ function mishaps(page, lesson) {
     }
     // On a busy machine the replay can exceed its time limit. The page then recovers from the disks and offers a restart.
     const restart = page.locator('.notice', { hasText: 'saved disks' }).getByRole('button', { name: 'Restart this step' });
-    if (state.hasReloaded && await restart.count() > 0) await restart.click();
+    if (state.hasReloaded && await restart.count() > 0) {
+      await restart.click();
+      await restart.waitFor({ state: 'detached' });
+    }
   };
   return { state, between };
 }
