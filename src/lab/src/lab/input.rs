@@ -1,0 +1,110 @@
+//! Applies the user's inputs and records them in the journal.
+
+use super::{Lab, Spawned};
+use crate::{
+    history::{Action, TypedLine},
+    load::{Load, Program as _},
+    protocol::{LabInput, TerminalChunk, TerminalStream},
+    replay,
+};
+use ottla_world::{Fault, JournalEntry, Pid, Signal, SpawnSpec, Stdio, TerminalId};
+
+impl Lab {
+    /// Does something to the lab; it stands in the journal. The script that `Run` started, if it was one.
+    ///
+    /// What else happens at this moment comes first, as in a replay.
+    pub fn apply(&mut self, input: &LabInput) -> Option<Spawned> {
+        self.run_until(self.world.now());
+        self.entries.push(JournalEntry { at: self.world.now(), input: input.clone() });
+        let spawned = self.apply_unrecorded(input);
+        self.drain();
+        spawned
+    }
+
+    pub(crate) fn apply_unrecorded(&mut self, input: &LabInput) -> Option<Spawned> {
+        let terminal = |lab: &Lab, n: u32| lab.terminals.get(n as usize).copied();
+        match input {
+            LabInput::OpenTerminal => self.open_terminal(),
+            LabInput::Type { terminal: n, text: typed } => {
+                if let Some(id) = terminal(self, *n) {
+                    let number = self.xray.typed(self.world.now(), *n, typed);
+                    let action = Action::Line(TypedLine { terminal: *n, number, text: typed.clone() });
+                    self.history.push(self.world.now(), action);
+                    let (line, text) = (Some(number), format!("{typed}\n"));
+                    self.chunks.push(TerminalChunk {
+                        terminal: *n,
+                        stream: TerminalStream::Typed,
+                        text,
+                        line,
+                        severity: None,
+                    });
+                    self.world.type_line(id, typed);
+                }
+            }
+            LabInput::Interrupt { terminal: n } => {
+                if let Some(id) = terminal(self, *n) {
+                    self.xray.interrupted(self.world.now(), *n);
+                    let (stream, text) = (TerminalStream::Typed, "^C\n".to_owned());
+                    self.chunks.push(TerminalChunk { terminal: *n, stream, text, line: None, severity: None });
+                    self.world.type_interrupt(id);
+                }
+            }
+            LabInput::Suspend { terminal: n } => {
+                let is_busy = |id: &TerminalId| {
+                    self.world.terminal(*id).foreground().iter().any(|pid| !self.shells.contains(pid))
+                };
+                if let Some(id) = terminal(self, *n).filter(is_busy) {
+                    let (stream, text) = (TerminalStream::Typed, "^Z\n".to_owned());
+                    self.chunks.push(TerminalChunk { terminal: *n, stream, text, line: None, severity: None });
+                    self.world.type_suspend(id);
+                }
+            }
+            LabInput::EndOfInput { terminal: n } => {
+                if let Some(id) = terminal(self, *n) {
+                    self.world.type_end_of_input(id);
+                }
+            }
+            LabInput::Edited { pid, text } => {
+                self.xray.edited(Pid(*pid), text.as_deref());
+                self.world.answer(Pid(*pid), u8::from(text.is_none()), text.clone().unwrap_or_default());
+            }
+            LabInput::Node { node, action } => self.change_node(*node, *action),
+            LabInput::Link { from, to, action } => self.change_link(*from, *to, *action),
+            LabInput::Run { script, stdin } => return Some(self.spawn_script(script, stdin.as_deref())),
+            LabInput::KillClient { pid } => self.kill_client(Pid(*pid)),
+            LabInput::Slept { ms } => self.world.shift_clocks(*ms),
+            LabInput::HealAll => self.heal_all(),
+            LabInput::Load(load) => self.start_load(load),
+            LabInput::Reseed { seed } => self.world.reseed(*seed),
+            LabInput::Reopened { disks } => self.lose_power_and_start(*disks),
+            LabInput::Sync => self.world.sync(),
+            LabInput::Mark | LabInput::Died { .. } => {}
+        }
+        None
+    }
+
+    /// As [`Lab::reopen`] does with what was kept of a lab; the run goes on.
+    fn lose_power_and_start(&mut self, digest: u64) {
+        let disks = self.disk_contents();
+        let is_astray = self.is_astray || replay::digest(&disks) != digest;
+        let Ok(lab) = Lab::reopen(self.config().clone(), disks, self.now()) else { return };
+        let before = std::mem::replace(self, lab);
+        (self.origin, self.entries) = (before.origin, before.entries);
+        (self.chunks, self.events, self.is_astray) = (before.chunks, before.events, is_astray);
+    }
+
+    fn start_load(&mut self, load: &Load) {
+        // A journal may hold anything: settings that the client refuses start nothing.
+        let Ok(process) = load.process() else { return };
+        let (host, command) = (self.cluster.laptop(), format!("{} {}", process.name(), load.name()));
+        let spec = SpawnSpec { process, host, stdio: Stdio::null(), command, reads_stdin: false, delay_us: 0 };
+        self.world.spawn(spec);
+    }
+
+    fn kill_client(&mut self, pid: Pid) {
+        let on_laptop = self.world.processes().any(|info| info.pid == pid && info.host == self.cluster.laptop());
+        if on_laptop {
+            self.world.cause(&Fault::Signal { pid, signal: Signal::Kill });
+        }
+    }
+}

@@ -1,0 +1,128 @@
+//! Turns the world's trace into terminal output, event log lines and command traces, and answers processes' requests to the host.
+
+use super::{Lab, Stream};
+use crate::{
+    Activity,
+    history::History,
+    programs::Programs,
+    protocol::{CommandMark, Editing, EventLine, TerminalChunk, TerminalStream},
+    severity,
+    xray::Xray,
+};
+use ottla_world::{Fd, Note, Pid, Sink, TraceEvent};
+
+impl Lab {
+    /// Stops to look at what happens: no event log, no ledger, no terminals' text. What happens is the same, only faster.
+    pub fn be_quiet(&mut self) {
+        self.world.unwatch();
+        self.activity = Activity::default();
+        self.xray = Xray::default();
+        self.programs = Programs::default();
+        self.history = History::default();
+        self.events.clear();
+    }
+
+    /// Looks at what happens from now on, as a lab does from its start.
+    pub fn be_loud(&mut self) {
+        self.world.watch();
+    }
+
+    /// What terminals show since the last call.
+    pub fn take_chunks(&mut self) -> Vec<TerminalChunk> {
+        std::mem::take(&mut self.chunks)
+    }
+
+    /// Commands that can be looked through, since the last call.
+    pub fn take_marks(&mut self) -> Vec<CommandMark> {
+        self.xray.take_marks()
+    }
+
+    /// Files that somebody wanted to edit since the last call. Each editor waits for [`LabInput::Edited`].
+    pub fn take_editing(&mut self) -> Vec<Editing> {
+        std::mem::take(&mut self.editing)
+    }
+
+    /// Lines of the event log since the last call.
+    pub fn take_events(&mut self) -> Vec<EventLine> {
+        std::mem::take(&mut self.events)
+    }
+
+    pub(crate) fn drain(&mut self) {
+        self.stopped_at_interesting = false;
+        loop {
+            self.drain_trace();
+            let questions = self.world.take_questions();
+            if questions.is_empty() {
+                return;
+            }
+            for (pid, words) in questions {
+                self.xray.asked_lab(pid);
+                if let [verb, file, text] = words.as_slice()
+                    && verb == "edit"
+                {
+                    self.editing.push(Editing { pid: pid.0, file: file.clone(), text: text.clone() });
+                    continue;
+                }
+                if let Some((code, text)) = self.answer_question(pid, &words) {
+                    self.world.answer(pid, code, text);
+                }
+            }
+        }
+    }
+
+    fn drain_trace(&mut self) {
+        let mut trace = std::mem::take(&mut self.trace);
+        self.world.swap_trace(&mut trace);
+        self.xray.look(&self.world, &self.cluster, &self.shells, &trace);
+        let mut last_note = None;
+        for event in trace.drain(..) {
+            self.xray.observe(&self.world, &self.cluster, &self.shells, &event);
+            self.history.observe(&self.world, &self.shells, &self.xray, &event);
+            self.programs.observe(&self.world, &self.cluster, &self.shells, &event);
+            self.take_in(&event, &mut last_note);
+            let lines = self.activity.observe(&self.world, &self.cluster, &event);
+            self.stopped_at_interesting |= lines.iter().any(|line| line.interesting);
+            self.events.extend(lines);
+        }
+        self.trace = trace;
+    }
+
+    /// `last_note` holds the previous event if that was a note, which may describe the text printed next.
+    fn take_in(&mut self, event: &TraceEvent, last_note: &mut Option<(Pid, Note)>) {
+        let previous = last_note.take();
+        match event {
+            TraceEvent::Note { pid, note, .. } => *last_note = Some((*pid, note.clone())),
+            TraceEvent::Printed { pid, fd, sink, data, .. } => {
+                let note = previous.as_ref().filter(|(author, _)| author == pid).map(|(_, note)| note);
+                self.printed(*fd, sink, data, note);
+            }
+            TraceEvent::Exited { pid, status, .. } => {
+                self.exits.insert(*pid, status.map_or(137, ottla_world::ExitStatus::shell_code));
+            }
+            _ => {}
+        }
+    }
+
+    fn printed(&mut self, fd: Fd, sink: &Sink, data: &[u8], note: Option<&Note>) {
+        let stream = match sink {
+            Sink::Terminal(id) => Stream::Terminal(*id),
+            Sink::Capture(id) => {
+                self.world.take_capture(*id);
+                Stream::Capture(*id)
+            }
+            Sink::Null | Sink::Pipe(_) | Sink::File(_) => return,
+        };
+        *self.printed.entry(stream).or_default() += data.len() as u64;
+        if let Sink::Terminal(id) = sink
+            && let Some(n) = self.terminals.iter().position(|t| t == id)
+        {
+            let stream = if fd == Fd::Stdout { TerminalStream::Stdout } else { TerminalStream::Stderr };
+            for (part, severity) in severity::split(data, fd, note) {
+                let text = String::from_utf8_lossy(part).into_owned();
+                self.chunks.push(TerminalChunk { terminal: n as u32, stream, text, line: None, severity });
+            }
+            return;
+        }
+        self.written.entry(stream).or_default().extend_from_slice(data);
+    }
+}

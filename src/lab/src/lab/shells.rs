@@ -1,0 +1,151 @@
+//! Starts shells, in terminals or as scripts, and gives access to a script's output and exit code.
+
+use super::{Lab, Stream};
+use crate::{
+    faults::ACTIONS,
+    protocol::{LabView, Offers},
+};
+use ottla_shell::{
+    Shell, ShellOptions,
+    complete::{Known, complete},
+    files::Files,
+    shell_beside,
+};
+use ottla_world::{CaptureId, Pid, Process, Signal, Sink, Source, SpawnSpec, Stdio, TerminalId};
+
+/// A script that was started.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Spawned {
+    pid: Pid,
+    terminal: Option<TerminalId>,
+    stdout: Option<CaptureId>,
+    stderr: CaptureId,
+}
+
+impl Lab {
+    pub(super) fn open_terminal(&mut self) {
+        let id = self.world.add_terminal();
+        self.terminals.push(id);
+        let spec = self.shell(None, Stdio::terminal(id), Some(id));
+        let pid = self.world.spawn(spec);
+        self.shells.push(pid);
+        self.world.set_foreground(id, vec![pid]);
+    }
+
+    fn shell(&self, script: Option<&str>, stdio: Stdio, terminal: Option<TerminalId>) -> SpawnSpec {
+        let command = script.map_or_else(|| "bash".to_owned(), |s| format!("bash -c {s}"));
+        let options = ShellOptions { script: script.map(str::to_owned), terminal, ..ShellOptions::default() };
+        let process = shell_beside(self.cluster.version(), options);
+        SpawnSpec { process, host: self.cluster.laptop(), stdio, command, reads_stdin: true, delay_us: 0 }
+    }
+
+    /// Starts `bash -c script` with its streams kept apart; standard input is the text, or closed.
+    pub fn spawn_script(&mut self, script: &str, stdin: Option<&str>) -> Spawned {
+        let (stdout, stderr) = (self.world.new_capture(), self.world.new_capture());
+        let stdin = stdin.map_or(Source::Null, |text| Source::Bytes(text.as_bytes().to_vec().into()));
+        let stdio = Stdio { stdin, stdout: Sink::Capture(stdout), stderr: Sink::Capture(stderr) };
+        let pid = self.world.spawn(self.shell(Some(script), stdio, None));
+        Spawned { pid, terminal: None, stdout: Some(stdout), stderr }
+    }
+
+    /// Starts `bash -c script` in a terminal of its own; standard error is kept apart.
+    pub fn spawn_in_terminal(&mut self, script: &str) -> Spawned {
+        let terminal = self.world.add_terminal();
+        let stderr = self.world.new_capture();
+        let stdio = Stdio {
+            stdin: Source::Terminal(terminal),
+            stdout: Sink::Terminal(terminal),
+            stderr: Sink::Capture(stderr),
+        };
+        let pid = self.world.spawn(self.shell(Some(script), stdio, Some(terminal)));
+        self.world.set_foreground(terminal, vec![pid]);
+        Spawned { pid, terminal: Some(terminal), stdout: None, stderr }
+    }
+
+    /// Starts a program of the host's own on the laptop, without streams; it does not stand in the journal.
+    pub fn spawn_process(&mut self, process: Box<dyn Process>) -> Pid {
+        let (host, command) = (self.cluster.laptop(), process.name().to_owned());
+        let spec = SpawnSpec { process, host, stdio: Stdio::null(), command, reads_stdin: false, delay_us: 0 };
+        self.world.spawn(spec)
+    }
+
+    /// What a script printed since the last call: standard output and standard error.
+    pub fn take_output(&mut self, spawned: &Spawned) -> (String, String) {
+        let mut take = |stream| {
+            let bytes = self.written.remove(&stream).unwrap_or_default();
+            String::from_utf8_lossy(&bytes).into_owned()
+        };
+        (take(spawned.stdout_stream()), take(Stream::Capture(spawned.stderr)))
+    }
+
+    /// How many bytes it printed so far.
+    pub fn printed_bytes(&self, spawned: &Spawned) -> u64 {
+        let of = |stream| self.printed.get(&stream).copied().unwrap_or(0);
+        of(spawned.stdout_stream()) + of(Stream::Capture(spawned.stderr))
+    }
+
+    /// Its exit code, once it ended.
+    pub fn exit_code(&self, spawned: &Spawned) -> Option<u8> {
+        self.exits.get(&spawned.pid).copied()
+    }
+
+    /// Ends a script and its children.
+    pub fn kill(&mut self, spawned: &Spawned) {
+        let children = self.world.processes().filter(|i| i.parent == Some(spawned.pid)).map(|i| i.pid);
+        let mut pids: Vec<Pid> = children.collect();
+        pids.push(spawned.pid);
+        pids.into_iter().for_each(|pid| self.world.signal(pid, Signal::Kill));
+        self.drain();
+    }
+
+    /// What Tab offers at a terminal after this text, with the names that `view` has.
+    pub fn offers(&self, terminal: u32, before: &str, view: &LabView) -> Offers {
+        let shell = self.shells.get(terminal as usize).and_then(|pid| self.world.process::<Shell>(*pid));
+        let known = Known {
+            files: Files::seen_from(&self.world, self.cluster.laptop()),
+            cwd: shell.map_or("", Shell::cwd),
+            topics: view.topics.iter().map(|topic| topic.name.clone()).collect(),
+            groups: view.groups.iter().map(|group| group.id.clone()).collect(),
+            servers: view.brokers.iter().map(|broker| format!("localhost:{}", broker.port)).collect(),
+            faults: ACTIONS.split(", ").map(str::to_owned).collect(),
+        };
+        let ottla_shell::complete::Offers { from, words } = complete(before, &known);
+        Offers { terminal, before: before.to_owned(), from: from as u32, words }
+    }
+}
+
+impl Spawned {
+    fn stdout_stream(&self) -> Stream {
+        match (self.terminal, self.stdout) {
+            (Some(terminal), _) => Stream::Terminal(terminal),
+            (None, Some(capture)) => Stream::Capture(capture),
+            (None, None) => Stream::Capture(self.stderr),
+        }
+    }
+
+    /// Its process.
+    pub fn pid(&self) -> Pid {
+        self.pid
+    }
+
+    /// Types a line at its terminal, if it has one.
+    pub fn type_line(&self, lab: &mut Lab, text: &str) {
+        if let Some(id) = self.terminal {
+            lab.world.type_line(id, text);
+        }
+    }
+
+    /// Ctrl-D.
+    pub fn end_of_input(&self, lab: &mut Lab) {
+        if let Some(id) = self.terminal {
+            lab.world.type_end_of_input(id);
+        }
+    }
+
+    /// Ctrl-C.
+    pub fn interrupt(&self, lab: &mut Lab) {
+        if let Some(id) = self.terminal {
+            lab.world.type_interrupt(id);
+        }
+    }
+}
