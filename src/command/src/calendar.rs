@@ -1,6 +1,8 @@
 //! Dates from milliseconds since 1970, in UTC. Serves log lines, `date`, `ps` and the tools' time arguments; invariant: pure
 //! arithmetic on whole numbers (the proleptic Gregorian calendar).
 
+use ottla_text::date::{from_days, to_days};
+
 /// A moment, taken apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DateTime {
@@ -28,7 +30,7 @@ impl DateTime {
     /// The moment `ms` milliseconds after 1970 began.
     pub fn from_millis(ms: i64) -> DateTime {
         let (days, rest) = (ms.div_euclid(DAY_MS), ms.rem_euclid(DAY_MS));
-        let (year, month, day) = civil(days);
+        let (year, month, day) = from_days(days);
         DateTime {
             year,
             month,
@@ -48,7 +50,7 @@ impl DateTime {
 
     /// Milliseconds since 1970.
     pub fn to_millis(self) -> i64 {
-        let days = days_of(self.year, self.month, self.day);
+        let days = to_days(self.year, self.month, self.day);
         let seconds = i64::from(self.hour) * 3600 + i64::from(self.minute) * 60 + i64::from(self.second);
         days * DAY_MS + seconds * 1000 + i64::from(self.millisecond)
     }
@@ -56,7 +58,7 @@ impl DateTime {
     /// Seconds since 1970 of year, month, day, hour, minute and second; what is too much goes over into the next.
     pub fn seconds_of([year, month, day, hour, minute, second]: [i64; 6]) -> i64 {
         let months = year.saturating_mul(12).saturating_add(month - 1).clamp(-1_000_000, 1_000_000);
-        let days = days_of(months.div_euclid(12), months.rem_euclid(12) as u32 + 1, 1);
+        let days = to_days(months.div_euclid(12), months.rem_euclid(12) as u32 + 1, 1);
         let hours = days.saturating_add(day - 1).saturating_mul(24).saturating_add(hour);
         hours.saturating_mul(60).saturating_add(minute).saturating_mul(60).saturating_add(second)
     }
@@ -69,14 +71,14 @@ impl DateTime {
 
     /// The day of the year, from 1.
     pub fn day_of_year(self) -> i64 {
-        days_of(self.year, self.month, self.day) - days_of(self.year, 1, 1) + 1
+        to_days(self.year, self.month, self.day) - to_days(self.year, 1, 1) + 1
     }
 
     /// The year and the number of the week, as ISO 8601 has them.
     fn iso_week(self) -> (i64, i64) {
         let from_monday = i64::from((self.weekday + 6) % 7);
         // The week belongs to the year that has its Thursday.
-        let thursday = DateTime::from_millis((days_of(self.year, self.month, self.day) - from_monday + 3) * DAY_MS);
+        let thursday = DateTime::from_millis((to_days(self.year, self.month, self.day) - from_monday + 3) * DAY_MS);
         (thursday.year, (thursday.day_of_year() - 1) / 7 + 1)
     }
 
@@ -200,28 +202,6 @@ pub const MONTHS: [&str; 12] = [
     "November",
     "December",
 ];
-
-/// Year, month and day of a day number (0 is 1970-01-01).
-fn civil(days: i64) -> (i64, u32, u32) {
-    let shifted = days + 719_468;
-    let era = shifted.div_euclid(146_097);
-    let day_of_era = shifted.rem_euclid(146_097);
-    let year_of_era = (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let shifted_month = (5 * day_of_year + 2) / 153;
-    let day = (day_of_year - (153 * shifted_month + 2) / 5 + 1) as u32;
-    let month = if shifted_month < 10 { shifted_month + 3 } else { shifted_month - 9 } as u32;
-    (year_of_era + era * 400 + i64::from(month <= 2), month, day)
-}
-
-fn days_of(year: i64, month: u32, day: u32) -> i64 {
-    let year = year - i64::from(month <= 2);
-    let era = year.div_euclid(400);
-    let year_of_era = year.rem_euclid(400);
-    let shifted_month = (i64::from(month) + 9) % 12;
-    let day_of_year = (153 * shifted_month + 2) / 5 + i64::from(day) - 1;
-    era * 146_097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year - 719_468
-}
 
 #[cfg(test)]
 mod tests {

@@ -1,9 +1,15 @@
-//! CRC-32C (Castagnoli), the checksum of a record batch, for all who write or verify batches.
-//!
-//! Invariant: the value equals Kafka's `Crc32C` for the same bytes, on every host.
+//! The checksums of record batches and of the older message formats.
 
 /// CRC-32C of `bytes`.
 #[must_use]
 pub fn crc32c(bytes: &[u8]) -> u32 {
     ::crc32c::crc32c(bytes)
+}
+
+/// CRC-32 of `bytes`, as in zlib, ZIP files and message formats 0 and 1.
+#[must_use]
+pub fn crc32(bytes: &[u8]) -> u32 {
+    let mut crc = flate2::Crc::new();
+    crc.update(bytes);
+    crc.sum()
 }

@@ -27,7 +27,7 @@ pub mod varint;
 pub use batch::Batch;
 pub use batches::Batches;
 pub use builder::BatchBuilder;
-pub use checksum::crc32c;
+pub use checksum::{crc32, crc32c};
 pub use codec::Codec;
 pub use compression::{Compression, TimestampType};
 pub use control::{ControlType, EndTransactionMarker};

@@ -3,6 +3,7 @@
 //!
 //! Invariant: keys, values, offsets and timestamps stay; what the older formats have no place for (headers, control records) is left out.
 
+use crate::crc32;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 use crate::header::NO_TIMESTAMP;
@@ -138,13 +139,6 @@ fn put(out: &mut BytesMut, record: &Record, format: MessageFormat, by_broker: bo
     out.put_i32(as_length(CHECKED_FROM + message.len()));
     out.put_u32(crc32(&message));
     out.put_slice(&message);
-}
-
-/// The checksum of gzip, which messages had before batches took CRC-32C.
-fn crc32(bytes: &[u8]) -> u32 {
-    let mut crc = flate2::Crc::new();
-    crc.update(bytes);
-    crc.sum()
 }
 
 #[cfg(test)]

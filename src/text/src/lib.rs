@@ -1,6 +1,8 @@
 //! Text files as people save them. Serves whoever reads lessons, journals and recordings; invariant: what an editor or a system does to a
 //! file without being asked (a byte order mark, its own line ends, UTF-16) changes nothing of what is read.
 
+pub mod date;
+
 use std::borrow::Cow;
 use thiserror::Error;
 

@@ -3,7 +3,7 @@
 //! Invariant: a list that a node keeps names schemes that are known here and has none twice.
 
 use crate::ZkError;
-use crate::digest::{base64, sha1};
+use crate::digest::sha1_base64;
 use crate::jute::{Malformed, Reader, Record, Writer};
 
 /// The rights there are, as bits.
@@ -49,7 +49,7 @@ impl Id {
     /// Who shows `user:password` to the scheme `digest`: the password does not stand in any list of rights.
     pub fn digest(user_and_password: &str) -> Id {
         let user = user_and_password.split(':').next().unwrap_or_default();
-        Id::new("digest", &format!("{user}:{}", base64(&sha1(user_and_password.as_bytes()))))
+        Id::new("digest", &format!("{user}:{}", sha1_base64(user_and_password.as_bytes())))
     }
 }
 

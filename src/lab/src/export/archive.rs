@@ -2,6 +2,7 @@
 //! same files give the same bytes.
 
 use super::ExportedFile;
+use ottla_records::crc32;
 
 /// The name of the folder in the archive.
 const FOLDER: &str = "ottla-lab/";
@@ -53,28 +54,6 @@ fn both(file: &ExportedFile) -> Vec<u8> {
     out.extend(((FOLDER.len() + file.name.len()) as u16).to_le_bytes());
     out.extend([0; 2]);
     out
-}
-
-/// The sum that the format asks for (CRC-32 of ISO 3309), four bits at a time.
-fn crc32(data: &[u8]) -> u32 {
-    const TABLE: [u32; 16] = table();
-    let step = |crc: u32, bits: u32| crc >> 4 ^ TABLE[((crc ^ bits) & 15) as usize];
-    !data.iter().fold(!0, |crc, byte| step(step(crc, u32::from(*byte)), u32::from(*byte) >> 4))
-}
-
-const fn table() -> [u32; 16] {
-    let mut table = [0; 16];
-    let mut at = 0;
-    while at < 16 {
-        let (mut value, mut bit) = (at as u32, 0);
-        while bit < 4 {
-            value = if value & 1 == 1 { value >> 1 ^ 0xEDB8_8320 } else { value >> 1 };
-            bit += 1;
-        }
-        table[at] = value;
-        at += 1;
-    }
-    table
 }
 
 #[cfg(test)]

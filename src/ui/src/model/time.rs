@@ -13,7 +13,7 @@ pub fn elapsed(us: u64) -> String {
 /// A date and time of the run's wall clock: `2026-03-01 09:00:12`.
 pub fn date(wall_ms: i64) -> String {
     let seconds = wall_ms.div_euclid(1_000);
-    let (year, month, day) = civil(seconds.div_euclid(86_400));
+    let (year, month, day) = ottla_text::date::from_days(seconds.div_euclid(86_400));
     let of_day = seconds.rem_euclid(86_400);
     format!("{year:04}-{month:02}-{day:02} {:02}:{:02}:{:02}", of_day / 3_600, of_day / 60 % 60, of_day % 60)
 }
@@ -57,19 +57,6 @@ pub fn grouped(number: i64) -> String {
         out.push(digit);
     }
     if number < 0 { format!("-{out}") } else { out }
-}
-
-/// Year, month and day of a day counted from 1970-01-01, in the proleptic Gregorian calendar.
-fn civil(day: i64) -> (i64, i64, i64) {
-    let shifted = day + 719_468; // from 0000-03-01
-    let era = shifted.div_euclid(146_097);
-    let of_era = shifted.rem_euclid(146_097);
-    let year_of_era = (of_era - of_era / 1_460 + of_era / 36_524 - of_era / 146_096) / 365;
-    let of_year = of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let month_from_march = (5 * of_year + 2) / 153;
-    let month = if month_from_march < 10 { month_from_march + 3 } else { month_from_march - 9 };
-    let year = year_of_era + era * 400 + i64::from(month <= 2);
-    (year, month, of_year - (153 * month_from_march + 2) / 5 + 1)
 }
 
 #[cfg(test)]

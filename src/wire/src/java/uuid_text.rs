@@ -2,10 +2,16 @@
 //!
 //! Topic ids, cluster ids and directory ids are printed and typed in this form.
 
+use base64::{
+    Engine,
+    alphabet::URL_SAFE,
+    engine::{GeneralPurpose, general_purpose::NO_PAD},
+};
 use thiserror::Error;
 use uuid::Uuid;
 
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+/// Like Java's decoder, this ignores the unused bits of the last character.
+const BASE64: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 /// A random UUID as Kafka draws it: one whose text could be taken for an option is drawn anew (`Uuid.randomUuid`).
 pub fn random_uuid(mut draw: impl FnMut() -> [u8; 16]) -> Uuid {
@@ -53,14 +59,7 @@ pub enum UuidTextError {
 
 /// The UUID as 22 characters.
 pub fn uuid_text(uuid: Uuid) -> String {
-    let mut text = String::with_capacity(22);
-    for group in uuid.as_bytes().chunks(3) {
-        let bits = group.iter().fold(0u32, |bits, &byte| (bits << 8) | u32::from(byte)) << (8 * (3 - group.len()));
-        for index in 0..=group.len() {
-            text.push(char::from(ALPHABET[(bits >> (18 - 6 * index)) as usize & 63]));
-        }
-    }
-    text
+    BASE64.encode(uuid.as_bytes())
 }
 
 /// The UUID that the text stands for. One or two `=` of padding are accepted, as Java's decoder does.
@@ -77,31 +76,18 @@ pub fn uuid_from_text(text: &str) -> Result<Uuid, UuidTextError> {
     Uuid::from_slice(&bytes).map_err(|_| UuidTextError::WrongSize { input: text.to_owned(), size_bytes })
 }
 
+/// Decodes base64, with the errors of Java's decoder.
 fn decode(text: &str) -> Result<Vec<u8>, UuidTextError> {
     let digits = text.trim_end_matches('=');
-    let padding = text.len() - digits.len();
-    let mut bytes = Vec::with_capacity(18);
-    let (mut bits, mut count) = (0u32, 0u32);
-    for character in digits.chars() {
-        let value = ALPHABET.iter().position(|&letter| char::from(letter) == character);
-        let value = value.ok_or(UuidTextError::IllegalCharacter { code: u32::from(character) })?;
-        bits = (bits << 6) | value as u32;
-        count += 1;
-        if count.is_multiple_of(4) {
-            bytes.extend_from_slice(&bits.to_be_bytes()[1..]);
-            bits = 0;
-        }
+    if let Some(character) = digits.chars().find(|character| !URL_SAFE.as_str().contains(*character)) {
+        return Err(UuidTextError::IllegalCharacter { code: u32::from(character) });
     }
-    match (count % 4, padding) {
-        (0, 0) => {}
-        (1, 0) => return Err(UuidTextError::WrongEnding { reason: "Last unit does not have enough valid bits" }),
-        (2, 0 | 2) => bytes.push((bits >> 4) as u8),
-        (3, 0 | 1) => bytes.extend_from_slice(&[(bits >> 10) as u8, (bits >> 2) as u8]),
-        _ => {
-            return Err(UuidTextError::WrongEnding { reason: "Input byte array has wrong 4-byte ending unit" });
-        }
+    match (digits.len() % 4, text.len() - digits.len()) {
+        (_, 0) | (2, 2) | (3, 1) => BASE64
+            .decode(digits)
+            .map_err(|_| UuidTextError::WrongEnding { reason: "Last unit does not have enough valid bits" }),
+        _ => Err(UuidTextError::WrongEnding { reason: "Input byte array has wrong 4-byte ending unit" }),
     }
-    Ok(bytes)
 }
 
 #[cfg(test)]

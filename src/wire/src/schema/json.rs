@@ -1,5 +1,6 @@
 //! JSON as Jackson writes it: compact, with its way to escape and to show numbers. Serves schemas and tools.
 
+use base64::{Engine, engine::general_purpose::STANDARD};
 /// A text between quotation marks.
 pub fn quoted(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 2);
@@ -23,17 +24,5 @@ pub fn quoted(text: &str) -> String {
 
 /// Bytes in base64 with padding, between quotation marks.
 pub(super) fn base64(bytes: &[u8]) -> String {
-    const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut out = String::from("\"");
-    for group in bytes.chunks(3) {
-        let bits = group.iter().fold(0u32, |bits, &byte| (bits << 8) | u32::from(byte)) << (8 * (3 - group.len()));
-        for index in 0..4 {
-            match index <= group.len() {
-                true => out.push(char::from(ALPHABET[(bits >> (18 - 6 * index)) as usize & 63])),
-                false => out.push('='),
-            }
-        }
-    }
-    out.push('"');
-    out
+    format!("\"{}\"", STANDARD.encode(bytes))
 }

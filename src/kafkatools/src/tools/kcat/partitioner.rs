@@ -1,6 +1,7 @@
 //! How librdkafka places keys (`rdkafka_msg.c`). Serves kcat's producer; invariant: the default is CRC32, not Java's murmur2, so the same
 //! key may lie in another partition.
 
+use ottla_records::crc32;
 use ottla_records::murmur2;
 
 /// A partitioner.
@@ -21,12 +22,6 @@ pub enum Partitioner {
     Fnv1a,
     /// FNV-1a of the key; any partition without one.
     Fnv1aRandom,
-}
-
-/// CRC32 as zlib has it.
-fn crc32(bytes: &[u8]) -> u32 {
-    let step = |crc: u32, _| if crc & 1 == 1 { (crc >> 1) ^ 0xedb8_8320 } else { crc >> 1 };
-    !bytes.iter().fold(u32::MAX, |crc, byte| (0..8).fold(crc ^ u32::from(*byte), step))
 }
 
 fn fnv1a(bytes: &[u8]) -> u32 {
