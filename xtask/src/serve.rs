@@ -37,6 +37,6 @@ pub fn serve(address: &str, profile: Profile, watch: bool) -> Result<()> {
         (false, Profile::Page) => Audience::Developer,
         (false, _) => Audience::Visitors,
     };
-    server::serve(&listener, Site { dir, audience });
+    server::serve(&listener, &Site { dir, audience });
     Ok(())
 }

@@ -1,24 +1,19 @@
-//! A static file server for the site: one thread a connection, nothing outside its folder, compressed files where they are taken.
+//! The server of `cargo xtask serve`.
 //!
-//! Serves `cargo xtask serve`. It takes its port before anything is built: a port in use is told at once, and a page that was opened
-//! early waits.
-mod answer;
-// One file for both programs that serve the site: this one has no dependencies.
+//! It binds its port before the build starts, so a port that is in use is reported at once, and a page that is opened early waits.
+mod folder;
+// The file server of `ottla page`. It is included by path because `xtask` has no dependencies.
 #[path = "../../../src/native/src/page/http.rs"]
 mod http;
 mod reload;
+#[path = "../../../src/native/src/page/server.rs"]
+mod shared;
 
-use std::{
-    io::{self, ErrorKind},
-    net::{TcpListener, TcpStream},
-    path::PathBuf,
-    sync::Arc,
-    thread,
-};
+use std::{io::ErrorKind, net::TcpListener, path::PathBuf, sync::Arc};
 
 use crate::process::Result;
-use http::Request;
 pub use reload::{Builds, sources};
+pub use shared::serve;
 
 /// For whom the site is served.
 #[derive(Debug)]
@@ -57,30 +52,14 @@ pub fn listen(address: &str) -> Result<TcpListener> {
     })
 }
 
-/// Serves the site until the process is ended.
-pub fn serve(listener: &TcpListener, site: Site) {
-    let site = Arc::new(site);
-    for stream in listener.incoming() {
-        let site = site.clone();
-        // A connection that breaks is the browser's affair.
-        thread::spawn(move || stream.and_then(|stream| converse(stream, &site)));
-    }
-}
-
-fn converse(stream: TcpStream, site: &Site) -> io::Result<()> {
-    let request = Request::read(&stream)?;
-    if let (Audience::Watcher(builds), Some(reload::STREAM)) = (&site.audience, request.file().as_deref()) {
-        return builds.tell(stream);
-    }
-    site.answer(&request).write(&request, &stream)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use std::{
         fs,
         io::{Read as _, Write as _},
+        net::TcpStream,
+        thread,
     };
 
     #[test]
@@ -92,7 +71,7 @@ mod tests {
         let listener = listen("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();
         let site = Site { dir: dir.clone(), audience: Audience::Developer };
-        thread::spawn(move || serve(&listener, site));
+        thread::spawn(move || serve(&listener, &site));
         let ask = |line: &str| {
             let mut stream = TcpStream::connect(address).unwrap();
             write!(stream, "{line} HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();

@@ -1,5 +1,4 @@
-//! Requests for files, and the answers to them. Serves `ottla page` and `cargo xtask serve`, which takes in this very file; invariant: a
-//! browser asks again for whatever could have changed, and never for a file whose name holds its content's hash.
+//! The subset of HTTP/1.1 that the static file server needs.
 
 use std::{
     borrow::Cow,
@@ -8,27 +7,27 @@ use std::{
     path::{Component, Path},
 };
 
-/// A request has no more bytes than this.
-const REQUEST_BYTES: u64 = 64 * 1024;
+/// The size limit of a request.
+const MAX_REQUEST_BYTES: u64 = 64 * 1024;
 
 /// A request's first line and its headers.
 #[derive(Debug)]
 pub struct Request(Vec<String>);
 
 impl Request {
-    /// Reads one.
+    /// Reads a request up to the end of its headers.
     pub fn read(from: impl Read) -> io::Result<Request> {
-        let lines = BufReader::new(from.take(REQUEST_BYTES)).lines();
+        let lines = BufReader::new(from.take(MAX_REQUEST_BYTES)).lines();
         let head: io::Result<_> = lines.take_while(|line| line.as_ref().is_ok_and(|line| !line.is_empty())).collect();
         Ok(Request(head?))
     }
 
-    /// Whether a file is asked for, or what is known of it.
+    /// Whether the method is GET or HEAD.
     pub fn is_for_file(&self) -> bool {
         matches!(self.word(0), "GET" | "HEAD")
     }
 
-    /// The file, if it lies in the folder. No %-decoding: the site's names need none.
+    /// The requested path, unless it leaves the site. It is not percent-decoded, because no file name needs that.
     pub fn file(&self) -> Option<String> {
         let path = self.word(1).split(['?', '#']).next().unwrap_or("");
         let mut path = path.trim_start_matches('/').to_owned();
@@ -38,8 +37,8 @@ impl Request {
         Path::new(&path).components().all(|part| matches!(part, Component::Normal(_))).then_some(path)
     }
 
-    /// Whether a file may come in this compression.
-    pub fn takes(&self, encoding: &str) -> bool {
+    /// Whether `Accept-Encoding` allows this encoding.
+    pub fn accepts(&self, encoding: &str) -> bool {
         self.items("accept-encoding").any(|item| {
             let item = item.replace(' ', "");
             item.split(';').next() == Some(encoding) && !item.ends_with(";q=0")
@@ -50,7 +49,7 @@ impl Request {
         self.0.first().and_then(|line| line.split(' ').nth(at)).unwrap_or("")
     }
 
-    /// What a header lists.
+    /// A header's comma-separated values.
     fn items(&self, name: &str) -> impl Iterator<Item = &str> {
         let headers = self.0.iter().filter_map(|line| line.split_once(':'));
         let of_name = headers.filter(move |(other, _)| other.eq_ignore_ascii_case(name));
@@ -58,10 +57,10 @@ impl Request {
     }
 }
 
-/// An answer.
+/// An HTTP response.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Answer {
-    /// The number and its name.
+pub struct Response {
+    /// The status code and reason phrase.
     pub status: &'static str,
     /// Names and values.
     pub headers: Vec<(&'static str, Cow<'static, str>)>,
@@ -69,30 +68,30 @@ pub struct Answer {
     pub body: Cow<'static, [u8]>,
 }
 
-impl Answer {
-    /// A file's content, in this compression if in any.
-    pub fn file(request: &Request, name: &str, encoding: Option<&'static str>, body: Cow<'static, [u8]>) -> Answer {
+impl Response {
+    /// A file. Browsers cache it indefinitely if its name contains a hash, and revalidate it otherwise.
+    pub fn file(request: &Request, name: &str, encoding: Option<&'static str>, body: Cow<'static, [u8]>) -> Response {
         let mut headers = vec![("Content-Type", content_type(name).into()), ("Vary", "Accept-Encoding".into())];
         headers.extend(encoding.map(|encoding| ("Content-Encoding", encoding.into())));
         if has_hash(name) {
             headers.push(("Cache-Control", "public, max-age=31536000, immutable".into()));
-            return Answer { status: "200 OK", headers, body };
+            return Response { status: "200 OK", headers, body };
         }
-        let tag = tag_of(&body);
+        let tag = etag(&body);
         let is_known = request.items("if-none-match").any(|known| known.trim_start_matches("W/") == tag);
         headers.extend([("Cache-Control", "no-cache".into()), ("ETag", tag.into())]);
         match is_known {
-            true => Answer { status: "304 Not Modified", headers, body: Cow::default() },
-            false => Answer { status: "200 OK", headers, body },
+            true => Response { status: "304 Not Modified", headers, body: Cow::default() },
+            false => Response { status: "200 OK", headers, body },
         }
     }
 
-    /// An answer that says why there is nothing else.
-    pub fn refusal(status: &'static str) -> Answer {
-        Answer { status, headers: vec![("Content-Type", "text/plain".into())], body: status.as_bytes().into() }
+    /// An error, with its status as the body.
+    pub fn error(status: &'static str) -> Response {
+        Response { status, headers: vec![("Content-Type", "text/plain".into())], body: status.as_bytes().into() }
     }
 
-    /// Writes it to who asked; the connection ends with it.
+    /// Writes the response. The connection is not reused.
     pub fn write(&self, request: &Request, mut to: impl Write) -> io::Result<()> {
         write!(to, "HTTP/1.1 {}\r\nContent-Length: {}\r\nConnection: close\r\n", self.status, self.body.len())?;
         for (name, value) in &self.headers {
@@ -106,8 +105,8 @@ impl Answer {
     }
 }
 
-/// A number for a content, as browsers send it back.
-fn tag_of(body: &[u8]) -> String {
+/// The `ETag` of a body.
+fn etag(body: &[u8]) -> String {
     let mut hasher = DefaultHasher::new();
     body.hash(&mut hasher);
     format!("\"{:016x}\"", hasher.finish())
@@ -162,10 +161,10 @@ mod tests {
     #[test]
     fn a_compression_is_taken_unless_it_is_refused() {
         for taken in ["Accept-Encoding: gzip, deflate, br", "accept-encoding:br,gzip;q=0.5"] {
-            assert!(request(&format!("GET / HTTP/1.1\r\n{taken}\r\n\r\n")).takes("gzip"), "{taken}");
+            assert!(request(&format!("GET / HTTP/1.1\r\n{taken}\r\n\r\n")).accepts("gzip"), "{taken}");
         }
         for refused in ["Accept-Encoding: gzip; q=0, br", "Accept: gzip"] {
-            assert!(!request(&format!("GET / HTTP/1.1\r\n{refused}\r\n\r\n")).takes("gzip"), "{refused}");
+            assert!(!request(&format!("GET / HTTP/1.1\r\n{refused}\r\n\r\n")).accepts("gzip"), "{refused}");
         }
     }
 
@@ -174,7 +173,7 @@ mod tests {
         for (method, has_body) in [("GET", true), ("HEAD", false)] {
             let request = request(&format!("{method} / HTTP/1.1\r\n\r\n"));
             let mut written = Vec::new();
-            Answer::refusal("404 Not Found").write(&request, &mut written).unwrap();
+            Response::error("404 Not Found").write(&request, &mut written).unwrap();
             let written = String::from_utf8(written).unwrap();
             assert!(written.contains("Content-Length: 13\r\n"), "{written}");
             assert_eq!(written.ends_with("\r\n\r\n404 Not Found"), has_body, "{written}");

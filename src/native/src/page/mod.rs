@@ -1,19 +1,17 @@
-//! `ottla page`: the page out of the program itself. Serves whoever has installed the program and has no checkout; invariant: only this
-//! machine reaches it, and it reads no file.
+//! `ottla page`: serves the site that is embedded in the binary, on loopback only.
 
 #![allow(clippy::disallowed_methods, reason = "a server works on its connections side by side")]
 
-mod answer;
+mod embedded;
 mod http;
+mod server;
 
 use crate::messages::msg;
-use answer::{File, answer};
-use http::Request;
+use embedded::File;
 use std::{
-    io::{self, ErrorKind},
-    net::{Ipv4Addr, TcpListener, TcpStream},
+    io::ErrorKind,
+    net::{Ipv4Addr, TcpListener},
     process::ExitCode,
-    thread,
 };
 
 /// What `build.rs` found.
@@ -45,10 +43,7 @@ fn serve(options: &Options, files: &'static [File]) -> Result<(), String> {
     }
     let listener = listen(options.port)?;
     println!("{}", msg!(cli_page_listening, address = listener.local_addr().map_err(|e| e.to_string())?));
-    for stream in listener.incoming() {
-        // A connection that breaks is the browser's affair.
-        thread::spawn(move || stream.and_then(|stream| converse(stream, files)));
-    }
+    server::serve(&listener, &files);
     Ok(())
 }
 
@@ -68,11 +63,6 @@ fn listen(port: Option<u16>) -> Result<TcpListener, String> {
         }
         _ => msg!(cli_page_no_port, error),
     })
-}
-
-fn converse(stream: TcpStream, files: &[File]) -> io::Result<()> {
-    let request = Request::read(&stream)?;
-    answer(&request, files).write(&request, &stream)
 }
 
 #[cfg(test)]

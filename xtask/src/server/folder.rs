@@ -1,10 +1,11 @@
-//! Which file of the site's folder a request gets. Serves the server; invariant: whoever works on the page gets each build.
-use std::{fs, path::Path};
+//! The site's files in `dist/`. During development, the service worker is replaced so that a reload shows the latest build.
+use std::{fs, io, net::TcpStream, path::Path};
 
 use super::{
     Audience, Site,
-    http::{Answer, Request},
+    http::Request,
     reload,
+    shared::{Content, Files},
 };
 
 /// Takes the place of the service worker while one works on the page: what an earlier one keeps goes, with itself.
@@ -19,40 +20,34 @@ addEventListener('activate', (event) => event.waitUntil((async () => {
 })()));
 ";
 
-impl Site {
-    /// Answers a request.
-    pub fn answer(&self, request: &Request) -> Answer {
-        if !request.is_for_file() {
-            return Answer::refusal("405 Method Not Allowed");
-        }
-        let found = request.file().and_then(|name| Some((self.content(&name, request)?, name)));
-        match found {
-            Some(((encoding, body), name)) => Answer::file(request, &name, encoding, body.into()),
-            None => Answer::refusal("404 Not Found"),
-        }
+impl Files for Site {
+    fn intercept(&self, request: &Request, stream: &TcpStream) -> Option<io::Result<()>> {
+        let Audience::Watcher(builds) = &self.audience else { return None };
+        (request.file()? == reload::STREAM).then(|| builds.tell(stream.try_clone()?))
     }
 
-    /// A file's content, compressed if it may be.
-    fn content(&self, name: &str, request: &Request) -> Option<(Option<&'static str>, Vec<u8>)> {
+    fn content(&self, name: &str, request: &Request) -> Option<Content> {
         let path = self.dir.join(name);
         let published = matches!(self.audience, Audience::Visitors);
         let watched = matches!(self.audience, Audience::Watcher(_));
         match name {
-            "sw.js" if !published => Some((None, NO_WORKER.into())),
-            reload::SCRIPT if watched => Some((None, reload::PROGRAM.into())),
-            "index.html" if watched => Some((None, reload::in_page(&fs::read_to_string(path).ok()?).into())),
+            "sw.js" if !published => Some((None, NO_WORKER.as_bytes().into())),
+            reload::SCRIPT if watched => Some((None, reload::PROGRAM.as_bytes().into())),
+            "index.html" if watched => {
+                Some((None, reload::in_page(&fs::read_to_string(path).ok()?).into_bytes().into()))
+            }
             _ => match compressed(&path, request) {
-                Some((encoding, bytes)) => Some((Some(encoding), bytes)),
-                None => Some((None, fs::read(path).ok()?)),
+                Some((encoding, bytes)) => Some((Some(encoding), bytes.into())),
+                None => Some((None, fs::read(path).ok()?.into())),
             },
         }
     }
 }
 
-/// The file's beginning of another name, for one that is compressed: the best that the browser takes.
+/// Reads the best precompressed form of a file that the request accepts.
 fn compressed(path: &Path, request: &Request) -> Option<(&'static str, Vec<u8>)> {
     [("br", "br"), ("gzip", "gz")].into_iter().find_map(|(encoding, ending)| {
-        let taken = request.takes(encoding);
+        let taken = request.accepts(encoding);
         let bytes = taken.then(|| fs::read(format!("{}.{ending}", path.display())).ok()).flatten()?;
         Some((encoding, bytes))
     })
@@ -79,7 +74,7 @@ mod tests {
 
     fn ask(site: &Site, target: &str, headers: &[&str]) -> (&'static str, String, String) {
         let text = format!("GET {target} HTTP/1.1\r\n{}\r\n\r\n", headers.join("\r\n"));
-        let answer = site.answer(&Request::read(text.as_bytes()).unwrap());
+        let answer = site.respond(&Request::read(text.as_bytes()).unwrap());
         let headers: Vec<String> = answer.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         (answer.status, headers.join("\n"), String::from_utf8(answer.body.into_owned()).unwrap())
     }

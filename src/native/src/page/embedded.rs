@@ -1,31 +1,26 @@
-//! Which file of the program a request gets. Serves `ottla page`; invariant: nobody gets gzip who has not asked for it.
+//! The site's files that are embedded in the `ottla` binary.
 
-use super::http::{Answer, Request};
-use std::{borrow::Cow, io::Read as _};
+use super::{
+    http::Request,
+    server::{Content, Files},
+};
+use std::io::Read as _;
 
-/// A file's path, whether its content is compressed by gzip, and the content.
+/// A file's path, whether its content is compressed with gzip, and the content.
 pub type File = (&'static str, bool, &'static [u8]);
 
-/// Answers a request.
-pub fn answer(request: &Request, files: &[File]) -> Answer {
-    if !request.is_for_file() {
-        return Answer::refusal("405 Method Not Allowed");
-    }
-    let path = request.file().unwrap_or_default();
-    let Some((name, is_packed, bytes)) = files.iter().find(|(name, ..)| *name == path) else {
-        return Answer::refusal("404 Not Found");
-    };
-    match (is_packed, request.takes("gzip")) {
-        (false, _) => Answer::file(request, name, None, Cow::Borrowed(*bytes)),
-        (true, true) => Answer::file(request, name, Some("gzip"), Cow::Borrowed(*bytes)),
-        (true, false) => match unpacked(bytes) {
-            Ok(bytes) => Answer::file(request, name, None, Cow::Owned(bytes)),
-            Err(_) => Answer::refusal("500 Internal Server Error"),
-        },
+impl Files for &[File] {
+    fn content(&self, name: &str, request: &Request) -> Option<Content> {
+        let &(_, is_compressed, bytes) = self.iter().find(|(path, ..)| *path == name)?;
+        match (is_compressed, request.accepts("gzip")) {
+            (false, _) => Some((None, bytes.into())),
+            (true, true) => Some((Some("gzip"), bytes.into())),
+            (true, false) => Some((None, decompress(bytes).ok()?.into())),
+        }
     }
 }
 
-fn unpacked(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
+fn decompress(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
     let mut plain = Vec::new();
     flate2::read::GzDecoder::new(bytes).read_to_end(&mut plain)?;
     Ok(plain)
@@ -34,6 +29,7 @@ fn unpacked(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page::http::Response;
 
     /// `plain`, by gzip.
     const PACKED: &[u8] =
@@ -42,7 +38,7 @@ mod tests {
 
     fn ask(lines: &[&str]) -> (&'static str, String, Vec<u8>) {
         let request = Request::read((lines.join("\r\n") + "\r\n\r\n").as_bytes()).unwrap();
-        let Answer { status, headers, body } = answer(&request, FILES);
+        let Response { status, headers, body } = FILES.respond(&request);
         let headers: Vec<String> = headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         (status, headers.join("\n"), body.into_owned())
     }

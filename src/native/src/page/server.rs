@@ -1,0 +1,51 @@
+//! The static file server of `ottla page` and `cargo xtask serve`, which differ only in where their [`Files`] come from.
+//!
+//! `xtask` includes this file and `http.rs` by path, so they use only the standard library.
+
+use super::http::{Request, Response};
+use std::{
+    borrow::Cow,
+    io,
+    net::{TcpListener, TcpStream},
+    thread,
+};
+
+/// A file's `Content-Encoding`, if it is compressed, and its bytes.
+pub type Content = (Option<&'static str>, Cow<'static, [u8]>);
+
+/// The files of a site.
+pub trait Files: Sync {
+    /// Returns a file, in an encoding that the request accepts.
+    fn content(&self, name: &str, request: &Request) -> Option<Content>;
+
+    /// Handles a request that is not for a file, such as an event stream. Returns `None` for any other request.
+    fn intercept(&self, _request: &Request, _stream: &TcpStream) -> Option<io::Result<()>> {
+        None
+    }
+
+    /// Returns the response to a request for a file.
+    fn respond(&self, request: &Request) -> Response {
+        if !request.is_for_file() {
+            return Response::error("405 Method Not Allowed");
+        }
+        match request.file().and_then(|name| Some((self.content(&name, request)?, name))) {
+            Some(((encoding, body), name)) => Response::file(request, &name, encoding, body),
+            None => Response::error("404 Not Found"),
+        }
+    }
+}
+
+/// Serves `files` until the process ends, with one thread per connection.
+pub fn serve(listener: &TcpListener, files: &impl Files) {
+    thread::scope(|scope| {
+        for stream in listener.incoming() {
+            // An error ends only its own connection, and the browser reports it.
+            scope.spawn(move || stream.and_then(|stream| handle(&stream, files)));
+        }
+    });
+}
+
+fn handle(stream: &TcpStream, files: &impl Files) -> io::Result<()> {
+    let request = Request::read(stream)?;
+    files.intercept(&request, stream).unwrap_or_else(|| files.respond(&request).write(&request, stream))
+}
