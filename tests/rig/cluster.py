@@ -16,6 +16,8 @@ from distribution import Distribution
 
 ZOOKEEPER = "zk"
 FIRST_CONTROLLER = 11
+# A node's JMX port is this plus its ID, so broker 1 has the default port of kafka-jmx.sh.
+JMX_BASE_PORT = 9998
 START_TIMEOUT_S = 180
 STOP_TIMEOUT_S = 120
 BOOTSTRAP = ["--bootstrap-server", "localhost:9092"]
@@ -33,6 +35,7 @@ class ClusterSpec:
     brokers: int = 3
     controllers: int = 1
     settings: dict[str, str] = field(default_factory=dict)
+    jmx: bool = False
 
 
 def port_of(node: str) -> int:
@@ -161,12 +164,14 @@ class Cluster:
 
     def _spawn(self, node: str) -> None:
         script = "zookeeper-server-start.sh" if node == ZOOKEEPER else "kafka-server-start.sh"
+        jmx = {"JMX_PORT": str(JMX_BASE_PORT + int(node))} if self.spec.jmx and node != ZOOKEEPER else {}
         with self._file(node, "log").open("ab") as log:
             self.processes[node] = subprocess.Popen(
                 [self.kafka.bin / script, self._file(node, "properties")],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
+                env={**os.environ, **jmx},
                 start_new_session=True,
             )
 

@@ -26,6 +26,7 @@ CLASSES_4_3 = {
     "kafka-features": TOOLS + "FeatureCommand",
     "kafka-get-offsets": TOOLS + "GetOffsetShell",
     "kafka-groups": TOOLS + "GroupsCommand",
+    "kafka-jmx": TOOLS + "JmxTool",
     "kafka-leader-election": TOOLS + "LeaderElectionCommand",
     "kafka-log-dirs": TOOLS + "LogDirsCommand",
     "kafka-metadata-quorum": TOOLS + "MetadataQuorumCommand",
@@ -71,6 +72,12 @@ PREAMBLES = {
     "zookeeper-shell": "[ $# -lt 1 ] && "
     'echo "USAGE: ${0##*/} zookeeper_host:port[/path] [-zk-tls-config-file file] [args...]" && exit 1',
 }
+
+# What Kafka's scripts pass to Java when JMX_PORT is set.
+JMX_OPTIONS = (
+    '-Dcom.sun.management.jmxremote.{port="$JMX_PORT",authenticate=false,ssl=false}'
+    " -Djava.rmi.server.hostname=localhost"
+)
 
 RELOAD4J_PROPERTIES = """log4j.rootLogger=WARN, stderr
 log4j.appender.stderr=org.apache.log4j.ConsoleAppender
@@ -155,6 +162,7 @@ class Distribution:
                 PREAMBLES.get(name, ""),
                 f"[ -f {archive} ] && options=(-XX:SharedArchiveFile={archive})",
                 f'[ -n "$RIG_NEW_ARCHIVE" ] && options=(-XX:ArchiveClassesAtExit={archive} -Xlog:disable)',
+                f'[ -n "$JMX_PORT" ] && options+=({JMX_OPTIONS})',
                 f'exec {command} "${{options[@]}}" {main_class} "$@"\n',
             ]
             # Replaced in one step, because another rig may be running this script.

@@ -30,6 +30,7 @@ def parse_header(text: str) -> ClusterSpec:
         brokers=int(header.get("brokers", ClusterSpec.brokers)),
         controllers=int(header.get("controllers", ClusterSpec.controllers)),
         settings=dict(re.findall(r"^# config: ([^=\n]+)=(.*)", text, re.MULTILINE)),
+        jmx="kafka-jmx" in text or "JmxTool" in text,
     )
 
 

@@ -24,6 +24,7 @@ def parse_arguments() -> argparse.Namespace:
     run.add_argument("--version", choices=RELEASES, default=ClusterSpec.version)
     run.add_argument("--brokers", type=int, default=ClusterSpec.brokers)
     run.add_argument("--controllers", type=int, default=ClusterSpec.controllers)
+    run.add_argument("--jmx", action="store_true", help="open JMX on port 9998 plus each node's ID")
     run.add_argument("command", nargs="+", help="put -- before it")
     transcripts = commands.add_parser("record", help="run transcripts and rewrite their recorded output")
     transcripts.add_argument("files", nargs="+", type=Path)
@@ -65,7 +66,7 @@ def main() -> int:
     arguments = parse_arguments()
     try:
         if arguments.action == "run":
-            spec = ClusterSpec(arguments.version, arguments.brokers, arguments.controllers)
+            spec = ClusterSpec(arguments.version, arguments.brokers, arguments.controllers, jmx=arguments.jmx)
             return run_command(spec, arguments.command)
         if arguments.action == "record":
             return record_files(arguments.files)
