@@ -10,6 +10,8 @@ pub(super) struct File {
     pub(super) data: Content,
     durable: Durable,
     pub(super) dirty_from: Option<u64>,
+    /// See [`super::Disk::preinstall`].
+    pub(super) is_preinstalled: bool,
 }
 
 /// The flushed part. Most files only grow: then it is told by a number, and nothing is copied when they grow on.
@@ -25,6 +27,10 @@ enum Durable {
 }
 
 impl File {
+    pub(super) fn preinstalled(data: Content) -> File {
+        File { data, is_preinstalled: true, ..File::default() }
+    }
+
     fn touch(&mut self, from: u64) {
         self.dirty_from = Some(self.dirty_from.map_or(from, |old| old.min(from)));
         if matches!(self.durable, Durable::Prefix(len) if from < len) {

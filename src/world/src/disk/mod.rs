@@ -111,7 +111,7 @@ impl Disk {
 
     /// What stands in the page cache of every file.
     pub(crate) fn contents(&self) -> impl Iterator<Item = &Content> {
-        self.files.values().map(|file| &file.data)
+        self.files.values().filter(|file| !file.is_preinstalled).map(|file| &file.data)
     }
 
     /// Bytes in all files.
@@ -229,6 +229,7 @@ impl Disk {
     /// No such file, or a failing disk.
     pub fn rename(&mut self, from: &str, to: &str) -> Result<(), DiskError> {
         self.admit(from, 0)?;
+        self.copy_up(from);
         self.flush(from)?;
         let file = self.take_out(from).ok_or_else(|| DiskError::NotFound(from.to_owned()))?;
         self.take_out(to);
@@ -321,9 +322,30 @@ impl Disk {
         });
     }
 
+    /// Adds a file that comes with the machine, unless the path exists.
+    ///
+    /// Like a file of a container image, it is not part of the disk's data: it takes no space and is neither stored nor hashed. The
+    /// first write turns it into an ordinary file.
+    pub fn preinstall(&mut self, path: &str, data: &[u8]) {
+        self.files.entry(path.into()).or_insert_with(|| File::preinstalled(data.into()));
+    }
+
+    /// Whether a file is preinstalled and has not been written since.
+    pub fn is_preinstalled(&self, path: &str) -> bool {
+        self.files.get(path).is_some_and(|file| file.is_preinstalled)
+    }
+
+    /// Turns a preinstalled file into an ordinary, flushed one.
+    fn copy_up(&mut self, path: &str) {
+        let Some(file) = self.files.get_mut(path).filter(|file| file.is_preinstalled) else { return };
+        let data = std::mem::take(file).data;
+        self.record(|| DiskChange::written(path.into(), &data, 0));
+        self.restore_content(path, data);
+    }
+
     /// Feeds names and contents to a digest.
     pub fn digest(&self, digest: &mut Digest) {
-        for (path, file) in &self.files {
+        for (path, file) in self.files.iter().filter(|(_, file)| !file.is_preinstalled) {
             digest.bytes(path.as_bytes());
             file.data.digest(digest);
             digest.number(file.dirty_from.unwrap_or(u64::MAX));
@@ -332,8 +354,10 @@ impl Disk {
 
     /// Changes a file, which is made if missing, and keeps the sums right.
     fn change(&mut self, path: &str, change: impl FnOnce(&mut File)) {
-        if !self.files.contains_key(path) {
-            self.files.insert(path.into(), File::default());
+        match self.files.get(path) {
+            None => drop(self.files.insert(path.into(), File::default())),
+            Some(file) if file.is_preinstalled => self.copy_up(path),
+            Some(_) => {}
         }
         let file = self.files.get_mut(path).expect("just inserted");
         let (bytes, dirty) = (file.data.len(), file.dirty_from.is_some());
@@ -344,6 +368,9 @@ impl Disk {
 
     fn take_out(&mut self, path: &str) -> Option<File> {
         let file = self.files.remove(path)?;
+        if file.is_preinstalled {
+            return Some(file);
+        }
         self.used_bytes -= file.data.len();
         self.dirty_files -= u64::from(file.dirty_from.is_some());
         extent::released(file.data.extents().len());

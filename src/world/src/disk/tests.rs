@@ -202,3 +202,24 @@ fn what_is_cut_off_is_told_once() {
     assert_eq!(disk.take_cuts(), [("a".into(), Bytes::from_static(b"345")), ("a".into(), Bytes::from_static(b"12"))]);
     assert!(disk.take_cuts().is_empty());
 }
+
+#[test]
+fn a_preinstalled_file_becomes_data_when_it_is_written() {
+    let mut disk = Disk::default();
+    disk.track_changes();
+    ["appended", "renamed", "removed", "untouched"].into_iter().for_each(|path| disk.preinstall(path, b"one"));
+    assert_eq!((disk.len("untouched"), disk.used_bytes(), disk.durable_files().count()), (Some(3), 0, 0));
+
+    disk.append("appended", b" two").unwrap();
+    disk.rename("renamed", "moved").unwrap();
+    assert!(disk.remove("removed"));
+    disk.flush_all().unwrap();
+    disk.preinstall("appended", b"one");
+    assert!(disk.is_preinstalled("untouched") && !disk.is_preinstalled("appended"));
+    assert_eq!(disk.used_bytes(), 10);
+
+    let mut stored = BTreeMap::new();
+    disk.take_changes().into_iter().for_each(|change| change.apply(&mut stored));
+    let stored: Vec<_> = stored.iter().map(|(path, data)| (path.as_ref(), data.read(0, u64::MAX))).collect();
+    assert_eq!(stored, [("appended", Bytes::from("one two")), ("moved", Bytes::from("one"))]);
+}

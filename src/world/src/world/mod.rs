@@ -82,6 +82,8 @@ struct Host {
 struct Slot {
     process: Box<dyn Process>,
     host: HostId,
+    /// The host whose disk has the files that its output is redirected to.
+    output_host: HostId,
     stdio: crate::Stdio,
     /// What it holds beside its streams.
     ends: Ends,

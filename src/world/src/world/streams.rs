@@ -281,7 +281,7 @@ impl World {
         match &sink {
             Sink::Null | Sink::Terminal(_) => {}
             Sink::File(path) => {
-                let host = self.infos[&pid].host;
+                let host = self.slots.get(&pid).map_or_else(|| self.infos[&pid].host, |slot| slot.output_host);
                 if self.hosts[host.0 as usize].disk.append(path, &data).is_err() {
                     let note = Note::new(format!("{path}: write failed"));
                     self.record(|| TraceEvent::Note { at, pid, note });

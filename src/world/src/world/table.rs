@@ -31,6 +31,7 @@ impl World {
         let slot = Slot {
             process,
             host,
+            output_host: host,
             stdio,
             ends: Ends::default(),
             reads_stdin,
@@ -87,6 +88,15 @@ impl World {
     pub fn go_on_as(&mut self, pid: Pid, process: Box<dyn Process>, command: String, delay_us: u64) {
         let Some(stdio) = self.slots.get(&pid).map(|slot| slot.stdio.clone()) else { return };
         self.exec(pid, process, [stdio.stdout, stdio.stderr], command, false, delay_us);
+    }
+
+    /// Runs a process on `host` with its output redirections on `output_host`, like `ssh HOST COMMAND > FILE`.
+    ///
+    /// The process must not have connections yet.
+    pub fn run_remotely(&mut self, pid: Pid, host: HostId, output_host: HostId) {
+        if let (Some(slot), Some(info)) = (self.slots.get_mut(&pid), self.infos.get_mut(&pid)) {
+            (slot.host, slot.output_host, info.host) = (host, output_host, host);
+        }
     }
 
     /// What `ps` shows.
