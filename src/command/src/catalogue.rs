@@ -73,10 +73,9 @@ impl Catalogue {
     /// The program that a call starts; `None` if there is none of that name.
     pub fn program(self, invocation: &Invocation) -> Option<Program> {
         let name = base_name(&invocation.name);
-        if !is_in_place(&invocation.name) && !self.has(&invocation.name) {
-            return None;
-        }
-        self.0.iter().find_map(|section| (section.program)(name, invocation))
+        let is_system = |section: &Section| section.commands.iter().any(|info| info.kind == CommandKind::Small);
+        let mut sections = self.0.iter().filter(|section| is_in_place(&invocation.name) || !is_system(section));
+        sections.find_map(|section| (section.program)(name, invocation))
     }
 
     /// What `man` prints about a program; `None` if there is no page.

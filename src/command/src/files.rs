@@ -16,6 +16,12 @@ const NOTHING: &str = "dev/null";
 /// What the nodes' directories begin with: the name of each is `node-` and the node's id.
 const NODE: &str = "node-";
 
+/// The directory where Kafka is installed.
+pub const KAFKA_HOME: &str = "opt/kafka";
+
+/// The directories of [`KAFKA_HOME`] that are links to the home directory, so that tutorials' relative paths work in both places.
+const LINKED: [&str; 2] = ["config", "logs"];
+
 /// The files one can read from a host: its own, and the nodes' directories on the other hosts' disks.
 #[derive(Clone, Copy, Debug)]
 pub struct Files<'a> {
@@ -79,8 +85,28 @@ impl<'a> Files<'a> {
         self.disk(name).read(name, offset, u64::MAX)
     }
 
-    /// The entries of a directory, sorted, each with whether it is a directory. The root has those of the other hosts' nodes too.
+    /// Whether a file came with the machine and is unchanged.
+    pub fn is_preinstalled(self, name: &str) -> bool {
+        self.own.is_preinstalled(name)
+    }
+
+    /// Whether a directory in the root holds only preinstalled files. The root is also the home directory, which starts out empty,
+    /// so such a directory is listed only for an absolute path.
+    pub fn is_system_directory(self, name: &str) -> bool {
+        let prefix = format!("{name}/");
+        let mut files = self.own.list(&prefix).peekable();
+        !name.contains('/') && files.peek().is_some() && files.all(|path| self.is_preinstalled(path))
+    }
+
+    /// Like [`Files::all_entries`], without the [system directories](Files::is_system_directory).
     pub fn entries(self, name: &str) -> Vec<(String, bool)> {
+        let mut found = self.all_entries(name);
+        found.retain(|(entry, _)| !(name.is_empty() && self.is_system_directory(entry)));
+        found
+    }
+
+    /// The entries of a directory, sorted, each with whether it is a directory. The root has those of the other hosts' nodes too.
+    pub fn all_entries(self, name: &str) -> Vec<(String, bool)> {
         let mut found = entries(self.disk(name), name);
         if name.is_empty() {
             found.extend(self.foreign_directories());
@@ -103,7 +129,7 @@ impl<'a> Files<'a> {
     fn below(self, name: &str) -> impl Iterator<Item = &'a str> {
         let disk = self.disk(name);
         let inside = move |path: &'a str| match name {
-            "" => Some(path),
+            "" => (!disk.is_preinstalled(path)).then_some(path),
             name => path.strip_prefix(name)?.strip_prefix('/'),
         };
         // An empty prefix has every file.
@@ -152,8 +178,29 @@ pub fn set_mode(disk: &mut Disk, name: &str, mode: u32) {
     }
 }
 
-/// The name on the disk for a path: relative to `cwd` unless it begins with `/`; `.` and `..` are resolved.
+/// Adds an executable file that comes with the machine; see [`Disk::preinstall`].
+pub fn preinstall_script(disk: &mut Disk, name: &str, text: &str) {
+    disk.preinstall(name, text.as_bytes());
+    disk.preinstall(&mode_file(name), b"755");
+}
+
+/// Adds a directory that comes with the machine.
+pub fn preinstall_directory(disk: &mut Disk, name: &str) {
+    disk.preinstall(&format!("{name}/{MARKER}"), b"");
+}
+
+/// The name on the disk for a path: [`normalize`], then follow the links in [`KAFKA_HOME`].
 pub fn resolve(cwd: &str, path: &str) -> String {
+    let name = normalize(cwd, path);
+    let inside = name.strip_prefix(KAFKA_HOME).and_then(|rest| rest.strip_prefix('/'));
+    match inside.filter(|rest| rest.split('/').next().is_some_and(|first| LINKED.contains(&first))) {
+        Some(target) => target.to_owned(),
+        None => name,
+    }
+}
+
+/// A path from the root, without the leading slash: relative to `cwd` unless it begins with `/`; `.` and `..` are resolved.
+pub fn normalize(cwd: &str, path: &str) -> String {
     let mut names: Vec<&str> = match path.starts_with('/') {
         true => Vec::new(),
         false => cwd.split('/').filter(|n| !n.is_empty()).collect(),
@@ -212,6 +259,8 @@ mod tests {
         assert_eq!(resolve("home/you", "a.txt"), "home/you/a.txt");
         assert_eq!(resolve("/home/you", "../x/./y"), "home/x/y");
         assert_eq!(resolve("home", "/../../etc"), "etc");
+        assert_eq!(resolve("opt/kafka/bin", "../config/a"), "config/a");
+        assert_eq!(resolve("opt/kafka/config", "../configs"), "opt/kafka/configs");
         let mut disk = Disk::default();
         disk.append("home/a", b"x").unwrap();
         disk.append("home/b/c", b"x").unwrap();

@@ -40,6 +40,10 @@ pub fn script_of(files: Files<'_>, call: &Invocation) -> Option<Script> {
     if files.mode(&name) & 0o111 == 0 {
         return Some(Script::Refused("Permission denied", 126));
     }
+    // An unchanged script of Kafka's installation only starts the program of its name.
+    if files.is_preinstalled(&name) {
+        return None;
+    }
     let data = files.read_all(&name)?;
     let first = data.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let first = String::from_utf8_lossy(first).into_owned();

@@ -15,7 +15,7 @@ mod messages {
 
 pub use apps::{Book, Document, Documents, Entry, Index, LedgerServer, SERVICES, SearchServer};
 pub use diagnostic::{Cause, Diagnostic, Diagnostics};
-pub use java::stack_trace;
+pub use java::{parse_properties, stack_trace};
 pub use old::{TOOLS_2_8, TOOLS_3_9};
 pub use tools::{Clients, START_SERVER, START_ZOOKEEPER, commands_of};
 

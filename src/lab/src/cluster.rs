@@ -2,13 +2,14 @@
 //! its host and disk for the whole run, only its process comes and goes.
 
 use crate::{
-    LabConfig,
+    LabConfig, installation,
     protocol::{LAPTOP, NodeAction, NodeState},
-    server::{ServerNode, ServerPlan, ZooKeeperServer},
+    server::{self, ServerNode, ServerPlan, ZooKeeperServer},
 };
 use ottla_broker::{BrokerConfig, BrokerNode};
 use ottla_controller::{ControllerConfig, ControllerNode};
 use ottla_log::CLEAN_SHUTDOWN_FILE;
+use ottla_shell::files::KAFKA_HOME;
 use ottla_wire::KafkaVersion;
 use ottla_world::{Fault, HostId, Pid, Process, ProcessInfo, ProcessState, Rng, Signal, Sink, SpawnSpec, Stdio, World};
 use ottla_zookeeper as zookeeper;
@@ -34,9 +35,25 @@ pub(crate) struct Node {
     stopping: bool,
     /// What a person started it with; it may have both roles.
     plan: Option<Box<ServerPlan>>,
+    /// For a node of the lab's configuration: what it read from a file at its last start. `None` if it started with the defaults.
+    loaded: Option<Box<ServerPlan>>,
+    /// The port that the lab's configuration gives it.
+    default_port: u16,
+    /// What it logged if its file prevented its last start.
+    pub(crate) start_error: Option<String>,
 }
 
 impl Node {
+    fn new(kind: NodeKind, host: HostId, port: u16) -> Node {
+        let (pid, plan, loaded, start_error) = (None, None, None, None);
+        Node { kind, host, port, pid, stopping: false, plan, loaded, default_port: port, start_error }
+    }
+
+    /// Whether it is part of the lab's configuration, as opposed to a server that the user added.
+    pub(crate) fn is_built_in(&self) -> bool {
+        self.plan.is_none()
+    }
+
     /// Its port in a role; none if it does not have it.
     pub(crate) fn port_as(&self, kind: NodeKind) -> Option<u16> {
         match (&self.plan, kind) {
@@ -77,7 +94,7 @@ impl Cluster {
         let mut add = |id: i32, kind, name: String, port: u16| {
             let host = world.add_host(&name);
             world.assign_port(port, host);
-            nodes.insert(id, Node { kind, host, port, pid: None, stopping: false, plan: None });
+            nodes.insert(id, Node::new(kind, host, port));
         };
         for (id, [port, ..]) in config.zookeepers() {
             add(id, NodeKind::ZooKeeper, format!("zookeeper-{id}"), port);
@@ -101,6 +118,11 @@ impl Cluster {
         let brokers = self.nodes.values().filter(|node| node.kind == NodeKind::Broker).map(|node| node.host);
         let hosts: BTreeSet<HostId> = [self.laptop].into_iter().chain(brokers).collect();
         hosts.into_iter().collect()
+    }
+
+    /// What the cluster was built from.
+    pub(crate) fn config(&self) -> &LabConfig {
+        &self.config
     }
 
     /// Which Kafka it is.
@@ -153,7 +175,7 @@ impl Cluster {
 
     /// What a node's `server.properties` says.
     pub(crate) fn settings(&self, id: i32) -> BTreeMap<String, String> {
-        let plan = self.nodes.get(&id).and_then(|node| node.plan.as_ref());
+        let plan = self.nodes.get(&id).and_then(|node| node.plan.as_ref().or(node.loaded.as_ref()));
         plan.map_or_else(|| self.config.node_settings(), |plan| plan.properties.clone())
     }
 
@@ -201,6 +223,7 @@ impl Cluster {
 
     /// Starts every node: those first without which the others can't work.
     pub(crate) fn start_all(&mut self, world: &mut World) {
+        installation::install(world, self);
         let mut ids: Vec<i32> = self.ids(NodeKind::ZooKeeper).chain(self.ids(NodeKind::Controller)).collect();
         ids.extend(self.ids(NodeKind::Broker));
         for id in ids {
@@ -253,25 +276,50 @@ impl Cluster {
     }
 
     fn start(&mut self, world: &mut World, id: i32, delay_us: u64) {
-        let process = self.process(id);
+        let from_file = self.read_edited_file(world, id);
+        let has_log = from_file.is_some() || !self.nodes[&id].is_built_in();
+        let process = from_file.unwrap_or_else(|| self.process(id));
+        let command = self.command(id);
         let Some(node) = self.nodes.get_mut(&id) else { return };
-        let (file, stdio) = match &node.plan {
-            None => (format!("node-{id}.properties"), Stdio::null()),
-            Some(plan) => {
-                let log = if node.kind == NodeKind::ZooKeeper { ZOOKEEPER_LOG } else { DAEMON_LOG };
-                let log = Sink::File(log.to_owned());
-                (plan.file.clone(), Stdio { stdout: log.clone(), stderr: log, ..Stdio::null() })
-            }
-        };
-        let command = match node.kind {
-            NodeKind::ZooKeeper if node.plan.is_some() => format!("{ZOOKEEPER_MAIN} {file}"),
-            NodeKind::ZooKeeper => format!("{ZOOKEEPER_MAIN} zookeeper.properties"),
-            _ => format!("kafka.Kafka {file}"),
-        };
+        let log = Sink::File(if node.kind == NodeKind::ZooKeeper { ZOOKEEPER_LOG } else { DAEMON_LOG }.to_owned());
+        let stdio = if has_log { Stdio { stdout: log.clone(), stderr: log, ..Stdio::null() } } else { Stdio::null() };
         world.grant_room(node.host);
-        let spec = SpawnSpec { process, host: node.host, stdio, command, reads_stdin: false, delay_us };
-        node.pid = Some(world.spawn(spec));
-        node.stopping = false;
+        let pid = world.spawn(SpawnSpec { process, host: node.host, stdio, command, reads_stdin: false, delay_us });
+        world.run_remotely(pid, node.host, self.laptop);
+        (node.pid, node.stopping) = (Some(pid), false);
+    }
+
+    /// A node's command line, as `ps` shows it.
+    pub(crate) fn command(&self, id: i32) -> String {
+        let node = &self.nodes[&id];
+        let main = if node.kind == NodeKind::ZooKeeper { ZOOKEEPER_MAIN } else { "kafka.Kafka" };
+        match &node.plan {
+            Some(plan) => format!("{main} {}", plan.file),
+            None => format!("{main} /{KAFKA_HOME}/{}", installation::config_path(self, id)),
+        }
+    }
+
+    /// The process for a built-in node whose file the user has edited; `None` if it starts with the defaults.
+    fn read_edited_file(&mut self, world: &mut World, id: i32) -> Option<Box<dyn Process>> {
+        let node = self.nodes.get_mut(&id).filter(|node| node.is_built_in())?;
+        if node.loaded.take().is_some() {
+            node.port = node.default_port;
+            world.assign_port(node.port, node.host);
+        }
+        node.start_error = None;
+        let (disk, path) = (world.disk_mut(self.laptop), installation::config_path(self, id));
+        if !disk.exists(&path) {
+            installation::install_config(disk, self, id);
+        }
+        if disk.is_preinstalled(&path) { None } else { server::from_edited_file(self, world, id, &path) }
+    }
+
+    /// Records that a built-in node starts with this plan.
+    pub(crate) fn load(&mut self, world: &mut World, plan: &ServerPlan) {
+        let Some(node) = self.nodes.get_mut(&plan.id) else { return };
+        plan.ports().for_each(|port| world.assign_port(port, node.host));
+        node.port = plan.main_port().map_or(node.port, |(_, port)| port);
+        (node.loaded, node.start_error, node.stopping) = (Some(Box::new(plan.clone())), None, false);
     }
 
     /// Takes in a server that a person starts on the laptop as this process. One whose id another server has that lives goes its
@@ -282,13 +330,9 @@ impl Cluster {
         if known.is_some_and(|node| node.plan.is_none()) || self.pid(world, plan.id).is_some() {
             return;
         }
-        let (kind, port) = match (plan.broker, plan.controller, plan.zookeeper.first()) {
-            (Some(port), ..) => (NodeKind::Broker, port),
-            (None, None, Some(port)) => (NodeKind::ZooKeeper, *port),
-            (None, port, _) => (NodeKind::Controller, port.unwrap_or_default()),
-        };
+        let (kind, port) = plan.main_port().unwrap_or((NodeKind::Controller, 0));
         let plan = Box::new(plan.clone());
-        self.nodes.insert(plan.id, Node { kind, host: self.laptop, port, pid, stopping: false, plan: Some(plan) });
+        self.nodes.insert(plan.id, Node { pid, plan: Some(plan), ..Node::new(kind, self.laptop, port) });
     }
 
     /// Starts the servers again that a person had started before the power went.
@@ -300,20 +344,14 @@ impl Cluster {
         }
     }
 
-    /// The node whose server uses a directory of the laptop now.
+    /// The node whose server uses a directory now.
     pub(crate) fn user_of(&self, world: &World, log_dir: &str) -> Option<i32> {
-        let uses = |node: &Node| node.plan.as_ref().is_some_and(|plan| plan.log_dir == log_dir);
-        self.nodes.iter().find(|(id, node)| uses(node) && self.pid(world, **id).is_some()).map(|(id, _)| *id)
+        self.nodes.keys().copied().find(|id| self.log_dir(*id) == log_dir && self.pid(world, *id).is_some())
     }
 
     fn process(&self, id: i32) -> Box<dyn Process> {
         if let Some(plan) = &self.nodes[&id].plan {
-            let plan = (**plan).clone();
-            return if plan.zookeeper.is_empty() {
-                Box::new(ServerNode::new(plan))
-            } else {
-                Box::new(ZooKeeperServer::new(plan))
-            };
+            return (**plan).clone().into_process();
         }
         let voters = self.config.voters().collect();
         let (cluster_id, log_dir) = (self.cluster_id.clone(), format!("node-{id}"));

@@ -11,6 +11,7 @@ mod export;
 mod faults;
 mod foreground;
 mod history;
+mod installation;
 mod lab;
 mod ledger;
 mod link;

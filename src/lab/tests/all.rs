@@ -22,6 +22,8 @@ mod ledger;
 mod pictures;
 #[path = "room.rs"]
 mod room;
+#[path = "server_properties.rs"]
+mod server_properties;
 #[path = "share_groups.rs"]
 mod share_groups;
 #[path = "times.rs"]

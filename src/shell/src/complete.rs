@@ -173,9 +173,11 @@ impl Known<'_> {
         let (before, name) = typed.rfind('/').map_or(("", typed), |at| typed.split_at(at + 1));
         let home = before.strip_prefix("~/").map(|rest| format!("/{rest}"));
         let directory = resolve(self.cwd, home.as_deref().unwrap_or(before));
-        let inside = self.files.entries(&directory).into_iter();
+        let inside = self.files.all_entries(&directory).into_iter();
         let seen = inside.filter(|(entry, is_directory)| {
-            let hidden = entry.starts_with('.') || (before.is_empty() && self.files.is_foreign(entry));
+            let is_unlisted =
+                || self.files.is_foreign(entry) || (directory.is_empty() && self.files.is_system_directory(entry));
+            let hidden = entry.starts_with('.') || (before.is_empty() && is_unlisted());
             (*is_directory || !only_directories) && (!hidden || !name.is_empty())
         });
         seen.map(|(entry, is_directory)| {

@@ -3,7 +3,7 @@
 
 use super::{io::Io, ready};
 use ottla_command::{
-    files::{Files, resolve},
+    files::{Files, has_place, resolve},
     program::{Invocation, Program},
 };
 use ottla_world::{Context, Input, Process, Sink, Time};
@@ -37,6 +37,12 @@ impl Edit {
         }
         if files.is_foreign(self.path.split('/').next().unwrap_or_default()) {
             return Err(format!("{file}: Permission denied"));
+        }
+        if !has_place(cx.own_disk(), &self.invocation.cwd, &self.path) {
+            return Err(format!(
+                "Directory '{}' does not exist",
+                file.rsplit_once('/').map_or(".", |(above, _)| above)
+            ));
         }
         let data = files.read_all(&self.path).unwrap_or_default();
         if data.len() > MAX_BYTES {

@@ -307,7 +307,8 @@ impl Find {
                     let full = resolve(&format!("/{path}"), &name);
                     (format!("{}/{name}", shown.trim_end_matches('/')), full, depth + 1)
                 };
-                waiting.extend(files.entries(&path).into_iter().rev().map(below));
+                let entries = if shown.starts_with('/') { files.all_entries(&path) } else { files.entries(&path) };
+                waiting.extend(entries.into_iter().rev().map(below));
             }
             found.push(Entry { shown, path, depth, directory });
         }

@@ -80,7 +80,7 @@ pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         }
         begun = true;
         let disks = Files::of(io.cx);
-        let mut inside = disks.entries(&path);
+        let mut inside = if name.starts_with('/') { disks.all_entries(&path) } else { disks.entries(&path) };
         if args.operands.is_empty() {
             // The nodes' directories are shown to those who ask for the root, not beside one's own files.
             inside.retain(|(file, _)| !(path.is_empty() && disks.is_foreign(file)));

@@ -212,7 +212,8 @@ pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = u8::from(has_none(io, &args.operands));
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        if io.cx.disk().exists(&path) || is_directory(io.cx.disk(), &path) {
+        let is_taken = io.cx.disk().exists(&path) || is_directory(io.cx.disk(), &path);
+        if is_taken && !Files::of(io.cx).is_system_directory(&path) {
             if !args.has('p') {
                 io.error(format!("cannot create directory {}: File exists", marked(name)));
                 code = 1;

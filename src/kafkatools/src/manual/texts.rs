@@ -290,7 +290,7 @@ pub const TEXTS: &[Text] = &[
         name: "kafka-server-start",
         about: msg!(manual_kafka_server_start_about),
         examples: &[run(
-            "kafka-server-start.sh -daemon config/server.properties",
+            "kafka-server-stop.sh --node-id=1; sleep 10; kafka-server-start.sh -daemon config/server.properties",
             msg!(manual_kafka_server_start_example),
         )],
         see: &["kafka-server-stop", "kafka-storage"],
@@ -298,10 +298,7 @@ pub const TEXTS: &[Text] = &[
     Text {
         name: "kafka-server-stop",
         about: msg!(manual_kafka_server_stop_about),
-        examples: &[run(
-            "kafka-server-start.sh -daemon config/server.properties; sleep 5; kafka-server-stop.sh",
-            msg!(manual_kafka_server_stop_example),
-        )],
+        examples: &[run("kafka-server-stop.sh --node-id=2", msg!(manual_kafka_server_stop_example))],
         see: &["kafka-server-start"],
     },
     Text {

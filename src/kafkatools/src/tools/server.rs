@@ -185,25 +185,44 @@ fn stop(tool: &mut Tool<'_, '_>) {
         (None, role) => role.map(|role| ("process.roles", role)),
     };
     let server = server(tool);
-    let servers: Vec<(Pid, String)> = servers(tool.cx, server.main).collect();
+    let mut servers = servers(tool.cx, server.main, &tool.invocation.cwd);
+    if wanted.is_none() {
+        // A cluster's dedicated controllers stay up: its brokers need them for a controlled shutdown.
+        servers.retain(|server| server.is_local || server.property("process.roles") != Some("controller"));
+    }
     if servers.is_empty() {
         tool.println(server.nothing);
         return tool.exit(1);
     }
-    for (pid, file) in servers {
-        let path = resolve(&tool.invocation.cwd, &file);
-        let text = tool.cx.own_disk().read_all(&path).unwrap_or_default();
-        let properties = parse_properties(&String::from_utf8_lossy(&text));
-        if wanted.as_ref().is_none_or(|(key, value)| properties.get(*key) == Some(value)) {
-            tool.cx.signal(pid, Signal::Terminate);
+    for server in servers {
+        if wanted.as_ref().is_none_or(|(key, value)| server.property(key) == Some(value)) {
+            tool.cx.signal(server.pid, Signal::Terminate);
         }
     }
     tool.exit(0);
 }
 
-/// The servers on this machine, with their configuration files, as `ps` shows them.
-fn servers(cx: &Context<'_>, main: &'static str) -> impl Iterator<Item = (Pid, String)> {
-    let here = cx.host();
-    let file = move |info: &ProcessInfo| info.command.strip_prefix(main).map(str::to_owned);
-    cx.processes().values().filter(move |info| info.host == here).filter_map(move |info| Some((info.pid, file(info)?)))
+/// A running server, with the current contents of the file that it was started from.
+struct RunningServer {
+    pid: Pid,
+    is_local: bool,
+    properties: BTreeMap<String, String>,
+}
+
+impl RunningServer {
+    fn property(&self, key: &str) -> Option<&str> {
+        let old_name = || self.properties.get("broker.id").filter(|_| key == "node.id");
+        self.properties.get(key).or_else(old_name).map(|value| value.trim())
+    }
+}
+
+/// The servers with this main class on all of the lab's machines, as `ps` shows them.
+fn servers(cx: &Context<'_>, main: &str, cwd: &str) -> Vec<RunningServer> {
+    let server = |info: &ProcessInfo| {
+        let file = resolve(cwd, info.command.strip_prefix(main)?);
+        let text = cx.own_disk().read_all(&file).unwrap_or_default();
+        let properties = parse_properties(&String::from_utf8_lossy(&text));
+        Some(RunningServer { pid: info.pid, is_local: info.host == cx.host(), properties })
+    };
+    cx.processes().values().filter_map(server).collect()
 }

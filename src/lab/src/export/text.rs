@@ -1,7 +1,7 @@
 //! How text of people stands in the folder's files. Serves all of them; invariant: whatever a key, a value or a group's name holds, a
 //! reader of the file gets it back byte for byte, and nothing of it is read as a command, a line or a column.
 
-use std::fmt::Write as _;
+pub(super) use crate::installation::property_value as property;
 
 /// A field of `records.tsv`: `\N` for none; control characters and what is no UTF-8 are escaped.
 pub(super) fn field(out: &mut Vec<u8>, bytes: Option<&[u8]>) {
@@ -30,20 +30,6 @@ pub(super) fn field(out: &mut Vec<u8>, bytes: Option<&[u8]>) {
 
 fn escape(out: &mut Vec<u8>, bytes: &[u8]) {
     bytes.iter().for_each(|byte| out.extend_from_slice(format!("\\x{byte:02x}").as_bytes()));
-}
-
-/// A value of a property file, as `java.util.Properties` reads it.
-pub(super) fn property(value: &str) -> String {
-    let mut out = String::new();
-    for unit in value.encode_utf16() {
-        match u8::try_from(unit).map(char::from) {
-            Ok('\\') => out.push_str(r"\\"),
-            Ok(' ') if out.is_empty() => out.push_str(r"\ "),
-            Ok(letter) if letter == ' ' || letter.is_ascii_graphic() => out.push(letter),
-            _ => _ = write!(out, "\\u{unit:04x}"),
-        }
-    }
-    out
 }
 
 /// A value of the environment in `docker-compose.yml`: Kafka's image makes a property of it, and Compose itself reads `$`.

@@ -4,6 +4,7 @@
 use super::order::{FaultOrder, HELP, Whom};
 use crate::{
     Lab, NodeKind,
+    installation::config_path,
     messages::msg,
     protocol::{HostFaults, LabInput, LinkAction, NodeAction, NodeState},
 };
@@ -37,6 +38,12 @@ impl Lab {
         let nothing = inputs.contains(&LabInput::HealAll) && self.list_faults() == NOTHING;
         for input in &inputs {
             self.apply_unrecorded(input);
+        }
+        if let [LabInput::Node { node, action: NodeAction::Start }] = inputs.as_slice()
+            && let Some(log) = self.cluster.nodes.get(node).and_then(|node| node.start_error.as_ref())
+        {
+            let failed = msg!(restart_failed, node = self.name(*node), path = config_path(&self.cluster, *node));
+            return Err(format!("{failed}\n{}", log.trim_end()));
         }
         Ok(match (order, inputs.first()) {
             (FaultOrder::Help, _) => HELP.to_owned(),

@@ -6,10 +6,12 @@ mod discovery;
 mod listeners;
 mod node;
 mod plan;
+mod restart;
 mod said;
 mod start;
 
 pub(crate) use beside::ZooKeeperServer;
 pub(crate) use node::ServerNode;
 pub(crate) use plan::ServerPlan;
+pub(crate) use restart::from_edited_file;
 pub(crate) use start::unpack;

@@ -103,11 +103,7 @@ impl Said {
         if std::mem::replace(&mut self.started, true) {
             return;
         }
-        let release = match self.version {
-            KafkaVersion::V2_8 => "2.8.2",
-            KafkaVersion::V3_9 => "3.9.1",
-            KafkaVersion::V4_3 => "4.3.1",
-        };
+        let release = crate::installation::release(self.version);
         self.info(cx, &format!("Kafka version: {release}"), PARSER);
         if !self.beside(cx, &["[KafkaServer id={id}] started"]) {
             self.info(cx, "[KafkaRaftServer nodeId={id}] Kafka Server started", SERVER);

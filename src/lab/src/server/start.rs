@@ -1,11 +1,14 @@
 //! How `kafka-server-start` gets its server: the lab looks at the plan, and the process that asked goes on as it. Serves the terminal;
 //! invariant: what a machine refuses (a port, a directory in use) is refused before anything runs, in Kafka's words.
 
-use super::{ServerNode, ServerPlan, ZooKeeperServer, said};
-use crate::{Lab, NodeKind, cluster::ZOOKEEPER_MAIN};
+use super::{ServerNode, ServerPlan, ZooKeeperServer, plan::Properties, restart, said};
+use crate::{Cluster, Lab, NodeKind, cluster::ZOOKEEPER_MAIN};
 use ottla_client::JavaError;
-use ottla_wire::{KafkaVersion, config::server_absences_in};
-use ottla_world::{HostId, Pid, World};
+use ottla_wire::{
+    KafkaVersion,
+    config::{ConfigKind, config_key_in, server_absences_in, validate},
+};
+use ottla_world::{HostId, Pid, Process, World};
 use std::collections::BTreeMap;
 
 /// How long a server takes from its command to its first line, in microseconds.
@@ -36,39 +39,82 @@ fn pairs(properties: &[&str]) -> BTreeMap<String, String> {
     pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
+/// Why a server does not start: its exit code and the last lines of its log.
+pub(super) type StartError = (u8, String);
+
+/// A request to start a server.
+#[derive(Debug)]
+pub(super) struct Launch<'a> {
+    pub(super) is_zookeeper: bool,
+    /// The configuration file, as typed.
+    pub(super) file: &'a str,
+    pub(super) properties: Properties,
+}
+
 impl Lab {
     /// Lets a process go on as the server of a configuration file; the lines of the log if it can't be.
     pub(crate) fn start_server(&mut self, pid: Pid, file: &str, properties: &[&str]) -> Result<(), String> {
-        let host = self.cluster.laptop();
-        let properties = pairs(properties);
-        let wall_ms = self.world.wall_ms(host);
+        let launch = Launch { is_zookeeper: false, file, properties: pairs(properties) };
+        launch.run_as(self, pid).map_err(|(_, text)| text)
+    }
+
+    /// Lets a process go on as the ZooKeeper server of a configuration file; its exit code and last lines if it can't be.
+    pub(crate) fn start_zookeeper(&mut self, pid: Pid, file: &str, properties: &[&str]) -> Result<(), StartError> {
+        Launch { is_zookeeper: true, file, properties: pairs(properties) }.run_as(self, pid)
+    }
+}
+
+impl Launch<'_> {
+    /// Replaces the script's process with the server.
+    fn run_as(self, lab: &mut Lab, pid: Pid) -> Result<(), StartError> {
+        let Lab { cluster, world, .. } = lab;
+        let (plan, command) = if let Some(id) = restart::built_in_node(cluster, world, &self) {
+            (restart::take_over(cluster, world, id, self, pid)?, cluster.command(id))
+        } else {
+            let command = format!("{} {}", if self.is_zookeeper { ZOOKEEPER_MAIN } else { "kafka.Kafka" }, self.file);
+            let plan = self.plan(cluster, world, cluster.laptop())?;
+            cluster.adopt(world, &plan, Some(pid));
+            (plan, command)
+        };
+        world.go_on_as(pid, plan.into_process(), command, STARTUP_US);
+        Ok(())
+    }
+
+    /// Checks that the server can start on a host.
+    pub(super) fn plan(self, cluster: &Cluster, world: &World, host: HostId) -> Result<ServerPlan, StartError> {
+        match self.is_zookeeper {
+            true => self.plan_zookeeper(cluster, world, host),
+            false => self.plan_kafka(cluster, world, host).map_err(|text| (1, text)),
+        }
+    }
+
+    fn plan_kafka(self, cluster: &Cluster, world: &World, host: HostId) -> Result<ServerPlan, String> {
+        let Launch { file, properties, .. } = self;
+        let wall_ms = world.wall_ms(host);
         let fatal = |when: &str, error: &JavaError| {
             let text = format!("Exiting Kafka due to fatal exception{when}");
             let line = said::line(wall_ms, "ERROR", &text, "kafka.Kafka$");
             format!("{line}{}", ottla_shell::stack_trace(error))
         };
-        let absent = server_absences_in(self.cluster.version(), &properties).next();
-        let of = (self.cluster.version(), self.cluster.cluster_id());
-        let plan = ServerPlan::read(of, file, properties, self.world.disk(host)).map_err(|error| fatal("", &error))?;
-        if let Some(text) = absent {
+        let absent = server_absences_in(cluster.version(), &properties).next();
+        let invalid = invalid_value(cluster.version(), &properties);
+        let of = (cluster.version(), cluster.cluster_id());
+        let plan = ServerPlan::read(of, file, properties, world.disk(host)).map_err(|error| fatal("", &error))?;
+        if let Some(text) = absent.or(invalid) {
             return Err(fatal("", &JavaError::new("org.apache.kafka.common.config.ConfigException", text)));
         }
-        self.check_room(&plan).map_err(|error| fatal(" during startup.", &error))?;
-        self.cluster.adopt(&mut self.world, &plan, Some(pid));
-        let command = format!("kafka.Kafka {file}");
-        self.world.go_on_as(pid, Box::new(ServerNode::new(plan)), command, STARTUP_US);
-        Ok(())
+        check_room(cluster, world, host, &plan).map_err(|error| fatal(" during startup.", &error))?;
+        Ok(plan)
     }
 
-    /// Lets a process go on as the ZooKeeper server of a configuration file; its exit code and last lines if it can't be.
-    pub(crate) fn start_zookeeper(&mut self, pid: Pid, file: &str, properties: &[&str]) -> Result<(), (u8, String)> {
-        let host = self.cluster.laptop();
-        let of = (self.cluster.version(), self.cluster.cluster_id());
+    fn plan_zookeeper(self, cluster: &Cluster, world: &World, host: HostId) -> Result<ServerPlan, StartError> {
+        let Launch { file, properties, .. } = self;
+        let of = (cluster.version(), cluster.cluster_id());
         let fatal = |text: &str, logger: &str, trace: &str| {
             let text = format!("{text}, exiting abnormally");
-            format!("{}{trace}\n", said::line(self.world.wall_ms(host), "ERROR", &text, logger))
+            format!("{}{trace}\n", said::line(world.wall_ms(host), "ERROR", &text, logger))
         };
-        let plan = ServerPlan::read_zookeeper(of, file, pairs(properties), self.world.disk(host)).map_err(|why| {
+        let plan = ServerPlan::read_zookeeper(of, file, properties, world.disk(host)).map_err(|why| {
             let main = "org.apache.zookeeper.server.quorum.QuorumPeer";
             let trace = format!(
                 "{main}Config$ConfigException: Error processing {file}\nCaused by: java.lang.IllegalArgumentException: {why}\nInvalid \
@@ -76,38 +122,56 @@ impl Lab {
             );
             (2, fatal("Invalid config", &format!("{main}Main"), &trace))
         })?;
-        if self.check_room(&plan).is_err() {
+        if check_room(cluster, world, host, &plan).is_err() {
             let trace = "java.net.BindException: Address already in use";
             return Err((1, fatal("Unexpected exception", "org.apache.zookeeper.server.ZooKeeperServerMain", trace)));
         }
-        self.cluster.adopt(&mut self.world, &plan, Some(pid));
-        let command = format!("{ZOOKEEPER_MAIN} {file}");
-        self.world.go_on_as(pid, Box::new(ZooKeeperServer::new(plan)), command, STARTUP_US);
-        Ok(())
+        Ok(plan)
+    }
+}
+
+impl ServerPlan {
+    /// The role that the diagram shows the server in, and its port in that role.
+    pub(crate) fn main_port(&self) -> Option<(NodeKind, u16)> {
+        let broker = self.broker.map(|port| (NodeKind::Broker, port));
+        let controller = self.controller.map(|port| (NodeKind::Controller, port));
+        broker.or(controller).or(self.zookeeper.first().map(|port| (NodeKind::ZooKeeper, *port)))
     }
 
-    /// Whether directory and ports are free.
-    fn check_room(&self, plan: &ServerPlan) -> Result<(), JavaError> {
-        let broken = |message: String| Err(JavaError::new("org.apache.kafka.common.KafkaException", message));
-        if self.cluster.user_of(&self.world, &plan.log_dir).is_some() {
-            return broken(format!(
-                "Failed to acquire lock on file .lock in /{}. A Kafka instance in another process or thread is using this \
-                 directory.",
-                plan.log_dir
-            ));
-        }
-        let elsewhere = |port: u16| {
-            let others = self.cluster.nodes.values().filter(|node| node.host != self.cluster.laptop());
-            let ports = others.flat_map(|node| [node.port_as(NodeKind::Broker), node.port_as(NodeKind::Controller)]);
-            ports.flatten().any(|other| other == port)
-        };
-        match plan.ports().find(|port| self.world.is_listening(*port) || elsewhere(*port)) {
-            None => Ok(()),
-            Some(port) => broken(format!(
-                "Socket server failed to bind to {}: Address already in use.\nCaused by: java.net.BindException: Address already \
-                 in use",
-                plan.address(port)
-            )),
-        }
+    /// The server's process.
+    pub(crate) fn into_process(self) -> Box<dyn Process> {
+        if self.zookeeper.is_empty() { Box::new(ServerNode::new(self)) } else { Box::new(ZooKeeperServer::new(self)) }
+    }
+}
+
+/// Kafka's message for the first value that has the wrong type or is out of range. Unknown keys are ignored, as in Kafka.
+fn invalid_value(version: KafkaVersion, properties: &Properties) -> Option<String> {
+    let check =
+        |(name, value): (&String, &String)| validate(config_key_in(version, ConfigKind::Broker, name)?, value).err();
+    properties.iter().find_map(check).map(|error| error.to_string())
+}
+
+/// Whether directory and ports are free.
+fn check_room(cluster: &Cluster, world: &World, host: HostId, plan: &ServerPlan) -> Result<(), JavaError> {
+    let broken = |message: String| Err(JavaError::new("org.apache.kafka.common.KafkaException", message));
+    if cluster.user_of(world, &plan.log_dir).is_some() {
+        return broken(format!(
+            "Failed to acquire lock on file .lock in /{}. A Kafka instance in another process or thread is using this \
+             directory.",
+            plan.log_dir
+        ));
+    }
+    let elsewhere = |port: u16| {
+        let others = cluster.nodes.values().filter(|node| node.is_built_in() && node.host != host);
+        let ports = others.flat_map(|node| [node.port_as(NodeKind::Broker), node.port_as(NodeKind::Controller)]);
+        ports.flatten().any(|other| other == port)
+    };
+    match plan.ports().find(|port| world.is_listening(*port) || elsewhere(*port)) {
+        None => Ok(()),
+        Some(port) => broken(format!(
+            "Socket server failed to bind to {}: Address already in use.\nCaused by: java.net.BindException: Address already \
+             in use",
+            plan.address(port)
+        )),
     }
 }

@@ -1,7 +1,7 @@
 //! `cd`, `pushd`, `popd`, `dirs`: where the shell is. Serves the shell; invariant: `PWD` always says where the shell is.
 
 use super::super::state::Shell;
-use ottla_command::files::{Files, resolve};
+use ottla_command::files::{Files, normalize, resolve};
 use ottla_world::{Context, Fd};
 
 impl Shell {
@@ -44,7 +44,7 @@ impl Shell {
             return false;
         }
         self.variables.set("OLDPWD", format!("/{}", self.cwd));
-        self.cwd = path;
+        self.cwd = normalize(&self.cwd, target);
         self.variables.set("PWD", format!("/{}", self.cwd));
         true
     }

@@ -1,0 +1,12 @@
+# Kafka's installation in /opt/kafka, and restarting a node from its configuration file.
+
+installation-script = Apache Kafka's script starts a JVM here. Ottla has the tool built in.
+installation-jar = Ottla runs no Java. This file only shows which version of Kafka is installed.
+installation-config-header =
+    # The configuration of node { $id }. Changes apply when the node restarts:
+    #     fault stop { $id }; sleep 10; fault start { $id }
+    # To restore the original, delete { $path } before the restart.
+restart-running = [ottla] Node { $id } is already running, so you can skip this step. To restart it, stop it first with: fault stop { $id }
+restart-no-power = [ottla] The machine of node { $id } has no power. Turn it on with: fault start { $id }
+restart-identity = [ottla] Node { $id } must keep its ID, its role and its data directory /{ $directory }. To add a server, copy the file and change the ID, port and directory in the copy.
+restart-failed = { $node } cannot start. Fix { $path }, or delete it to restore the original.
