@@ -8,5 +8,5 @@ installation-config-header =
     # To restore the original, delete { $path } before the restart.
 restart-running = [ottla] Node { $id } is already running, so you can skip this step. To restart it, stop it first with: fault stop { $id }
 restart-no-power = [ottla] The machine of node { $id } has no power. Turn it on with: fault start { $id }
-restart-identity = [ottla] Node { $id } must keep its ID, its role and its data directory /{ $directory }. To add a server, copy the file and change the ID, port and directory in the copy.
+restart-identity = [ottla] Node { $id } must keep its ID, its role and its data directory /{ $directory }. To add a server, create a new file with another ID, port and directory.
 restart-failed = { $node } cannot start. Fix { $path }, or delete it to restore the original.
