@@ -35,6 +35,11 @@ export-readme =
 export-differences = Differences from the lab
 export-timestamps = Records keep their timestamps unless Kafka would delete or reject them as too old or too new. In that case, load.sh shifts all timestamps by the time since the export and prints a notice. Set TIMES=kept to prevent this.
 export-replication-factor = The partitions of { $topic } had different numbers of replicas. Each now has { $fewest }.
+export-scope-topic = Topic { $topic }
+export-scope-broker = Broker { $broker }
+export-scope-all-brokers = Cluster-wide broker defaults
+export-setting-dropped = { $scope }: { $old } was dropped, because Kafka 4.3 does not support it.
+export-setting-replaced = { $scope }: { $old } became { $new }, because Kafka 4.3 does not support the original.
 export-configs-skipped = The configuration of { $name } was not exported.
 export-scram-skipped = SCRAM credentials were not exported. Create them again with kafka-configs.sh.
 export-quotas-skipped = The quotas of { $entity } were not exported.

@@ -2,7 +2,7 @@
 //! offsets stay at their records.
 
 use ottla_lab::{
-    Lab, LabConfig,
+    KafkaVersion, Lab, LabConfig,
     load::Load,
     protocol::{LabInput, NodeAction},
 };
@@ -122,4 +122,56 @@ fn disks_of_brokers_that_do_not_run_are_read() {
     lab.apply(&LabInput::Node { node: 11, action: NodeAction::Kill });
     lab.run_for_ms(1_000);
     assert!(lab.export().is_err());
+}
+
+#[test]
+fn settings_that_kafka_4_refuses_are_adapted_and_listed() {
+    for (version, format) in [(KafkaVersion::V2_8, "2.8-IV1"), (KafkaVersion::V3_9, "3.0-IV1")] {
+        let settings = [("log.segment.bytes", "2000"), ("reserved.broker.max.id", "2000"), ("num.partitions", "2")];
+        let settings = settings.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
+        let mut lab = Lab::new(LabConfig { brokers: 2, settings, ..LabConfig::of(version) }).unwrap();
+        assert!(lab.settle());
+        let script = format!(
+            "kafka-topics.sh {B} --create --topic t --config segment.bytes=1000 --config message.format.version={format} \
+             --config message.timestamp.difference.max.ms=5000 --config retention.ms=60000
+             brokers='kafka-configs.sh {B} --alter --entity-type brokers'
+             $brokers --entity-default --add-config log.message.downconversion.enable=false,min.insync.replicas=2
+             $brokers --entity-name 1 --add-config min.insync.replicas=2,log.segment.bytes=3000; sleep 2"
+        );
+        run(&mut lab, &script, None);
+        let (load, compose, readme) =
+            (file(&lab, "load.sh"), file(&lab, "docker-compose.yml"), file(&lab, "README.txt"));
+        for kept in ["--config segment.bytes=1048576", "\nlog.segment.bytes=1048576\n", "\nretention.ms=60000\n"] {
+            assert!(load.contains(kept), "{version}: {kept}");
+        }
+        assert!(load.contains("message.timestamp.after.max.ms=5000\nmessage.timestamp.before.max.ms=5000\n"));
+        assert!(
+            ["format.version", "difference", "downconversion"]
+                .iter()
+                .all(|gone| !load.contains(&format!("message.{gone}")))
+        );
+        assert!(!load.contains("difference.max.ms") && load.matches("min.insync.replicas=2").count() == 1);
+        assert!(compose.contains("KAFKA_LOG_SEGMENT_BYTES: \"1048576\"") && compose.contains("KAFKA_NUM_PARTITIONS"));
+        assert!(!compose.contains("RESERVED"));
+        for change in [
+            "Topic t: segment.bytes=1000 became segment.bytes=1048576",
+            &format!("Topic t: message.format.version={format} was dropped"),
+            "Topic t: message.timestamp.difference.max.ms=5000 became",
+            "server.properties: log.segment.bytes=2000 became",
+            "server.properties: reserved.broker.max.id=2000 was dropped",
+            "defaults: log.message.downconversion.enable=false was dropped",
+            "Broker 1: min.insync.replicas=2 was dropped",
+        ] {
+            assert_eq!(readme.matches(change).count(), 1, "{change} in {readme}");
+        }
+    }
+}
+
+#[test]
+fn the_script_connects_to_the_labs_first_port() {
+    let mut lab =
+        Lab::new(LabConfig { brokers: 1, controllers: 1, base_port: 19_092, ..LabConfig::default() }).unwrap();
+    assert!(lab.settle());
+    let script = file(&lab, "load.sh");
+    assert!(script.contains("${1:-localhost:19092}") && !script.contains("localhost:9092"));
 }

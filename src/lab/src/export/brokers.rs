@@ -1,6 +1,10 @@
 //! The lab's servers as a real cluster has them. Serves `docker-compose.yml` and the script; invariant: the real cluster is of today, so where a
 //! lab has ZooKeeper servers it has controllers.
 
+use super::{
+    readme::Differences,
+    upgrade::{Scope, upgrade},
+};
 use crate::{Lab, NodeKind};
 use std::collections::BTreeMap;
 
@@ -33,7 +37,7 @@ const OWN: &[&str] = &[
 ];
 
 /// All servers, by their ids.
-pub(super) fn nodes(lab: &Lab) -> Vec<Node> {
+pub(super) fn nodes(lab: &Lab, differences: &mut Differences) -> Vec<Node> {
     let a_broker = lab.cluster.ids(NodeKind::Broker).next();
     let node = |(id, node): (&i32, &crate::cluster::Node)| {
         let zookeeper = node.port_as(NodeKind::ZooKeeper);
@@ -44,7 +48,7 @@ pub(super) fn nodes(lab: &Lab) -> Vec<Node> {
             id: *id,
             broker: node.port_as(NodeKind::Broker),
             controller: node.port_as(NodeKind::Controller).or(zookeeper),
-            settings,
+            settings: upgrade(lab.cluster.version(), Scope::Static, &settings, differences),
         }
     };
     lab.cluster.nodes.iter().map(node).collect()

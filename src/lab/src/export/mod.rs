@@ -9,6 +9,7 @@ mod records;
 mod script;
 mod text;
 mod topics;
+mod upgrade;
 
 pub use archive::archive;
 
@@ -53,11 +54,11 @@ impl Lab {
     pub fn export_within(&self, bytes: usize) -> Result<Vec<ExportedFile>, ExportError> {
         let image = metadata(self).ok_or(ExportError::NothingRuns)?;
         let mut differences = Differences::default();
-        let nodes = brokers::nodes(self);
         let version = self.cluster.version();
         if version.has_zookeeper() {
             differences.say(msg!(export_zookeeper, version));
         }
+        let nodes = brokers::nodes(self, &mut differences);
         let topics = topics::all(self, &image, bytes, &mut differences);
         let script = script::write(self, &image, &nodes, &topics, &mut differences);
         let file = |name, data| ExportedFile { name, data };

@@ -27,7 +27,9 @@ pub(super) struct Differences {
 impl Differences {
     /// A sentence of its own.
     pub(super) fn say(&mut self, sentence: String) {
-        self.others.push(sentence);
+        if !self.others.contains(&sentence) {
+            self.others.push(sentence);
+        }
     }
 
     /// No disk has the partition.

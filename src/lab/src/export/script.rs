@@ -6,6 +6,7 @@ use super::{
     readme::Differences,
     text,
     topics::Topic,
+    upgrade::{Scope, upgrade},
 };
 use crate::{Lab, NodeKind, messages::msg, xray::quoted};
 use ottla_broker::{GroupKind, GroupView};
@@ -36,7 +37,9 @@ pub(super) fn write(
     differences: &mut Differences,
 ) -> String {
     let ids: Vec<String> = broker_ids(nodes).iter().map(i32::to_string).collect();
-    let mut out = format!("{HEAD}\nmeet {}\n", ids.join(" "));
+    let port = nodes.iter().find_map(|node| node.broker).unwrap_or(lab.config().base_port);
+    let head = HEAD.replace("localhost:9092", &format!("localhost:{port}"));
+    let mut out = format!("{head}\nmeet {}\n", ids.join(" "));
     let names: String = topics.iter().map(|topic| format!("{}\n", topic.name)).collect();
     here(&mut out, "absent", &names);
     out.push('\n');
@@ -47,7 +50,7 @@ pub(super) fn write(
         let late = topic.settings.iter().filter(|(key, value)| !is_early(key, value));
         settings(&mut out, &format!("settings --entity-type topics --entity-name {}", quoted(&topic.name)), late);
     }
-    others(&mut out, image, differences);
+    others(&mut out, lab, image, differences);
     quotas(&mut out, image, differences);
     groups(&mut out, lab, topics, differences);
     _ = writeln!(out, "\necho\nsed -n '/^{}/,$p' README.txt", super::readme::DIFFERENCES);
@@ -99,7 +102,7 @@ fn settings<'a>(out: &mut String, command: &str, settings: impl Iterator<Item = 
 }
 
 /// Dynamic settings of brokers, groups and clients' metrics.
-fn others(out: &mut String, image: &MetadataImage, differences: &mut Differences) {
+fn others(out: &mut String, lab: &Lab, image: &MetadataImage, differences: &mut Differences) {
     for resource in image.configured_resources() {
         let command = match resource {
             ConfigResource::Topic(_) => continue,
@@ -114,8 +117,13 @@ fn others(out: &mut String, image: &MetadataImage, differences: &mut Differences
                 continue;
             }
         };
-        let own = image.configs(resource).into_iter().flatten();
-        settings(out, &command, own.filter(|(key, value)| !is_given(resource, key, value)));
+        let own = image.configs(resource).cloned().unwrap_or_default();
+        let own = match resource {
+            ConfigResource::DefaultBroker => upgrade(lab.cluster.version(), Scope::Dynamic(None), &own, differences),
+            ConfigResource::Broker(id) => upgrade(lab.cluster.version(), Scope::Dynamic(Some(*id)), &own, differences),
+            _ => own,
+        };
+        settings(out, &command, own.iter().filter(|(key, value)| !is_given(resource, key, value)));
     }
     if !image.credentials().is_empty() {
         differences.say(msg!(export_scram_skipped).to_owned());

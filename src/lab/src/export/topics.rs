@@ -3,6 +3,7 @@
 use super::{
     readme::Differences,
     records::{Replica, Taken},
+    upgrade::{Scope, upgrade},
 };
 use crate::Lab;
 use ottla_controller::{MetadataImage, image::ConfigResource};
@@ -27,7 +28,10 @@ pub(super) fn all(lab: &Lab, image: &MetadataImage, room: usize, differences: &m
     let mut taken = records(lab, image, room, differences);
     let topic = |topic: &ottla_controller::image::TopicImage| Topic {
         name: topic.name.clone(),
-        settings: image.configs(&ConfigResource::Topic(topic.name.clone())).cloned().unwrap_or_default(),
+        settings: image
+            .configs(&ConfigResource::Topic(topic.name.clone()))
+            .map(|settings| upgrade(lab.cluster.version(), Scope::Topic(&topic.name), settings, differences))
+            .unwrap_or_default(),
         partitions: topic
             .partitions
             .iter()
