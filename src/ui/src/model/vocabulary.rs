@@ -1,62 +1,9 @@
 //! The words that Tab completes. Serves completion and the tappable words on small screens; invariant: words come from the
-//! fixed lists below and from the last view, never from guesses.
+//! engine, the options below and the last view, never from guesses.
 
 use super::density::is_internal;
+use crate::{protocol::CommandName, shared::Shared};
 use ottla_view::LabView;
-
-/// Kafka's tools and the small commands, by name.
-const COMMANDS: &[&str] = &[
-    "cat",
-    "clear",
-    "curl",
-    "cut",
-    "date",
-    "echo",
-    "exit",
-    "fg",
-    "grep",
-    "head",
-    "help",
-    "history",
-    "jobs",
-    "jps",
-    "kafka-acls.sh",
-    "kafka-cluster.sh",
-    "kafka-configs.sh",
-    "kafka-console-consumer.sh",
-    "kafka-console-producer.sh",
-    "kafka-consumer-groups.sh",
-    "kafka-consumer-perf-test.sh",
-    "kafka-delete-records.sh",
-    "kafka-dump-log.sh",
-    "kafka-features.sh",
-    "kafka-get-offsets.sh",
-    "kafka-groups.sh",
-    "kafka-leader-election.sh",
-    "kafka-log-dirs.sh",
-    "kafka-metadata-quorum.sh",
-    "kafka-producer-perf-test.sh",
-    "kafka-reassign-partitions.sh",
-    "kafka-server-start.sh",
-    "kafka-server-stop.sh",
-    "kafka-storage.sh",
-    "kafka-topics.sh",
-    "kafka-transactions.sh",
-    "kcat",
-    "kill",
-    "ls",
-    "man",
-    "ps",
-    "rm",
-    "seq",
-    "sleep",
-    "sort",
-    "tail",
-    "tr",
-    "uniq",
-    "watch",
-    "wc",
-];
 
 /// Options that many of Kafka's tools share.
 const OPTIONS: &[&str] = &[
@@ -99,7 +46,7 @@ const OPTIONS: &[&str] = &[
 ];
 
 /// Words of this lab.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Vocabulary {
     /// Its topics.
     pub topics: Vec<String>,
@@ -107,6 +54,8 @@ pub struct Vocabulary {
     pub groups: Vec<String>,
     /// Its brokers, as `localhost:9092`.
     pub servers: Vec<String>,
+    /// The engine's commands, as they are typed.
+    pub commands: Shared<Vec<String>>,
 }
 
 impl Vocabulary {
@@ -116,7 +65,16 @@ impl Vocabulary {
             topics: view.topics.iter().map(|topic| topic.name.clone()).collect(),
             groups: view.groups.iter().map(|group| group.id.clone()).collect(),
             servers: view.brokers.iter().map(|broker| format!("localhost:{}", broker.port)).collect(),
+            commands: Shared::default(),
         }
+    }
+
+    /// Sets the commands. Kafka's scripts are offered with `.sh`.
+    pub fn set_commands(&mut self, commands: &[CommandName]) {
+        let typed = |name: &str| if name.starts_with("kafka-") { format!("{name}.sh") } else { name.to_owned() };
+        let mut names: Vec<String> = commands.iter().map(|command| typed(&command.name)).collect();
+        names.sort();
+        self.commands.renew(names);
     }
 
     /// The words that may stand after `before` (the line up to the word), in order.
@@ -124,7 +82,7 @@ impl Vocabulary {
         let mut words = before.split_whitespace().rev();
         let command_place = before.trim_end().is_empty() || before.trim_end().ends_with(['|', ';', '&']);
         match words.next() {
-            _ if command_place => COMMANDS.to_vec(),
+            _ if command_place => names(&self.commands),
             Some("--topic" | "-t") => names(&self.topics),
             Some("--group" | "-G") => names(&self.groups),
             Some("--bootstrap-server" | "-b") => names(&self.servers),
@@ -168,11 +126,15 @@ mod tests {
     use super::*;
 
     fn words() -> Vocabulary {
-        Vocabulary {
+        let mut words = Vocabulary {
             topics: vec!["__consumer_offsets".into(), "orders".into()],
             groups: vec!["billing".into()],
             servers: vec!["localhost:9092".into()],
-        }
+            ..Vocabulary::default()
+        };
+        let names = FIRST_TAPS.iter().map(|name| name.trim_end_matches(".sh")).chain(["wc", "kcat"]);
+        words.set_commands(&names.map(|name| CommandName { name: name.into(), has_manual: false }).collect::<Vec<_>>());
+        words
     }
 
     #[test]
@@ -185,7 +147,7 @@ mod tests {
         assert!(
             words.candidates("x ").contains(&"--describe") && !words.candidates("x ").contains(&"__consumer_offsets")
         );
-        assert!(COMMANDS.is_sorted() && OPTIONS.is_sorted());
+        assert!(OPTIONS.is_sorted());
     }
 
     #[test]

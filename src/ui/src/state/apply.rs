@@ -274,6 +274,7 @@ impl State {
                 self.terminals.all.iter_mut().for_each(|terminal| {
                     terminal.make_mut().queue.sort(|line| runs(&commands, line));
                 });
+                self.vocabulary.make_mut().set_commands(&commands);
                 self.commands.renew(commands);
             }
             FromEngine::Manual(page) => {
@@ -377,7 +378,7 @@ impl State {
     }
 
     fn see(&mut self, view: LabView) -> Vec<Effect> {
-        self.vocabulary.renew(Vocabulary::of(&view));
+        self.vocabulary.renew(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::of(&view) });
         self.picture.renew(view);
         self.see_what_came();
         if self.line.visit.is_some() {
