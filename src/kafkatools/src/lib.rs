@@ -16,15 +16,11 @@ mod messages {
 pub use apps::{Book, Document, Documents, Entry, Index, LedgerServer, SERVICES, SearchServer};
 pub use diagnostic::{Cause, Diagnostic, Diagnostics};
 pub use java::{parse_properties, stack_trace};
-pub use old::{TOOLS_2_8, TOOLS_3_9};
-pub use tools::{Clients, START_SERVER, START_ZOOKEEPER, commands_of};
+pub use tools::{Clients, KAFKA_TOOLS, START_SERVER, START_ZOOKEEPER, TOOLS_2_8, TOOLS_3_9, commands_of};
 
 use ottla_command::catalogue::Section;
 use ottla_world::{Pid, World};
 use tools::JavaProcess;
-
-/// Kafka's tools, for the catalogue.
-pub const KAFKA_TOOLS: Section = tools::SECTION;
 
 /// The applications, for the catalogue.
 pub const APPLICATIONS: Section = apps::SECTION;

@@ -3,10 +3,9 @@
 
 use crate::{
     files::{Files, resolve},
-    program::{CommandInfo, CommandKind},
-    shell::commands,
+    program::{CATALOGUE, Catalogue, CommandInfo, CommandKind},
 };
-use ottla_bash::{FIND_TESTS, flags_of, quoted};
+use ottla_bash::{FIND_TESTS, flags_of, quoted, shell::commands};
 use ottla_kafkatools::commands_of;
 use ottla_wire::config::{group_configs, topic_configs};
 
@@ -90,6 +89,7 @@ const BEFORE_COMMANDS: &[(&str, usize)] = &[
     ("exec", 0),
     ("if", 0),
     ("nohup", 0),
+    ("sudo", 0),
     ("then", 0),
     ("time", 0),
     ("timeout", 1),
@@ -156,16 +156,16 @@ fn whole(words: impl IntoIterator<Item = impl Into<String>>) -> Words {
 }
 
 impl Known<'_> {
-    fn commands(&self, typed: &str) -> Words {
+    fn commands(&self, catalogue: Catalogue, typed: &str) -> Words {
         if typed.contains('/') {
             return self.paths(typed, false);
         }
         // Kafka's own package names its tools so.
         let spelled = |info: &CommandInfo| match info.kind {
-            CommandKind::Kafka if info.name.starts_with("kafka-") => format!("{}.sh", info.name),
+            CommandKind::Kafka if info.name.contains('-') => format!("{}.sh", info.name),
             _ => info.name.to_owned(),
         };
-        whole(commands().map(spelled))
+        whole(commands(catalogue).map(spelled))
     }
 
     /// Files and directories whose paths begin as typed.
@@ -207,10 +207,10 @@ impl Known<'_> {
     }
 
     /// What may stand for the last word.
-    fn offers(&self, words: &[Typed]) -> Words {
+    fn offers(&self, catalogue: Catalogue, words: &[Typed]) -> Words {
         let Some((last, before)) = words.split_last() else { return Vec::new() };
         let typed = last.text.as_str();
-        let Some((command, own)) = command(before) else { return self.commands(typed) };
+        let Some((command, own)) = command(before) else { return self.commands(catalogue, typed) };
         let name = command.rsplit('/').next().unwrap_or(command);
         if let Some((option, value)) = typed.split_once('=').filter(|_| typed.starts_with("--")) {
             let values = self.value_of(option, value).unwrap_or_default();
@@ -226,7 +226,7 @@ impl Known<'_> {
         }
         match name {
             "cd" | "rmdir" => self.paths(typed, true),
-            "command" | "man" | "type" | "which" => self.commands(typed),
+            "command" | "man" | "type" | "which" => self.commands(catalogue, typed),
             "fault" => whole(self.faults.clone()),
             _ if chosen.is_none() && !commands.is_empty() => whole(commands),
             // Kafka's tools take nothing but options.
@@ -238,9 +238,14 @@ impl Known<'_> {
 
 /// What Tab offers for the last word of this text.
 pub fn complete(before: &str, known: &Known<'_>) -> Offers {
+    complete_in(CATALOGUE, before, known)
+}
+
+/// Like [`complete`], with the commands of another Kafka version.
+pub fn complete_in(catalogue: Catalogue, before: &str, known: &Known<'_>) -> Offers {
     let words = words(before);
     let last = words.last().cloned().unwrap_or_default();
-    let fitting = known.offers(&words).into_iter().filter(|(offer, _)| offer.starts_with(&last.text));
+    let fitting = known.offers(catalogue, &words).into_iter().filter(|(offer, _)| offer.starts_with(&last.text));
     let shown = |(offer, goes_on): (String, bool)| {
         let end = if goes_on { "" } else { " " };
         quoted(&offer) + end

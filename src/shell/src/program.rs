@@ -13,11 +13,11 @@ use ottla_wire::KafkaVersion;
 /// All that can be started beside today's Kafka.
 pub const CATALOGUE: Catalogue = Catalogue(&[SMALL_TOOLS, KAFKA_TOOLS, APPLICATIONS]);
 
-/// All that can be started beside a Kafka of this version: what it had otherwise stands first.
+/// All that can be started beside a Kafka of this version.
 pub const fn catalogue(version: KafkaVersion) -> Catalogue {
     match version {
-        KafkaVersion::V2_8 => Catalogue(&[SMALL_TOOLS, TOOLS_2_8, KAFKA_TOOLS, APPLICATIONS]),
-        KafkaVersion::V3_9 => Catalogue(&[SMALL_TOOLS, TOOLS_3_9, KAFKA_TOOLS, APPLICATIONS]),
+        KafkaVersion::V2_8 => Catalogue(&[SMALL_TOOLS, TOOLS_2_8, APPLICATIONS]),
+        KafkaVersion::V3_9 => Catalogue(&[SMALL_TOOLS, TOOLS_3_9, APPLICATIONS]),
         KafkaVersion::V4_3 => CATALOGUE,
     }
 }

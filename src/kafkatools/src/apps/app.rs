@@ -91,7 +91,7 @@ impl<A: App> AppMain<A> {
         let About { name, does, options, words } = A::ABOUT;
         let parsed = Parsed::parse(options, &tool.invocation.args).map_err(|error| explained(&error));
         if parsed.as_ref().is_ok_and(|parsed| parsed.has("help")) {
-            tool.print(format!("{name}: {does}\n\n{}", java::help("", options)).as_bytes());
+            tool.print(format!("{name}: {does}\n\n{}", java::help(None, options)).as_bytes());
             return tool.exit(0);
         }
         let known = |parsed: Parsed| match parsed.operands.iter().find(|word| !words.contains(&word.as_str())) {

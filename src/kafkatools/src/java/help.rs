@@ -9,31 +9,8 @@ use super::{
 const TOTAL: usize = 80;
 const GAP: usize = 2;
 
-/// The width of each real tool's help table, which ours must match whatever its descriptions say. A name may end in a version.
-const WIDTHS: &[(&str, usize)] = &[
-    ("kafka-acls", 80),
-    ("kafka-broker-api-versions", 76),
-    ("kafka-client-metrics", 78),
-    ("kafka-configs", 78),
-    ("kafka-console-consumer", 80),
-    ("kafka-console-producer 2.8", 80),
-    ("kafka-console-producer 3.9", 80),
-    ("kafka-console-share-consumer", 79),
-    ("kafka-consumer-groups", 79),
-    ("kafka-delete-records", 77),
-    ("kafka-groups", 77),
-    ("kafka-leader-election", 78),
-    ("kafka-log-dirs", 78),
-    ("kafka-reassign-partitions", 79),
-    ("kafka-reassign-partitions 2.8", 78),
-    ("kafka-reassign-partitions 3.9", 78),
-    ("kafka-share-groups", 77),
-    ("kafka-streams-groups", 78),
-    ("kafka-topics", 80),
-];
-
-/// The help of a tool with a table of options.
-pub fn help(tool: &str, table: &[OptionSpec]) -> String {
+/// The help of a tool with a table of options. `width` is that of the real tool's table, if it is known.
+pub fn help(width: Option<usize>, table: &[OptionSpec]) -> String {
     let mut options: Vec<&OptionSpec> = table.iter().collect();
     options.sort_by_key(|o| o.name);
     let title = if options.iter().any(|option| option.required) { "Option (* = required)" } else { "Option" };
@@ -52,8 +29,7 @@ pub fn help(tool: &str, table: &[OptionSpec]) -> String {
     // What is left after breaking lines decides how wide the columns are (`Rows.fitToWidth`).
     let left = lines.iter().map(|line| line.0.chars().count()).max().unwrap_or(0);
     let mut right = lines.iter().map(|line| line.1.chars().count()).max().unwrap_or(0);
-    let of = |name: &str| WIDTHS.iter().find(|(known, _)| *known == name);
-    if let Some((_, width)) = of(tool).or_else(|| of(tool.split_once(' ')?.0)) {
+    if let Some(width) = width {
         let real = width - left - GAP;
         if right > real {
             lines = layout(real);
@@ -126,7 +102,7 @@ mod tests {
             required_arg("batch-size", Kind::Integer, "size", "The buffer size in bytes allocated for a partition.")
                 .or("16384"),
         ];
-        let text = help("", TABLE);
+        let text = help(None, TABLE);
         let lines: Vec<&str> = text.lines().collect();
         assert_eq!(lines[0], "Option                                 Description                           ");
         assert_eq!(lines[1], "------                                 -----------                           ");

@@ -8,9 +8,9 @@ pub use texts::Example;
 use crate::{
     java::{Argument, OptionSpec},
     messages::msg,
-    tools::{self, Syntax},
+    tools::{self, Syntax, ToolSpec},
 };
-use texts::{TEXTS, Text};
+pub(crate) use texts::{Text, run};
 
 /// The page about a tool.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,24 +80,21 @@ fn section(command: &'static str, about: &'static str, options: &[OptionSpec]) -
     Section { command, about, options: options.iter().map(Entry::of).collect() }
 }
 
-fn text_of(name: &str) -> Option<&'static Text> {
-    let name = name.strip_suffix(".sh").unwrap_or(name);
-    let name = if name == "kafkacat" { "kcat" } else { name };
-    TEXTS.iter().find(|text| text.name == name)
+fn documented(name: &str) -> Option<(&'static ToolSpec, &'static Text)> {
+    let tool = tools::find(if tools::plain(name) == "kafkacat" { "kcat" } else { name })?;
+    Some((tool, tool.manual.as_ref()?))
 }
 
 /// Whether there is a page about a tool, which is not made for that.
 pub fn has_page(name: &str) -> bool {
-    text_of(name).is_some()
+    documented(name).is_some()
 }
 
 /// The page about a tool, by its name with or without `.sh`; `None` if there is none.
 pub fn page(name: &str) -> Option<Page> {
-    let text = text_of(name)?;
-    let name = text.name;
-    let summary = tools::COMMANDS.iter().find(|info| info.name == name).map_or("", |info| info.summary);
+    let (&ToolSpec { name, summary, syntax, .. }, text) = documented(name)?;
     let script = if name == "kcat" { name.to_owned() } else { format!("{name}.sh") };
-    let (synopsis, sections) = match tools::syntax(name)? {
+    let (synopsis, sections) = match syntax {
         Syntax::Options(options) => (vec![format!("{script} [OPTION [VALUE]]...")], vec![section("", "", options)]),
         Syntax::Commands(tool) => {
             let mut sections = vec![section("", "", tool.options)];
@@ -109,20 +106,12 @@ pub fn page(name: &str) -> Option<Page> {
             (if calls.is_empty() { vec![format!("{script} [OPTION [VALUE]]...")] } else { calls }, sections)
         }
     };
-    Some(Page {
-        name: text.name,
-        summary,
-        about: text.about,
-        synopsis,
-        sections,
-        examples: text.examples,
-        see: text.see,
-    })
+    Some(Page { name, summary, about: text.about, synopsis, sections, examples: text.examples, see: text.see })
 }
 
 /// All pages, by name.
 pub fn pages() -> impl Iterator<Item = Page> {
-    TEXTS.iter().filter_map(|text| page(text.name))
+    tools::all().filter(|tool| tool.manual.is_some()).filter_map(|tool| page(tool.name))
 }
 
 const WIDTH: usize = 80;

@@ -18,71 +18,35 @@ pub(crate) use options::forget_later;
 pub(crate) use renamed::{parse, table};
 pub(crate) use words::{logs, release, said, warning};
 
-use crate::{
-    messages::msg,
-    tools::{self, AdminMain, JavaProcess, STARTUP_US, plain},
-};
-use ottla_command::{
-    catalogue::{CommandInfo, CommandKind, Section},
-    program::{Invocation, Program},
-};
+use crate::tools::{self, AdminMain, JavaProcess, STARTUP_US, version_of};
+use ottla_command::program::{Invocation, Program};
 use ottla_wire::KafkaVersion;
+use ottla_world::Process;
 use znodes::ZnodeMain;
 
-const COMMANDS: &[CommandInfo] = &[START, STOP, SHELL];
-const START: CommandInfo = CommandInfo {
-    name: "zookeeper-server-start",
-    summary: msg!(summary_zookeeper_server_start_about),
-    kind: CommandKind::Kafka,
-};
-const STOP: CommandInfo = CommandInfo {
-    name: "zookeeper-server-stop",
-    summary: msg!(summary_zookeeper_server_stop_about),
-    kind: CommandKind::Kafka,
-};
-const SHELL: CommandInfo =
-    CommandInfo { name: "zookeeper-shell", summary: msg!(summary_zookeeper_shell_about), kind: CommandKind::Kafka };
-const COMMANDS_2_8: &[CommandInfo] = &[
-    CommandInfo {
-        name: "kafka-preferred-replica-election",
-        summary: msg!(summary_kafka_preferred_replica_election_about),
-        kind: CommandKind::Kafka,
-    },
-    START,
-    STOP,
-    SHELL,
-];
+fn has_option(invocation: &Invocation, option: &str) -> bool {
+    let is_it = |word: &String| word.strip_prefix(option).is_some_and(|rest| rest.is_empty() || rest.starts_with('='));
+    invocation.args.iter().any(is_it)
+}
 
-/// The tools that Kafka 2.8 had otherwise, for the catalogue.
-pub const TOOLS_2_8: Section = Section {
-    commands: COMMANDS_2_8,
-    program: |name, invocation| program(KafkaVersion::V2_8, plain(name), invocation),
-    page: |_| None,
-    class: |_| None,
-    release: Some("2.8"),
-};
+/// The process of `zookeeper-shell`.
+pub(crate) fn zookeeper_shell(invocation: &Invocation) -> Box<dyn Process> {
+    JavaProcess::boxed(zookeeper_shell::ZooKeeperShell::new(version_of(invocation)), invocation)
+}
 
-/// The same of Kafka 3.9.
-pub const TOOLS_3_9: Section = Section {
-    program: |name, invocation| program(KafkaVersion::V3_9, plain(name), invocation),
-    commands: COMMANDS,
-    release: Some("3.9"),
-    ..TOOLS_2_8
-};
-
-fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
-    let has = |option: &str| {
-        let is_it =
-            |word: &String| word.strip_prefix(option).is_some_and(|rest| rest.is_empty() || rest.starts_with('='));
-        invocation.args.iter().any(is_it)
-    };
-    let asks_zookeeper = has("--zookeeper");
-    let asks_broker = has("--bootstrap-server") && !asks_zookeeper && !has("--help");
-    if name.starts_with("zookeeper-server-") {
-        return tools::program(name, invocation);
+/// The process of `kafka-preferred-replica-election`.
+pub(crate) fn preferred_election(invocation: &Invocation) -> Box<dyn Process> {
+    let has = |option| has_option(invocation, option);
+    match has("--bootstrap-server") && !has("--zookeeper") && !has("--help") {
+        true => JavaProcess::boxed(AdminMain::<elections::PreferredThroughBroker>::default(), invocation),
+        false => JavaProcess::boxed(ZnodeMain::<preferred::PreferredElection>::default(), invocation),
     }
+}
+
+/// The program of a tool that an old version implements differently; `None` if the current one serves.
+pub(crate) fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
+    let asks_zookeeper = has_option(invocation, "--zookeeper");
     let process = match (name, version) {
-        ("zookeeper-shell", _) => JavaProcess::boxed(zookeeper_shell::ZooKeeperShell::new(version), invocation),
         ("kafka-topics", KafkaVersion::V2_8) if asks_zookeeper => {
             JavaProcess::boxed(ZnodeMain::<topics::Topics>::default(), invocation)
         }
@@ -94,12 +58,6 @@ fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option
         }
         ("kafka-leader-election", KafkaVersion::V2_8) => {
             JavaProcess::boxed(AdminMain::<elections::Elections>::default(), invocation)
-        }
-        ("kafka-preferred-replica-election", KafkaVersion::V2_8) if asks_broker => {
-            JavaProcess::boxed(AdminMain::<elections::PreferredThroughBroker>::default(), invocation)
-        }
-        ("kafka-preferred-replica-election", KafkaVersion::V2_8) => {
-            JavaProcess::boxed(ZnodeMain::<preferred::PreferredElection>::default(), invocation)
         }
         ("kafka-producer-perf-test" | "kafka-verifiable-consumer" | "kafka-verifiable-producer", _) => {
             let args = renamed::translated(&[], options::TEST_NAMES, &invocation.args);

@@ -43,7 +43,7 @@ impl ZnodeCommand for Reassign {
         let parsed = Parsed::parse(&REASSIGN, &args).map_err(|error| tool.uncaught(&error)).map_err(|()| 1)?;
         if let Err(message) = self.check(&parsed) {
             tool.eprintln(message);
-            tool.eprint(java::help("kafka-reassign-partitions 2.8", &REASSIGN));
+            tool.eprint(java::help(tool.help_width(), &REASSIGN));
             return Err(1);
         }
         self.parsed = parsed;

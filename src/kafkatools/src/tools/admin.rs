@@ -1,10 +1,11 @@
 //! Tools that ask an admin client one question after the other. Serves kafka-topics and its kin; invariant: at most one question is
 //! open, and its answer decides the next step.
 
-use super::tool::{Clients, Main, Tool};
+use super::tool::{Clients, JavaProcess, Main, Tool};
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError};
+use ottla_command::program::Invocation;
 use ottla_wire::config::ConfigKind;
-use ottla_world::{Input, Signal, Time};
+use ottla_world::{Input, Process, Signal, Time};
 use std::{collections::BTreeMap, fmt::Debug};
 
 /// What a tool does next.
@@ -140,4 +141,9 @@ impl<C: AdminCommand> Main for AdminMain<C> {
     fn clients(&self) -> Clients<'_> {
         Clients { admin: self.admin.as_ref(), ..Clients::default() }
     }
+}
+
+/// The process of a tool that uses the admin client.
+pub fn admin_process<C: AdminCommand + Default>(invocation: &Invocation) -> Box<dyn Process> {
+    JavaProcess::boxed(AdminMain::<C>::default(), invocation)
 }

@@ -10,6 +10,7 @@ const SWITCH: &str = "OTTLA_HINTS";
 
 /// Beginnings of tools' names, an option they had, what to do today.
 const OLD: &[(&str, &str, &str)] = &[
+    ("kafka-acls", "authorizer-properties", msg!(hint_authorizer)),
     ("kafka-", "zookeeper", msg!(hint_no_zookeeper)),
     ("kafka-console-producer", "broker-list", msg!(hint_renamed_bootstrap)),
     ("kafka-get-offsets", "broker-list", msg!(hint_renamed_bootstrap)),
@@ -22,11 +23,8 @@ const OLD: &[(&str, &str, &str)] = &[
 ];
 
 /// What there is to say of them beside ZooKeeper, where they were on their way out.
-const BESIDE_ZOOKEEPER: &[(&str, &str, &str)] = &[
-    ("kafka-acls", "authorizer-properties", msg!(hint_authorizer)),
-    ("kafka-", "zookeeper", msg!(hint_use_bootstrap)),
-    ("kafka-", "new-consumer", msg!(hint_new_consumer)),
-];
+const BESIDE_ZOOKEEPER: &[(&str, &str, &str)] =
+    &[("kafka-", "zookeeper", msg!(hint_use_bootstrap)), ("kafka-", "new-consumer", msg!(hint_new_consumer))];
 
 /// The line for a command that was refused; `None` if there is nothing to say.
 pub fn hint(invocation: &Invocation) -> Option<String> {

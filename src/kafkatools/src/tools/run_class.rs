@@ -5,39 +5,6 @@ use super::tool::{Main, Tool};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Time};
 
-/// Classes and the tools they are, by the name after `org.apache.kafka.tools.` where there is one.
-const CLASSES: &[(&str, &str)] = &[
-    ("AclCommand", "kafka-acls"),
-    ("BrokerApiVersionsCommand", "kafka-broker-api-versions"),
-    ("ClientMetricsCommand", "kafka-client-metrics"),
-    ("ClusterTool", "kafka-cluster"),
-    ("ConsoleProducer", "kafka-console-producer"),
-    ("ConsumerPerformance", "kafka-consumer-perf-test"),
-    ("DeleteRecordsCommand", "kafka-delete-records"),
-    ("DumpLogSegments", "kafka-dump-log"),
-    ("EndToEndLatency", "kafka-e2e-latency"),
-    ("FeatureCommand", "kafka-features"),
-    ("GetOffsetShell", "kafka-get-offsets"),
-    ("GroupsCommand", "kafka-groups"),
-    ("LeaderElectionCommand", "kafka-leader-election"),
-    ("LogDirsCommand", "kafka-log-dirs"),
-    ("MetadataQuorumCommand", "kafka-metadata-quorum"),
-    ("ProducerPerformance", "kafka-producer-perf-test"),
-    ("TopicCommand", "kafka-topics"),
-    ("TransactionsCommand", "kafka-transactions"),
-    ("VerifiableConsumer", "kafka-verifiable-consumer"),
-    ("VerifiableProducer", "kafka-verifiable-producer"),
-    ("consumer.ConsoleConsumer", "kafka-console-consumer"),
-    ("consumer.ConsoleShareConsumer", "kafka-console-share-consumer"),
-    ("consumer.group.ConsumerGroupCommand", "kafka-consumer-groups"),
-    ("consumer.group.ShareGroupCommand", "kafka-share-groups"),
-    ("kafka.Kafka", "kafka-server-start"),
-    ("kafka.admin.ConfigCommand", "kafka-configs"),
-    ("kafka.tools.StorageTool", "kafka-storage"),
-    ("reassign.ReassignPartitionsCommand", "kafka-reassign-partitions"),
-    ("streams.StreamsGroupCommand", "kafka-streams-groups"),
-];
-
 /// Classes of old with other names than today, and the versions that had them.
 const MOVED: &[(&str, &str, KafkaVersion)] = &[
     ("kafka.admin.ConsumerGroupCommand", "kafka-consumer-groups", KafkaVersion::V2_8),
@@ -59,14 +26,12 @@ pub fn tool_in(version: KafkaVersion, class: &str) -> Option<&'static str> {
 
 /// The tool of a class.
 pub fn tool_of(class: &str) -> Option<&'static str> {
-    let name = class.strip_prefix("org.apache.kafka.tools.").or(class.starts_with("kafka.").then_some(class))?;
-    CLASSES.iter().find(|(known, _)| *known == name).map(|(_, tool)| *tool)
+    super::all().find(|tool| tool.class == Some(class)).map(|tool| tool.name)
 }
 
 /// The whole name of a tool's class.
 pub fn class_of(tool: &str) -> Option<String> {
-    let (class, _) = CLASSES.iter().find(|(_, known)| *known == tool)?;
-    Some(if class.starts_with("kafka.") { (*class).to_owned() } else { format!("org.apache.kafka.tools.{class}") })
+    super::find(tool)?.class.map(str::to_owned)
 }
 
 /// The Java machine, asked for a class that it does not find.
@@ -102,7 +67,5 @@ mod tests {
         assert_eq!(tool_of("kafka.admin.ConfigCommand"), Some("kafka-configs"));
         assert_eq!(tool_of("kafka.tools.GetOffsetShell"), None);
         assert_eq!(class_of("kafka-get-offsets").as_deref(), Some("org.apache.kafka.tools.GetOffsetShell"));
-        let is_there = |tool: &str| super::super::COMMANDS.iter().any(|command| command.name == tool);
-        assert!(CLASSES.iter().all(|(_, tool)| is_there(tool)));
     }
 }

@@ -255,9 +255,14 @@ impl Tool<'_, '_> {
     /// Message and help on standard error, exit code 1 (`CommandLineUtils.printUsageAndExit`).
     pub fn usage(&mut self, message: &str, table: &[OptionSpec]) {
         self.eprintln(message);
-        let name = format!("{} {}", command_of(self.invocation), self.version());
-        self.eprint(java::help(&name, old::table(self.invocation).unwrap_or(table)));
+        self.eprint(java::help(self.help_width(), old::table(self.invocation).unwrap_or(table)));
         self.exit(1);
+    }
+
+    /// The width of the real tool's help table in this version.
+    pub fn help_width(&self) -> Option<usize> {
+        let spec = super::find(command_of(self.invocation))?;
+        spec.old_help_width.filter(|_| self.version().has_zookeeper()).or(spec.help_width)
     }
 
     /// What an exception leaves that nobody caught: exit code 1.

@@ -7,8 +7,9 @@ use crate::{
 };
 use ottla_shell::{
     Shell, ShellOptions,
-    complete::{Known, complete},
+    complete::{Known, complete_in},
     files::Files,
+    program::catalogue,
     shell_beside,
 };
 use ottla_world::{CaptureId, Pid, Process, Signal, Sink, Source, SpawnSpec, Stdio, TerminalId};
@@ -109,7 +110,8 @@ impl Lab {
             servers: view.brokers.iter().map(|broker| format!("localhost:{}", broker.port)).collect(),
             faults: ACTIONS.split(", ").map(str::to_owned).collect(),
         };
-        let ottla_shell::complete::Offers { from, words } = complete(before, &known);
+        let ottla_shell::complete::Offers { from, words } =
+            complete_in(catalogue(self.cluster.version()), before, &known);
         Offers { terminal, before: before.to_owned(), from: from as u32, words }
     }
 }

@@ -24,7 +24,7 @@ use ottla_wire::{
     Uuid,
     java::{unsized_hash_map_order, uuid_from_text, uuid_text},
 };
-use ottla_world::{Input, Signal, Time};
+use ottla_world::{Input, Signal, Sink, Time};
 use std::collections::BTreeMap;
 
 const CONFIG: OptionSpec = required_arg("config", Kind::String, "", msg!(storage_config)).letter("c").needed();
@@ -113,7 +113,7 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, Refusal> {
     };
     match arguments.command {
         "info" => info(tool, &arguments),
-        "format" => format(tool, &arguments),
+        "format" => format(tool, &arguments).map_err(|refusal| with_hint(tool, &arguments, refusal)),
         "version-mapping" => rows(tool, mapping(&arguments)),
         "feature-dependencies" => rows(tool, needs(&arguments)),
         _ => {
@@ -122,6 +122,20 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, Refusal> {
             Ok(0)
         }
     }
+}
+
+/// Tutorials begin by formatting storage. At a terminal, explains why that fails for a node of a running cluster.
+fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, refusal: Refusal) -> Refusal {
+    let Ok(properties) = server_properties(tool, arguments.text("config").unwrap_or_default()) else { return refusal };
+    let directory = resolve(&tool.invocation.cwd, &Directories::of(&properties).metadata);
+    if !matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) || !Files::of(tool.cx).is_foreign(&directory) {
+        return refusal;
+    }
+    match refusal {
+        Refusal::Line(message) => tool.eprint(message),
+        Refusal::Thrown(error) => tool.uncaught(&error),
+    }
+    Refusal::Line(format!("{}\n", msg!(hint_already_formatted)))
 }
 
 fn rows(tool: &mut Tool<'_, '_>, rows: Result<Vec<String>, String>) -> Result<u8, Refusal> {

@@ -1,0 +1,119 @@
+//! What is derived from the table of tools: each version's section of the shell's catalogue, and lookups by name.
+
+use super::{
+    plain,
+    registry::{TOOLS, ToolSpec},
+    run_class, unsupported, version_of,
+};
+use crate::{manual, old};
+use ottla_command::{
+    catalogue::{CommandInfo, CommandKind, Section},
+    program::{Invocation, Program},
+};
+use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
+
+/// The tools of the latest version.
+pub const COMMANDS: &[CommandInfo] = &commands::<{ count(V4_3) }>(V4_3);
+
+/// The tools of the latest version, for the catalogue.
+pub const KAFKA_TOOLS: Section = Section {
+    commands: COMMANDS,
+    program: |name, invocation| program_in(V4_3, name, invocation),
+    page: |name| page_in(V4_3, name),
+    class: run_class::class_of,
+    release: None,
+};
+
+/// The tools of Kafka 3.9, for the catalogue.
+pub const TOOLS_3_9: Section = Section {
+    commands: &commands::<{ count(V3_9) }>(V3_9),
+    program: |name, invocation| program_in(V3_9, name, invocation),
+    page: |name| page_in(V3_9, name),
+    release: Some("3.9"),
+    ..KAFKA_TOOLS
+};
+
+/// The tools of Kafka 2.8, for the catalogue.
+pub const TOOLS_2_8: Section = Section {
+    commands: &commands::<{ count(V2_8) }>(V2_8),
+    program: |name, invocation| program_in(V2_8, name, invocation),
+    page: |name| page_in(V2_8, name),
+    release: Some("2.8"),
+    ..KAFKA_TOOLS
+};
+
+impl ToolSpec {
+    /// Whether a version of Kafka has this script.
+    pub const fn is_in(&self, version: KafkaVersion) -> bool {
+        self.since as u8 <= version as u8 && version as u8 <= self.until as u8
+    }
+}
+
+const fn count(version: KafkaVersion) -> usize {
+    let (mut at, mut count) = (0, 0);
+    while at < TOOLS.len() {
+        count += TOOLS[at].is_in(version) as usize;
+        at += 1;
+    }
+    count
+}
+
+const fn commands<const N: usize>(version: KafkaVersion) -> [CommandInfo; N] {
+    let mut infos = [CommandInfo { name: "", summary: "", kind: CommandKind::Kafka }; N];
+    let (mut at, mut count) = (0, 0);
+    while at < TOOLS.len() {
+        if TOOLS[at].is_in(version) {
+            (infos[count].name, infos[count].summary) = (TOOLS[at].name, TOOLS[at].summary);
+            count += 1;
+        }
+        at += 1;
+    }
+    infos
+}
+
+/// All tools of all versions.
+pub fn all() -> impl Iterator<Item = &'static ToolSpec> {
+    TOOLS.iter()
+}
+
+/// The tool of any version with this name, with or without `.sh`.
+pub fn find(name: &str) -> Option<&'static ToolSpec> {
+    all().find(|tool| tool.name == plain(name))
+}
+
+fn page_in(version: KafkaVersion, name: &str) -> Option<String> {
+    find(name).filter(|tool| tool.is_in(version)).and_then(|_| manual::page(name)).map(|page| page.text())
+}
+
+fn program_in(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
+    if let Some(notice) = unsupported::program(version, plain(name), invocation) {
+        return Some(notice);
+    }
+    let name = find(name).filter(|tool| tool.is_in(version))?.name;
+    let old = if version.has_zookeeper() { old::program(version, name, invocation) } else { None };
+    old.or_else(|| program(name, invocation))
+}
+
+/// The current form of a tool, whether or not the lab's version has a script for it.
+pub fn program(name: &str, invocation: &Invocation) -> Option<Program> {
+    if let ("kafka-run-class", Some((class, args))) = (name, invocation.args.split_first())
+        && let Some(tool) = run_class::tool_in(version_of(invocation), class)
+    {
+        // By the catalogue: a version may have the tool otherwise.
+        let call = Invocation { name: tool.to_owned(), args: args.to_vec(), ..invocation.clone() };
+        return call.program().or_else(|| program(tool, &call));
+    }
+    let ToolSpec { process, reads_stdin, startup_us, .. } = *find(name)?;
+    Some(Program { process: process(invocation), reads_stdin, startup_us })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_table_is_sorted_and_complete() {
+        assert!(TOOLS.is_sorted_by(|a, b| a.name < b.name));
+        assert!(all().all(|tool| !tool.summary.is_empty() && tool.since <= tool.until));
+    }
+}

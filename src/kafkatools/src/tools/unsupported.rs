@@ -1,0 +1,53 @@
+//! Parts of Kafka's distribution that Ottla lacks. Calling one prints a line that says what to do instead.
+
+use super::tool::{JavaProcess, Main, Tool};
+use crate::{Cause, messages::msg};
+use ottla_client::Level;
+use ottla_command::program::{Invocation, Program};
+use ottla_wire::KafkaVersion;
+use ottla_world::{Fd, Input, Time};
+
+const CONNECT: &[&str] = &["connect-distributed", "connect-plugin-path", "connect-standalone"];
+const MIRRORING: &[&str] = &["connect-mirror-maker", "kafka-mirror-maker"];
+
+/// The program that explains an unsupported command; `None` for any other command.
+pub fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
+    let has_argument = |prefix: &str| invocation.args.iter().any(|arg| arg.starts_with(prefix));
+    let runs_class = |package: &str| name == "kafka-run-class" && has_argument(package);
+    let line = if let Some(script) = name.strip_suffix(".bat") {
+        msg!(unsupported_bat, script = script_name(script)?)
+    } else if CONNECT.contains(&name) || runs_class("org.apache.kafka.connect.") {
+        msg!(unsupported_connect).to_owned()
+    } else if MIRRORING.contains(&name) {
+        msg!(unsupported_mirror_maker).to_owned()
+    } else if name == "kafka-streams-application-reset" || runs_class("org.apache.kafka.streams.") {
+        msg!(unsupported_streams).to_owned()
+    } else if name == "kafka-acls" && version.has_zookeeper() && has_argument("--authorizer") {
+        msg!(unsupported_zookeeper_acls).to_owned()
+    } else {
+        return None;
+    };
+    Some(Program { process: JavaProcess::boxed(Notice(line), invocation), reads_stdin: false, startup_us: 1000 })
+}
+
+/// The script in a Windows path. Bash drops unquoted backslashes, so `bin\windows\kafka-topics` arrives as `binwindowskafka-topics`.
+fn script_name(path: &str) -> Option<&str> {
+    let start = ["kafka-", "zookeeper-", "connect-"].into_iter().filter_map(|prefix| path.rfind(prefix)).max()?;
+    Some(&path[start..])
+}
+
+#[derive(Clone, Debug)]
+struct Notice(String);
+
+impl Main for Notice {
+    const CLASS: &'static str = "bash";
+
+    fn input(&mut self, tool: &mut Tool<'_, '_>, _: &Input) {
+        tool.report(Fd::Stderr, &format!("{}\n", self.0), Some(Level::Error), Cause::default());
+        tool.exit(1);
+    }
+
+    fn next_wakeup(&self) -> Option<Time> {
+        None
+    }
+}
