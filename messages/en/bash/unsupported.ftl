@@ -38,3 +38,12 @@ limit-name = [ottla] More than { $limit } characters in a name are not supported
 limit-numbers = [ottla] More than { $limit } numbers are not supported. Use a smaller range.
 limit-repetitions = [ottla] More than { $limit } repetitions are not supported. Use a smaller count.
 limit-row = [ottla] More than { $limit } bytes per row are not supported. Use a smaller width.
+
+# docker, kubectl and sudo.
+unsupported-docker = [ottla] Only docker exec and docker compose exec are supported. Kafka is already installed here: skip this step and run its tools directly.
+unsupported-kubectl = [ottla] Only kubectl exec is supported. Kafka is already installed here: skip this step and run its tools directly.
+wrapper-container-note = [ottla] There are no containers here, so the command runs directly. Connect to brokers at localhost.
+wrapper-sudo-note = [ottla] sudo is not needed here, so the command runs directly.
+wrapper-docker-usage = Usage: docker exec [OPTIONS] CONTAINER COMMAND [ARG...]
+wrapper-kubectl-usage = Usage: kubectl exec [OPTIONS] POD -- COMMAND [ARG...]
+wrapper-sudo-usage = Usage: sudo [OPTIONS] COMMAND [ARG...]

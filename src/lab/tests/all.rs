@@ -28,6 +28,8 @@ mod server_properties;
 mod share_groups;
 #[path = "times.rs"]
 mod times;
+#[path = "tutorials.rs"]
+mod tutorials;
 #[path = "typing.rs"]
 mod typing;
 #[path = "why.rs"]

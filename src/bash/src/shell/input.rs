@@ -114,7 +114,9 @@ impl Shell {
         self.prompted = false;
         // A terminal sends a line end for each carriage return.
         let line = String::from_utf8_lossy(line).replace("\r\n", "\n").replace('\r', "\n");
-        self.unfinished.push_str(&line);
+        // Tutorials show commands after a prompt, which gets pasted with them.
+        let pasted = line.trim_start().strip_prefix("$ ").filter(|_| self.unfinished.is_empty());
+        self.unfinished.push_str(pasted.unwrap_or(&line));
         if self.wanted.as_ref().is_some_and(|why| !why.may_end_with(&line)) {
             return true;
         }

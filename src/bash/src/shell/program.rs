@@ -9,7 +9,7 @@ use super::{
     state::{Shell, Waiting},
     streams::{Stdin, Streams},
 };
-use crate::lang::escaped;
+use crate::{lang::escaped, small::WRAPPERS};
 use ottla_command::{
     catalogue::CommandKind,
     files::{Files, resolve},
@@ -126,7 +126,10 @@ impl Shell {
     pub(super) fn spawn(&mut self, cx: &mut Context<'_>, invocation: &Invocation, streams: &Streams) -> Option<Pid> {
         let mut spec = invocation.spec(cx, Stdio::null())?;
         let name = invocation.name.rsplit('/').next().unwrap_or_default();
-        let may_read = spec.reads_stdin || LEADERS.contains(&name) || !self.catalogue().has(&invocation.name);
+        let may_read = spec.reads_stdin
+            || LEADERS.contains(&name)
+            || WRAPPERS.contains(&name)
+            || !self.catalogue().has(&invocation.name);
         spec.stdio = self.stdio_for(cx, streams, may_read);
         Some(cx.spawn(spec))
     }

@@ -17,6 +17,7 @@ use super::{
 use crate::lang::{List, Pipeline, SyntaxError};
 use ottla_command::{
     catalogue::Catalogue,
+    catalogue::path_of,
     files::{Files, resolve},
     program::Environment,
 };
@@ -426,7 +427,12 @@ impl Shell {
 
     fn run_file(&mut self, cx: &mut Context<'_>, file: &str) {
         let path = resolve(&self.cwd, file);
-        let Some(data) = Files::of(cx).read_all(&path) else {
+        // Kafka's scripts are on the PATH, which bash searches, and they answer to any directory before their name.
+        let installed = || {
+            let name = file.rsplit('/').next().filter(|_| self.catalogue().has(file))?;
+            Files::of(cx).read_all(&resolve("", &path_of(name)))
+        };
+        let Some(data) = Files::of(cx).read_all(&path).or_else(installed) else {
             let (text, code) = match Files::of(cx).is_directory(&path) {
                 true => (format!("{file}: {file}: Is a directory\n"), 126),
                 false => (format!("bash: {file}: No such file or directory\n"), 127),

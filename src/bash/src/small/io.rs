@@ -43,6 +43,12 @@ impl<'a, 'w> Io<'a, 'w> {
         self.err.extend_from_slice(format!("{}: {}\n", self.name, message.as_ref()).as_bytes());
     }
 
+    /// Writes an error to standard error, without the tool's name.
+    pub fn error_line(&mut self, line: &str) {
+        self.has_error = true;
+        self.complain(format!("{line}\n"));
+    }
+
     /// Writes to standard error as it is.
     pub fn complain(&mut self, text: impl AsRef<[u8]>) {
         self.err.extend_from_slice(text.as_ref());

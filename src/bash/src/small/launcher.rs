@@ -117,7 +117,7 @@ impl Process for Launcher {
         match spec {
             Ok(mut spec) => {
                 // What is ignored on a terminal stays there for the shell.
-                spec.reads_stdin &= self.name == "env" || !matches!(cx.stdio().stdin, Source::Terminal(_));
+                spec.reads_stdin &= self.name != "nohup" || !matches!(cx.stdio().stdin, Source::Terminal(_));
                 cx.exec(spec);
             }
             Err(code) => cx.exit(code),

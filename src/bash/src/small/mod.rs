@@ -57,6 +57,7 @@ mod two;
 mod uniq;
 mod watch;
 mod wc;
+mod wrappers;
 mod xargs;
 mod xxd;
 mod yes;
@@ -66,6 +67,7 @@ pub use pages::flags_of;
 use pages::page_of;
 pub use printf::{echo, printf, quoted};
 pub use regex::{Dialect, Flags, Regex};
+pub(crate) use wrappers::WRAPPERS;
 
 use crate::{messages::msg, shell::script_process};
 use ottla_command::{
@@ -106,6 +108,8 @@ const TOOLS: &[Tool] = &[
     tool("dd", msg!(summary_dd), |name, call| filter::start(name, dd::dd, call)),
     tool("diff", msg!(summary_diff), |name, call| filter::start(name, diff::diff, call)),
     tool("dirname", msg!(summary_dirname), |name, call| once::start(name, show::dirname, call)),
+    tool("docker", msg!(summary_docker), |name, call| launcher::start(name, wrappers::docker, call)),
+    tool("docker-compose", msg!(summary_docker), |name, call| launcher::start(name, wrappers::docker, call)),
     tool("du", msg!(summary_du), |name, call| once::start(name, look::du, call)),
     tool("edit", msg!(summary_edit), |_, call| edit::start(call)),
     tool("egrep", msg!(summary_egrep), |name, call| filter::start(name, grep::egrep, call)),
@@ -123,12 +127,14 @@ const TOOLS: &[Tool] = &[
     tool("join", msg!(summary_join), |name, call| filter::start(name, two::join, call)),
     tool("jps", msg!(summary_jps), |name, call| once::start(name, processes::jps, call)),
     tool("jq", msg!(summary_jq), |_, call| jq::start(call)),
+    tool("kubectl", msg!(summary_kubectl), |name, call| launcher::start(name, wrappers::kubectl, call)),
     tool("less", msg!(summary_less), |name, call| filter::start(name, text::cat, call)),
     tool("ls", msg!(summary_ls), |name, call| once::start(name, look::ls, call)),
     tool("man", msg!(summary_man), |name, call| once::start(name, show::man, call)),
     tool("md5sum", msg!(summary_md5sum), |name, call| filter::start(name, sums::md5sum, call)),
     tool("mkdir", msg!(summary_mkdir), |name, call| once::start(name, manage::mkdir, call)),
     tool("mktemp", msg!(summary_mktemp), |name, call| once::start(name, make::mktemp, call)),
+    tool("more", msg!(summary_less), |name, call| filter::start(name, text::cat, call)),
     tool("mv", msg!(summary_mv), |name, call| once::start(name, manage::mv, call)),
     tool("nano", msg!(summary_nano), |_, call| edit::start(call)),
     tool("nc", msg!(summary_nc), |_, call| nc::start(call)),
@@ -156,6 +162,7 @@ const TOOLS: &[Tool] = &[
     tool("sort", msg!(summary_sort), |name, call| filter::start(name, sort::sort, call)),
     tool("split", msg!(summary_split), |name, call| filter::start(name, split::split, call)),
     tool("stat", msg!(summary_stat), |name, call| once::start(name, make::stat, call)),
+    tool("sudo", msg!(summary_sudo), |name, call| launcher::start(name, wrappers::sudo, call)),
     tool("tac", msg!(summary_tac), |name, call| filter::start(name, lines::tac, call)),
     tool("tail", msg!(summary_tail), ends::start_tail),
     tool("tee", msg!(summary_tee), |name, call| filter::start(name, text::tee, call)),
@@ -215,6 +222,7 @@ const IN_ORDER: &[&str] = &[
     "jq",
     "less",
     "md5sum",
+    "more",
     "nl",
     "od",
     "paste",

@@ -161,6 +161,23 @@ pub const PAGES: &[Page] = &[
     ),
     page("dirname", "NAME", &[], &[msg!(man_dirname_note)]),
     page(
+        "docker",
+        "[compose] exec [OPTION]... CONTAINER COMMAND [ARGUMENT]...",
+        &[
+            flag('d', "detach", msg!(man_docker_detach)),
+            valued('e', "env", "NAME=VALUE", msg!(man_docker_env)),
+            valued('w', "workdir", "DIRECTORY", msg!(man_docker_workdir)),
+            flag('i', "interactive", msg!(man_wrapper_ignored)),
+            flag('t', "tty", msg!(man_wrapper_ignored)),
+            flag('T', "no-TTY", msg!(man_wrapper_ignored)),
+            long('N', "no-tty", "", msg!(man_wrapper_ignored)),
+            valued('u', "user", "USER", msg!(man_wrapper_ignored)),
+            long('I', "index", "N", msg!(man_wrapper_ignored)),
+            long('P', "privileged", "", msg!(man_wrapper_ignored)),
+        ],
+        &[msg!(man_docker_note)],
+    ),
+    page(
         "du",
         "[OPTION]... [FILE]...",
         &[

@@ -5,6 +5,20 @@ use crate::messages::msg;
 
 /// Their pages.
 pub const PAGES: &[Page] = &[
+    page(
+        "kubectl",
+        "exec [OPTION]... POD -- COMMAND [ARGUMENT]...",
+        &[
+            flag('i', "stdin", msg!(man_wrapper_ignored)),
+            flag('t', "tty", msg!(man_wrapper_ignored)),
+            flag('q', "quiet", msg!(man_wrapper_ignored)),
+            valued('c', "container", "NAME", msg!(man_wrapper_ignored)),
+            valued('n', "namespace", "NAME", msg!(man_wrapper_ignored)),
+            long('C', "context", "NAME", msg!(man_wrapper_ignored)),
+            long('K', "kubeconfig", "FILE", msg!(man_wrapper_ignored)),
+        ],
+        &[msg!(man_kubectl_note)],
+    ),
     page("less", "[FILE]...", &[], &[msg!(man_less_note)]),
     page(
         "ls",
@@ -288,6 +302,19 @@ pub const PAGES: &[Page] = &[
         "[OPTION]... FILE...",
         &[valued('c', "format", "FORMAT", msg!(man_stat_format)), long('P', "printf", "FORMAT", msg!(man_stat_printf))],
         &[msg!(man_stat_note)],
+    ),
+    page(
+        "sudo",
+        "[OPTION]... [NAME=VALUE]... COMMAND [ARGUMENT]...",
+        &[
+            flag('i', "login", msg!(man_sudo_shell)),
+            flag('s', "shell", msg!(man_sudo_shell)),
+            valued('u', "user", "USER", msg!(man_wrapper_ignored)),
+            flag('E', "preserve-env", msg!(man_wrapper_ignored)),
+            flag('H', "set-home", msg!(man_wrapper_ignored)),
+            flag('n', "non-interactive", msg!(man_wrapper_ignored)),
+        ],
+        &[msg!(man_sudo_note)],
     ),
     page("tac", "[FILE]...", &[], &[msg!(man_tac_note)]),
     page(

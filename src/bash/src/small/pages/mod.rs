@@ -48,10 +48,12 @@ fn pages() -> impl Iterator<Item = &'static Page> {
 
 /// Other names of some tools.
 const ALIASES: &[(&str, &str)] = &[
+    ("docker-compose", "docker"),
     ("edit", "nano"),
     ("egrep", "grep"),
     ("fgrep", "grep"),
     ("hd", "hexdump"),
+    ("more", "less"),
     ("readlink", "realpath"),
     ("sha1sum", "md5sum"),
     ("sha256sum", "md5sum"),

@@ -1,0 +1,132 @@
+//! `docker exec`, `docker compose exec`, `kubectl exec` and `sudo`, which tutorials put in front of Kafka's commands.
+//!
+//! Each skips its own options and runs the inner command. At a terminal, it says so in one note.
+
+use super::{
+    args::{self, Args},
+    io::Io,
+    pages::{flag, long, valued},
+};
+use crate::messages::msg;
+use ottla_command::{
+    files::{Files, normalize, resolve},
+    getopt::Flag,
+    program::Invocation,
+};
+use ottla_world::{Sink, Stdio};
+
+/// The command to run with its streams, or the exit code if there is none.
+type Prepared = Result<(Invocation, Stdio), u8>;
+
+/// The names of these programs.
+pub const WRAPPERS: [&str; 4] = ["docker", "docker-compose", "kubectl", "sudo"];
+
+/// The options of `docker compose` that come before `exec`.
+const COMPOSE_FLAGS: &[Flag] = &[
+    valued('f', "file", "FILE", ""),
+    valued('p', "project-name", "NAME", ""),
+    long('d', "project-directory", "DIRECTORY", ""),
+    long('e', "env-file", "FILE", ""),
+    long('P', "profile", "NAME", ""),
+    flag('v', "verbose", ""),
+];
+
+/// `docker` and `docker-compose`.
+pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
+    let words = match call.args.split_first() {
+        _ if io.name == "docker-compose" => without_compose_options(&call.args),
+        Some((first, rest)) if first == "compose" => without_compose_options(rest),
+        Some((first, rest)) if first == "container" => rest.to_vec(),
+        _ => call.args.clone(),
+    };
+    let Some((_, words)) = words.split_first().filter(|(command, _)| *command == "exec") else {
+        return Err(refuse(io, msg!(unsupported_docker)));
+    };
+    let args = args::before_command("docker", words).map_err(|message| fail(io, &message))?;
+    let [_container, command @ ..] = args.operands.as_slice() else {
+        return Err(refuse(io, msg!(wrapper_docker_usage)));
+    };
+    let command = command.strip_prefix(&["--".to_owned()]).unwrap_or(command);
+    let mut inner = inner_call(call, command).ok_or_else(|| refuse(io, msg!(wrapper_docker_usage)))?;
+    let variables = args.values('e').filter_map(|pair| pair.split_once('='));
+    inner.env.variables.extend(variables.map(|(name, value)| (name.to_owned(), value.to_owned())));
+    // Images install Kafka in different places, and its scripts work from any directory here.
+    if let Some(directory) = args.value('w').filter(|path| Files::of(io.cx).is_directory(&resolve("", path))) {
+        inner.cwd = normalize("", directory);
+        inner.env.variables.insert("PWD".to_owned(), format!("/{}", inner.cwd));
+    }
+    let (inner, stdio) = run_in_container(io, inner)?;
+    if args.has('d') {
+        inner.spawn(io.cx, Stdio::null());
+        return Err(0);
+    }
+    Ok((inner, stdio))
+}
+
+fn without_compose_options(words: &[String]) -> Vec<String> {
+    Args::before_command("docker", COMPOSE_FLAGS, words).map(|args| args.operands).unwrap_or_default()
+}
+
+/// `kubectl`.
+pub fn kubectl(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
+    if !call.args.iter().take_while(|word| *word != "--").any(|word| word == "exec") {
+        return Err(refuse(io, msg!(unsupported_kubectl)));
+    }
+    let args = args::parse("kubectl", &call.args).map_err(|message| fail(io, &message))?;
+    // The operands are `exec`, the pod and the command.
+    let inner = inner_call(call, args.operands.get(2..).unwrap_or_default());
+    let inner = inner.ok_or_else(|| refuse(io, msg!(wrapper_kubectl_usage)))?;
+    run_in_container(io, inner)
+}
+
+/// `sudo`.
+pub fn sudo(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
+    let args = args::before_command("sudo", &call.args).map_err(|message| fail(io, &message))?;
+    let assignments = args.operands.iter().map_while(|word| word.split_once('='));
+    let variables: Vec<(String, String)> = assignments.map(|(name, value)| (name.into(), value.into())).collect();
+    let shell = (args.has('i') || args.has('s')).then(|| inner_call(call, &["bash".to_owned()])).flatten();
+    let inner = inner_call(call, &args.operands[variables.len()..]).or(shell);
+    let mut inner = inner.ok_or_else(|| refuse(io, msg!(wrapper_sudo_usage)))?;
+    inner.env.variables.extend(variables);
+    if inner.spec(io.cx, Stdio::null()).is_none() {
+        return Err(fail(io, &format!("{}: command not found", inner.name)));
+    }
+    Ok(run(io, inner, msg!(wrapper_sudo_note)))
+}
+
+fn inner_call(call: &Invocation, command: &[String]) -> Option<Invocation> {
+    let (name, args) = command.split_first()?;
+    Some(Invocation { name: name.clone(), args: args.to_vec(), ..call.clone() })
+}
+
+fn run_in_container(io: &mut Io<'_, '_>, inner: Invocation) -> Prepared {
+    if inner.spec(io.cx, Stdio::null()).is_none() {
+        let reason = format!("exec: \"{}\": executable file not found in $PATH", inner.name);
+        refuse(io, &format!("OCI runtime exec failed: exec failed: unable to start container process: {reason}"));
+        return Err(127);
+    }
+    Ok(run(io, inner, msg!(wrapper_container_note)))
+}
+
+/// Prints the note, unless the inner command is a wrapper with its own. Like all hints, it never goes into a pipe or a file.
+fn run(io: &mut Io<'_, '_>, inner: Invocation, note: &str) -> (Invocation, Stdio) {
+    let stdio = io.cx.stdio().clone();
+    let is_wrapper = inner.name.rsplit('/').next().is_some_and(|name| WRAPPERS.contains(&name));
+    let has_hints = inner.env.variables.get("OTTLA_HINTS").is_none_or(|value| value != "off");
+    if matches!(stdio.stderr, Sink::Terminal(_)) && has_hints && !is_wrapper {
+        io.complain(format!("{note}\n"));
+    }
+    (inner, stdio)
+}
+
+/// Prints an error after the program's name, and returns the exit code.
+fn fail(io: &mut Io<'_, '_>, message: &str) -> u8 {
+    io.error(message);
+    1
+}
+
+/// Prints an error as it is, and returns the exit code.
+fn refuse(io: &mut Io<'_, '_>, line: &str) -> u8 {
+    io.error_line(line);
+    1
+}
