@@ -3,11 +3,11 @@
 use std::{
     borrow::Cow,
     hash::{DefaultHasher, Hash as _, Hasher as _},
-    io::{self, BufRead as _, BufReader, Read, Write},
+    io::{self, BufRead, BufReader, Read, Write},
     path::{Component, Path},
 };
 
-/// The size limit of a request.
+/// The size limit of a request's first line and headers.
 const MAX_REQUEST_BYTES: u64 = 64 * 1024;
 
 /// A request's first line and its headers.
@@ -17,14 +17,24 @@ pub struct Request(Vec<String>);
 impl Request {
     /// Reads a request up to the end of its headers.
     pub fn read(from: impl Read) -> io::Result<Request> {
-        let lines = BufReader::new(from.take(MAX_REQUEST_BYTES)).lines();
+        Request::read_buffered(&mut BufReader::new(from))
+    }
+
+    /// As [`Request::read`], and leaves the body in `from`.
+    pub fn read_buffered(from: &mut impl BufRead) -> io::Result<Request> {
+        let lines = from.take(MAX_REQUEST_BYTES).lines();
         let head: io::Result<_> = lines.take_while(|line| line.as_ref().is_ok_and(|line| !line.is_empty())).collect();
         Ok(Request(head?))
     }
 
+    /// The method, such as `GET`.
+    pub fn method(&self) -> &str {
+        self.word(0)
+    }
+
     /// Whether the method is GET or HEAD.
     pub fn is_for_file(&self) -> bool {
-        matches!(self.word(0), "GET" | "HEAD")
+        matches!(self.method(), "GET" | "HEAD")
     }
 
     /// The requested path, unless it leaves the site. It is not percent-decoded, because no file name needs that.
@@ -50,7 +60,7 @@ impl Request {
     }
 
     /// A header's comma-separated values.
-    fn items(&self, name: &str) -> impl Iterator<Item = &str> {
+    pub fn items(&self, name: &str) -> impl Iterator<Item = &str> {
         let headers = self.0.iter().filter_map(|line| line.split_once(':'));
         let of_name = headers.filter(move |(other, _)| other.eq_ignore_ascii_case(name));
         of_name.flat_map(|(_, value)| value.split(',')).map(str::trim)

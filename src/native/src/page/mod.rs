@@ -2,9 +2,9 @@
 
 #![allow(clippy::disallowed_methods, reason = "a server works on its connections side by side")]
 
-mod embedded;
-mod http;
-mod server;
+pub mod embedded;
+pub mod http;
+pub mod server;
 
 use crate::messages::msg;
 use embedded::File;

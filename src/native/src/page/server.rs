@@ -37,15 +37,18 @@ pub trait Files: Sync {
 
 /// Serves `files` until the process ends, with one thread per connection.
 pub fn serve(listener: &TcpListener, files: &impl Files) {
-    thread::scope(|scope| {
-        for stream in listener.incoming() {
-            // An error ends only its own connection, and the browser reports it.
-            scope.spawn(move || stream.and_then(|stream| handle(&stream, files)));
-        }
+    accept(listener, &|stream| {
+        let request = Request::read(stream)?;
+        files.intercept(&request, stream).unwrap_or_else(|| files.respond(&request).write(&request, stream))
     });
 }
 
-fn handle(stream: &TcpStream, files: &impl Files) -> io::Result<()> {
-    let request = Request::read(stream)?;
-    files.intercept(&request, stream).unwrap_or_else(|| files.respond(&request).write(&request, stream))
+/// Accepts connections until the process ends, and handles each on its own thread.
+pub fn accept(listener: &TcpListener, handle: &(impl Fn(&TcpStream) -> io::Result<()> + Sync)) {
+    thread::scope(|scope| {
+        for stream in listener.incoming() {
+            // An error ends only its own connection, and the browser reports it.
+            scope.spawn(move || stream.and_then(|stream| handle(&stream)));
+        }
+    });
 }

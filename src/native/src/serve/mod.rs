@@ -12,6 +12,7 @@ mod connection;
 mod data;
 mod options;
 mod server;
+mod web;
 
 pub use options::Options;
 
@@ -57,14 +58,19 @@ fn run(options: &Options) -> Result<(), String> {
     let mut lab = Lab::restore(config, &disks, start).map_err(|e| e.to_string())?;
     lab.set_disk_budget(None);
     drop(disks);
-    if !options.verbose {
+    // The console shows terminal output and lag history, which a quiet lab does not record.
+    if !options.verbose && !options.console {
         lab.be_quiet();
     }
     for notice in server_absences_in(lab.config().version, &lab.config().settings) {
         eprintln!("{notice}");
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(|e| e.to_string())?;
-    let served = runtime.block_on(Server::new(lab, data).run());
+    let server = Server::new(lab, data, options.verbose);
+    if options.console {
+        web::start(options.console_port, server.lab_handle())?;
+    }
+    let served = runtime.block_on(server.run());
     // Tasks that still read from a client are not waited for.
     runtime.shutdown_background();
     served.map_err(|e| e.to_string())

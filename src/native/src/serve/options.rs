@@ -49,6 +49,10 @@ pub struct Options {
     pub settings: Vec<(String, String)>,
     #[arg(long, help = msg!(cli_serve_verbose))]
     pub verbose: bool,
+    #[arg(long, help = msg!(cli_serve_console))]
+    pub console: bool,
+    #[arg(long, value_name = "PORT", requires = "console", help = msg!(cli_serve_console_port))]
+    pub console_port: Option<u16>,
 }
 
 fn kept(what: &str, default: impl std::fmt::Display) -> String {

@@ -5,6 +5,7 @@ use super::{
     clock::Clock,
     connection::{Guest, Happening, Port},
     data::{DataDir, DataError},
+    web::{Job, LabHandle},
 };
 use crate::messages::msg;
 use ottla_lab::{
@@ -52,6 +53,7 @@ enum Event {
     Connected(u16, TcpStream),
     Connection(ConnectionId, Happening),
     Order(String),
+    Job(Job),
     Interrupt,
 }
 
@@ -66,6 +68,7 @@ pub struct Server {
     events: UnboundedReceiver<Event>,
     to_self: UnboundedSender<Event>,
     is_ready: bool,
+    is_verbose: bool,
     stopping: Option<Stopping>,
 }
 
@@ -77,13 +80,19 @@ struct Stopping {
 }
 
 impl Server {
-    pub fn new(mut lab: Lab, data: Option<DataDir>) -> Server {
+    pub fn new(mut lab: Lab, data: Option<DataDir>, is_verbose: bool) -> Server {
         if data.is_some() {
             lab.track_disks();
         }
         let (to_self, events) = unbounded_channel();
         let (clock, guests, ports) = (Clock::new(lab.now()), BTreeMap::new(), BTreeMap::new());
-        Server { lab, data, clock, guests, ports, events, to_self, is_ready: false, stopping: None }
+        Server { lab, data, clock, guests, ports, events, to_self, is_ready: false, is_verbose, stopping: None }
+    }
+
+    /// Access to the lab for other threads.
+    pub fn lab_handle(&self) -> LabHandle {
+        let events = self.to_self.clone();
+        LabHandle::new(move |job| drop(events.send(Event::Job(job))))
     }
 
     /// Serves until it is told to end.
@@ -120,7 +129,7 @@ impl Server {
         if let Some(data) = &self.data {
             data.keep(self.lab.take_disk_changes())?;
         }
-        for event in self.lab.take_events() {
+        for event in self.lab.take_events().into_iter().filter(|_| self.is_verbose) {
             let place = match event.node {
                 Some(LAPTOP) => "laptop: ".to_owned(),
                 Some(node) => format!("node {node}: "),
@@ -208,6 +217,7 @@ impl Server {
                 self.lab.close_outside(connection);
             }
             Event::Order(line) => self.obey(&line),
+            Event::Job(job) => job.run(&mut self.lab),
             Event::Interrupt => self.stop(),
         }
     }

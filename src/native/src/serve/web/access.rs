@@ -1,0 +1,49 @@
+//! Decides which requests the console accepts. Listening on loopback is not enough, because any web page can make the
+//! browser send requests there.
+
+use crate::page::http::Request;
+
+const LOOPBACK_NAMES: [&str; 3] = ["localhost", "127.0.0.1", "[::1]"];
+
+/// Whether a request is addressed to this machine by a loopback name, and comes from the console's own page or from no page.
+///
+/// The `Host` check defeats DNS rebinding. Any port is accepted, so that an SSH tunnel works.
+pub fn is_allowed(request: &Request) -> bool {
+    let [host] = request.items("host").collect::<Vec<_>>()[..] else { return false };
+    let name = host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()).map_or(host, |(name, _)| name);
+    let is_loopback = LOOPBACK_NAMES.iter().any(|known| known.eq_ignore_ascii_case(name));
+    let has_own_origin = request.items("origin").all(|origin| origin.strip_prefix("http://") == Some(host));
+    // Browsers omit `Origin` from most GET requests. Another site may link to the console, but not load parts of it.
+    let is_cross_site = request.items("sec-fetch-site").any(|site| !matches!(site, "same-origin" | "none"));
+    let is_link = request.is_for_file() && request.items("sec-fetch-dest").any(|dest| dest == "document");
+    is_loopback && has_own_origin && (!is_cross_site || is_link)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_own_page_and_local_tools_are_allowed() {
+        for (method, headers, expected) in [
+            ("GET", "Host: localhost:8080", true),
+            ("GET", "Host: 127.0.0.1:8080", true),
+            ("GET", "Host: [::1]:9000", true),
+            ("GET", "Host: LOCALHOST", true),
+            ("POST", "Host: localhost:8080|Origin: http://localhost:8080|Sec-Fetch-Site: same-origin", true),
+            ("GET", "Host: localhost:8080|Sec-Fetch-Site: cross-site|Sec-Fetch-Dest: document", true),
+            ("GET", "Accept: */*", false),
+            ("GET", "Host: example.test:8080", false),
+            ("GET", "Host: localhost.example.test", false),
+            ("GET", "Host: localhost:8080|Host: example.test", false),
+            ("POST", "Host: localhost:8080|Origin: http://example.test", false),
+            ("POST", "Host: localhost:8080|Origin: http://localhost:3000", false),
+            ("POST", "Host: localhost:8080|Origin: null", false),
+            ("GET", "Host: localhost:8080|Sec-Fetch-Site: same-site|Sec-Fetch-Dest: script", false),
+            ("POST", "Host: localhost:8080|Sec-Fetch-Site: cross-site|Sec-Fetch-Dest: document", false),
+        ] {
+            let text = format!("{method} / HTTP/1.1\r\n{}\r\n\r\n", headers.replace('|', "\r\n"));
+            assert_eq!(is_allowed(&Request::read(text.as_bytes()).unwrap()), expected, "{method} {headers}");
+        }
+    }
+}

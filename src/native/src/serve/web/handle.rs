@@ -1,0 +1,37 @@
+//! Lets the web server's threads use the lab, which belongs to the server's loop.
+
+use ottla_lab::Lab;
+use std::{fmt, sync::mpsc};
+
+/// Work for the server's loop to do between two events.
+pub struct Job(Box<dyn FnOnce(&mut Lab) + Send>);
+
+impl Job {
+    /// Does the work.
+    pub fn run(self, lab: &mut Lab) {
+        (self.0)(lab);
+    }
+}
+
+impl fmt::Debug for Job {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("Job")
+    }
+}
+
+/// Sends jobs to the server's loop.
+pub struct LabHandle(Box<dyn Fn(Job) + Send + Sync>);
+
+impl LabHandle {
+    /// A handle that passes each job to `send`.
+    pub fn new(send: impl Fn(Job) + Send + Sync + 'static) -> LabHandle {
+        LabHandle(Box::new(send))
+    }
+
+    /// Runs `work` on the lab and waits for its result. Returns `None` if the server has stopped.
+    pub fn call<T: Send + 'static>(&self, work: impl FnOnce(&mut Lab) -> T + Send + 'static) -> Option<T> {
+        let (reply, result) = mpsc::channel();
+        (self.0)(Job(Box::new(move |lab| drop(reply.send(work(lab))))));
+        result.recv().ok()
+    }
+}
