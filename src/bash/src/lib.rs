@@ -15,6 +15,7 @@ mod messages {
 use crate::messages::msg;
 
 pub use error_message::ErrorMessage;
+pub use small::JqPredicate;
 pub use small::{FIND_TESTS, SMALL_TOOLS, flags_of, quoted};
 
 /// The error for a feature of bash that this shell does not implement.

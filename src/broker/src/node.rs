@@ -98,6 +98,11 @@ impl BrokerNode {
         BrokerNode { config, running: None }
     }
 
+    /// The configuration that it was started with.
+    pub fn config(&self) -> &BrokerConfig {
+        &self.config
+    }
+
     /// Whether it is registered, not fenced, and knows what there is: before, it would deny topics that exist.
     pub fn is_ready(&self) -> bool {
         self.running.as_ref().is_some_and(|r| r.serving && r.lifecycle.state() == BrokerStateName::Running)

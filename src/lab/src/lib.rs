@@ -7,6 +7,7 @@ mod activity;
 mod blocks;
 mod cluster;
 mod config;
+mod console;
 mod export;
 mod faults;
 mod foreground;

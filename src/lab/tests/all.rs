@@ -8,6 +8,8 @@ mod boot;
 mod by_hand;
 #[path = "clients.rs"]
 mod clients;
+#[path = "console.rs"]
+mod console;
 #[path = "export.rs"]
 mod export;
 #[path = "facts.rs"]

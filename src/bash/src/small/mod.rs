@@ -63,6 +63,7 @@ mod xxd;
 mod yes;
 
 pub use find::FIND_TESTS;
+pub use jq::JqPredicate;
 pub use pages::flags_of;
 use pages::page_of;
 pub use printf::{echo, printf, quoted};

@@ -114,7 +114,7 @@ impl Lab {
     }
 
     /// Those without whom nothing about the cluster can change.
-    fn deciders(&self) -> Vec<ControllerCard> {
+    pub(crate) fn deciders(&self) -> Vec<ControllerCard> {
         let controllers = self.cluster.ids(NodeKind::Controller).map(|id| self.controller_card(id));
         controllers.chain(self.cluster.ids(NodeKind::ZooKeeper).map(|id| zookeeper::card(self, id))).collect()
     }

@@ -9,12 +9,15 @@ mod matching;
 mod options;
 mod parse;
 mod paths;
+mod predicate;
 mod prelude;
 mod reader;
 mod run;
 #[cfg(test)]
 mod tests;
 mod tree;
+
+pub use predicate::JqPredicate;
 
 use super::{
     filter::{self, Failure, Filter, Parsed},

@@ -1,0 +1,45 @@
+//! A jq filter as a condition on JSON text, for use outside a shell.
+
+use super::{
+    json::Json,
+    parse,
+    reader::Reader,
+    run::{Item, Names, Place, Run, Stop},
+    tree::Program,
+};
+
+/// A compiled jq condition, such as `.amount > 50`.
+#[derive(Clone, Debug)]
+pub struct JqPredicate {
+    program: Program,
+    now_ms: i64,
+}
+
+impl JqPredicate {
+    /// Compiles a filter. `now_ms` is the time that jq's `now` returns.
+    ///
+    /// # Errors
+    /// jq's message, if the filter does not compile.
+    pub fn new(filter: &str, now_ms: i64) -> Result<JqPredicate, String> {
+        Ok(JqPredicate { program: parse::program(filter, &[])?, now_ms })
+    }
+
+    /// Whether the text is one JSON value for which the filter gives a true result. A runtime error counts as false.
+    ///
+    /// # Errors
+    /// jq's message, if the filter exceeds a limit, as an endless loop does.
+    pub fn matches(&self, text: &str) -> Result<bool, String> {
+        let Ok(Ok([value])) = Reader::all(text).map(<[Json; 1]>::try_from) else { return Ok(false) };
+        let mut run = Run::new(&self.program, Json::Null, self.now_ms);
+        let mut is_match = false;
+        let item = Item { value, place: Place::Unasked };
+        let outcome = run.run(&self.program.main, &Names::default(), item, &mut |_, item| {
+            is_match |= item.value.is_true();
+            Ok(())
+        });
+        match outcome {
+            Err(Stop::Over(message)) => Err(message.to_owned()),
+            _ => Ok(is_match),
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! The state of the whole cluster, which the console polls.
+
+use super::{groups, topics};
+use crate::{
+    Action, ActionId, Lab, NodeKind,
+    protocol::{ControllerCard, HostFaults, NodeState},
+    views,
+};
+use ottla_controller::MetadataImage;
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// How much of a typed line identifies it, in characters.
+const LINE_PREFIX: usize = 60;
+
+#[derive(Serialize)]
+pub(super) struct Cluster {
+    now_us: u64,
+    wall_ms: i64,
+    version: &'static str,
+    has_zookeeper: bool,
+    brokers: Vec<Broker>,
+    /// KRaft controllers, or ZooKeeper servers.
+    controllers: Vec<ControllerCard>,
+    topics: Vec<topics::Summary>,
+    groups: Vec<groups::Summary>,
+    quotas: Vec<Quota>,
+    last_command: Option<LastCommand>,
+}
+
+#[derive(Serialize)]
+struct Broker {
+    id: i32,
+    port: u16,
+    state: NodeState,
+    faults: HostFaults,
+    /// Registered and not fenced.
+    is_ready: bool,
+    /// The controller of a cluster with ZooKeeper.
+    is_controller: bool,
+    leaders: usize,
+    replicas: usize,
+    in_sync: usize,
+    /// The size of its logs, if it is running.
+    size_bytes: Option<u64>,
+}
+
+#[derive(Serialize)]
+struct Quota {
+    /// Entity types with their names. No name means the default entity.
+    entity: Vec<(String, Option<String>)>,
+    values: BTreeMap<String, f64>,
+}
+
+/// The line that was typed last, in any terminal.
+#[derive(Serialize)]
+struct LastCommand {
+    number: u64,
+    terminal: u32,
+    prefix: String,
+    is_running: bool,
+    /// The first nonzero exit status of the programs that it started.
+    failure: Option<u8>,
+}
+
+pub(super) fn describe(lab: &Lab) -> Cluster {
+    let image = views::metadata(lab).unwrap_or_default();
+    let quota = |(entity, values): (&Vec<_>, &BTreeMap<String, u64>)| Quota {
+        entity: entity.clone(),
+        values: values.iter().map(|(name, bits)| (name.clone(), f64::from_bits(*bits))).collect(),
+    };
+    Cluster {
+        now_us: lab.now().as_micros(),
+        wall_ms: lab.world.wall_ms(lab.cluster.laptop()),
+        version: lab.cluster.version().as_str(),
+        has_zookeeper: lab.cluster.version().has_zookeeper(),
+        brokers: lab.cluster.ids(NodeKind::Broker).map(|id| broker(lab, &image, id)).collect(),
+        controllers: lab.deciders(),
+        topics: image.topics_by_name().map(|topic| topics::summary(lab, topic)).collect(),
+        groups: groups::summaries(lab),
+        quotas: image.quotas().iter().map(quota).collect(),
+        last_command: last_command(lab),
+    }
+}
+
+fn broker(lab: &Lab, image: &MetadataImage, id: i32) -> Broker {
+    let process = lab.cluster.broker(&lab.world, id);
+    let user_topics = || image.topics().filter(|topic| !topics::is_internal(&topic.name));
+    let partitions = || user_topics().flat_map(|topic| topic.partitions.values());
+    Broker {
+        id,
+        port: lab.cluster.nodes.get(&id).and_then(|node| node.port_as(NodeKind::Broker)).unwrap_or_default(),
+        state: lab.cluster.state(&lab.world, id),
+        faults: lab.host_faults(id),
+        is_ready: image.is_alive(id) && process.is_some_and(ottla_broker::BrokerNode::is_ready),
+        is_controller: process.is_some_and(|broker| broker.decided().is_some()),
+        leaders: partitions().filter(|state| state.leader == id).count(),
+        replicas: partitions().filter(|state| state.replicas.contains(&id)).count(),
+        in_sync: partitions().filter(|state| state.isr.contains(&id)).count(),
+        size_bytes: process.map(|broker| broker.marks().map(|marks| marks.log.size_bytes()).sum()),
+    }
+}
+
+fn last_command(lab: &Lab) -> Option<LastCommand> {
+    let newest_first = || lab.actions_after(ActionId::default()).rev().map(|(_, action)| action);
+    let line = newest_first().find_map(|action| if let Action::Line(line) = action { Some(line) } else { None })?;
+    let failure = newest_first().find_map(|action| match action {
+        Action::Program(run) if run.line == Some(line.number) => {
+            run.exit.map(|(_, code)| code).filter(|code| *code != 0)
+        }
+        _ => None,
+    });
+    Some(LastCommand {
+        number: line.number,
+        terminal: line.terminal,
+        prefix: line.text.chars().take(LINE_PREFIX).collect(),
+        is_running: lab.running().get(line.terminal as usize).is_some_and(Option::is_some),
+        failure,
+    })
+}

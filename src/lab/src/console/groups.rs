@@ -1,0 +1,146 @@
+//! Consumer groups and share groups: members, offsets and lag over time.
+
+use super::{
+    QueryError,
+    topics::{Bounds, LeaderLog},
+};
+use crate::{
+    Lab, NodeKind,
+    activity::Coordinated,
+    protocol::{OffsetsPast, UNAVAILABLE},
+};
+use ottla_broker::{GroupKind, GroupView, SharePartitionView, ShareRecordState};
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How far back the lag history goes, and the time between its points.
+const HISTORY_US: u64 = 60_000_000;
+const STEP_US: u64 = 1_000_000;
+
+/// Virtual times in microseconds, each with the lag at that time.
+type History = Vec<(u64, i64)>;
+
+#[derive(Serialize)]
+pub(super) struct Summary {
+    id: String,
+    /// `classic`, `consumer` or `share`.
+    kind: &'static str,
+    state: String,
+    coordinator: i32,
+    members: usize,
+    /// The lag in each topic that the group reads.
+    topics: BTreeMap<String, i64>,
+    lag: i64,
+    history: History,
+}
+
+#[derive(Serialize)]
+pub(super) struct Group {
+    members: Vec<Member>,
+    offsets: Vec<Offset>,
+}
+
+#[derive(Serialize)]
+struct Member {
+    member_id: String,
+    client_id: String,
+    instance_id: Option<String>,
+    assignment: BTreeMap<String, Vec<i32>>,
+}
+
+#[derive(Serialize)]
+struct Offset {
+    topic: String,
+    partition: i32,
+    /// The committed offset, or the start offset of a share group.
+    committed: Option<i64>,
+    bounds: Option<Bounds>,
+    lag: Option<i64>,
+    history: History,
+}
+
+pub(super) fn summaries(lab: &Lab) -> Vec<Summary> {
+    let groups = lab.activity.coordinated(&lab.world, &lab.cluster);
+    let shares = share_partitions(lab, groups.values());
+    let summary = |Coordinated { by, is_lost, group }| {
+        let mut topics: BTreeMap<String, i64> = BTreeMap::new();
+        for offset in offsets(lab, &group, &shares) {
+            *topics.entry(offset.topic).or_default() += offset.lag.unwrap_or(0);
+        }
+        Summary {
+            kind: group.kind.name(),
+            state: if is_lost { UNAVAILABLE.to_owned() } else { group.state },
+            coordinator: by,
+            members: group.members.len(),
+            lag: topics.values().sum(),
+            topics,
+            history: history(lab, &lab.activity.offsets_past(&group.group_id)),
+            id: group.group_id,
+        }
+    };
+    groups.into_values().map(summary).collect()
+}
+
+pub(super) fn describe(lab: &Lab, id: &str) -> Result<Group, QueryError> {
+    let found = lab.activity.coordinated(&lab.world, &lab.cluster).remove(id);
+    let found = found.ok_or_else(|| QueryError::UnknownGroup(id.to_owned()))?;
+    let mut offsets = offsets(lab, &found.group, &share_partitions(lab, [&found].into_iter()));
+    for past in lab.activity.offsets_past(id) {
+        if let Some(row) = offsets.iter_mut().find(|row| row.topic == past.topic && row.partition == past.partition) {
+            row.history = history(lab, &[past]);
+        }
+    }
+    let members = found.group.members.into_iter().map(|member| Member {
+        member_id: member.member_id,
+        client_id: member.client_id,
+        instance_id: member.instance_id,
+        assignment: member.assignment,
+    });
+    Ok(Group { members: members.collect(), offsets })
+}
+
+/// The share partitions that leaders have loaded. Copying a broker's state is slow, so it is only done for share groups.
+fn share_partitions<'a>(lab: &Lab, mut groups: impl Iterator<Item = &'a Coordinated>) -> Vec<SharePartitionView> {
+    if !groups.any(|found| found.group.kind == GroupKind::Share) {
+        return Vec::new();
+    }
+    let brokers = lab.cluster.ids(NodeKind::Broker).filter_map(|id| lab.cluster.broker(&lab.world, id));
+    brokers.flat_map(|broker| broker.view().shares).collect()
+}
+
+/// The partitions that the group has an offset for or that a member is assigned.
+fn offsets(lab: &Lab, group: &GroupView, shares: &[SharePartitionView]) -> Vec<Offset> {
+    let shares = || shares.iter().filter(|share| share.group == group.group_id);
+    let mut partitions: BTreeSet<(String, i32)> = group.offsets.keys().cloned().collect();
+    partitions.extend(shares().map(|share| (share.topic.clone(), share.partition)));
+    for (topic, numbers) in group.members.iter().flat_map(|member| &member.assignment) {
+        partitions.extend(numbers.iter().map(|number| (topic.clone(), *number)));
+    }
+    let row = |key: (String, i32)| {
+        let share = shares().find(|share| share.topic == key.0 && share.partition == key.1);
+        let committed = share.map(|share| share.start_offset).or_else(|| group.offsets.get(&key).copied());
+        let bounds = LeaderLog::find(lab, &key.0, key.1).map(LeaderLog::bounds);
+        let lag = bounds.zip(committed).map(|(bounds, at)| (bounds.end - at - share.map_or(0, completed)).max(0));
+        Offset { topic: key.0, partition: key.1, committed, bounds, lag, history: Vec::new() }
+    };
+    partitions.into_iter().map(row).collect()
+}
+
+/// The records after a share partition's start offset that will not be delivered again.
+fn completed(share: &SharePartitionView) -> i64 {
+    let is_done = |state| matches!(state, ShareRecordState::Acknowledged | ShareRecordState::Archived);
+    share.runs.iter().filter(|run| is_done(run.state)).map(|run| run.last - run.first + 1).sum()
+}
+
+/// The total lag of these partitions at each whole second of the last minute, and now.
+fn history(lab: &Lab, partitions: &[OffsetsPast]) -> History {
+    let now = lab.now().as_micros();
+    let first = now.saturating_sub(HISTORY_US).div_ceil(STEP_US);
+    let times = (first..=now / STEP_US).map(|step| step * STEP_US).chain([now]);
+    let lag_at = |past: &OffsetsPast, time: u64| {
+        let (_, offsets) = past.points.get(past.points.partition_point(|(at, _)| *at <= time).checked_sub(1)?)?;
+        Some((offsets.end - offsets.committed?).max(0))
+    };
+    let total = |time| partitions.iter().filter_map(|past| lag_at(past, time)).reduce(|a, b| a + b);
+    times.filter_map(|time| Some((time, total(time)?))).collect()
+}

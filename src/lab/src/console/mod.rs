@@ -1,0 +1,97 @@
+//! The queries of the console, the web UI for the cluster. They are read-only, and both the worker and `ottla serve` answer them.
+//!
+//! Requests and responses are JSON, because the console is written in JavaScript. `www/console/types.js` has the same types.
+
+mod cluster;
+mod config;
+mod cursor;
+mod filter;
+mod groups;
+mod messages;
+mod topics;
+
+use crate::{Lab, messages::msg};
+use serde::{Deserialize, Serialize};
+use thiserror::Error;
+
+/// A request of the console.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+enum Query {
+    /// Nodes, quotas and a summary of each topic and group.
+    Cluster {},
+    /// The partitions of a topic.
+    Topic { name: String },
+    /// The first offset at or after a timestamp, for each partition.
+    Offsets { topic: String, timestamp: i64 },
+    /// The partition that the Java producer chooses for a key.
+    PartitionForKey { topic: String, key: String },
+    /// The members and offsets of a group.
+    Group { id: String },
+    /// The configuration of a topic.
+    TopicConfig { name: String },
+    /// The configuration of a broker.
+    BrokerConfig { id: i32 },
+    /// One bounded slice of a scan.
+    Messages(messages::Scan),
+    /// One whole record.
+    Message { topic: String, partition: i32, offset: i64 },
+}
+
+/// Why a query has no result.
+#[derive(Debug, Error)]
+enum QueryError {
+    #[error("{}", msg!(console_invalid_query, reason = _0))]
+    Invalid(#[from] serde_json::Error),
+    #[error("{}", msg!(console_unknown_topic, topic = _0))]
+    UnknownTopic(String),
+    #[error("{}", msg!(console_unknown_group, group = _0))]
+    UnknownGroup(String),
+    #[error("{}", msg!(console_unknown_record, offset = _0))]
+    UnknownRecord(i64),
+    #[error("{}", msg!(console_broker_down, id = _0))]
+    BrokerDown(i32),
+    #[error("{}", msg!(console_no_broker))]
+    NoBroker,
+    #[error("{}", msg!(console_unreadable_log, log = _0, reason = _1))]
+    UnreadableLog(String, String),
+    #[error("{}", msg!(console_invalid_jq, reason = _0))]
+    Jq(String),
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Response<T> {
+    Ok(T),
+    Error(String),
+}
+
+impl Lab {
+    /// Answers a query of the console with `{"ok": RESULT}` or `{"error": MESSAGE}`.
+    #[inline(never)] // `lazy.rules` can only move a function that exists.
+    pub fn console_query(&self, request: &str) -> String {
+        answer(self, request).unwrap_or_else(|error| encode(&Response::<()>::Error(error.to_string())))
+    }
+}
+
+fn answer(lab: &Lab, request: &str) -> Result<String, QueryError> {
+    Ok(match serde_json::from_str(request)? {
+        Query::Cluster {} => ok(cluster::describe(lab)),
+        Query::Topic { name } => ok(topics::describe(lab, &name)?),
+        Query::Offsets { topic, timestamp } => ok(topics::offsets_at(lab, &topic, timestamp)?),
+        Query::PartitionForKey { topic, key } => ok(topics::partition_for_key(lab, &topic, &key)?),
+        Query::Group { id } => ok(groups::describe(lab, &id)?),
+        Query::TopicConfig { name } => ok(config::of_topic(lab, &name)?),
+        Query::BrokerConfig { id } => ok(config::of_broker(lab, id)?),
+        Query::Messages(scan) => ok(messages::scan(lab, &scan)?),
+        Query::Message { topic, partition, offset } => ok(messages::read(lab, &topic, partition, offset)?),
+    })
+}
+
+fn ok(result: impl Serialize) -> String {
+    encode(&Response::Ok(result))
+}
+
+fn encode(response: &impl Serialize) -> String {
+    serde_json::to_string(response).expect("responses have string keys only")
+}

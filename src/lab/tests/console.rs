@@ -1,0 +1,174 @@
+//! The console's queries: their results, and that they change nothing.
+
+use ottla_lab::{
+    KafkaVersion, Lab, LabConfig,
+    protocol::{LabInput, NodeAction},
+};
+use serde_json::{Value, json};
+
+const SERVER: &str = "--bootstrap-server localhost:9092";
+
+fn start(version: KafkaVersion, brokers: u32) -> Lab {
+    let mut lab = Lab::new(LabConfig { brokers, controllers: 1, ..LabConfig::of(version) }).unwrap();
+    assert!(lab.settle());
+    run(
+        &mut lab,
+        &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 3 --replication-factor {brokers}"),
+    );
+    lab
+}
+
+fn run(lab: &mut Lab, script: &str) {
+    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
+    for _ in 0..600 {
+        if lab.exit_code(&spawned).is_none() {
+            lab.run_for_ms(100);
+        }
+    }
+    assert_eq!(lab.exit_code(&spawned), Some(0), "{script}: {:?}", lab.take_output(&spawned));
+}
+
+fn response(lab: &Lab, request: &Value) -> Value {
+    serde_json::from_str(&lab.console_query(&request.to_string())).unwrap()
+}
+
+fn query(lab: &Lab, request: &Value) -> Value {
+    let mut response = response(lab, request);
+    assert!(response.get("ok").is_some(), "{request}: {response}");
+    response["ok"].take()
+}
+
+/// All matching rows, and the number of slices that it took.
+fn scan(lab: &Lab, topic: &str, newest_first: bool, filter: &Value, limit: usize) -> (Vec<Value>, usize) {
+    let mut ranges: Value =
+        (0..3).map(|partition| json!({ "partition": partition, "from": 0, "to": 1 << 30 })).collect();
+    let (mut rows, mut slices) = (Vec::new(), 0);
+    while ranges != json!([]) {
+        let scan =
+            json!({ "topic": topic, "ranges": ranges, "newest_first": newest_first, "filter": filter, "limit": limit });
+        let mut slice = query(lab, &json!({ "messages": scan }));
+        rows.append(slice["rows"].as_array_mut().unwrap());
+        (ranges, slices) = (slice["remaining"].take(), slices + 1);
+    }
+    (rows, slices)
+}
+
+fn offsets(rows: &[Value], partition: i64) -> Vec<i64> {
+    rows.iter().filter(|row| row["partition"] == partition).map(|row| row["offset"].as_i64().unwrap()).collect()
+}
+
+#[test]
+fn every_version_answers_and_nothing_changes() {
+    for version in KafkaVersion::ALL {
+        let mut lab = start(version, 2);
+        run(&mut lab, "seq 20 | sed 's/.*/k&:&/' | kcat -P -b localhost:9092 -t t -K : -X partitioner=murmur2_random");
+        run(
+            &mut lab,
+            &format!("kafka-consumer-groups.sh {SERVER} --group g --topic t --reset-offsets --to-earliest --execute"),
+        );
+        run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter --topic t --add-config retention.ms=5000000"));
+        let quota = "--entity-type clients --entity-name app --add-config producer_byte_rate=1024";
+        run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter {quota}"));
+        lab.run_for_ms(1000);
+        let mut untouched = lab.clone();
+
+        let cluster = query(&lab, &json!({ "cluster": {} }));
+        let topic = cluster["topics"].as_array().unwrap().iter().find(|topic| topic["name"] == "t").unwrap();
+        assert_eq!((&topic["messages"], &topic["under_replicated"]), (&json!(20), &json!(0)), "{version}");
+        assert_eq!((&cluster["groups"][0]["id"], &cluster["groups"][0]["lag"]), (&json!("g"), &json!(20)), "{version}");
+        assert_eq!(cluster["quotas"][0]["values"]["producer_byte_rate"], 1024.0, "{version}");
+        let group = query(&lab, &json!({ "group": { "id": "g" } }));
+        assert_eq!(group["offsets"].as_array().unwrap().len(), 3, "{version}");
+        let config = query(&lab, &json!({ "topic_config": { "name": "t" } }));
+        let retention = config.as_array().unwrap().iter().find(|row| row["name"] == "retention.ms").unwrap();
+        assert_eq!((&retention["value"], &retention["source"]), (&json!("5000000"), &json!(1)), "{version}");
+        assert!(query(&lab, &json!({ "broker_config": { "id": 1 } })).as_array().unwrap().len() > 50);
+        for row in scan(&lab, "t", true, &json!({}), 100).0 {
+            let chosen = query(&lab, &json!({ "partition_for_key": { "topic": "t", "key": row["key"] } }));
+            assert_eq!(chosen, row["partition"]);
+        }
+        assert_eq!(query(&lab, &json!({ "offsets": { "topic": "t", "timestamp": 0 } })), json!([0, 0, 0]));
+
+        lab.run_for_ms(1000);
+        untouched.run_for_ms(1000);
+        assert_eq!(lab.state_hash(), untouched.state_hash(), "{version}");
+        assert_eq!(lab.entries().len(), untouched.entries().len());
+    }
+}
+
+#[test]
+fn a_scan_returns_each_record_once_in_both_directions() {
+    let mut lab = start(KafkaVersion::default(), 1);
+    let produce = "kcat -P -b localhost:9092 -t t -K :";
+    run(&mut lab, &format!("seq 700 | sed 's/.*/k&:&/' | {produce} -z gzip -X batch.num.messages=50"));
+    run(
+        &mut lab,
+        &format!(
+            "for n in $(seq 12); do printf 'big:%0999d' 1 | sed 's/0/&&&&&&&&&&/g;s/0/&&&&&&/g'; echo; done | {produce}"
+        ),
+    );
+    run(&mut lab, &format!("seq 300 | sed 's/.*/k&:&/' | {produce} -X batch.num.messages=7"));
+    let partitions = query(&lab, &json!({ "topic": { "name": "t" } }));
+    for (newest_first, limit) in [(false, 2000), (true, 2000), (false, 97), (true, 97)] {
+        let (rows, slices) = scan(&lab, "t", newest_first, &json!({}), limit);
+        assert_eq!((rows.len(), slices), (1012, 1012_usize.div_ceil(limit)));
+        for (partition, row) in (0..).zip(partitions.as_array().unwrap()) {
+            let mut expected: Vec<i64> = (0..row["bounds"]["end"].as_i64().unwrap()).collect();
+            if newest_first {
+                expected.reverse();
+            }
+            assert_eq!(offsets(&rows, partition), expected);
+        }
+        assert!(rows.iter().all(|row| row["value"].as_str().unwrap().len() < 300));
+    }
+}
+
+#[test]
+fn filters_select_by_key_value_header_and_jq() {
+    let mut lab = start(KafkaVersion::default(), 1);
+    let produce = "kcat -P -b localhost:9092 -t t -K '|'";
+    run(&mut lab, &format!(r#"printf '%s\n' 'ada|{{"amount":70}}' 'adam|{{"amount":5}}' 'bo|not json' | {produce}"#));
+    run(&mut lab, &format!("echo 'cy|' | {produce} -Z -H source=web"));
+    for (filter, expected) in [
+        (json!({ "key": "ada" }), &["ada"][..]),
+        (json!({ "value": "amount" }), &["ada", "adam"]),
+        (json!({ "header": "source=w" }), &["cy"]),
+        (json!({ "jq": ".amount > 50" }), &["ada"]),
+        (json!({ "jq": ".amount.x" }), &[]),
+        (json!({ "key": "adam", "jq": ".amount > 50" }), &[]),
+    ] {
+        let rows = scan(&lab, "t", true, &filter, 10).0;
+        let mut keys: Vec<&str> = rows.iter().map(|row| row["key"].as_str().unwrap()).collect();
+        keys.sort_unstable();
+        assert_eq!(keys, expected, "{filter}");
+    }
+    let row = &scan(&lab, "t", true, &json!({ "key": "cy" }), 10).0[0];
+    let message =
+        query(&lab, &json!({ "message": { "topic": "t", "partition": row["partition"], "offset": row["offset"] } }));
+    assert_eq!((&message["value"], &message["headers"]), (&Value::Null, &json!([["source", "web"]])));
+}
+
+#[test]
+fn faults_and_bad_requests_are_reported() {
+    let mut lab = start(KafkaVersion::default(), 2);
+    lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
+    lab.run_for_ms(12_000);
+    let cluster = query(&lab, &json!({ "cluster": {} }));
+    assert_eq!(
+        (&cluster["brokers"][1]["state"], &cluster["topics"][0]["under_replicated"]),
+        (&json!("down"), &json!(3))
+    );
+    let bad_jq = json!({ "topic": "t", "ranges": [], "newest_first": true, "filter": { "jq": ".a >" }, "limit": 1 });
+    for (request, message) in [
+        (json!({ "topic": { "name": "none" } }), "Topic none does not exist"),
+        (json!({ "group": { "id": "none" } }), "Group none does not exist"),
+        (json!({ "broker_config": { "id": 2 } }), "Broker 2 is not running"),
+        (json!({ "broker_config": { "id": 99 } }), "Broker 99 is not running"),
+        (json!({ "message": { "topic": "t", "partition": 0, "offset": i64::MAX } }), "is not available"),
+        (json!({ "messages": bad_jq }), "Invalid jq filter"),
+        (json!("drop"), "Invalid query"),
+    ] {
+        let response = response(&lab, &request);
+        assert!(response["error"].as_str().unwrap().contains(message), "{response}");
+    }
+}
