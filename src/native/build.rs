@@ -32,6 +32,28 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
     }
     fs::write(Path::new(&env::var("OUT_DIR")?).join("site.rs"), format!("&[\n{list}]\n"))?;
+    embed_console()
+}
+
+/// Lists the files of `ottla serve --console`. They need no build step, so every binary has them.
+fn embed_console() -> Result<(), Box<dyn Error>> {
+    let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..");
+    let scripts = root.join("www/console");
+    println!("cargo::rerun-if-changed={}", scripts.display());
+    let mut sources = vec![
+        ("index.html".to_owned(), root.join("src/native/src/serve/web/index.html")),
+        ("icon.svg".to_owned(), root.join("www/icon.svg")),
+        ("styles/tokens.css".to_owned(), root.join("www/styles/tokens.css")),
+        ("console/messages.ftl".to_owned(), root.join("messages/en/console/console.ftl")),
+    ];
+    for file in files(&scripts)? {
+        sources.push((format!("console/{}", file.strip_prefix(&scripts)?.to_string_lossy().replace('\\', "/")), file));
+    }
+    let mut list = String::new();
+    for (name, source) in sources {
+        writeln!(list, "({name:?}, false, include_bytes!({:?}).as_slice()),", source.display().to_string())?;
+    }
+    fs::write(Path::new(&env::var("OUT_DIR")?).join("console.rs"), format!("&[\n{list}]\n"))?;
     Ok(())
 }
 

@@ -68,7 +68,7 @@ fn run(options: &Options) -> Result<(), String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(|e| e.to_string())?;
     let server = Server::new(lab, data, options.verbose);
     if options.console {
-        web::start(options.console_port, server.lab_handle())?;
+        web::start(options.console_port, server.lab_handle(), server.terminal())?;
     }
     let served = runtime.block_on(server.run());
     // Tasks that still read from a client are not waited for.

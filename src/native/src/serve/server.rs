@@ -5,7 +5,7 @@ use super::{
     clock::Clock,
     connection::{Guest, Happening, Port},
     data::{DataDir, DataError},
-    web::{Job, LabHandle},
+    web::{Job, LabHandle, Terminal},
 };
 use crate::messages::msg;
 use ottla_lab::{
@@ -69,6 +69,7 @@ pub struct Server {
     to_self: UnboundedSender<Event>,
     is_ready: bool,
     is_verbose: bool,
+    terminal: Terminal,
     stopping: Option<Stopping>,
 }
 
@@ -86,7 +87,25 @@ impl Server {
         }
         let (to_self, events) = unbounded_channel();
         let (clock, guests, ports) = (Clock::new(lab.now()), BTreeMap::new(), BTreeMap::new());
-        Server { lab, data, clock, guests, ports, events, to_self, is_ready: false, is_verbose, stopping: None }
+        let terminal = Terminal::default();
+        Server {
+            lab,
+            data,
+            clock,
+            guests,
+            ports,
+            events,
+            to_self,
+            is_ready: false,
+            is_verbose,
+            terminal,
+            stopping: None,
+        }
+    }
+
+    /// The terminal in which the console runs its commands.
+    pub fn terminal(&self) -> Terminal {
+        self.terminal.clone()
     }
 
     /// Access to the lab for other threads.
@@ -137,6 +156,7 @@ impl Server {
             };
             eprintln!("{:>9} ms  {place}{}", event.at_us / 1000, event.text);
         }
+        self.terminal.collect(&mut self.lab);
         for input in self.lab.take_outside() {
             match input {
                 Input::Frame { connection, frame } => {

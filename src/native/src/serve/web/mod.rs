@@ -2,23 +2,31 @@
 
 mod access;
 mod handle;
+mod terminal;
 
 pub use handle::{Job, LabHandle};
+pub use terminal::Terminal;
 
 use crate::{
     messages::msg,
     page::{
+        embedded::File,
         http::{Request, Response},
-        server,
+        server::{self, Files as _},
     },
 };
 use std::{
-    io::{self, BufReader},
+    io::{self, BufReader, Read},
     net::{Ipv4Addr, TcpListener, TcpStream},
     thread,
     time::Duration,
 };
 
+/// The console's page, scripts and styles; see `build.rs`.
+const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/console.rs"));
+const JSON: &str = "application/json";
+/// The size limit of a request's body. A command can contain a record of a megabyte, in which every byte is escaped.
+const MAX_BODY_BYTES: u64 = 8 << 20;
 /// The port of kafbat UI and Redpanda Console.
 const DEFAULT_PORT: u16 = 8080;
 /// How long a connection may stay silent.
@@ -37,42 +45,61 @@ const SECURITY_HEADERS: [(&str, &str); 2] = [
 ///
 /// # Errors
 /// The port cannot be used.
-pub fn start(port: Option<u16>, lab: LabHandle) -> Result<(), String> {
+pub fn start(port: Option<u16>, lab: LabHandle, terminal: Terminal) -> Result<(), String> {
     let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
     let failed = |error| msg!(cli_serve_console_no_port, port = port.unwrap_or(DEFAULT_PORT), error);
     let listener = port.map_or_else(|| bind(DEFAULT_PORT).or_else(|_| bind(0)), bind).map_err(failed)?;
     println!("{}", msg!(cli_serve_console_address, port = listener.local_addr().map_err(failed)?.port()));
-    let web = Web { lab };
+    let web = Web { lab, terminal };
     thread::spawn(move || server::accept(&listener, &|stream| web.handle(stream)));
     Ok(())
 }
 
 struct Web {
     lab: LabHandle,
+    terminal: Terminal,
 }
 
 impl Web {
     fn handle(&self, stream: &TcpStream) -> io::Result<()> {
         stream.set_read_timeout(Some(IDLE_TIMEOUT))?;
-        let request = Request::read_buffered(&mut BufReader::new(stream))?;
-        let mut response = match access::is_allowed(&request) {
-            true => self.route(&request).unwrap_or_else(|| Response::error("503 Service Unavailable")),
-            false => Response::error("403 Forbidden"),
+        let mut reader = BufReader::new(stream);
+        let request = Request::read_buffered(&mut reader)?;
+        // The body is read first: closing a connection with unread data would reset it, and lose the response.
+        let mut response = match read_body(&request, reader) {
+            _ if !access::is_allowed(&request) => Response::error("403 Forbidden"),
+            Ok(body) => self.route(&request, body).unwrap_or_else(|| Response::error("503 Service Unavailable")),
+            Err(status) => Response::error(status),
         };
         response.headers.extend(SECURITY_HEADERS.map(|(name, value)| (name, value.into())));
         response.write(&request, io::BufWriter::new(stream))
     }
 
     /// Returns `None` if the cluster has stopped.
-    fn route(&self, request: &Request) -> Option<Response> {
+    fn route(&self, request: &Request, body: String) -> Option<Response> {
         match (request.method(), request.file().unwrap_or_default().as_str()) {
-            ("GET", "ready") => self.lab.call(|lab| lab.is_ready()).map(|is_ready| match is_ready {
-                true => text("text/plain", "ready\n".to_owned()),
-                false => Response::error("503 Service Unavailable"),
-            }),
-            _ => Some(Response::error("404 Not Found")),
+            // An HTML form cannot send this content type.
+            ("POST", _) if !request.items("content-type").any(|value| value.starts_with(JSON)) => {
+                Some(Response::error("415 Unsupported Media Type"))
+            }
+            ("POST", "api/query") => self.lab.call(move |lab| lab.console_query(&body)).map(|json| text(JSON, json)),
+            ("POST", "api/terminal") => {
+                let terminal = self.terminal.clone();
+                let answer = self.lab.call(move |lab| terminal.exchange(lab, &body))?;
+                Some(answer.map_or_else(|_| Response::error("400 Bad Request"), |json| text(JSON, json)))
+            }
+            _ => Some(FILES.respond(request)),
         }
     }
+}
+
+/// Reads the body that `Content-Length` announces. An error is an HTTP status.
+fn read_body(request: &Request, reader: impl Read) -> Result<String, &'static str> {
+    let length = request.items("content-length").next().map_or(Ok(0), str::parse).map_err(|_| "400 Bad Request")?;
+    if length > MAX_BODY_BYTES {
+        return Err("413 Content Too Large");
+    }
+    io::read_to_string(reader.take(length)).map_err(|_| "400 Bad Request")
 }
 
 /// A response that must not be cached.

@@ -1,0 +1,89 @@
+// Builds and updates elements. Strings always become text nodes, so nothing from the cluster is ever parsed as HTML.
+
+/**
+ * @typedef {Node | string | false | null | undefined} Leaf
+ * @typedef {Leaf | Leaf[] | (Leaf | Leaf[])[]} Child
+ * @typedef {Record<string, string | number | boolean | undefined | ((event: any) => unknown)>} Attributes
+ */
+
+/** The handlers that `patch` carries over. */
+const HANDLERS = ['onclick', 'onpointerenter', 'onpointerleave', 'onfocus', 'onblur', 'oninput', 'onkeydown'];
+
+/** @param {Child[]} children */
+const toNodes = (children) => children.flat(2).flatMap((child) => {
+  if (!child) return [];
+  return [typeof child === 'string' ? new Text(child) : child];
+});
+
+/**
+ * @param {Element} node
+ * @param {string} name
+ * @param {string} value
+ */
+function setAttribute(node, name, value) {
+  // The content security policy forbids the `style` attribute, but not the property.
+  if (name === 'style') /** @type {HTMLElement} */ (node).style.cssText = value;
+  else node.setAttribute(name, value);
+}
+
+/**
+ * @template {Element} E
+ * @param {E} node
+ * @param {Attributes} attributes
+ * @param {Child[]} children
+ */
+function fill(node, attributes, children) {
+  for (const [name, value] of Object.entries(attributes)) {
+    if (typeof value === 'function') Reflect.set(node, name, value);
+    else if (value !== undefined && value !== false) setAttribute(node, name, value === true ? '' : String(value));
+  }
+  for (const child of toNodes(children)) node.append(child);
+  return node;
+}
+
+/**
+ * Creates an HTML element. Attributes and children that are `false` or `undefined` are left out.
+ * @template {keyof HTMLElementTagNameMap} K
+ * @param {K} tag
+ * @param {Attributes} [attributes]
+ * @param {...Child} children
+ */
+export const h = (tag, attributes = {}, ...children) => fill(document.createElement(tag), attributes, children);
+
+/**
+ * Creates an SVG element.
+ * @param {string} tag
+ * @param {Attributes} attributes
+ * @param {...Child} children
+ */
+export const svg = (tag, attributes, ...children) =>
+  fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+
+/**
+ * Makes an element's children equal to new ones. It reuses the existing nodes, so focus, selection and hover survive a poll.
+ * @param {Node} parent
+ * @param {...Child} children
+ */
+export function patch(parent, ...children) {
+  const wanted = toNodes(children);
+  const existing = [...parent.childNodes];
+  for (const extra of existing.slice(wanted.length)) extra.remove();
+  wanted.forEach((node, index) => {
+    const old = existing[index];
+    if (!old) parent.appendChild(node);
+    else if (old.nodeName !== node.nodeName) old.replaceWith(node);
+    else if (old instanceof Element && node instanceof Element) patchElement(old, node);
+    else if (old.nodeValue !== node.nodeValue) old.nodeValue = node.nodeValue;
+  });
+}
+
+/**
+ * @param {Element} old
+ * @param {Element} wanted
+ */
+function patchElement(old, wanted) {
+  for (const name of old.getAttributeNames()) if (!wanted.hasAttribute(name)) old.removeAttribute(name);
+  for (const { name, value } of wanted.attributes) if (old.getAttribute(name) !== value) setAttribute(old, name, value);
+  if (old.matches('button, input')) for (const name of HANDLERS) Reflect.set(old, name, Reflect.get(wanted, name));
+  patch(old, [...wanted.childNodes]);
+}

@@ -1,0 +1,91 @@
+// The details of one message: its key, headers and value, and which groups have consumed it.
+import { consumeOne } from './commands.js';
+import { h, patch } from './dom.js';
+import { bytes, dateTime, truncate, visible } from './format.js';
+import { t } from './messages.js';
+import { groupsOf } from './topics.js';
+import { decode, valueViewer } from './value.js';
+import { actionButton } from './widgets.js';
+
+/** @import { Child } from './dom.js' */
+/** @import { Draft, Message, Page, Row } from './types.js' */
+
+const MAX_TEXT_LENGTH = 1000;
+const MAX_HEADERS = 100;
+const MAX_GROUPS = 10;
+
+/**
+ * @param {string} name
+ * @param {...Child} content
+ */
+const fact = (name, ...content) => h('div', {}, h('dt', {}, name), h('dd', {}, ...content));
+
+/** @param {string | null} text */
+const code = (text) => (text === null ? h('i', {}, 'null') : h('code', {}, visible(truncate(text, MAX_TEXT_LENGTH))));
+
+/**
+ * The message as input for the Produce tab, unless it is binary or was truncated.
+ * @param {Message} message
+ * @returns {Draft | undefined}
+ */
+function toDraft(message) {
+  const [key, value] = [message.key, message.value].map((field) => field && decode(field));
+  if (key?.isExact === false || value?.isExact === false) return undefined;
+  return { key: key?.text ?? '', value: value?.text ?? null, headers: message.headers.map(([name, text]) => [name, text ?? '']) };
+}
+
+/**
+ * @param {Page} page
+ * @param {string} topic
+ * @param {Row} row
+ */
+async function consumers(page, topic, { partition, offset }) {
+  return Promise.all(groupsOf(page.cluster, topic).slice(0, MAX_GROUPS).map(async ({ id }) => {
+    const { offsets } = await page.query('group', { id });
+    const committed = offsets.find((each) => each.topic === topic && each.partition === partition)?.committed ?? null;
+    const values = { group: visible(truncate(id, 80)), offset: String(committed) };
+    if (committed !== null && committed > offset) return h('span', { class: 'good' }, t('record-consumed', values));
+    return h('span', { class: 'warn' }, t(committed === null ? 'record-no-commit' : 'record-pending', values));
+  }));
+}
+
+/**
+ * @param {Page} page
+ * @param {string} topic
+ * @param {Row} row
+ * @param {() => void} onClose
+ */
+export function recordDetails(page, topic, row, onClose) {
+  const { partition, offset } = row;
+  const [again, body, groups] = [h('span'), h('div'), h('dd')];
+  const title = t('record-title', { partition: String(partition), offset: String(offset) });
+  const node = h('article', { class: 'record', tabindex: -1, 'aria-label': title },
+    h('header', {}, h('h3', {}, title), actionButton(page, t('record-consume'), { command: consumeOne(page.cluster, topic, row) }, 'quiet'), again,
+      h('button', { class: 'quiet', 'aria-label': t('record-close'), title: 'Escape', onclick: onClose }, '✕')), body);
+  const update = async () => {
+    const all = await consumers(page, topic, row);
+    patch(groups, all.length > 0 ? all : t('record-no-groups'));
+  };
+  /** @param {Message} message */
+  const show = (message) => {
+    const draft = toDraft(message);
+    const onclick = () => {
+      page.memory.draft = draft;
+      page.go('topic', topic, 'produce');
+    };
+    patch(again, draft && h('button', { class: 'quiet', onclick }, t('record-produce-again')));
+    const { key, headers, transaction, compression } = message;
+    patch(body, h('dl', {},
+      fact(t('key'), code(key && decode(key).text), key && h('small', {}, bytes(key.size))),
+      fact(t('timestamp'), `${dateTime(message.timestamp)} UTC`, h('small', {}, message.is_append_time ? 'LogAppendTime' : 'CreateTime')),
+      compression !== 'none' && fact(t('compression'), compression),
+      transaction && fact(t('transaction'), t(`transaction-${transaction}`)),
+      h('div', {}, h('dt', {}, t('consumers')), groups),
+      headers.slice(0, MAX_HEADERS).map(([name, text]) => fact(t('header'), code(name), '=', code(text))),
+      headers.length > MAX_HEADERS && fact(t('header'), t('and-more', { count: headers.length - MAX_HEADERS })),
+    ), valueViewer(message.value));
+    return update();
+  };
+  page.query('message', { topic, partition, offset }).then(show).catch((error) => body.replaceChildren(h('p', { class: 'bad' }, error.message)));
+  return { node, update };
+}
