@@ -246,8 +246,8 @@ fn examples_of_the_reference_run() {
     for page in manual::pages() {
         for example in page.examples {
             let outcome = run(&lab, example.line);
-            // Brokers of a lab have no authorizer, and its laptop no formatted server.
-            let refused = ["kafka-acls", "kafka-server-stop"].contains(&page.name);
+            // Brokers of a lab have no authorizer.
+            let refused = page.name == "kafka-acls";
             assert!(outcome.code == Some(0) || refused, "{}\n{}", example.line, tail(&outcome));
         }
     }
