@@ -135,7 +135,7 @@ fn settings_that_kafka_4_refuses_are_adapted_and_listed() {
             "kafka-topics.sh {B} --create --topic t --config segment.bytes=1000 --config message.format.version={format} \
              --config message.timestamp.difference.max.ms=5000 --config retention.ms=60000
              brokers='kafka-configs.sh {B} --alter --entity-type brokers'
-             $brokers --entity-default --add-config log.message.downconversion.enable=false,min.insync.replicas=2
+             $brokers --entity-default --add-config log.message.timestamp.difference.max.ms=9000,min.insync.replicas=2
              $brokers --entity-name 1 --add-config min.insync.replicas=2,log.segment.bytes=3000; sleep 2"
         );
         run(&mut lab, &script, None);
@@ -145,11 +145,7 @@ fn settings_that_kafka_4_refuses_are_adapted_and_listed() {
             assert!(load.contains(kept), "{version}: {kept}");
         }
         assert!(load.contains("message.timestamp.after.max.ms=5000\nmessage.timestamp.before.max.ms=5000\n"));
-        assert!(
-            ["format.version", "difference", "downconversion"]
-                .iter()
-                .all(|gone| !load.contains(&format!("message.{gone}")))
-        );
+        assert!(!load.contains("format.version") && load.contains("\nlog.message.timestamp.after.max.ms=9000\n"));
         assert!(!load.contains("difference.max.ms") && load.matches("min.insync.replicas=2").count() == 1);
         assert!(compose.contains("KAFKA_LOG_SEGMENT_BYTES: \"1048576\"") && compose.contains("KAFKA_NUM_PARTITIONS"));
         assert!(!compose.contains("RESERVED"));
@@ -159,7 +155,7 @@ fn settings_that_kafka_4_refuses_are_adapted_and_listed() {
             "Topic t: message.timestamp.difference.max.ms=5000 became",
             "server.properties: log.segment.bytes=2000 became",
             "server.properties: reserved.broker.max.id=2000 was dropped",
-            "defaults: log.message.downconversion.enable=false was dropped",
+            "defaults: log.message.timestamp.difference.max.ms=9000 became",
             "Broker 1: min.insync.replicas=2 was dropped",
         ] {
             assert_eq!(readme.matches(change).count(), 1, "{change} in {readme}");
