@@ -9,4 +9,5 @@ installation-config-header =
 restart-running = [ottla] Node { $id } is already running, so you can skip this step. To restart it, stop it first with: fault stop { $id }
 restart-no-power = [ottla] The machine of node { $id } has no power. Turn it on with: fault start { $id }
 restart-identity = [ottla] Node { $id } must keep its ID, its role and its data directory /{ $directory }. To add a server, create a new file with another ID, port and directory.
+restart-encoding = [ottla] The file is UTF-16 or starts with a byte order mark, which Kafka cannot read. Save it as UTF-8 without a byte order mark.
 restart-failed = { $node } cannot start. Fix { $path }, or delete it to restore the original.

@@ -207,3 +207,16 @@ fn nano_does_not_create_directories() {
     let editing = lab.take_editing();
     assert!(editing.len() == 1 && editing[0].text.contains("\nnode.id=1\n"));
 }
+
+#[test]
+fn windows_line_ends_work_and_other_encodings_are_named() {
+    let mut lab = lab(KafkaVersion::V4_3);
+    ok(&mut lab, "grep '^[a-z]' config/server.properties > plain; fault stop 1; sleep 8");
+    for convert in [r"printf '\xef\xbb\xbf'; cat plain", r"sed 's/./&~/g' plain | tr '~' '\000'"] {
+        let (code, output) = run(&mut lab, &format!("({convert}) > config/server.properties; fault start 1"));
+        assert!(code == Some(1) && output.contains("UTF-16 or starts with a byte order mark"), "{output}");
+        lab.run_for_ms(3000);
+    }
+    ok(&mut lab, r"sed 's/$/\r/' plain > config/server.properties; fault start 1; sleep 8");
+    assert_has_records(&mut lab);
+}

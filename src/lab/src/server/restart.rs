@@ -83,15 +83,23 @@ pub(crate) fn from_edited_file(
 fn plan(cluster: &Cluster, world: &World, id: i32, launch: Launch<'_>) -> Result<ServerPlan, StartError> {
     let node = &cluster.nodes[&id];
     let has_directory = names_directory(cluster, id, &launch);
+    let is_misencoded = launch.properties.keys().any(|key| is_misencoded(key));
     let identity_hint = || msg!(restart_identity, id, directory = cluster.log_dir(id)) + "\n";
     let plan = launch.plan(cluster, world, node.host).map_err(|(code, log)| match cluster.pid(world, id) {
         Some(_) => (code, format!("{log}{}\n", msg!(restart_running, id))),
+        None if is_misencoded => (code, format!("{log}{}\n", msg!(restart_encoding))),
         None if !has_directory => (code, log + &identity_hint()),
         None => (code, log),
     })?;
     let is_combined = plan.broker.is_some() && plan.controller.is_some();
     let has_role = !is_combined && plan.main_port().is_some_and(|(kind, _)| kind == node.kind);
     if plan.id == id && has_directory && has_role { Ok(plan) } else { Err((1, identity_hint())) }
+}
+
+/// Whether a key comes from a UTF-16 file or follows a byte order mark. Java reads each byte of a properties file as one character.
+fn is_misencoded(key: &str) -> bool {
+    key.contains('\0')
+        || key.strip_prefix("\u{ef}\u{bb}\u{bf}").is_some_and(|rest| rest.starts_with(char::is_alphabetic))
 }
 
 /// A server that logs a configuration error and exits.
