@@ -92,7 +92,9 @@ impl Broker {
             }
             ErrorCode::None if row.partition_epoch > partition.state.partition_epoch => {
                 leading.proposal = None;
-                partition.state.isr = row.isr.iter().map(|id| id.0).collect();
+                let isr: Vec<i32> = row.isr.iter().map(|id| id.0).collect();
+                self.replicas.meters.record_isr_change(now, &partition.state.isr, &isr);
+                partition.state.isr = isr;
                 partition.state.partition_epoch = row.partition_epoch;
                 partition.assert_isr();
                 cx.note(Fact::Log(name, LogFact::InSync { isr: partition.state.isr.clone() }));

@@ -12,6 +12,7 @@ mod handlers;
 mod isr;
 mod lifecycle;
 mod log_manager;
+mod metrics;
 mod node;
 mod notices;
 mod peers;
@@ -28,6 +29,7 @@ mod view_of;
 mod zookeeper;
 
 pub use config::BrokerConfig;
+pub use metrics::{BrokerMeters, BrokerMetrics, TopicMeter};
 pub use node::BrokerNode;
 pub use view::{
     BrokerStateName, BrokerView, FollowerProgress, GroupKind, GroupView, MemberView, PartitionView, ReplicaMarks,

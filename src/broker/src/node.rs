@@ -165,6 +165,16 @@ impl BrokerNode {
         self.running.as_ref().map_or(0, |running| running.connections.queued(connection))
     }
 
+    /// Its metrics, once it has started.
+    pub fn metrics(&self) -> Option<crate::BrokerMetrics<'_>> {
+        self.running.as_ref().map(|running| running.metrics())
+    }
+
+    /// The controller's metrics, which every broker of a ZooKeeper cluster reports.
+    pub fn controller_metrics(&self) -> Option<ottla_controller::ControllerMetrics> {
+        self.running.as_ref()?.controller_metrics()
+    }
+
     /// Where it stands in its life.
     pub fn state(&self) -> BrokerStateName {
         self.running.as_ref().map_or(BrokerStateName::Starting, |running| running.lifecycle.state())
@@ -258,7 +268,7 @@ impl Broker {
             uplink: Uplink::new(config.node_id),
             connections: Connections::new(config),
             quotas: ClientQuotas::new(config),
-            replicas: ReplicaManager::new(config, cx.disk(), kept.is_some()),
+            replicas: ReplicaManager::new(config, cx.disk(), kept.is_some(), now),
             fetchers: Fetchers::new(config.node_id, settings),
             purgatory: Purgatory::default(),
             sessions: FetchSessions::new(config.number("max.incremental.fetch.session.cache.slots")),

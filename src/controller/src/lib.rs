@@ -10,6 +10,8 @@ pub mod controller;
 mod format;
 mod idle;
 pub mod image;
+mod meter;
+mod metrics;
 mod node;
 mod observer;
 mod quorum;
@@ -23,6 +25,8 @@ pub use config::{ControllerConfig, ObserverConfig};
 pub use format::format_directory;
 pub use idle::IdleConnections;
 pub use image::MetadataImage;
+pub use meter::Meter;
+pub use metrics::{ControllerMetrics, is_unclean_election};
 pub use node::{
     ControllerNode, api_versions, api_versions_beside_zookeeper, decision_of, error_response, wrong_endpoint,
 };

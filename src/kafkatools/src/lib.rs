@@ -5,6 +5,7 @@
 mod apps;
 mod diagnostic;
 mod java;
+pub mod jmx;
 pub mod manual;
 mod old;
 mod tools;

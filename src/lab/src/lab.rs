@@ -11,6 +11,7 @@ pub use shells::Spawned;
 use crate::{
     Activity, Cluster, LabConfig, LabError, LabJournal,
     history::History,
+    metrics::MetricHistory,
     programs::Programs,
     protocol::{Editing, EventLine, LabInput, TerminalChunk},
     replay::Origin,
@@ -33,6 +34,7 @@ pub struct Lab {
     pub(crate) xray: Xray,
     pub(crate) programs: Programs,
     pub(crate) history: History,
+    pub(crate) metric_history: MetricHistory,
     origin: Origin,
     entries: Vec<JournalEntry<LabInput>>,
     /// The terminals a person sees; index is the number in inputs and views.
@@ -116,6 +118,7 @@ impl Lab {
             xray: Xray::default(),
             programs: Programs::default(),
             history: History::default(),
+            metric_history: MetricHistory::new(start),
             origin,
             entries: Vec::new(),
             terminals: Vec::new(),
@@ -190,6 +193,7 @@ impl Lab {
 
     /// Lets the next event happen if it is due by `limit`; false if none was.
     pub fn step(&mut self, limit: Time) -> bool {
+        self.metric_history.sample_due(&self.world, &self.cluster, limit);
         let happened = self.world.step(limit);
         self.drain();
         happened

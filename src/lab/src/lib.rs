@@ -17,6 +17,7 @@ mod lab;
 mod ledger;
 mod link;
 pub mod load;
+pub mod metrics;
 mod outside;
 mod programs;
 pub mod protocol;

@@ -20,6 +20,8 @@ mod faults;
 mod groups;
 #[path = "ledger.rs"]
 mod ledger;
+#[path = "metrics.rs"]
+mod metrics;
 #[path = "pictures.rs"]
 mod pictures;
 #[path = "room.rs"]

@@ -13,7 +13,7 @@ pub use ottla_bash::{ErrorMessage, JqPredicate, lang};
 pub use ottla_command::{calendar, files};
 pub use ottla_kafkatools::{
     Book, Cause, Clients, Diagnostic, Diagnostics, Document, Documents, Entry, Index, LedgerServer, SERVICES,
-    START_SERVER, START_ZOOKEEPER, SearchServer, clients_of, manual, parse_properties, stack_trace,
+    START_SERVER, START_ZOOKEEPER, SearchServer, clients_of, jmx, manual, parse_properties, stack_trace,
 };
 pub use program::{CommandInfo, CommandKind};
 pub use shell::{Shell, ShellOptions, commands, is_command, shell_beside, shell_process};

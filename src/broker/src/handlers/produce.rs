@@ -63,7 +63,7 @@ impl Broker {
                     }
                     Some(place) => {
                         let guard = verified.guards.get(&place).copied();
-                        self.append(cx, place, data.records.unwrap_or_default(), (acks, guard))
+                        self.append_metered(cx, place, data.records.unwrap_or_default(), (acks, guard))
                     }
                     None => Err(Box::new(refusal(unknown))),
                 };
@@ -153,6 +153,24 @@ impl Broker {
             0 => self.connections.refuse(cx, id),
             _ => self.respond(cx, id, ResponseKind::Produce(ProduceResponse::default().with_responses(responses))),
         }
+    }
+
+    /// Appends to one partition, and counts the outcome in the broker's metrics.
+    fn append_metered(
+        &mut self,
+        cx: &mut Context<'_>,
+        place: TopicIdPartition,
+        records: Bytes,
+        terms: (i16, Option<VerificationGuard>),
+    ) -> Result<(PartitionProduceResponse, i64), Box<PartitionProduceResponse>> {
+        let bytes = records.len() as u64;
+        let appended = self.append(cx, place, records, terms);
+        let outcome = match &appended {
+            Ok((row, end_offset)) => Ok(end_offset - row.base_offset),
+            Err(row) => Err(ErrorCode::from_code(row.error_code)),
+        };
+        self.replicas.meters.record_append(cx.now(), place.0, bytes, outcome);
+        appended
     }
 
     /// Appends to one partition: the row of the answer, and the high watermark that acks=all waits for.

@@ -67,6 +67,7 @@ impl ReplicaManager {
             }
         }
         self.configure(image);
+        self.remove_stale_meters();
         changed
     }
 
@@ -181,6 +182,7 @@ impl ReplicaManager {
         }
         let new_epoch = state.leader_epoch > partition.state.leader_epoch;
         let was_leader = partition.is_leader();
+        self.meters.record_isr(now, partition, &state.isr);
         partition.state = state.clone();
         partition.assert_isr();
         self.moved.insert(place);

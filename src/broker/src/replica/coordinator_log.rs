@@ -31,14 +31,17 @@ impl ReplicaManager {
         batch: Bytes,
         (origin, verification): (AppendOrigin, Verification),
     ) -> Result<i64, ErrorCode> {
-        let wall_ms = cx.wall_ms();
+        let (wall_ms, bytes) = (cx.wall_ms(), batch.len() as u64);
         let leading = self.partitions.get_mut(&place).filter(|p| p.is_leader());
         let partition = leading.ok_or(ErrorCode::NotLeaderOrFollower)?;
         if partition.state.isr.len() < partition.min_isr(self.eligible.version) {
+            self.meters.record_append(cx.now(), place.0, bytes, Err(ErrorCode::NotEnoughReplicas));
             return Err(ErrorCode::NotEnoughReplicas);
         }
         let at = (partition.state.leader_epoch, wall_ms);
         let done = partition.log.append_verified(cx.disk(), batch, at, origin, verification);
+        let records = done.as_ref().map(|info| info.last_offset + 1 - info.first_offset);
+        self.meters.record_append(cx.now(), place.0, bytes, records.map_err(LogError::error_code));
         let info = match done {
             Ok(info) => info,
             Err(error) => {

@@ -15,7 +15,7 @@ pub(crate) use coordinator_log::coordinator_error;
 pub(crate) use follower::{FollowerFetch, FollowerState};
 pub(crate) use partition::{Eligible, Partition, Proposal, Role};
 
-use crate::BrokerConfig;
+use crate::{BrokerConfig, BrokerMeters};
 use checkpoints::Checkpoints;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_fact::{Fact, LogFact};
@@ -30,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use throttle::Throttles;
 
 /// All partitions.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(crate) struct ReplicaManager {
     pub(crate) me: i32,
     log_dir: String,
@@ -51,10 +51,46 @@ pub(crate) struct ReplicaManager {
     pub(crate) reconfigured: bool,
     /// Whether an image was applied since the start.
     started: bool,
+    pub(crate) meters: BrokerMeters,
+}
+
+/// Leaves out the meters, because the state hash of a run is computed from this text.
+impl std::fmt::Debug for ReplicaManager {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let ReplicaManager {
+            me,
+            log_dir,
+            partitions,
+            checkpoints,
+            doomed,
+            clean,
+            moved,
+            broker_defaults,
+            eligible,
+            throttles,
+            reconfigured,
+            started,
+            meters: _,
+        } = self;
+        f.debug_struct("ReplicaManager")
+            .field("me", me)
+            .field("log_dir", log_dir)
+            .field("partitions", partitions)
+            .field("checkpoints", checkpoints)
+            .field("doomed", doomed)
+            .field("clean", clean)
+            .field("moved", moved)
+            .field("broker_defaults", broker_defaults)
+            .field("eligible", eligible)
+            .field("throttles", throttles)
+            .field("reconfigured", reconfigured)
+            .field("started", started)
+            .finish()
+    }
 }
 
 impl ReplicaManager {
-    pub(crate) fn new(config: &BrokerConfig, disk: &mut Disk, clean: bool) -> Self {
+    pub(crate) fn new(config: &BrokerConfig, disk: &mut Disk, clean: bool, now: Time) -> Self {
         let BrokerConfig { version, node_id: me, log_dir, settings, .. } = config;
         let mut broker_defaults = BTreeMap::new();
         broker_defaults
@@ -79,6 +115,7 @@ impl ReplicaManager {
             throttles: Throttles::new(settings),
             reconfigured: true,
             started: false,
+            meters: BrokerMeters::new(now),
         }
     }
 

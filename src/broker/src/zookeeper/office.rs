@@ -409,6 +409,9 @@ impl Broker {
             cx.note(Fact::Decided(decision));
         }
         for record in &step.records {
+            if ottla_controller::is_unclean_election(controller.image(), record) {
+                self.replicas.meters.unclean_elections.mark(cx.now(), 1);
+            }
             office.offset += 1;
             controller.replay(cx.now(), office.offset, record);
         }

@@ -57,6 +57,12 @@ impl ControllerNode {
         self.running.as_ref().map(|running| view::view(running, now, wall_ms))
     }
 
+    /// Its metrics, once it has started. Standby controllers report the cluster's state too.
+    pub fn metrics(&self) -> Option<crate::ControllerMetrics> {
+        let Running { active, committed, unclean_elections, .. } = self.running.as_ref()?;
+        Some(crate::ControllerMetrics::new(active.is_some(), Some(committed), *unclean_elections))
+    }
+
     fn start(&mut self, cx: &mut Context<'_>) {
         if let Err(fault) = startup::check_meta_properties(cx, &self.config) {
             cx.note(Fact::Fatal(format!("Exiting Kafka due to fatal exception: {fault}")));

@@ -15,6 +15,7 @@ use crate::quorum::{Committed, Quorum, QuorumConfig, SnapshotSettings};
 use crate::raft::{LogSettings, RaftConfig, Role};
 use crate::record::BatchContent;
 use crate::rpc::{PeerResponse, PeerState, Peers, PeersEvent};
+use crate::{Meter, is_unclean_election};
 use ottla_fact::{ControllerFact, Fact, Reason};
 use ottla_wire::config::{ConfigKind, number_of};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, Uuid};
@@ -25,7 +26,7 @@ use std::sync::Arc;
 const STOP_PATIENCE_MS: u64 = 300;
 
 /// A started controller.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(super) struct Running {
     pub(super) config: ControllerConfig,
     pub(super) quorum: Quorum,
@@ -40,6 +41,41 @@ pub(super) struct Running {
     /// Connections that others opened.
     idle: IdleConnections,
     stop: Option<(Signal, Time)>,
+    pub(super) unclean_elections: Meter,
+    /// The end of the metadata log at the start. Elections before it are not counted again.
+    initial_end_offset: i64,
+}
+
+/// Leaves out the metrics, because the state hash of a run is computed from this text.
+impl std::fmt::Debug for Running {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Running {
+            config,
+            quorum,
+            committed,
+            active,
+            loggers,
+            registrar,
+            incarnation_id,
+            mutations,
+            idle,
+            stop,
+            unclean_elections: _,
+            initial_end_offset: _,
+        } = self;
+        f.debug_struct("Running")
+            .field("config", config)
+            .field("quorum", quorum)
+            .field("committed", committed)
+            .field("active", active)
+            .field("loggers", loggers)
+            .field("registrar", registrar)
+            .field("incarnation_id", incarnation_id)
+            .field("mutations", mutations)
+            .field("idle", idle)
+            .field("stop", stop)
+            .finish()
+    }
 }
 
 impl Running {
@@ -69,6 +105,8 @@ impl Running {
         let mutations = MutationQuotas::new(&config);
         let idle_ms = number_of(ConfigKind::Broker, &config.settings, "connections.max.idle.ms");
         Some(Running {
+            unclean_elections: Meter::new(cx.now()),
+            initial_end_offset: quorum.raft().log().end_offset(),
             config,
             quorum,
             committed: Arc::default(),
@@ -159,7 +197,12 @@ impl Running {
                 Committed::Batch(content) => {
                     let image = Arc::make_mut(&mut self.committed);
                     if let BatchContent::Records(records) = &content {
-                        records.iter().for_each(|(offset, record)| image.replay(*offset, record));
+                        for (offset, record) in records.iter() {
+                            if *offset >= self.initial_end_offset && is_unclean_election(image, record) {
+                                self.unclean_elections.mark(cx.now(), 1);
+                            }
+                            image.replay(*offset, record);
+                        }
                     }
                     image.advance(batch.last_offset);
                 }

@@ -354,6 +354,11 @@ impl JavaProcess {
         Box::new(JavaProcess { main: Box::new(main), invocation: invocation.clone() })
     }
 
+    /// The value of an environment variable.
+    pub fn variable(&self, name: &str) -> Option<&str> {
+        self.invocation.env.variables.get(name).map(String::as_str)
+    }
+
     /// Its Kafka clients.
     pub fn clients(&self) -> Clients<'_> {
         self.main.held_clients()

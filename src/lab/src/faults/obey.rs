@@ -16,7 +16,9 @@ impl Lab {
     pub(crate) fn answer_question(&mut self, pid: Pid, words: &[String]) -> Option<(u8, String)> {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match words.as_slice() {
+            [ottla_shell::jmx::QUERY, port] => return Some(self.answer_jmx(port)),
             [START_SERVER, file, properties @ ..] => {
+                self.adopt_jmx_port(pid);
                 return self.start_server(pid, file, properties).err().map(|text| (1, text));
             }
             [START_ZOOKEEPER, file, properties @ ..] => return self.start_zookeeper(pid, file, properties).err(),
@@ -36,6 +38,10 @@ impl Lab {
     pub(crate) fn obey(&mut self, order: &FaultOrder) -> Result<String, String> {
         let inputs = self.inputs_of(order)?;
         let nothing = inputs.contains(&LabInput::HealAll) && self.list_faults() == NOTHING;
+        // A lesson's setup runs before there are terminals, and its faults stay hidden.
+        if let Some(input) = inputs.first().filter(|_| !self.shells.is_empty()) {
+            self.mark_fault(input);
+        }
         for input in &inputs {
             self.apply_unrecorded(input);
         }
@@ -62,6 +68,20 @@ impl Lab {
             _ if nothing => format!("{NOTHING}\n"),
             _ => format!("{}\n", msg!(fault_all_healed)),
         })
+    }
+
+    /// Adds a marker to the plots of metrics if the input is a fault.
+    pub(crate) fn mark_fault(&mut self, input: &LabInput) {
+        let text = match *input {
+            LabInput::Node { node, action } => format!("{}: {}", self.name(node), node_words(action)),
+            LabInput::Link { from, to, action } => {
+                let (from, to) = (self.name(from.min(to)), self.name(from.max(to)));
+                msg!(fault_link_marker, from, to, state = link_words(action))
+            }
+            LabInput::HealAll => msg!(fault_all_healed).to_owned(),
+            _ => return,
+        };
+        self.metric_history.mark(self.world.now(), text);
     }
 
     /// The inputs that an order means now; none for one that only asks.

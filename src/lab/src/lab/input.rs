@@ -16,6 +16,10 @@ impl Lab {
     pub fn apply(&mut self, input: &LabInput) -> Option<Spawned> {
         self.run_until(self.world.now());
         self.entries.push(JournalEntry { at: self.world.now(), input: input.clone() });
+        if *input != LabInput::Mark {
+            self.metric_history.wake(self.world.now());
+        }
+        self.mark_fault(input);
         let spawned = self.apply_unrecorded(input);
         self.drain();
         spawned

@@ -15,6 +15,7 @@ mod keys;
 mod logs;
 mod membership;
 mod names;
+mod operations;
 mod pipelines;
 mod placement;
 mod present;
@@ -140,6 +141,8 @@ concerns! {
     Pipeline: pipelines::PipelinePredicate,
     /// Transactions.
     Transaction: transactions::TransactionPredicate,
+    /// Metrics and restarts.
+    Operation: operations::OperationPredicate,
     /// Commands.
     Tool: tools::ToolPredicate,
     /// Commands that succeeded.

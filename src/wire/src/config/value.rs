@@ -61,7 +61,7 @@ impl ConfigValue {
             ConfigValue::Boolean(value) => value.to_string(),
             ConfigValue::String(value) => value.clone(),
             ConfigValue::Number(value) => value.to_string(),
-            ConfigValue::Double(value) => java_double_text(*value),
+            ConfigValue::Double(value) => crate::java::double_text(*value),
             ConfigValue::List(values) => format!("[{}]", values.join(", ")),
             ConfigValue::Password(_) => "[hidden]".to_owned(),
         }
@@ -112,23 +112,4 @@ fn java_double(text: &str) -> Option<f64> {
     let digits = text.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(text);
     let is_decimal = unsigned.starts_with(|first: char| first.is_ascii_digit() || first == '.');
     if is_decimal { digits.parse().ok() } else { None }
-}
-
-/// `Double.toString`: plain from 0.001 up to 10,000,000, else with an exponent.
-fn java_double_text(value: f64) -> String {
-    if value.is_nan() {
-        return "NaN".to_owned();
-    }
-    if value.is_infinite() {
-        return if value < 0.0 { "-Infinity" } else { "Infinity" }.to_owned();
-    }
-    if value == 0.0 || (1e-3..1e7).contains(&value.abs()) {
-        return format!("{value:?}");
-    }
-    let text = format!("{value:e}");
-    match text.split_once('e') {
-        Some((mantissa, exponent)) if mantissa.contains('.') => format!("{mantissa}E{exponent}"),
-        Some((mantissa, exponent)) => format!("{mantissa}.0E{exponent}"),
-        None => text,
-    }
 }

@@ -172,6 +172,7 @@ impl Broker {
             }
         }
         for row in rows {
+            self.record_bytes_out(cx, reader, &row);
             if let (Some(_), Some(place), Some(records)) = (reader.follower, row.place, &row.data.records) {
                 self.replicas.throttles.leader.record(place, records.len() as u64, cx.now());
             }
@@ -190,6 +191,16 @@ impl Broker {
         }
         old_messages::fit_fetch(self.connections.version_of(id).unwrap_or(i16::MAX), &mut response);
         self.respond(cx, id, ResponseKind::Fetch(response));
+    }
+
+    /// Counts a partition of a response in the broker's metrics.
+    fn record_bytes_out(&mut self, cx: &Context<'_>, reader: &Reader, row: &Row) {
+        let Some(place) = row.place.filter(|_| row.data.error_code == 0) else { return };
+        let bytes = row.data.records.as_ref().map_or(0, |records| records.len() as u64);
+        match reader.follower {
+            Some(_) => self.replicas.meters.replication_bytes_out.mark(cx.now(), bytes),
+            None => self.replicas.meters.mark(cx.now(), place.0, crate::TopicMeter::BytesOut, bytes),
+        }
     }
 
     /// Where the leaders are that a consumer was sent to (KIP-951).

@@ -235,6 +235,7 @@ impl Fetchers {
         let mark = data.high_watermark;
         let taken = take::take(cx, partition, data);
         let is_behind = mark > partition.log.log_end_offset();
+        replicas.meters.record_replication(cx.now(), place, bytes, mark - partition.log.log_end_offset());
         replicas.throttles.follower.record(place, bytes, cx.now());
         if let Some(conversation) = self.by_leader.get_mut(&leader) {
             match is_behind && replicas.throttles.follower.is_throttled(place) {

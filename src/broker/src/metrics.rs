@@ -1,0 +1,186 @@
+//! The broker's metrics (`kafka.server`). Requests mark the meters, and the gauges are computed when they are read.
+
+use crate::{
+    node::Broker,
+    replica::{Partition, ReplicaManager, Role, TopicIdPartition},
+};
+use ottla_controller::{ControllerMetrics, Meter};
+use ottla_wire::{ErrorCode, Uuid};
+use ottla_world::Time;
+use std::collections::BTreeMap;
+
+/// A meter of Kafka's `BrokerTopicMetrics`. Each exists for the whole broker, and for a topic from its first event on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TopicMeter {
+    /// Records appended as leader.
+    MessagesIn,
+    /// Bytes appended as leader.
+    BytesIn,
+    /// Bytes of records sent to consumers.
+    BytesOut,
+    /// Bytes of batches that were too large.
+    BytesRejected,
+    /// Attempts to append to a partition.
+    TotalProduceRequests,
+    /// Attempts to append that failed.
+    FailedProduceRequests,
+}
+
+/// The meters of a broker since its start.
+#[derive(Clone, Debug)]
+pub struct BrokerMeters {
+    all_topics: [Meter; 6],
+    by_topic: BTreeMap<(Uuid, TopicMeter), Meter>,
+    /// Bytes fetched from leaders.
+    pub replication_bytes_in: Meter,
+    /// Bytes sent to followers.
+    pub replication_bytes_out: Meter,
+    /// ISR changes by this leader that removed followers.
+    pub isr_shrinks: Meter,
+    /// ISR changes by this leader that added a follower.
+    pub isr_expands: Meter,
+    /// Marked while this broker is the ZooKeeper controller.
+    pub(crate) unclean_elections: Meter,
+    /// How far each follower replica was behind its leader's high watermark after its last fetch, if at all.
+    follower_lag: BTreeMap<TopicIdPartition, i64>,
+}
+
+impl BrokerMeters {
+    pub(crate) fn new(now: Time) -> BrokerMeters {
+        let meter = Meter::new(now);
+        BrokerMeters {
+            all_topics: [meter; 6],
+            by_topic: BTreeMap::new(),
+            replication_bytes_in: meter,
+            replication_bytes_out: meter,
+            isr_shrinks: meter,
+            isr_expands: meter,
+            unclean_elections: meter,
+            follower_lag: BTreeMap::new(),
+        }
+    }
+
+    /// A meter for all topics together.
+    pub fn all_topics(&self, meter: TopicMeter) -> Meter {
+        self.all_topics[meter as usize]
+    }
+
+    /// A meter for each topic that has one, by topic ID.
+    pub fn by_topic(&self, meter: TopicMeter) -> impl Iterator<Item = (Uuid, Meter)> {
+        self.by_topic.iter().filter(move |((_, kind), _)| *kind == meter).map(|((topic, _), meter)| (*topic, *meter))
+    }
+
+    pub(crate) fn mark(&mut self, now: Time, topic: Uuid, meter: TopicMeter, events: u64) {
+        self.all_topics[meter as usize].mark(now, events);
+        self.by_topic.entry((topic, meter)).or_insert_with(|| Meter::new(now)).mark(now, events);
+    }
+
+    /// Counts an attempt to append `bytes` as leader, which gave a number of records or an error.
+    pub(crate) fn record_append(&mut self, now: Time, topic: Uuid, bytes: u64, outcome: Result<i64, ErrorCode>) {
+        self.mark(now, topic, TopicMeter::TotalProduceRequests, 1);
+        match outcome {
+            Ok(records) => {
+                self.mark(now, topic, TopicMeter::BytesIn, bytes);
+                self.mark(now, topic, TopicMeter::MessagesIn, records.unsigned_abs());
+            }
+            Err(ErrorCode::MessageTooLarge) => self.mark(now, topic, TopicMeter::BytesRejected, bytes),
+            // Kafka does not count these as failures (`ReplicaManager.appendToLocalLog`).
+            Err(
+                ErrorCode::UnknownTopicOrPartition
+                | ErrorCode::NotLeaderOrFollower
+                | ErrorCode::RecordListTooLarge
+                | ErrorCode::CorruptMessage
+                | ErrorCode::KafkaStorageError,
+            ) => {}
+            Err(_) => self.mark(now, topic, TopicMeter::FailedProduceRequests, 1),
+        }
+    }
+
+    /// Counts a response to this broker's replica fetcher.
+    pub(crate) fn record_replication(&mut self, now: Time, place: TopicIdPartition, bytes: u64, lag: i64) {
+        self.replication_bytes_in.mark(now, bytes);
+        if lag > 0 {
+            self.follower_lag.insert(place, lag);
+        } else {
+            self.follower_lag.remove(&place);
+        }
+    }
+
+    /// Counts the leader's pending ISR change if `isr` is its result. Changes by the controller alone are not counted.
+    pub(crate) fn record_isr(&mut self, now: Time, partition: &Partition, isr: &[i32]) {
+        let Role::Leader(leading) = &partition.role else { return };
+        let Some(proposed) = leading.proposal.as_ref().map(|proposal| &proposal.isr) else { return };
+        if proposed.len() == isr.len() && proposed.iter().all(|id| isr.contains(id)) {
+            self.record_isr_change(now, &partition.state.isr, isr);
+        }
+    }
+
+    /// Counts an ISR change that this leader proposed.
+    pub(crate) fn record_isr_change(&mut self, now: Time, before: &[i32], after: &[i32]) {
+        let meter = if after.len() < before.len() { &mut self.isr_shrinks } else { &mut self.isr_expands };
+        meter.mark(now, 1);
+    }
+}
+
+/// The current values of a broker's metrics.
+#[derive(Clone, Copy, Debug)]
+pub struct BrokerMetrics<'a> {
+    /// Its meters.
+    pub meters: &'a BrokerMeters,
+    /// Its replicas.
+    pub partitions: u64,
+    /// The partitions that it leads. The next four fields count only these.
+    pub leaders: u64,
+    /// Partitions with fewer in-sync replicas than their replication factor.
+    pub under_replicated: u64,
+    /// Partitions with fewer in-sync replicas than `min.insync.replicas`.
+    pub under_min_isr: u64,
+    /// Partitions with exactly `min.insync.replicas` in-sync replicas.
+    pub at_min_isr: u64,
+    /// Partitions that are being reassigned.
+    pub reassigning: u64,
+    /// The largest lag of its follower replicas, in records.
+    pub max_follower_lag: u64,
+}
+
+impl ReplicaManager {
+    /// Removes the meters of topics that have no replica here, and the produce meters of those that have no leader here.
+    pub(crate) fn remove_stale_meters(&mut self) {
+        let partitions = &self.partitions;
+        self.meters.by_topic.retain(|(topic, meter), _| {
+            let mut replicas = partitions.range((*topic, 0)..=(*topic, i32::MAX));
+            replicas.any(|(_, partition)| partition.is_leader() || *meter == TopicMeter::BytesOut)
+        });
+        self.meters.follower_lag.retain(|place, _| partitions.get(place).is_some_and(|replica| !replica.is_leader()));
+    }
+}
+
+impl Broker {
+    pub(crate) fn metrics(&self) -> BrokerMetrics<'_> {
+        let meters = &self.replicas.meters;
+        let mut metrics = BrokerMetrics {
+            meters,
+            partitions: self.replicas.partitions.len() as u64,
+            leaders: 0,
+            under_replicated: 0,
+            under_min_isr: 0,
+            at_min_isr: 0,
+            reassigning: 0,
+            max_follower_lag: meters.follower_lag.values().max().map_or(0, |lag| lag.unsigned_abs()),
+        };
+        for partition in self.replicas.partitions.values().filter(|partition| partition.is_leader()) {
+            let (state, min_isr) = (&partition.state, partition.min_isr(self.config.version));
+            metrics.leaders += 1;
+            metrics.under_replicated += u64::from(state.isr.len() + state.adding.len() < state.replicas.len());
+            metrics.under_min_isr += u64::from(state.isr.len() < min_isr);
+            metrics.at_min_isr += u64::from(state.isr.len() == min_isr);
+            metrics.reassigning += u64::from(state.is_reassigning());
+        }
+        metrics
+    }
+
+    pub(crate) fn controller_metrics(&self) -> Option<ControllerMetrics> {
+        let image = self.observer.zookeeper()?.decided().map(|(_, image)| &**image);
+        Some(ControllerMetrics::new(image.is_some(), image, self.replicas.meters.unclean_elections))
+    }
+}

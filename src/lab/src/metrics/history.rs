@@ -1,0 +1,101 @@
+//! Samples the metrics at fixed moments of virtual time, so that a replay gives the same history.
+
+use super::{FaultMarker, MetricOwner, catalog, reading::Reading};
+use crate::{Cluster, Sampled, Samples};
+use ottla_world::{Pid, Time, World};
+use std::{collections::BTreeMap, sync::Arc};
+
+const INTERVAL_MS: u64 = 1_000;
+/// After `IDLE_AFTER_MS` without an input or a changed value, samples are this far apart.
+const IDLE_INTERVAL_MS: u64 = 15_000;
+const IDLE_AFTER_MS: u64 = 60_000;
+const MAX_MARKERS: usize = 100;
+
+/// A sampled value, or a gap.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Point(pub(super) Option<f64>);
+
+impl Sampled for Point {
+    fn height(&self) -> i64 {
+        self.0.map_or(i64::MIN, |value| (value * 1000.0) as i64)
+    }
+}
+
+/// The history of all metrics. Checkpoints share the parts that do not change.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct MetricHistory {
+    /// Each owner's samples, in the order of the catalog.
+    samples: BTreeMap<MetricOwner, Arc<Vec<Samples<Point>>>>,
+    markers: Arc<Vec<FaultMarker>>,
+    next_sample: Time,
+    last_activity: Time,
+    /// The `JMX_PORT` of servers that were started by script with one.
+    pub(super) server_ports: BTreeMap<Pid, u16>,
+}
+
+impl MetricHistory {
+    /// An empty history that starts at `now`.
+    pub(crate) fn new(now: Time) -> MetricHistory {
+        MetricHistory { next_sample: next_multiple(now, INTERVAL_MS), last_activity: now, ..MetricHistory::default() }
+    }
+
+    pub(super) fn owners(&self) -> impl Iterator<Item = (&MetricOwner, &[Samples<Point>])> {
+        self.samples.iter().map(|(owner, samples)| (owner, samples.as_slice()))
+    }
+
+    pub(super) fn markers(&self) -> &[FaultMarker] {
+        &self.markers
+    }
+
+    /// Returns to the full sampling rate, because an input may change something.
+    pub(crate) fn wake(&mut self, now: Time) {
+        self.last_activity = now;
+        self.next_sample = self.next_sample.min(next_multiple(now, INTERVAL_MS));
+    }
+
+    /// Adds a fault marker.
+    pub(crate) fn mark(&mut self, now: Time, text: String) {
+        self.wake(now);
+        let markers = Arc::make_mut(&mut self.markers);
+        markers.push(FaultMarker { at_us: now.as_micros(), text });
+        // The two directions of a link are one fault.
+        markers.dedup();
+        markers.drain(..markers.len().saturating_sub(MAX_MARKERS));
+    }
+
+    /// Takes the samples that are due before the world's next event, or before `limit` if that is earlier.
+    pub(crate) fn sample_due(&mut self, world: &World, cluster: &Cluster, limit: Time) {
+        // Without any event, time may have no end.
+        let Some(next_event) = world.next_event_at().or((limit < Time::MAX).then_some(limit)) else { return };
+        while self.next_sample < limit.min(next_event) {
+            let at = self.next_sample;
+            self.sample(world, cluster, at);
+            let is_idle = at.millis_since(self.last_activity) >= IDLE_AFTER_MS;
+            self.next_sample = next_multiple(at, if is_idle { IDLE_INTERVAL_MS } else { INTERVAL_MS });
+        }
+    }
+
+    fn sample(&mut self, world: &World, cluster: &Cluster, at: Time) {
+        for id in cluster.nodes.keys() {
+            self.samples.entry(MetricOwner::Node(*id)).or_insert_with(empty_samples);
+        }
+        for (owner, samples) in &mut self.samples {
+            let reading = Reading::new(world, cluster, owner);
+            for (index, info) in catalog().iter().enumerate() {
+                let value = reading.plotted(info, at);
+                if samples[index].last().and_then(|last| last.0) != value {
+                    Arc::make_mut(samples)[index].push(at, Point(value));
+                    self.last_activity = at;
+                }
+            }
+        }
+    }
+}
+
+fn empty_samples() -> Arc<Vec<Samples<Point>>> {
+    Arc::new(vec![Samples::default(); catalog().len()])
+}
+
+fn next_multiple(after: Time, interval_ms: u64) -> Time {
+    Time::from_millis((after.as_millis() / interval_ms + 1) * interval_ms)
+}

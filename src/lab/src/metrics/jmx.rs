@@ -1,0 +1,112 @@
+//! The JMX ports of a lab's processes, and the answers to `kafka-jmx.sh`. JMX's own protocol is not simulated.
+
+use super::{
+    MetricInfo, MetricOwner, catalog,
+    catalog::Source,
+    reading::{Reading, Value},
+};
+use crate::Lab;
+use ottla_shell::jmx::{self, Attribute};
+use ottla_wire::{KafkaVersion, java::double_text};
+use ottla_world::{Pid, ProcessState, Time};
+
+/// Broker 1 gets 9999, the default of `kafka-jmx.sh`.
+const BASE_PORT: i32 = 9998;
+
+/// The JMX port of a broker or controller that was started without `JMX_PORT`.
+pub fn jmx_port(node: i32) -> Option<u16> {
+    u16::try_from(BASE_PORT.checked_add(node)?).ok()
+}
+
+impl Lab {
+    /// Remembers the `JMX_PORT` of a start script, which is about to become a server.
+    pub(crate) fn adopt_jmx_port(&mut self, pid: Pid) {
+        let ports = &mut self.metric_history.server_ports;
+        ports.retain(|pid, _| self.world.is_alive(*pid));
+        ports.extend(jmx::port_of(&self.world, pid).map(|port| (pid, port)));
+    }
+
+    fn node_jmx_port(&self, id: i32) -> Option<u16> {
+        let chosen = self.cluster.pid(&self.world, id).and_then(|pid| self.metric_history.server_ports.get(&pid));
+        chosen.copied().or_else(|| jmx_port(id))
+    }
+
+    /// The status and text that the tool gets for a query of `port`.
+    pub(crate) fn answer_jmx(&self, port: &str) -> (u8, String) {
+        let Some((pid, node, attributes)) = port.parse().ok().and_then(|port| self.read_jmx_port(port)) else {
+            return (jmx::REFUSED, String::new());
+        };
+        let is_paused = self.world.process_info(pid).is_some_and(|info| info.state == ProcessState::Stopped);
+        let is_cut = |from, to| self.link_rows().iter().any(|link| link.cut && (link.from, link.to) == (from, to));
+        if is_paused || is_cut(0, node) || is_cut(node, 0) {
+            return (jmx::NO_RESPONSE, String::new());
+        }
+        (0, jmx::encode(&attributes))
+    }
+
+    /// The process that listens on a port, its node or 0 for a client, and all its attributes.
+    fn read_jmx_port(&self, port: u16) -> Option<(Pid, i32, Vec<Attribute>)> {
+        for id in self.cluster.nodes.keys().copied().filter(|id| self.node_jmx_port(*id) == Some(port)) {
+            let reading = Reading::node(&self.world, &self.cluster, id);
+            if reading.is_server() {
+                return Some((self.cluster.pid(&self.world, id)?, id, self.server_attributes(&reading)));
+            }
+        }
+        let pid =
+            self.world.processes().map(|info| info.pid).find(|pid| jmx::port_of(&self.world, *pid) == Some(port))?;
+        Some((pid, 0, jmx::client_attributes(&self.world, pid)))
+    }
+
+    fn server_attributes(&self, reading: &Reading<'_>) -> Vec<Attribute> {
+        let mut all = Vec::new();
+        for info in catalog() {
+            for (tags, value) in reading.beans(info) {
+                let tags: String = tags.iter().map(|(key, value)| format!(",{key}={value}")).collect();
+                let object = format!("{},name={}{tags}", info.bean, info.name);
+                let attribute =
+                    |(name, value): (&str, _)| Attribute { object: object.clone(), name: name.into(), value };
+                all.extend(attributes(info, value, self.now()).into_iter().map(attribute));
+            }
+        }
+        all
+    }
+
+    /// The command that prints a metric once.
+    pub(super) fn jmx_command(&self, info: &MetricInfo, owner: &MetricOwner) -> Option<String> {
+        let port = match owner {
+            MetricOwner::Node(id) => self.node_jmx_port(*id)?,
+            MetricOwner::Client { pid, .. } => jmx::port_of(&self.world, Pid(*pid))?,
+        };
+        let tool = match self.cluster.version() {
+            KafkaVersion::V2_8 => "kafka-run-class.sh kafka.tools.JmxTool",
+            _ => "kafka-jmx.sh",
+        };
+        let object = match info.source {
+            Source::LogSize | Source::LogOffset(_) => format!("'{},*'", info.object_name()),
+            _ => info.object_name(),
+        };
+        Some(format!(
+            "{tool} --jmx-url service:jmx:rmi:///jndi/rmi://localhost:{port}/jmxrmi --object-name {object} \
+             --attributes {} --report-format properties --one-time true",
+            info.attribute
+        ))
+    }
+}
+
+fn attributes(info: &MetricInfo, value: Value, now: Time) -> Vec<(&'static str, String)> {
+    match value {
+        Value::Gauge(value) => vec![("Value", value.to_string())],
+        Value::Meter(meter) => {
+            let [one, five, fifteen] = meter.rates(now).map(double_text);
+            vec![
+                ("Count", meter.count().to_string()),
+                ("EventType", info.event_type.to_owned()),
+                ("FifteenMinuteRate", fifteen),
+                ("FiveMinuteRate", five),
+                ("MeanRate", double_text(meter.mean_rate(now))),
+                ("OneMinuteRate", one),
+                ("RateUnit", "SECONDS".to_owned()),
+            ]
+        }
+    }
+}
