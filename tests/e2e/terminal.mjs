@@ -3,8 +3,13 @@ export const SERVER = '--bootstrap-server localhost:9092';
 
 export const output = (page, terminal) => page.getByRole('log', { name: `Terminal ${terminal} output` });
 
-/// Waits until a terminal shows a text.
-export const sees = (page, terminal, text) => output(page, terminal).getByText(text).last().waitFor({ timeout: 60_000 });
+/// Waits until a terminal shows a text. A pattern that starts with `^` is meant for a line of output, so it skips the words of a
+/// typed command, each of which is an element of its own.
+export function sees(page, terminal, text) {
+  const found = output(page, terminal).getByText(text);
+  const wanted = text.source?.startsWith('^') ? found.and(page.locator(':not(.terminal-command *)')) : found;
+  return wanted.last().waitFor({ timeout: 60_000 });
+}
 
 /// Types a line at a terminal and presses Enter.
 export async function type(page, terminal, line) {
