@@ -153,7 +153,7 @@ class Distribution:
             logging = f"-Dlog4j.configuration=file:{self.home}/log4j.properties"
         else:
             logging = f"-Dlog4j2.configurationFile={ROOT}/tests/clients/java/log4j2.xml"
-        java = [os.environ.get("RIG_JAVA", "java"), "-Xmx512M", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+        java = [os.environ.get("RIG_JAVA", "java"), "-Xmx512M"]
         command = shlex.join([*java, logging, "-cp", f"{self.home}/libs/*"])
         archive = shlex.quote(str(self.archive))
         for name, main_class in self.release.classes.items():
@@ -163,6 +163,8 @@ class Distribution:
                 f"[ -f {archive} ] && options=(-XX:SharedArchiveFile={archive})",
                 f'[ -n "$RIG_NEW_ARCHIVE" ] && options=(-XX:ArchiveClassesAtExit={archive} -Xlog:disable)',
                 f'[ -n "$JMX_PORT" ] && options+=({JMX_OPTIONS})',
+                # These make Java start faster and run slower.
+                '[ -z "$RIG_DEFAULT_JVM" ] && options+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)',
                 f'exec {command} "${{options[@]}}" {main_class} "$@"\n',
             ]
             # Replaced in one step, because another rig may be running this script.
