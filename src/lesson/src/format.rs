@@ -1,28 +1,6 @@
-//! A lesson file: a TOML head between `+++` lines, then markdown. Serves authors; invariant: unknown keys and missing
-//! pieces are refused with a sentence that says where.
+//! Parses a lesson file: a TOML header between `+++` lines, then Markdown. `docs/lessons.md` describes the format.
 //!
-//! Nobody reads against the clock. Time waits for the answer to a question from the moment at which the commands before it were
-//! run; it goes on for some seconds after each thing that the learner does (`after = 15` in the question), so that what was typed
-//! can answer. Where the text has to be read while something else runs out, the head says so:
-//!
-//! ```toml
-//! [[wait]]
-//! while = { all = [{ link_is_cut = { from = 1, to = 2 } }, { in_sync = { topic = "orders", broker = 2 } }] }
-//! after = 3
-//! ```
-//!
-//! While that holds, three virtual seconds pass after each step of the learner, and then time waits for the next one.
-//! `ottla lesson check` takes a minute to read before each step of the solution, and the lesson must still be won.
-//!
-//! The text is a row of steps (`ottla_prose::blocks` says how they are written). What they ask for, done in order, is the solution, so that the head needs
-//! none. Where the cluster may have moved on before the learner has done a step, the head says how to notice, and what is told then:
-//!
-//! ```toml
-//! [[missed]]
-//! step = "Cut the leader off"
-//! when = { not = { in_sync = { topic = "payments", broker = 2 } } }
-//! say = "The followers were cut off for 30 seconds, so broker 1 goes on without them."
-//! ```
+//! Unknown keys and missing parts are errors that name their location.
 
 use crate::{
     Predicate,

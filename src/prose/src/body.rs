@@ -1,25 +1,6 @@
-//! A lesson's prose as blocks. Serves the page; invariant: HTML comes from markdown only, raw HTML in a lesson is shown as
-//! text.
+//! Parses a lesson's body into blocks, each between `:::name` and `:::`. `docs/lessons.md` lists them.
 //!
-//! A block stands between `:::name` and `:::`. A lesson is a row of steps, each of which begins with a block of its own; a lesson without steps is
-//! read as a whole. The block's first line has the step's name, the rest is TOML, and none of it has to be there:
-//!
-//! ```text
-//! :::step Cut the leader off
-//! scene = { show = "copies", topics = ["tips", "payments"], marks = ["confirmed"] }
-//! goals = ["lost"]
-//! later = "A bad day"
-//! hides = ["mark:idle"]
-//! mend_everything = false
-//! :::
-//! ```
-//!
-//! `hides` names places that would answer the step's question. Where the learner is to find a fault, `mend_everything = false` takes away the button that mends
-//! whatever it is; like a scene it holds for the steps behind it as well.
-//!
-//! What the learner does: `:::run 1` gives a command for terminal 1, `:::type 1` lines for the program that runs there, each of which is a thing to do.
-//! `:::find 1` is a command with one gap, between `[[` and `]]`, that the learner fills in; `:::find 1 Read it from the beginning` says in words what
-//! the command does. `:::look record:tips-0@1` has a sentence about a place in the picture.
+//! HTML is generated only from Markdown. Raw HTML in a lesson is shown as text.
 
 use crate::{Block, Given, Place, Reference, Scene, StepHead};
 use pulldown_cmark::{Event, Options, Parser, html};
