@@ -26,7 +26,7 @@ Usage: cargo xtask COMMAND [OPTIONS]
   build                Build the release site into dist/
     --quick              Make a development build: faster, larger, not compressed
   test                 Run the CI suite
-    --all                Also run the slow tests: every lesson in Chromium, WebKitGTK, the wasm tests,
+    --all                Also run the slow tests: every lesson in Chromium, WebKitGTK,
                          an exported lab on Apache Kafka, the installs and 1,000 simulation runs
     --clients            Only run real Kafka clients against `ottla serve`
     --suites             Only run those clients' own test suites
@@ -38,6 +38,7 @@ Usage: cargo xtask COMMAND [OPTIONS]
   bench-page           Measure load time and download size, locally and on slow 4G
     --load               Measure responsiveness under load instead
     --quick              Measure a development build
+  bench-serve          Compare the produce throughput of `ottla serve` and Apache Kafka
   tidy                 Check the repository's rules: file sizes, doc comments, crate layering
   setup                Install the wasm target, the npm packages and the browsers
   first-calls          No longer needed; does nothing
@@ -49,7 +50,7 @@ const FIRST_CALLS: &str = "\
 `cargo xtask first-calls` is no longer needed: src/worker/lazy.rules chooses the engine's lazily loaded code by module path.";
 
 /// Each command, its options, and whether it takes positional arguments.
-const COMMANDS: [(&str, &[&str], bool); 12] = [
+const COMMANDS: [(&str, &[&str], bool); 13] = [
     ("setup", &[], false),
     ("build", &["--quick"], false),
     ("serve", &["--release", "--watch"], true),
@@ -58,6 +59,7 @@ const COMMANDS: [(&str, &[&str], bool); 12] = [
     ("test-wasm", &[], false),
     ("bench-wasm", &[], false),
     ("bench-page", &["--load", "--quick"], false),
+    ("bench-serve", &[], false),
     ("first-calls", &[], false),
     ("test-e2e", &["--quick"], true),
     ("tidy", &[], false),
@@ -117,6 +119,7 @@ fn dispatch(args: &[String]) -> Result<()> {
         Some("test-wasm") => steps::wasm(&[]),
         Some("bench-wasm") => steps::wasm(&["--profile", "site"]),
         Some("bench-page") => steps::page_bench(quick(), if has("--load") { "busy" } else { "arrival" }),
+        Some("bench-serve") => steps::serve_bench(),
         Some("first-calls") => {
             println!("{FIRST_CALLS}");
             Ok(())

@@ -8,7 +8,7 @@ use std::{
     sync::Mutex,
 };
 
-use crate::process::{Result, WASM, cargo, executable, has, root, run};
+use crate::process::{Result, WASM, cargo, executable, has, root, run, target_dir};
 
 /// The folder of the end-to-end tests.
 pub fn end_to_end_dir() -> PathBuf {
@@ -95,8 +95,16 @@ pub fn tools(args: &[&str]) -> Result<()> {
     run("tools", command.args(["--package", "tools"]).args(args))
 }
 
-/// Builds what runs the browser tests; gives its path.
-pub fn test_runner() -> Result<PathBuf> {
-    tools(&["--bin", "test-runner", "--features", "test"])?;
-    Ok(executable("xtask", "test-runner"))
+/// Builds wasm-pack and the tools that it looks for, and returns the folder that holds them.
+pub fn wasm_pack() -> Result<PathBuf> {
+    tools(&["--bin", "test-tools", "--features", "test"])?;
+    for name in ["wasm-pack", "wasm-bindgen", "wasm-bindgen-test-runner"] {
+        let link = executable("bin", name);
+        fs::create_dir_all(target_dir().join("bin"))?;
+        if link.exists() {
+            fs::remove_file(&link)?;
+        }
+        fs::hard_link(executable("xtask", "test-tools"), link)?;
+    }
+    Ok(target_dir().join("bin"))
 }

@@ -1,7 +1,7 @@
 //! The steps of `cargo xtask test`, which is what CI runs.
 //!
 //! No step is ever skipped, and a step that fails ends its lane and fails the run.
-use std::process::Command;
+use std::{env, process::Command};
 
 use crate::{
     clients, lint,
@@ -50,10 +50,11 @@ const RUNS: &[Step] = &[
     },
 ];
 
-/// Static checks of the code that runs in the browser.
-const PAGE_LINTS: &[Step] = &[
+/// Lints and unit tests of the code that runs in the browser.
+const PAGE_CHECKS: &[Step] = &[
     Step { name: "types", check: types },
     Step { name: "JavaScript lints", check: javascript_lints },
+    Step { name: "wasm tests", check: || browser_tests(&[]) },
     Step { name: "wasm lints", check: wasm_lints },
 ];
 
@@ -62,11 +63,8 @@ const SCRIPTS: &[Step] =
     &[Step { name: "script lints", check: scripts::lint }, Step { name: "npm command", check: scripts::npm_command }];
 
 /// The steps that only `--all` runs. It also runs more end-to-end tests; see [`Suite`].
-const SLOW: &[Step] = &[
-    Step { name: "wasm tests", check: || browser_tests(&[]) },
-    Step { name: "a lab on a real broker", check: clients::exported },
-    Step { name: "installs", check: installs },
-];
+const SLOW: &[Step] =
+    &[Step { name: "a lab on a real broker", check: clients::exported }, Step { name: "installs", check: installs }];
 
 /// Which tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +85,7 @@ pub fn full_suite() -> Result<()> {
     timed("full suite", || run_suite(Suite::Full).and_then(|()| run_steps(SLOW)))
 }
 
-/// Runs the native steps, the site build and the client installs in three parallel lanes. The wasm lints come last in their lane
+/// Runs the native steps, the site build and the client installs in three parallel lanes. The wasm tests come last in their lane
 /// because they need the build lock of the native tests. The client suites and the browser tests depend on real time, so they run
 /// afterwards, alone.
 fn run_suite(suite: Suite) -> Result<()> {
@@ -98,7 +96,7 @@ fn run_suite(suite: Suite) -> Result<()> {
         site::tools(Profile::Release)?;
         site::wasm(Profile::Release)?;
         site::assemble(Profile::Release)?;
-        run_steps(PAGE_LINTS)
+        run_steps(PAGE_CHECKS)
     };
     let clients_and_scripts = || clients::install().and_then(|()| run_steps(SCRIPTS));
     parallel(vec![Box::new(native), Box::new(page), Box::new(clients_and_scripts)])?;
@@ -189,28 +187,26 @@ fn ottla(args: &[&str]) -> Result<()> {
     run(&format!("ottla {}", args.join(" ")), Command::new(executable("debug", "ottla")).args(args).current_dir(root()))
 }
 
-/// The cargo arguments that select the wasm tests.
-const IN_WASM: [&str; 7] = ["--locked", "--target", WASM, "--test", "browser_window", "--test", "browser_worker"];
-
-/// Lints the page's two programs, the workspace crates that they use, and the wasm tests.
+/// Lints the page's two programs. The wasm tests have already compiled and linted the crates that they use.
 fn wasm_lints() -> Result<()> {
-    let programs = ["--package", "ottla", "--package", "ottla-window", "--package", "ottla-worker", "--bins"];
-    run("wasm lints", cargo(&["clippy", "--quiet"]).args(IN_WASM).args(programs).args(["--", "-D", "warnings"]))
+    let mut command = cargo(&["build", "--quiet", "--locked", "--target", WASM, "--bins", "--test", "browser_window"]);
+    command.args(["--package", "ottla", "--package", "ottla-window", "--package", "ottla-worker"]);
+    run("wasm lints", lint::on_the_way(&mut command))
 }
 
+/// Runs `wasm-pack test --headless --chrome`, with clippy as the compiler.
 fn browser_tests(options: &[&str]) -> Result<()> {
-    let runner = setup::test_runner()?;
-    let mut command = cargo(&["test"]);
+    let bin = setup::wasm_pack()?;
+    let path = env::join_paths([bin].into_iter().chain(env::split_paths(&env::var_os("PATH").unwrap_or_default())))?;
+    let mut command = Command::new(executable("bin", "wasm-pack"));
     command
-        .args(IN_WASM)
+        .args(["test", "--headless", "--chrome", ".", "--locked"])
         .args(options)
         // A benchmark prints its timings, which the test runner would capture.
         .args(if options.is_empty() { &[][..] } else { &["--", "--nocapture"] })
-        .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
-        .env("CHROMEDRIVER", "chromedriver")
-        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("tests/browser/webdriver.json"))
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "300")
-        .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "60");
+        .current_dir(root())
+        .env("PATH", path)
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("tests/browser/webdriver.json"));
     run("wasm tests", lint::on_the_way(&mut command))
 }
 
@@ -236,4 +232,11 @@ pub fn page_bench(profile: Profile, name: &str) -> Result<()> {
     let mut node = Command::new("node");
     node.args(["--test", "--test-reporter=spec", &format!("{name}.bench.mjs")]);
     run("page benchmark", node.env("DIST", dist).current_dir(setup::end_to_end_dir()))
+}
+
+/// Builds the `ottla` binary as `cargo install` does, and compares its throughput with Apache Kafka's.
+pub fn serve_bench() -> Result<()> {
+    run("release build", &mut cargo(&["build", "--locked", "--release", "--package", "ottla-native"]))?;
+    let mut python = Command::new("python3");
+    run("throughput benchmark", python.arg(root().join("tests/rig/throughput.py")).arg(executable("release", "ottla")))
 }
