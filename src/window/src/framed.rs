@@ -16,7 +16,8 @@ pub fn goals(lesson: Option<&str>, goals: &[GoalRow]) -> Value {
 pub fn tell(message: &Value) {
     let Some(window) = web_sys::window() else { return };
     let around = window.parent().ok().flatten().filter(|parent| !js_sys::Object::is(parent, &window));
-    let message = js_sys::JSON::parse(&message.to_string());
+    // The default serializer would produce `Map`s, and `undefined` for `null`.
+    let message = serde::Serialize::serialize(message, &serde_wasm_bindgen::Serializer::json_compatible());
     if let (Some(around), Ok(message)) = (around, message) {
         // Whoever frames the page may know this: `*` is any site.
         drop(around.post_message(&message, "*"));
