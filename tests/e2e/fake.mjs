@@ -226,7 +226,7 @@ export const opened = { opened: { lesson: 'first-records', restored: false, term
 
 /// What was done and what came of it, in a lab at work.
 export const line = () => {
-  const did = (seconds, terminal, text, reads = false) => ({ at_us: seconds * 1e6, what: { did: { input: [0, [terminal, 0, 0], 0, text], reads } } });
+  const did = (seconds, terminal, text, reads = false) => ({ at_us: seconds * 1e6, what: { did: { input: { type: { terminal, text } }, reads } } });
   const happened = (seconds, node, what) => ({ at_us: seconds * 1e6, what: { happened: { id: 0, at_us: seconds * 1e6, node, text: '', what, interesting: true } } });
   const fault = (node, what) => ({ fault: { node, pid: null, what } });
   const partition = { topic: 'tips', partition: 0, leader_before: 1, leader: 2, epoch: 1, isr_before: [1, 2, 3], isr: [2, 3] };
@@ -249,7 +249,7 @@ export const line = () => {
 /// Another run of that lab, in which the tips were written otherwise.
 export const otherRuns = () => {
   const [first, second, ...rest] = line().line.moments.filter((moment) => !moment.what.lost && !moment.what.complained);
-  const input = [0, [0, 0, 0], 0, first.what.did.input.at(-1).replace('acks=1', 'acks=all')];
+  const input = { type: { terminal: 0, text: first.what.did.input.type.text.replace('acks=1', 'acks=all') } };
   const moments = [{ at_us: first.at_us, what: { did: { input, reads: false } } }, second, ...rest];
   return { other_runs: [{ id: 1, from_us: 40.5e6, to_us: 80e6, did: input, acknowledged: 3, lost: 0, moments }] };
 };

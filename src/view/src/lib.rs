@@ -5,7 +5,6 @@
 
 mod clients;
 mod cluster;
-mod deed;
 pub mod envelope;
 mod groups;
 mod guess;

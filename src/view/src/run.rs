@@ -20,7 +20,6 @@ pub enum Told {
     /// A person did this; it can be taken back.
     Did {
         /// What was done.
-        #[serde(with = "crate::deed")]
         input: LabInput,
         /// A program got the line, and no shell.
         reads: bool,
@@ -64,7 +63,6 @@ pub struct OtherRun {
     /// Its newest moment.
     pub to_us: u64,
     /// The first deed in which it differs from the run that goes on.
-    #[serde(with = "crate::deed::option")]
     pub did: Option<LabInput>,
     /// How it differs.
     #[serde(default)]
@@ -216,4 +214,30 @@ pub enum Guess {
     Readable,
     /// From which offset on does a partition's next reader read? The last one got more than its group has committed.
     Again,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        LinkAction, NodeAction,
+        envelope::{decode, encode},
+    };
+
+    #[test]
+    fn the_timeline_encodes_inputs_as_journals_do() {
+        let inputs = [
+            LabInput::Type { terminal: 1, text: "\"é\"\n".into() },
+            LabInput::Edited { pid: 5, text: None },
+            LabInput::HealAll,
+            LabInput::Node { node: 3, action: NodeAction::SkewClock(-5) },
+            LabInput::Link { from: 0, to: 2, action: LinkAction::Slow(u64::MAX) },
+        ];
+        for input in inputs {
+            let stored = serde_json::to_string(&input).unwrap();
+            let moment = Moment { at_us: 1, what: Told::Did { input, reads: true } };
+            assert!(encode(&moment).contains(&stored));
+            assert_eq!(decode::<Moment>(&encode(&moment)).unwrap(), moment);
+        }
+    }
 }
