@@ -9,7 +9,7 @@ use ottla_lab::{
     Lab, LabConfig, Link,
     protocol::{LabInput, LabView, NodeState},
 };
-use ottla_view::messages::{FromEngine, ToEngine};
+use ottla_view::messages::{ClockRequest, HistoryRequest, HistoryUpdate, InputRequest, Update};
 use serde_json::{Value, json};
 use std::{fs, path::Path, thread};
 
@@ -91,13 +91,15 @@ fn played(case: &Case) -> Engine {
     let version = version.parse().unwrap_or_default();
     let sandbox = LabConfig { version, brokers, controllers, ..LabConfig::default() };
     let mut engine = Engine::open_with(case.lesson, None, sandbox).unwrap();
-    engine.greeting();
-    engine.tick(200_000);
+    engine.initial_updates();
+    engine.advance(200_000);
     for (terminal, line, seconds) in case.typed {
-        engine.handle(&ToEngine::Input(LabInput::Type { terminal: *terminal, text: (*line).to_owned() }));
+        engine.handle_request(
+            &InputRequest::Apply(LabInput::Type { terminal: *terminal, text: (*line).to_owned() }).into(),
+        );
         // A lesson's time waits for whoever reads it.
-        engine.handle(&ToEngine::Speed(2_000));
-        (0..seconds * 5).for_each(|_| drop(engine.tick(100_000)));
+        engine.handle_request(&ClockRequest::Speed(2_000).into());
+        (0..seconds * 5).for_each(|_| drop(engine.advance(100_000)));
     }
     engine
 }
@@ -122,16 +124,20 @@ fn sent(case: &Case) -> Value {
     let mut engine = played(case);
     let newest = engine.lab().state_hash();
     if case.back_s > 0 {
-        engine.handle(&ToEngine::Visit { at_us: engine.lab().now().as_micros() - case.back_s * 1_000_000 });
+        engine.handle_request(
+            &HistoryRequest::Visit { at_us: engine.lab().now().as_micros() - case.back_s * 1_000_000 }.into(),
+        );
     }
     let says = if case.says.is_empty() { case.name } else { case.says };
-    let answer = engine.handle(&ToEngine::Share { says: says.to_owned(), with_lesson: true });
-    let [FromEngine::Link(Ok(link))] = answer.as_slice() else { panic!("{}: {answer:?}", case.name) };
+    let answer = engine.handle_request(&HistoryRequest::Share { says: says.to_owned(), with_lesson: true }.into());
+    let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else {
+        panic!("{}: {answer:?}", case.name)
+    };
     let (mut other, arrival) = Engine::open_link(link).unwrap();
-    other.greeting();
-    let told = other.arrive_by_link(arrival);
+    other.initial_updates();
+    let told = other.link_updates(arrival);
     let lesson = case.lesson.map(str::to_owned);
-    assert_eq!(told[0], FromEngine::Linked { says: says.to_owned(), lesson }, "{}", case.name);
+    assert_eq!(told[0], HistoryUpdate::Linked { says: says.to_owned(), lesson }.into(), "{}", case.name);
     assert_eq!(other.lab().state_hash(), engine.lab().state_hash(), "{}: another moment", case.name);
     let again = Lab::replay(&Link::parse(link).unwrap().journal).unwrap();
     assert_eq!(again.state_hash(), newest, "{}: `ottla replay` ends in another state", case.name);

@@ -10,7 +10,7 @@ use ottla::{
     },
 };
 use ottla_lab::{DiskFiles, Lab, protocol::LabInput};
-use ottla_view::messages::{FromEngine, ToEngine};
+use ottla_view::messages::{HistoryUpdate, InputRequest, LessonUpdate, TerminalUpdate, Update};
 use serde_json::Value;
 use std::{
     collections::BTreeMap,
@@ -51,9 +51,11 @@ fn first_lab(lab: &str) -> Kept {
 
 /// Types a line and gives what the terminal shows within so many seconds.
 fn typed(engine: &mut Engine, line: &str, seconds: u32) -> String {
-    let mut messages = engine.handle(&ToEngine::Input(LabInput::Type { terminal: 0, text: line.to_owned() }));
-    (0..seconds * 10).for_each(|_| messages.extend(engine.tick(100_000)));
-    let text = |message| if let FromEngine::Terminal(chunks) = message { chunks } else { Vec::new() };
+    let mut messages =
+        engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: line.to_owned() }).into());
+    (0..seconds * 10).for_each(|_| messages.extend(engine.advance(100_000)));
+    let text =
+        |message| if let Update::Terminal(TerminalUpdate::Output(chunks)) = message { chunks } else { Vec::new() };
     messages.into_iter().flat_map(text).map(|chunk| chunk.text).collect()
 }
 
@@ -69,8 +71,10 @@ fn labs_of_the_page_in_format_1() {
     assert!(text.contains("committed 600"), "{text}");
 
     let mut lesson = Engine::open(Some("first-records"), Some(&first_lab("first-records"))).unwrap();
-    let goals =
-        lesson.greeting().into_iter().find_map(|m| if let FromEngine::Goals(all) = m { Some(all) } else { None });
+    let goals = lesson
+        .initial_updates()
+        .into_iter()
+        .find_map(|m| if let Update::Lesson(LessonUpdate::Goals(all)) = m { Some(all) } else { None });
     assert!(goals.unwrap().iter().any(|goal| goal.done));
     let text = typed(&mut lesson, &format!("{CONSUME} --topic greetings"), 15);
     assert!(text.contains("hello\nworld\n"), "{text}");
@@ -129,9 +133,9 @@ fn server(name: &str) -> Lab {
 fn a_run_as_a_link_in_form_1() {
     let link = fs::read_to_string(stored("link-1.txt")).unwrap();
     let (mut engine, arrival) = Engine::open_link(link.split_once("#/run/").unwrap().1).unwrap();
-    engine.greeting();
-    let shown = engine.arrive_by_link(arrival);
-    assert_eq!(shown[0], FromEngine::Linked { says: "A tip is lost.".into(), lesson: Some("acks".into()) });
+    engine.initial_updates();
+    let shown = engine.link_updates(arrival);
+    assert_eq!(shown[0], HistoryUpdate::Linked { says: "A tip is lost.".into(), lesson: Some("acks".into()) }.into());
     let view = engine.lab().view();
     assert!(view.now_us > 10_000_000 && view.topics.iter().any(|topic| topic.name == "tips"), "{}", view.now_us);
     assert!(

@@ -8,7 +8,9 @@ use ottla::{
 };
 use ottla_lab::{Lab, LabJournal, protocol::LabInput};
 use ottla_lesson::{Lesson, Session};
-use ottla_view::messages::{FromEngine, Notice, ToEngine};
+use ottla_view::messages::{
+    HistoryRequest, HistoryUpdate, LessonUpdate, Notice, SessionUpdate, TerminalUpdate, Update,
+};
 use serde_json::Value;
 use std::{collections::BTreeSet, fs, path::Path};
 
@@ -36,12 +38,12 @@ fn database() -> MemoryStore {
 }
 
 /// Reopens a lab, by replay or from its disks, and returns the engine with its greeting.
-fn reopen(lesson: Option<&str>, replays: bool) -> (Engine, Vec<FromEngine>) {
+fn reopen(lesson: Option<&str>, replays: bool) -> (Engine, Vec<Update>) {
     let (store, lab) = (database(), lesson.unwrap_or("sandbox"));
     let (place, kept) = store.open(lab).unwrap();
     let values = RunValues::read(lab, |key| store.values.get(&key).cloned());
     let mut engine = Engine::reopen(lesson, &kept, place, &values, Replay::Until(&mut || !replays)).unwrap();
-    let greeting = engine.greeting();
+    let greeting = engine.initial_updates();
     (engine, greeting)
 }
 
@@ -66,9 +68,10 @@ fn the_sandbox_has_its_records_offsets_and_branch() {
         let describe = format!("kafka-consumer-groups.sh {SERVER} --describe --group billing");
         assert_eq!(output(engine.lab(), &format!("{describe} | awk '/orders/ {{ print $4 }}'")), "600\n");
 
-        let branches =
-            greeting.iter().find_map(|m| if let FromEngine::OtherRuns(runs) = m { Some(runs) } else { None });
-        engine.handle(&ToEngine::GoOnWith { run: branches.unwrap()[0].id });
+        let branches = greeting
+            .iter()
+            .find_map(|m| if let Update::History(HistoryUpdate::OtherRuns(runs)) = m { Some(runs) } else { None });
+        engine.handle_request(&HistoryRequest::GoOnWith { run: branches.unwrap()[0].id }.into());
         assert!(engine.lab().view().topics.iter().any(|topic| topic.name == "mistake"));
     }
 }
@@ -78,15 +81,18 @@ fn the_lesson_has_its_records_goals_and_terminals() {
     for replays in [true, false] {
         let (engine, greeting) = reopen(Some("acks"), replays);
         assert_eq!(records(engine.lab(), "payments"), "table four\ntable five\n");
-        let goals = greeting.iter().find_map(|m| if let FromEngine::Goals(goals) = m { Some(goals) } else { None });
+        let goals = greeting
+            .iter()
+            .find_map(|m| if let Update::Lesson(LessonUpdate::Goals(goals)) = m { Some(goals) } else { None });
         assert!(goals.unwrap().iter().any(|goal| goal.id == "lost" && goal.done));
         let text = greeting.iter().find_map(|message| match message {
-            FromEngine::Resumed { terminals, .. } | FromEngine::Past { terminals, .. } => Some(terminals),
+            Update::History(HistoryUpdate::Resumed { terminals, .. })
+            | Update::Terminal(TerminalUpdate::Past { terminals, .. }) => Some(terminals),
             _ => None,
         });
         assert!(text.unwrap().iter().any(|chunk| chunk.text.contains("fault kill 1")));
         // An engine that has changed since may recover from the disks. If it does not say so, the run must be whole.
-        if !greeting.iter().any(|m| matches!(m, FromEngine::Notice(Notice::Recovered { .. }))) {
+        if !greeting.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Notice(Notice::Recovered { .. })))) {
             let lab = engine.lab();
             assert!(replays && !lab.node_is_alive(1));
             assert_eq!((lab.view().ledger.lost, lab.running().iter().flatten().count()), (1, 2));
@@ -98,9 +104,11 @@ fn the_lesson_has_its_records_goals_and_terminals() {
 fn the_journal_and_the_link_lose_the_same_record() {
     let journal = Lab::replay(&LabJournal::parse(&sample("journal-2/acks.journal")).unwrap()).unwrap();
     let (mut engine, arrival) = Engine::open_link(sample("link-2.txt").split_once("#/run/").unwrap().1).unwrap();
-    engine.greeting();
-    let shown = engine.arrive_by_link(arrival);
-    assert!(matches!(&shown[0], FromEngine::Linked { lesson: Some(lesson), .. } if lesson == "acks"));
+    engine.initial_updates();
+    let shown = engine.link_updates(arrival);
+    assert!(
+        matches!(&shown[0], Update::History(HistoryUpdate::Linked { lesson: Some(lesson), .. }) if lesson == "acks")
+    );
     for lab in [&journal, engine.lab()] {
         assert_eq!((lab.view().ledger.lost, records(lab, "tips").as_str()), (1, "one euro\n"));
     }

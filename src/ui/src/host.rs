@@ -1,13 +1,15 @@
 //! What travels between the page's components and the window that hosts them. Serves the root package; invariant: the
 //! components touch no worker and no lock themselves, so that they can be shown without either.
 
-use crate::protocol::{FromEngine, ToEngine};
+#[allow(deprecated)]
+pub use crate::compat::{HostEvent, HostRequest};
+use crate::protocol::{Request, Update};
 
 /// From the window to the components.
 #[derive(Clone, Debug, PartialEq)]
-pub enum HostEvent {
+pub enum WindowEvent {
     /// The engine said something.
-    Engine(Box<FromEngine>),
+    Engine(Box<Update>),
     /// The engine died; these are its last words.
     Died {
         /// The words.
@@ -37,7 +39,7 @@ pub enum HostEvent {
 
 /// From the components to the window.
 #[derive(Clone, Debug, PartialEq)]
-pub enum HostRequest {
+pub enum WindowRequest {
     /// Opens a lesson (`None`: the sandbox) as soon as it is known whether this tab owns the kept lab. The first request.
     Open {
         /// The lesson's id.
@@ -49,7 +51,7 @@ pub enum HostRequest {
         lesson: String,
     },
     /// Passes a message on.
-    Engine(ToEngine),
+    Engine(Request),
     /// Opens the lab in a file.
     OpenFile(web_sys::File),
     /// Takes the kept lab from the tab that owns it and opens it here.

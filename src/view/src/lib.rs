@@ -5,6 +5,7 @@
 
 mod clients;
 mod cluster;
+mod compat;
 pub mod envelope;
 mod groups;
 mod guess;

@@ -57,7 +57,11 @@ pub struct Why {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Deed, Happened, envelope::decode, messages::FromEngine};
+    use crate::{
+        Deed, Happened,
+        envelope::decode,
+        messages::{InspectUpdate, Update},
+    };
 
     #[test]
     fn an_answer_arrives_as_it_was() {
@@ -65,11 +69,12 @@ mod tests {
         let event =
             EventLine { id: 7, at_us: 9, node: Some(1), text: "told".into(), what, because: None, interesting: true };
         let chain = vec![Cause { event, place: Some("broker:1".into()) }];
-        for message in
-            [FromEngine::Why(Some(Box::new(Why { chain, instead: Some("acks=all".into()) }))), FromEngine::Why(None)]
-        {
+        for message in [
+            Update::Inspect(InspectUpdate::Why(Some(Box::new(Why { chain, instead: Some("acks=all".into()) })))),
+            Update::Inspect(InspectUpdate::Why(None)),
+        ] {
             let text = serde_json::to_string(&message).unwrap();
-            assert_eq!(decode::<FromEngine>(&text).unwrap(), message, "{text}");
+            assert_eq!(decode::<Update>(&text).unwrap(), message, "{text}");
         }
     }
 }

@@ -1,7 +1,11 @@
 //! The run of the engine as far as it told, for a report if it dies. Serves the page; invariant: an input stands here before the engine
 //! does it, so that the one it died of is there as well.
 
-use ottla_view::{LabInput, envelope::decode, messages::FromEngine};
+use ottla_view::{
+    LabInput,
+    envelope::decode,
+    messages::{ClusterUpdate, HistoryUpdate, LessonUpdate, SessionUpdate, Update},
+};
 use ottla_world::{JournalEntry, Time};
 use serde::de::IgnoredAny;
 
@@ -23,15 +27,15 @@ pub struct LastRun {
 
 impl LastRun {
     /// Takes note of what the engine says.
-    pub fn hear(&mut self, message: &FromEngine) {
+    pub fn record(&mut self, message: &Update) {
         match message {
-            FromEngine::Opened { .. }
-            | FromEngine::Again { .. }
-            | FromEngine::Begun
-            | FromEngine::GoesOnWith { .. } => *self = Self::default(),
-            FromEngine::Run(lines) => self.lines.extend_from_slice(lines),
-            FromEngine::View(view) => self.now_us = view.now_us,
-            FromEngine::Clock { speed, .. } => self.speed = *speed,
+            Update::Session(SessionUpdate::Opened { .. })
+            | Update::Lesson(LessonUpdate::Again { .. })
+            | Update::History(HistoryUpdate::Begun)
+            | Update::History(HistoryUpdate::GoesOnWith { .. }) => *self = Self::default(),
+            Update::Session(SessionUpdate::Run(lines)) => self.lines.extend_from_slice(lines),
+            Update::Cluster(ClusterUpdate::View(view)) => self.now_us = view.now_us,
+            Update::Cluster(ClusterUpdate::Clock { speed, .. }) => self.speed = *speed,
             _ => {}
         }
     }

@@ -5,6 +5,7 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod client;
+mod compat;
 pub mod failures;
 pub mod framed;
 pub mod last_run;

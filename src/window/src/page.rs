@@ -8,10 +8,12 @@ use std::cell::{Cell, RefCell};
 use js_sys::Promise;
 use ottla_ui::{
     Page,
-    host::{HostEvent, HostRequest},
-    protocol::{FromEngine, ToEngine},
+    host::{WindowEvent, WindowRequest},
 };
-use ottla_view::LabInput;
+use ottla_view::{
+    LabInput,
+    messages::{ClockRequest, InputRequest, LessonUpdate, Request, SessionRequest, SessionUpdate, Update},
+};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
@@ -54,7 +56,7 @@ extern "C" {
 #[derive(Default)]
 struct Window {
     page: RefCell<Option<Page>>,
-    engine: RefCell<Option<Client<ToEngine>>>,
+    engine: RefCell<Option<Client<Request>>>,
     lock: RefCell<Option<TabLock>>,
     /// The lesson that is open; a new worker opens it again.
     lesson: RefCell<Option<String>>,
@@ -78,48 +80,50 @@ pub fn start() {
     let root = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
     let Some(root) = root else { return };
     spawn_engine();
-    let page = Page::mount(root, asked);
+    let page = Page::start(root, asked);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
-    sight::watch(|hidden| send(&ToEngine::Hidden(hidden)));
-    newer::watch(|| tell(HostEvent::Newer));
+    sight::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
+    newer::watch(|| tell(WindowEvent::Newer));
 }
 
 /// The page asks for something.
-fn asked(request: HostRequest) {
+fn asked(request: WindowRequest) {
     match request {
-        HostRequest::Open { lesson } => {
+        WindowRequest::Open { lesson } => {
             WINDOW.with(|window| *window.lesson.borrow_mut() = lesson);
             spawn_local(claim(false));
         }
-        HostRequest::Text { lesson } => spawn_local(async move {
+        WindowRequest::Text { lesson } => spawn_local(async move {
             let text = JsFuture::from(lesson_text(&lesson)).await.ok().and_then(|text| text.as_string());
-            tell(HostEvent::Text { lesson, text });
+            tell(WindowEvent::Text { lesson, text });
         }),
-        HostRequest::Engine(message) => {
-            if let ToEngine::OpenLesson { lesson } = &message {
+        WindowRequest::Engine(message) => {
+            if let Request::Session(SessionRequest::OpenLesson { lesson }) = &message {
                 WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson));
             }
             // The page opens terminals by itself; every other input comes from the learner.
-            if matches!(&message, ToEngine::Input(input) if *input != LabInput::OpenTerminal) {
+            if matches!(&message, Request::Input(InputRequest::Apply(input)) if *input != LabInput::OpenTerminal) {
                 protect_storage();
             }
             match message {
                 // The worker that lists labs was not told whether it may open one.
-                ToEngine::OpenLesson { .. } if WINDOW.with(|window| window.given_up.get()) => open(false),
-                ToEngine::Reset if WINDOW.with(|window| window.given_up.get()) => open(true),
+                Request::Session(SessionRequest::OpenLesson { .. }) if WINDOW.with(|window| window.given_up.get()) => {
+                    open(false)
+                }
+                Request::Session(SessionRequest::Reset) if WINDOW.with(|window| window.given_up.get()) => open(true),
                 message => send(&message),
             }
         }
-        HostRequest::OpenFile(file) => WINDOW.with(|window| {
+        WindowRequest::OpenFile(file) => WINDOW.with(|window| {
             if let Some(engine) = &*window.engine.borrow() {
                 engine.send_file(&file);
             }
         }),
-        HostRequest::TakeOver => spawn_local(claim(true)),
-        HostRequest::Restart if WINDOW.with(|window| window.outdated.get()) => reload(),
-        HostRequest::Restart => renew(),
-        HostRequest::Renew => {
-            send(&ToEngine::Hidden(true)); // it writes down all it has
+        WindowRequest::TakeOver => spawn_local(claim(true)),
+        WindowRequest::Restart if WINDOW.with(|window| window.outdated.get()) => reload(),
+        WindowRequest::Restart => renew(),
+        WindowRequest::Renew => {
+            send(&ClockRequest::Hidden(true).into()); // it writes down all it has
             spawn_local(newer::switch());
         }
     }
@@ -133,7 +137,7 @@ async fn claim(take_over: bool) {
     };
     let owned = lock.is_some();
     WINDOW.with(|window| *window.lock.borrow_mut() = lock);
-    tell(HostEvent::Storage { owned });
+    tell(WindowEvent::Storage { owned });
     if take_over { renew() } else { open(false) }
 }
 
@@ -142,7 +146,7 @@ fn protect_storage() {
     if WINDOW.with(|window| window.lock.borrow().is_some() && !window.persistence_requested.replace(true)) {
         spawn_local(async {
             if persistence::ask().await {
-                tell(HostEvent::ForgetsSoon);
+                tell(WindowEvent::ForgetsSoon);
             }
         });
     }
@@ -151,8 +155,8 @@ fn protect_storage() {
 /// Another tab took the kept lab: from now on this one writes nothing, and what runs here goes on in memory.
 fn lost() {
     if WINDOW.with(|window| window.lock.borrow_mut().take()).is_some() {
-        send(&ToEngine::Release);
-        tell(HostEvent::Storage { owned: false });
+        send(&SessionRequest::Release.into());
+        tell(WindowEvent::Storage { owned: false });
     }
 }
 
@@ -168,7 +172,7 @@ fn open(afresh: bool) {
         window.given_up.set(false);
         (window.lesson.borrow().clone(), window.lock.borrow().is_some())
     });
-    send(&ToEngine::Open { lesson, owns_storage, afresh });
+    send(&SessionRequest::Open { lesson, owns_storage, afresh }.into());
 }
 
 /// Starts a worker; one that ran before ends.
@@ -188,37 +192,39 @@ fn spawn_engine() {
         }
         Err(error) => {
             mark("stopped");
-            tell(HostEvent::Died { words: format!("{error:?}"), restarting: false, run: None });
+            tell(WindowEvent::Died { words: format!("{error:?}"), restarting: false, run: None });
         }
     }
 }
 
-fn heard(message: FromEngine) {
+fn heard(message: Update) {
     WINDOW.with(|window| {
         window.heard.set(true);
-        window.run.borrow_mut().hear(&message);
+        window.run.borrow_mut().record(&message);
     });
     match &message {
-        FromEngine::Ready if WINDOW.with(|window| window.given_up.get()) => {}
-        FromEngine::Ready => mark("running"),
-        FromEngine::StorageLost => lost(),
-        FromEngine::Goals(rows) => {
+        Update::Session(SessionUpdate::Ready) if WINDOW.with(|window| window.given_up.get()) => {}
+        Update::Session(SessionUpdate::Ready) => mark("running"),
+        Update::Session(SessionUpdate::StorageLost) => lost(),
+        Update::Lesson(LessonUpdate::Goals(rows)) => {
             framed::tell(&WINDOW.with(|window| framed::goals(window.lesson.borrow().as_deref(), rows)));
         }
-        FromEngine::GoesTo { lesson } => WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson)),
-        FromEngine::Opened { .. } => {
+        Update::Session(SessionUpdate::GoesTo { lesson }) => {
+            WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson))
+        }
+        Update::Session(SessionUpdate::Opened { .. }) => {
             WINDOW.with(|window| {
                 window.failures.borrow_mut().opened();
                 window.given_up.set(false);
             });
             mark("running");
             if sight::is_hidden() {
-                send(&ToEngine::Hidden(true)); // a new lab knows nothing of the tab
+                send(&ClockRequest::Hidden(true).into()); // a new lab knows nothing of the tab
             }
         }
         _ => {}
     }
-    tell(HostEvent::Engine(Box::new(message)));
+    tell(WindowEvent::Engine(Box::new(message)));
 }
 
 /// Another worker takes the place of one that died. When engines keep dying it opens no lab: it only lists, saves and deletes them.
@@ -240,7 +246,7 @@ fn died(death: Death) {
     });
     if restarting {
         spawn_engine();
-        send(&ToEngine::AfterCrash);
+        send(&SessionRequest::AfterCrash.into());
         open(false);
     } else if of_use {
         spawn_engine();
@@ -249,14 +255,14 @@ fn died(death: Death) {
         show_start_failure(&words);
     }
     // Now there is a worker again that hears what the page asks for.
-    tell(HostEvent::Died { words, restarting, run });
+    tell(WindowEvent::Died { words, restarting, run });
 }
 
 fn now_ms() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }
 
-fn send(message: &ToEngine) {
+fn send(message: &Request) {
     WINDOW.with(|window| {
         if let Some(engine) = &*window.engine.borrow() {
             engine.send(message);
@@ -264,10 +270,10 @@ fn send(message: &ToEngine) {
     });
 }
 
-fn tell(event: HostEvent) {
+fn tell(event: WindowEvent) {
     WINDOW.with(|window| {
         if let Some(page) = &*window.page.borrow() {
-            page.tell(event);
+            page.notify(event);
         }
     });
 }

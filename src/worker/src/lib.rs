@@ -3,6 +3,7 @@
 //! Serves `www/worker.js`, which starts it. Invariant: it decides nothing about Kafka. What needs a browser exists in the wasm build only;
 //! the rest is tested natively.
 
+mod compat;
 pub mod engine;
 #[cfg(target_arch = "wasm32")]
 pub mod host;

@@ -5,7 +5,10 @@
 
 #![allow(unsafe_code)] // an allocator cannot be written without
 
-use ottla_view::{LabInput, messages::ToEngine};
+use ottla_view::{
+    LabInput,
+    messages::{ClockRequest, InputRequest},
+};
 use ottla_worker::engine::Engine;
 use std::{
     alloc::{GlobalAlloc, Layout, System},
@@ -57,7 +60,7 @@ impl Run {
         const SERVER: &str = "--bootstrap-server localhost:9092";
         let mut engine = Engine::open(None, None).unwrap();
         if has_past {
-            engine.greeting();
+            engine.initial_updates();
         }
         let create = format!("kafka-topics.sh {SERVER} --create --topic t --partitions 6 --replication-factor 3");
         let write = format!(
@@ -67,13 +70,13 @@ impl Run {
         );
         let read = format!("kafka-console-consumer.sh {SERVER} --topic t --group g");
         for (terminal, text) in [(0, create), (1, read), (0, write)] {
-            engine.handle(&ToEngine::Input(LabInput::Type { terminal, text }));
-            (0..50).for_each(|_| drop(engine.tick(100_000)));
+            engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal, text }).into());
+            (0..50).for_each(|_| drop(engine.advance(100_000)));
         }
-        engine.handle(&ToEngine::Speed(self.speed));
+        engine.handle_request(&ClockRequest::Speed(self.speed).into());
         let looks = (1..=self.looks as u64).map(|look| {
             while engine.lab().now().as_millis() < look * self.every_s * 1_000 {
-                engine.tick(100_000);
+                engine.advance(100_000);
             }
             LIVE_BYTES.load(Ordering::Relaxed) as f64 / 1e6
         });

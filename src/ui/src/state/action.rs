@@ -11,9 +11,9 @@ use super::{
     twin::Differ,
 };
 use crate::{
-    host::HostEvent,
+    host::WindowEvent,
     model::route::Route,
-    protocol::{LabsRequest, ToEngine},
+    protocol::{ClockRequest, LabsRequest, Request},
 };
 use ottla_view::LabInput;
 
@@ -21,11 +21,11 @@ use ottla_view::LabInput;
 #[derive(Debug, PartialEq)]
 pub enum Action {
     /// The window said something.
-    Host(HostEvent),
+    Host(WindowEvent),
     /// The address changed.
     Route(Route),
     /// Something for the engine that changes nothing here.
-    Engine(ToEngine),
+    Engine(Request),
     /// Something a person does to the lab that changes nothing here.
     Lab(LabInput),
     /// A person sent a line in a terminal.
@@ -202,6 +202,6 @@ pub enum Action {
 impl Action {
     /// One event, or on to the next interesting one.
     pub fn step(interesting: bool) -> Self {
-        Self::Engine(ToEngine::Step { interesting })
+        Self::Engine(ClockRequest::Step { interesting }.into())
     }
 }

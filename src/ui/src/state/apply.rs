@@ -12,9 +12,12 @@ use super::{
 };
 use crate::{
     course,
-    host::{HostEvent, HostRequest},
+    host::{WindowEvent, WindowRequest},
     model::{route::Route, vocabulary::Vocabulary},
-    protocol::{FromEngine, LabsRequest, Notice, ToEngine},
+    protocol::{
+        ClusterUpdate, InspectRequest, InspectUpdate, LabsRequest, LessonRequest, LessonUpdate, Notice, Request,
+        SessionRequest, SessionUpdate, TerminalUpdate, Update,
+    },
     shared::Shared,
     text::pause::past,
 };
@@ -115,13 +118,13 @@ impl State {
         match action {
             Action::TakeOver => {
                 self.terminals.close();
-                vec![Effect::Host(HostRequest::TakeOver)]
+                vec![Effect::Host(WindowRequest::TakeOver)]
             }
             Action::Restart => {
                 self.engine = Engine::Starting;
-                vec![Effect::Host(HostRequest::Restart)]
+                vec![Effect::Host(WindowRequest::Restart)]
             }
-            Action::Renew => vec![Effect::Host(HostRequest::Renew)],
+            Action::Renew => vec![Effect::Host(WindowRequest::Renew)],
             Action::SaveCrash => {
                 let name = format!("ottla-{}-failed.json", self.lesson.as_deref().unwrap_or("sandbox"));
                 let text = self.crash.run.clone();
@@ -135,27 +138,27 @@ impl State {
                 self.wake();
                 self.dialog = None;
                 self.terminals.close();
-                vec![engine(ToEngine::Reset)]
+                vec![engine(SessionRequest::Reset)]
             }
             Action::Make(version, brokers, controllers, seed) => {
                 self.wake();
                 self.terminals.close();
-                vec![engine(ToEngine::Make { brokers, controllers, version, seed })]
+                vec![engine(SessionRequest::Make { brokers, controllers, version, seed })]
             }
             Action::OpenRun(text) => {
                 self.dialog = None;
                 self.linked.is_coming = true;
-                vec![engine(ToEngine::OpenRun(text))]
+                vec![engine(SessionRequest::OpenRun(text))]
             }
             Action::Labs(request) => {
                 if matches!(request, LabsRequest::TryAgain { .. }) {
                     self.dialog = None;
                 }
-                vec![engine(ToEngine::Labs(request))]
+                vec![engine(SessionRequest::Labs(request))]
             }
             Action::OpenFile(file) => {
                 self.dialog = None;
-                vec![Effect::Host(HostRequest::OpenFile(file))]
+                vec![Effect::Host(WindowRequest::OpenFile(file))]
             }
             _ => Vec::new(),
         }
@@ -174,20 +177,20 @@ impl State {
         vec![Effect::KeepSettings]
     }
 
-    fn host(&mut self, event: HostEvent) -> Vec<Effect> {
+    fn host(&mut self, event: WindowEvent) -> Vec<Effect> {
         match event {
-            HostEvent::Engine(message) => return self.heard(*message),
-            HostEvent::Died { words, restarting, run } => self.died(words, restarting, run),
-            HostEvent::Text { lesson, text } => return self.text(&lesson, text.as_deref()),
-            HostEvent::ForgetsSoon if !self.settings.told_of_seven_days => {
+            WindowEvent::Engine(message) => return self.heard(*message),
+            WindowEvent::Died { words, restarting, run } => self.died(words, restarting, run),
+            WindowEvent::Text { lesson, text } => return self.text(&lesson, text.as_deref()),
+            WindowEvent::ForgetsSoon if !self.settings.told_of_seven_days => {
                 self.settings.told_of_seven_days = true;
                 self.notices.tell(Told::ForgetsSoon);
                 return vec![Effect::KeepSettings];
             }
-            HostEvent::ForgetsSoon => {}
-            HostEvent::Newer => self.notices.tell(Told::Newer),
-            HostEvent::Storage { owned: true } => self.notices.owned_now(),
-            HostEvent::Storage { owned: false } => {
+            WindowEvent::ForgetsSoon => {}
+            WindowEvent::Newer => self.notices.tell(Told::Newer),
+            WindowEvent::Storage { owned: true } => self.notices.owned_now(),
+            WindowEvent::Storage { owned: false } => {
                 let told =
                     if self.engine == Engine::Starting { Told::Engine(Notice::SecondTab) } else { Told::TakenAway };
                 self.notices.tell(told);
@@ -224,68 +227,102 @@ impl State {
         }
     }
 
-    fn heard(&mut self, message: FromEngine) -> Vec<Effect> {
+    fn heard(&mut self, message: Update) -> Vec<Effect> {
         match message {
-            FromEngine::Opened { lesson, restored, terminals } => return self.opened(&lesson, restored, terminals),
-            FromEngine::Ready | FromEngine::Run(_) => {}
-            FromEngine::Why(why) => self.answer(why),
-            FromEngine::GoesTo { lesson } => return self.goes_to(lesson),
-            FromEngine::View(view) => return self.see(*view),
-            FromEngine::Clock { playing, speed, waits } => {
-                self.time(Clock { playing, speed, waits, watches: false });
-            }
-            FromEngine::Running(running) => self.terminals.run(running),
-            FromEngine::Past { terminals, others } => {
-                self.terminals.recall(terminals, &past(&others));
-            }
-            FromEngine::Terminal(chunks) => self.terminals.print(chunks),
-            FromEngine::Marks(marks) => self.terminals.mark(&marks),
-            FromEngine::Xray { line, view } => self.looked.make_mut().hear(line, view.map(|view| *view)),
-            FromEngine::XrayExchange(exchange) => self.looked.make_mut().hear_exchange(*exchange),
-            FromEngine::Script { terminal, text } if terminal == self.script.terminal => {
-                self.script = Shared::new(Script { terminal, text: Some(text) });
-            }
-            FromEngine::Script { .. } => {}
-            FromEngine::Offers(offers) => self.terminals.offer(offers),
-            FromEngine::Edit(editing) => self.editing.push(Shared::new(editing)),
-            // They are known already.
-            FromEngine::Events(_) if self.line.visit.is_some() => {}
-            FromEngine::Events(lines) => {
-                let watch = self.watch(&lines);
-                let events = self.events.make_mut();
-                events.extend(lines);
-                events.drain(..events.len().saturating_sub(MOST_EVENTS));
-                return watch;
-            }
-            FromEngine::Progress(status) => return self.hear_progress(*status),
-            FromEngine::Goals(goals) => return self.goals(goals),
-            FromEngine::Again { terminals } => return self.step_restarted(terminals),
-            FromEngine::Missed(missed) => self.missed = missed,
-            FromEngine::Say(words) => {
-                self.said.retain(|said| *said != words);
-                self.said.push(words);
-            }
-            FromEngine::Journal(text) => {
-                let name = format!("ottla-{}.json", self.lesson.as_deref().unwrap_or("sandbox"));
-                return vec![Effect::Download { name, text }];
-            }
-            FromEngine::Labs(labs) => self.labs = Shared::new(labs),
-            FromEngine::Commands(commands) => {
+            Update::Session(update) => self.session_update(update),
+            Update::Terminal(update) => self.terminal_update(update),
+            Update::Cluster(update) => self.cluster_update(update),
+            Update::Lesson(update) => self.lesson_update(update),
+            Update::History(update) => self.hear_of_time(update),
+            Update::Inspect(update) => self.inspect_update(update),
+        }
+    }
+
+    fn session_update(&mut self, update: SessionUpdate) -> Vec<Effect> {
+        match update {
+            SessionUpdate::Opened { lesson, restored, terminals } => return self.opened(&lesson, restored, terminals),
+            SessionUpdate::Ready | SessionUpdate::Run(_) => {}
+            SessionUpdate::GoesTo { lesson } => return self.goes_to(lesson),
+            SessionUpdate::Labs(labs) => self.labs = Shared::new(labs),
+            SessionUpdate::Commands(commands) => {
                 self.terminals.all.iter_mut().for_each(|terminal| {
                     terminal.make_mut().queue.sort(|line| runs(&commands, line));
                 });
                 self.vocabulary.make_mut().set_commands(&commands);
                 self.commands.renew(commands);
             }
-            FromEngine::Manual(page) => {
+            SessionUpdate::Manual(page) => {
                 if let (Some(page), true) = (page, std::mem::take(&mut self.awaits_manual)) {
                     self.manual = Shared::new(*page);
                     self.dialog = Some(Dialog::Tool);
                 }
             }
-            FromEngine::StorageLost => {}
-            FromEngine::Notice(notice) => self.hear_notice(notice),
-            of_time => return self.hear_of_time(of_time),
+            SessionUpdate::StorageLost => {}
+            SessionUpdate::Notice(notice) => self.hear_notice(notice),
+        }
+        Vec::new()
+    }
+
+    fn terminal_update(&mut self, update: TerminalUpdate) -> Vec<Effect> {
+        match update {
+            TerminalUpdate::Running(running) => self.terminals.run(running),
+            TerminalUpdate::Past { terminals, others } => {
+                self.terminals.recall(terminals, &past(&others));
+            }
+            TerminalUpdate::Output(chunks) => self.terminals.print(chunks),
+            TerminalUpdate::Marks(marks) => self.terminals.mark(&marks),
+            TerminalUpdate::Offers(offers) => self.terminals.offer(offers),
+            TerminalUpdate::Edit(editing) => self.editing.push(Shared::new(editing)),
+        }
+        Vec::new()
+    }
+
+    fn cluster_update(&mut self, update: ClusterUpdate) -> Vec<Effect> {
+        match update {
+            ClusterUpdate::View(view) => return self.see(*view),
+            ClusterUpdate::Clock { playing, speed, waits } => {
+                self.time(Clock { playing, speed, waits, watches: false });
+            }
+            // They are known already.
+            ClusterUpdate::Events(_) if self.line.visit.is_some() => {}
+            ClusterUpdate::Events(lines) => {
+                let watch = self.watch(&lines);
+                let events = self.events.make_mut();
+                events.extend(lines);
+                events.drain(..events.len().saturating_sub(MOST_EVENTS));
+                return watch;
+            }
+        }
+        Vec::new()
+    }
+
+    fn lesson_update(&mut self, update: LessonUpdate) -> Vec<Effect> {
+        match update {
+            LessonUpdate::Progress(status) => return self.hear_progress(*status),
+            LessonUpdate::Goals(goals) => return self.goals(goals),
+            LessonUpdate::Again { terminals } => return self.step_restarted(terminals),
+            LessonUpdate::Missed(missed) => self.missed = missed,
+            LessonUpdate::Say(words) => {
+                self.said.retain(|said| *said != words);
+                self.said.push(words);
+            }
+        }
+        Vec::new()
+    }
+
+    fn inspect_update(&mut self, update: InspectUpdate) -> Vec<Effect> {
+        match update {
+            InspectUpdate::Why(why) => self.answer(why),
+            InspectUpdate::Xray { line, view } => self.looked.make_mut().hear(line, view.map(|view| *view)),
+            InspectUpdate::XrayExchange(exchange) => self.looked.make_mut().hear_exchange(*exchange),
+            InspectUpdate::Script { terminal, text } if terminal == self.script.terminal => {
+                self.script = Shared::new(Script { terminal, text: Some(text) });
+            }
+            InspectUpdate::Script { .. } => {}
+            InspectUpdate::Journal(text) => {
+                let name = format!("ottla-{}.json", self.lesson.as_deref().unwrap_or("sandbox"));
+                return vec![Effect::Download { name, text }];
+            }
         }
         Vec::new()
     }
@@ -315,7 +352,7 @@ impl State {
             }
             Action::OpenLane(lane) => {
                 self.open_lane.clone_from(&lane);
-                return vec![engine(ToEngine::Look(lane.into_iter().collect()))];
+                return vec![engine(InspectRequest::Look(lane.into_iter().collect()))];
             }
             _ => {}
         }
@@ -328,14 +365,14 @@ impl State {
             Action::Xray(line) => {
                 self.looked = Shared::new(Looked::at(line));
                 self.dialog = Some(Dialog::Xray);
-                ToEngine::Xray { line }
+                InspectRequest::Xray { line }
             }
             Action::OpenExchange(number) if self.looked.opened.contains_key(&number) => return Vec::new(),
-            Action::OpenExchange(number) => ToEngine::XrayExchange { line: self.looked.line, number },
+            Action::OpenExchange(number) => InspectRequest::XrayExchange { line: self.looked.line, number },
             Action::Script(terminal) => {
                 self.script = Shared::new(Script { terminal, text: None });
                 self.dialog = Some(Dialog::Script);
-                ToEngine::Script { terminal }
+                InspectRequest::Script { terminal }
             }
             _ => return Vec::new(),
         };
@@ -401,7 +438,7 @@ impl State {
         }
         if let Route::Tool(name) = route {
             (self.dialog, self.awaits_manual) = (None, true);
-            return vec![engine(ToEngine::Manual(name.clone()))];
+            return vec![engine(SessionRequest::Manual(name.clone()))];
         }
         (self.dialog, self.awaits_manual) = (None, false);
         let (lesson, unknown) = course::lesson_of(route, self.progress.last.as_deref());
@@ -419,7 +456,7 @@ impl State {
         self.progress.make_mut().last.clone_from(&lesson);
         self.layout.current = Pane::Lesson;
         self.wake();
-        text.into_iter().chain([engine(ToEngine::OpenLesson { lesson }), Effect::KeepProgress]).collect()
+        text.into_iter().chain([engine(SessionRequest::OpenLesson { lesson }), Effect::KeepProgress]).collect()
     }
 
     fn panes(&mut self, action: Action) -> Vec<Effect> {
@@ -466,12 +503,12 @@ impl State {
                 if self.line.visit.is_some() {
                     return Vec::new();
                 }
-                vec![Effect::KeepProgress, engine(ToEngine::Predict { question, answer: words })]
+                vec![Effect::KeepProgress, engine(LessonRequest::Predict { question, answer: words })]
             }
             Action::Hint(goal) => {
                 let Some(lesson) = self.lesson.clone() else { return Vec::new() };
                 self.course_mut().of(&lesson).hints += 1;
-                vec![Effect::KeepProgress, engine(ToEngine::Hint { goal })]
+                vec![Effect::KeepProgress, engine(LessonRequest::Hint { goal })]
             }
             Action::ExportProgress => {
                 // Progress is plain data: it can always be written.
@@ -491,8 +528,8 @@ impl State {
     }
 }
 
-pub(super) fn engine(message: ToEngine) -> Effect {
-    Effect::Host(HostRequest::Engine(message))
+pub(super) fn engine(message: impl Into<Request>) -> Effect {
+    Effect::Host(WindowRequest::Engine(message.into()))
 }
 
 #[cfg(test)]

@@ -3,14 +3,17 @@
 use super::*;
 use crate::{
     course::Stored,
-    protocol::GoalRow,
+    protocol::{
+        ClockRequest, ClusterUpdate, GoalRow, InputRequest, LessonRequest, LessonUpdate, Request, SessionRequest,
+        SessionUpdate, TerminalUpdate, Update,
+    },
     state::{Kept, sample, terminal::Turn},
 };
 use ottla_view::{EventLine, ManualPage, Running, TerminalChunk, TerminalStream};
 
 fn state() -> State {
     let mut state = reading();
-    state.apply(heard(FromEngine::Opened { lesson: None, restored: false, terminals: 2 }));
+    state.apply(heard(SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into()));
     state
 }
 
@@ -23,18 +26,18 @@ fn reading() -> State {
 
 fn text(lesson: &str) -> Action {
     let text = Stored::by_id(lesson).map(Stored::text);
-    Action::Host(HostEvent::Text { lesson: lesson.into(), text })
+    Action::Host(WindowEvent::Text { lesson: lesson.into(), text })
 }
 
-fn heard(message: FromEngine) -> Action {
-    Action::Host(HostEvent::Engine(Box::new(message)))
+fn heard(message: Update) -> Action {
+    Action::Host(WindowEvent::Engine(Box::new(message)))
 }
 
 /// What goes to the lab of some effects.
 fn inputs(effects: Vec<Effect>) -> Vec<Effect> {
     effects
         .into_iter()
-        .filter(|effect| matches!(effect, Effect::Host(HostRequest::Engine(ToEngine::Input(_)))))
+        .filter(|effect| matches!(effect, Effect::Host(WindowRequest::Engine(Request::Input(InputRequest::Apply(_))))))
         .collect()
 }
 
@@ -67,7 +70,7 @@ fn a_lesson_types_in_a_terminal_that_it_opens() {
 }
 
 fn opened(lesson: Option<&str>) -> Action {
-    heard(FromEngine::Opened { lesson: lesson.map(str::to_owned), restored: false, terminals: 2 })
+    heard(SessionUpdate::Opened { lesson: lesson.map(str::to_owned), restored: false, terminals: 2 }.into())
 }
 
 /// What a terminal shows.
@@ -84,8 +87,8 @@ fn what_is_typed_before_the_cluster_is_there_runs_then() {
     assert_eq!(state.apply(Action::Run { terminal: 2, command: "cat".into() }), [Effect::FocusTerminal(2)]);
     assert_eq!(state.apply(Action::EndOfInput(2)), []);
     // An engine that dies before it has opened a lab, or another tab that has the kept one, changes nothing.
-    state.apply(Action::Host(HostEvent::Storage { owned: false }));
-    state.apply(Action::Host(HostEvent::Died { words: "w".into(), restarting: true, run: None }));
+    state.apply(Action::Host(WindowEvent::Storage { owned: false }));
+    state.apply(Action::Host(WindowEvent::Died { words: "w".into(), restarting: true, run: None }));
     assert_eq!(state.apply(opened(None)), [lab(LabInput::OpenTerminal), typed(0, "ls")]);
     let end = lab(LabInput::EndOfInput { terminal: 2 });
     assert_eq!(state.apply(Action::Typed { terminal: 2 }), [typed(2, "cat"), end, Effect::KeepHistory]);
@@ -93,7 +96,7 @@ fn what_is_typed_before_the_cluster_is_there_runs_then() {
 
 #[test]
 fn nothing_typed_for_one_lab_runs_in_another() {
-    let goes_to = heard(FromEngine::GoesTo { lesson: Some("acks".into()) });
+    let goes_to = heard(SessionUpdate::GoesTo { lesson: Some("acks".into()) }.into());
     let leave: [(&str, Vec<Action>); 5] = [
         ("another lesson", vec![Action::Route(Route::Lesson("acks".into()))]),
         ("a fresh lab", vec![Action::Reset]),
@@ -101,7 +104,7 @@ fn nothing_typed_for_one_lab_runs_in_another() {
         ("a kept lab", vec![goes_to]),
         (
             "the lab after a failure",
-            vec![Action::Host(HostEvent::Died { words: "w".into(), restarting: true, run: None })],
+            vec![Action::Host(WindowEvent::Died { words: "w".into(), restarting: true, run: None })],
         ),
     ];
     for (what, actions) in leave {
@@ -135,7 +138,7 @@ fn a_line_waits_for_the_lesson_that_was_asked_for_last() {
 fn a_command_for_a_busy_terminal_runs_elsewhere_or_not_at_all() {
     let mut state = state();
     let busy = Running { command: "cat".into(), reads: true };
-    state.apply(heard(FromEngine::Running(vec![Some(busy.clone()), None])));
+    state.apply(heard(TerminalUpdate::Running(vec![Some(busy.clone()), None]).into()));
     let run = || Action::Run { terminal: 0, command: "seq 3\nls".into() };
     state.apply(run());
     assert_eq!(state.terminals.all[0].queue.turn(), Turn::Waits { command: "seq 3", running: &busy });
@@ -148,7 +151,7 @@ fn a_command_for_a_busy_terminal_runs_elsewhere_or_not_at_all() {
     // Ctrl-C ends what runs, and the command gets its turn.
     state.apply(run());
     assert_eq!(state.apply(Action::Interrupt(0)), [lab(LabInput::Interrupt { terminal: 0 })]);
-    state.apply(heard(FromEngine::Running(vec![None, None])));
+    state.apply(heard(TerminalUpdate::Running(vec![None, None]).into()));
     assert_eq!(state.terminals.all[0].queue.turn(), Turn::Types("seq 3"));
 }
 
@@ -156,7 +159,7 @@ fn a_command_for_a_busy_terminal_runs_elsewhere_or_not_at_all() {
 fn pasted_lines_are_the_persons_own() {
     let mut state = state();
     let busy = Running { command: "cat".into(), reads: true };
-    state.apply(heard(FromEngine::Running(vec![Some(busy), None])));
+    state.apply(heard(TerminalUpdate::Running(vec![Some(busy), None]).into()));
     let paste = Action::Paste { terminal: 0, text: "ls\nb".into() };
     assert_eq!(state.apply(paste), [typed(0, "ls"), typed(0, "b"), Effect::KeepHistory]);
 }
@@ -172,9 +175,9 @@ fn goals_are_kept_when_they_are_news() {
         hints: Vec::new(),
         more_hints: 3,
     };
-    assert_eq!(state.apply(heard(FromEngine::Goals(vec![goal(false)]))), []);
-    assert_eq!(state.apply(heard(FromEngine::Goals(vec![goal(true)]))), [Effect::KeepProgress]);
-    assert_eq!(state.apply(heard(FromEngine::Goals(vec![goal(true)]))), []);
+    assert_eq!(state.apply(heard(LessonUpdate::Goals(vec![goal(false)]).into())), []);
+    assert_eq!(state.apply(heard(LessonUpdate::Goals(vec![goal(true)]).into())), [Effect::KeepProgress]);
+    assert_eq!(state.apply(heard(LessonUpdate::Goals(vec![goal(true)]).into())), []);
     let progress = &state.progress.lessons["first-records"];
     assert_eq!((progress.reached, progress.done), (1, false), "only the last step completes a lesson");
 }
@@ -184,14 +187,14 @@ fn a_fresh_lab_has_empty_terminals() {
     let mut state = state();
     let chunk =
         TerminalChunk { terminal: 0, stream: TerminalStream::Stdout, text: "a\n".into(), line: None, severity: None };
-    state.apply(heard(FromEngine::Terminal(vec![chunk])));
+    state.apply(heard(TerminalUpdate::Output(vec![chunk]).into()));
     assert_eq!(state.terminals.all[0].buffer.lines(), 1);
-    state.apply(Action::Host(HostEvent::Died { words: "w".into(), restarting: true, run: None }));
+    state.apply(Action::Host(WindowEvent::Died { words: "w".into(), restarting: true, run: None }));
     assert_eq!((state.engine, state.terminals.all[0].buffer.lines()), (Engine::Starting, 1));
-    state.apply(heard(FromEngine::Opened { lesson: None, restored: true, terminals: 2 }));
+    state.apply(heard(SessionUpdate::Opened { lesson: None, restored: true, terminals: 2 }.into()));
     assert_eq!((state.engine, state.terminals.all[0].buffer.lines()), (Engine::Running, 0));
     let recovered = Notice::Recovered { reason: crate::protocol::RecoveryReason::Crash, can_restart_step: false };
-    state.apply(heard(FromEngine::Notice(recovered)));
+    state.apply(heard(SessionUpdate::Notice(recovered).into()));
     assert_eq!(state.notices.all().len(), 2);
 }
 
@@ -199,7 +202,7 @@ fn a_fresh_lab_has_empty_terminals() {
 fn an_engine_that_is_given_up_leaves_what_led_to_it() {
     let mut state = state();
     let died = |words: &str, restarting, run: Option<&str>| {
-        Action::Host(HostEvent::Died { words: words.into(), restarting, run: run.map(str::to_owned) })
+        Action::Host(WindowEvent::Died { words: words.into(), restarting, run: run.map(str::to_owned) })
     };
     state.apply(died("a", true, Some("run")));
     assert_eq!(state.notices.all(), [Told::Died { words: "a".into(), has_run: true }]);
@@ -209,7 +212,7 @@ fn an_engine_that_is_given_up_leaves_what_led_to_it() {
     assert!(state.notices.all().is_empty(), "the pane says it");
     let saved = state.apply(Action::SaveCrash);
     assert_eq!(saved, [Effect::Download { name: "ottla-first-records-failed.json".into(), text: "run".into() }]);
-    assert_eq!(state.apply(Action::Reset), [engine(ToEngine::Reset)]);
+    assert_eq!(state.apply(Action::Reset), [engine(SessionRequest::Reset)]);
     assert_eq!(state.engine, Engine::Starting);
 }
 
@@ -225,7 +228,7 @@ fn events_are_bounded() {
         because: None,
         interesting: false,
     };
-    state.apply(heard(FromEngine::Events((0..2_000).map(line).collect())));
+    state.apply(heard(ClusterUpdate::Events((0..2_000).map(line).collect()).into()));
     assert_eq!((state.events.len(), state.events.last().unwrap().at_us), (MOST_EVENTS, 1_999));
 }
 
@@ -234,7 +237,7 @@ fn the_address_opens_a_lesson_once() {
     let mut state = state();
     assert_eq!(state.apply(Action::Route(Route::Lesson("first-records".into()))), []);
     let effects = state.apply(Action::Route(Route::Sandbox));
-    assert_eq!(effects, [engine(ToEngine::OpenLesson { lesson: None }), Effect::KeepProgress]);
+    assert_eq!(effects, [engine(SessionRequest::OpenLesson { lesson: None }), Effect::KeepProgress]);
     assert_eq!(state.apply(Action::Route(Route::Sandbox)), []);
     state.apply(Action::Route(Route::Lesson("no-such-lesson".into())));
     assert_eq!(state.notices.all(), [Told::NoLesson("no-such-lesson".into())]);
@@ -245,44 +248,44 @@ fn a_reference_lies_over_the_lesson() {
     let mut state = state();
     let ask = |state: &mut State, name: &str| state.apply(Action::Route(Route::Tool(name.into())));
     let page = |name: &str| Some(Box::new(ManualPage { name: name.into(), ..ManualPage::default() }));
-    assert_eq!(ask(&mut state, "kafka-topics"), [engine(ToEngine::Manual("kafka-topics".into()))]);
-    state.apply(heard(FromEngine::Manual(page("kafka-topics"))));
+    assert_eq!(ask(&mut state, "kafka-topics"), [engine(SessionRequest::Manual("kafka-topics".into()))]);
+    state.apply(heard(SessionUpdate::Manual(page("kafka-topics")).into()));
     assert_eq!((state.dialog, state.lesson.as_deref()), (Some(Dialog::Tool), Some("first-records")));
     let address = Effect::Address("#/lesson/first-records".into());
     assert_eq!(state.apply(Action::Dialog(None)), std::slice::from_ref(&address));
     ask(&mut state, "kafka-topics");
-    state.apply(heard(FromEngine::Manual(page("kafka-topics"))));
+    state.apply(heard(SessionUpdate::Manual(page("kafka-topics")).into()));
     let run = Action::Run { terminal: 0, command: "ls".into() };
     assert_eq!((state.apply(run), state.dialog), (vec![address, Effect::FocusTerminal(0)], None));
     ask(&mut state, "no-such-tool");
-    state.apply(heard(FromEngine::Manual(None)));
+    state.apply(heard(SessionUpdate::Manual(None).into()));
     assert_eq!(state.dialog, None);
     // It comes too late: the person has gone elsewhere.
     ask(&mut state, "kafka-topics");
     state.apply(Action::Route(Route::Lesson("first-records".into())));
-    state.apply(heard(FromEngine::Manual(page("kafka-topics"))));
+    state.apply(heard(SessionUpdate::Manual(page("kafka-topics")).into()));
     assert_eq!(state.dialog, None);
 }
 
 #[test]
 fn storage_is_told_as_it_is() {
     let mut state = State::new(None, Kept::default());
-    state.apply(Action::Host(HostEvent::Storage { owned: false }));
+    state.apply(Action::Host(WindowEvent::Storage { owned: false }));
     assert_eq!(state.notices.all(), [Told::Engine(Notice::SecondTab)]);
-    state.apply(Action::Host(HostEvent::Storage { owned: true }));
+    state.apply(Action::Host(WindowEvent::Storage { owned: true }));
     assert_eq!(state.notices.all(), []);
     state.engine = Engine::Running;
-    state.apply(Action::Host(HostEvent::Storage { owned: false }));
+    state.apply(Action::Host(WindowEvent::Storage { owned: false }));
     assert_eq!(state.notices.all(), [Told::TakenAway]);
 }
 
 #[test]
 fn views_feed_completion() {
     let mut state = state();
-    state.apply(heard(FromEngine::View(Box::new(sample::view()))));
+    state.apply(heard(ClusterUpdate::View(Box::new(sample::view())).into()));
     assert!(state.vocabulary.topics.contains(&"orders".to_owned()));
     let vocabulary = state.vocabulary.clone();
-    state.apply(heard(FromEngine::View(Box::new(sample::view()))));
+    state.apply(heard(ClusterUpdate::View(Box::new(sample::view())).into()));
     assert!(state.vocabulary == vocabulary);
 }
 
@@ -303,30 +306,32 @@ fn progress_travels_as_a_file() {
 fn a_lesson_begins_when_its_lab_is_there() {
     let mut state = State::new(Some("first-records".into()), Kept::default());
     let asked = state.apply(Action::Route(Route::Lesson("acks".into())));
-    assert!(asked.contains(&Effect::Host(HostRequest::Text { lesson: "acks".into() })), "{asked:?}");
-    let begins =
-        |effects: Vec<Effect>| effects.contains(&Effect::Host(HostRequest::Engine(ToEngine::Begin { step: 0 })));
+    assert!(asked.contains(&Effect::Host(WindowRequest::Text { lesson: "acks".into() })), "{asked:?}");
+    let begins = |effects: Vec<Effect>| {
+        effects.contains(&Effect::Host(WindowRequest::Engine(LessonRequest::Begin { step: 0 }.into())))
+    };
     assert!(begins(state.apply(opened(Some("acks")))), "the engine knows the steps before the text arrives");
     assert_eq!(state.apply(text("first-records")), [], "that of the lesson before comes late");
     assert!(!begins(state.apply(text("acks"))));
     assert!(begins(state.apply(opened(Some("acks")))));
-    state.apply(Action::Host(HostEvent::Text { lesson: "acks".into(), text: None }));
+    state.apply(Action::Host(WindowEvent::Text { lesson: "acks".into(), text: None }));
     assert!(state.has_no_text);
 }
 
 #[test]
 fn a_fresh_lab_begins_at_the_first_step_with_marks_of_its_own() {
     let mut state = reading();
-    let opened = |restored| heard(FromEngine::Opened { lesson: Some("first-records".into()), restored, terminals: 2 });
+    let opened =
+        |restored| heard(SessionUpdate::Opened { lesson: Some("first-records".into()), restored, terminals: 2 }.into());
     state.apply(Action::Step(1));
     state.apply(opened(true));
-    state.apply(heard(FromEngine::View(Box::new(sample::view()))));
+    state.apply(heard(ClusterUpdate::View(Box::new(sample::view())).into()));
     assert_eq!((state.step(), state.picture.marks.letter(40)), (1, 'A'));
     state.apply(Action::Reset);
     state.apply(opened(false));
     let mut view = sample::view();
     view.clients[0].pid = 41;
-    state.apply(heard(FromEngine::View(Box::new(view))));
+    state.apply(heard(ClusterUpdate::View(Box::new(view)).into()));
     assert_eq!((state.step(), state.picture.marks.letter(41)), (0, 'A'));
 }
 
@@ -336,7 +341,7 @@ fn happened(at_us: u64, what: ottla_view::Happened) -> EventLine {
 }
 
 fn seen(now_us: u64) -> Action {
-    heard(FromEngine::View(Box::new(LabView { now_us, ..sample::view() })))
+    heard(ClusterUpdate::View(Box::new(LabView { now_us, ..sample::view() })).into())
 }
 
 /// The moments of the events that the line of time tells.
@@ -347,12 +352,15 @@ fn told(state: &State) -> Vec<u64> {
 /// The engine's verdict: the open step, the completed tasks, and the task whose attempt is under way.
 fn verdict(step: u32, done: &[u32], running: Option<u32>) -> Action {
     let task = running.map(|number| ottla_view::TaskStatus { number, is_running: true, ..Default::default() });
-    heard(FromEngine::Progress(Box::new(ottla_view::LessonStatus {
-        step,
-        done: done.to_vec(),
-        task,
-        ..Default::default()
-    })))
+    heard(
+        LessonUpdate::Progress(Box::new(ottla_view::LessonStatus {
+            step,
+            done: done.to_vec(),
+            task,
+            ..Default::default()
+        }))
+        .into(),
+    )
 }
 
 #[test]
@@ -365,16 +373,16 @@ fn the_line_of_time_answers_no_open_question() {
     let mut state = State::new(Some("auto-create".into()), Kept::default());
     state.apply(text("auto-create"));
     state.apply(opened(Some("auto-create")));
-    state.apply(heard(FromEngine::Events(vec![made(1), broken(2)])));
+    state.apply(heard(ClusterUpdate::Events(vec![made(1), broken(2)]).into()));
     state.apply(seen(10));
     assert_eq!(told(&state), [1], "what the lesson broke before the learner came is to be found");
-    state.apply(heard(FromEngine::Events(vec![made(20), broken(21)])));
+    state.apply(heard(ClusterUpdate::Events(vec![made(20), broken(21)]).into()));
     state.apply(seen(30));
     assert_eq!(told(&state), [1, 20, 21]);
     // The topic is made by what the first step asks for; where it is, the second one asks.
     state.apply(verdict(0, &[0], None));
     state.apply(verdict(0, &[0, 1], None));
-    state.apply(heard(FromEngine::Events(vec![made(40), broken(41)])));
+    state.apply(heard(ClusterUpdate::Events(vec![made(40), broken(41)]).into()));
     state.apply(seen(50));
     assert_eq!(told(&state), [1, 20, 21, 41], "what people do is no answer");
     state.apply(Action::Step(1));
@@ -385,12 +393,12 @@ fn the_line_of_time_answers_no_open_question() {
 
 #[test]
 fn time_slows_for_what_the_step_is_about() {
-    let speed = |speed| Effect::Host(HostRequest::Engine(ToEngine::Speed(speed)));
+    let speed = |speed| Effect::Host(WindowRequest::Engine(ClockRequest::Speed(speed).into()));
     let refused = |at_us, topic: &str| {
         let what = ottla_view::Happened::WriteRefused { topic: topic.into(), pid: 9, error: "E".into() };
-        heard(FromEngine::Events(vec![happened(at_us, what)]))
+        heard(ClusterUpdate::Events(vec![happened(at_us, what)]).into())
     };
-    let clock = |speed| heard(FromEngine::Clock { playing: true, speed, waits: None });
+    let clock = |speed| heard(ClusterUpdate::Clock { playing: true, speed, waits: None }.into());
     let mut state = State::new(Some("fencing".into()), Kept::default());
     state.apply(text("fencing"));
     state.apply(opened(Some("fencing")));

@@ -2,7 +2,7 @@
 //! ends with the moment that it is about.
 
 use super::{Effect, Engine, STAGE, State, apply::engine};
-use crate::protocol::ToEngine;
+use crate::protocol::HistoryRequest;
 use ottla_view::Question;
 
 /// The id of the question's element.
@@ -44,7 +44,7 @@ impl State {
         match (guessing, &mut self.asked) {
             (Guessing::Ask, asked) => {
                 *asked = Some(Asked::default());
-                vec![engine(ToEngine::Guess), Effect::Focus(AHEAD)]
+                vec![engine(HistoryRequest::Guess), Effect::Focus(AHEAD)]
             }
             (Guessing::Say(answer), Some(asked)) => {
                 asked.said = Some(answer);
@@ -87,42 +87,42 @@ impl State {
 mod tests {
     use super::*;
     use crate::{
-        host::HostEvent,
-        protocol::FromEngine,
+        host::WindowEvent,
+        protocol::{ClockRequest, ClusterUpdate, HistoryRequest, HistoryUpdate, SessionUpdate, Update},
         state::{Clock, Kept, action::Action, sample},
     };
     use ottla_view::{Guess, HoldRow, LabView, LastReader};
 
-    fn hear(state: &mut State, message: FromEngine) {
-        state.apply(Action::Host(HostEvent::Engine(Box::new(message))));
+    fn hear(state: &mut State, message: Update) {
+        state.apply(Action::Host(WindowEvent::Engine(Box::new(message))));
     }
 
     /// At a pause somebody has asked this, and the second answer is right.
     fn asked(asks: Guess, old: Option<i64>, next: Option<i64>) -> State {
         let mut state = State::new(None, Kept::default());
-        hear(&mut state, FromEngine::Opened { lesson: None, restored: false, terminals: 2 });
-        hear(&mut state, FromEngine::View(Box::new(sample::view())));
+        hear(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into());
+        hear(&mut state, ClusterUpdate::View(Box::new(sample::view())).into());
         assert!(!state.can_guess(), "time runs");
         state.clock = Clock { playing: false, ..state.clock };
         assert!(state.can_guess());
-        assert_eq!(state.apply(Action::Guess(Guessing::Ask))[0], engine(ToEngine::Guess));
+        assert_eq!(state.apply(Action::Guess(Guessing::Ask))[0], engine(HistoryRequest::Guess));
         let (topic, answers) = ("orders".to_owned(), vec![old, next]);
         let reader = Some(LastReader { group: "billing".into(), since_us: 2_000_000, read_to: 2, committed: Some(1) });
         let question = Question { asks, topic, partition: 0, old, answers, right: 1, then_us: 9_000_000, reader };
-        hear(&mut state, FromEngine::Question(Some(Box::new(question))));
+        hear(&mut state, HistoryUpdate::Question(Some(Box::new(question))).into());
         state
     }
 
-    fn led_by(leader: i32, now_us: u64) -> FromEngine {
+    fn led_by(leader: i32, now_us: u64) -> Update {
         let mut view = LabView { now_us, ..sample::view() };
         view.topics.iter_mut().for_each(|topic| topic.partitions[0].leader = Some(leader));
-        FromEngine::View(Box::new(view))
+        ClusterUpdate::View(Box::new(view)).into()
     }
 
     #[test]
     fn time_runs_once_something_was_said_and_the_picture_has_the_answer() {
         let mut state = asked(Guess::Leader, Some(1), Some(2));
-        assert_eq!(state.apply(Action::Guess(Guessing::Say(1)))[0], engine(ToEngine::Play));
+        assert_eq!(state.apply(Action::Guess(Guessing::Say(1)))[0], engine(ClockRequest::Play));
         hear(&mut state, led_by(1, 6_000_000));
         assert_eq!(state.asked.as_ref().map(|asked| asked.came), Some(None));
         hear(&mut state, led_by(2, 7_000_000));
@@ -150,7 +150,7 @@ mod tests {
         for (asks, old, next) in [(Guess::Readable, Some(hw), Some(hw + 1)), (Guess::Controller, leads, None)] {
             let mut state = asked(asks, old, next);
             state.apply(Action::Guess(Guessing::Say(1)));
-            hear(&mut state, FromEngine::View(Box::new(view.clone())));
+            hear(&mut state, ClusterUpdate::View(Box::new(view.clone())).into());
             assert_eq!(state.asked.as_ref().map(|asked| asked.came), Some(Some(next)), "{asks:?}");
         }
     }
@@ -169,7 +169,7 @@ mod tests {
         ] {
             view.groups[0].holds.push(next);
             view.now_us += 1;
-            hear(&mut state, FromEngine::View(Box::new(view.clone())));
+            hear(&mut state, ClusterUpdate::View(Box::new(view.clone())).into());
             assert_eq!(state.asked.as_ref().map(|asked| asked.came), Some(came));
         }
     }

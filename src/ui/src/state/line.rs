@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     model::moments::{Mark, last},
-    protocol::{FromEngine, ToEngine},
+    protocol::{HistoryRequest, HistoryUpdate, Request},
     shared::Shared,
     text::moments::marks,
 };
@@ -110,24 +110,23 @@ impl State {
     }
 
     /// What the engine says of the past, of other runs and of links.
-    pub(super) fn hear_of_time(&mut self, message: FromEngine) -> Vec<Effect> {
+    pub(super) fn hear_of_time(&mut self, message: HistoryUpdate) -> Vec<Effect> {
         match message {
-            FromEngine::Visiting { terminals, at_us, visit } => return self.visiting(terminals, at_us, visit),
-            FromEngine::Resumed { terminals, began_us, last_input_us } => {
+            HistoryUpdate::Visiting { terminals, at_us, visit } => return self.visiting(terminals, at_us, visit),
+            HistoryUpdate::Resumed { terminals, began_us, last_input_us } => {
                 self.terminals.restore(terminals);
                 self.moments_resume(began_us, last_input_us);
             }
-            FromEngine::BackNow => return self.back_now(),
-            FromEngine::Begun => return self.begin_run(),
-            FromEngine::GoesOnWith { terminals } => return self.go_on_with(terminals),
-            FromEngine::Linked { says, lesson } => return self.linked(says, lesson),
-            FromEngine::Line { anew, moments } => self.hear_line(anew, moments),
-            FromEngine::OtherRuns(runs) => return self.hear_runs(runs),
-            FromEngine::Compared(both) => self.compared(both),
-            FromEngine::Question(question) => self.hear_question(question),
-            FromEngine::Beside(view) => self.see_beside(*view),
-            FromEngine::Link(link) => self.sharing.make_mut().link = Some(link),
-            _ => {}
+            HistoryUpdate::BackNow => return self.back_now(),
+            HistoryUpdate::Begun => return self.begin_run(),
+            HistoryUpdate::GoesOnWith { terminals } => return self.go_on_with(terminals),
+            HistoryUpdate::Linked { says, lesson } => return self.linked(says, lesson),
+            HistoryUpdate::Line { anew, moments } => self.hear_line(anew, moments),
+            HistoryUpdate::OtherRuns(runs) => return self.hear_runs(runs),
+            HistoryUpdate::Compared(both) => self.compared(both),
+            HistoryUpdate::Question(question) => self.hear_question(question),
+            HistoryUpdate::Beside(view) => self.see_beside(*view),
+            HistoryUpdate::Link(link) => self.sharing.make_mut().link = Some(link),
         }
         Vec::new()
     }
@@ -146,17 +145,17 @@ impl State {
             Way::Undo if self.line.deed(at_us).is_none() => return Vec::new(),
             Way::Undo => {
                 self.line.asked_us = Some(at_us);
-                return vec![engine(ToEngine::Undo)];
+                return vec![engine(HistoryRequest::Undo)];
             }
             Way::Run(run) => {
                 self.line.asked_us = Some(at_us);
-                return vec![engine(ToEngine::GoOnWith { run })];
+                return vec![engine(HistoryRequest::GoOnWith { run })];
             }
             Way::Left => {
                 let left = self.line.others.iter().map(|run| run.id).max();
                 return left.map(|run| self.travel(Way::Run(run))).unwrap_or_default();
             }
-            Way::Drop(run) => return vec![engine(ToEngine::Drop { run })],
+            Way::Drop(run) => return vec![engine(HistoryRequest::Drop { run })],
         };
         if self.line.asked_us.is_some() {
             self.line.wanted_us = Some(to_us.min(self.newest_us()));
@@ -171,7 +170,11 @@ impl State {
             return Vec::new();
         }
         self.line.asked_us = Some(to_us.min(newest_us));
-        vec![engine(if to_us >= newest_us { ToEngine::Now } else { ToEngine::Visit { at_us: to_us } })]
+        vec![engine(if to_us >= newest_us {
+            Request::History(HistoryRequest::Now)
+        } else {
+            Request::History(HistoryRequest::Visit { at_us: to_us })
+        })]
     }
 
     /// The lab is shown as it was at another moment.
@@ -278,7 +281,7 @@ impl State {
             return None;
         }
         self.announce_fork(Notice::Shown);
-        Some(engine(ToEngine::Part))
+        Some(engine(HistoryRequest::Part))
     }
 
     /// The other runs that there are.

@@ -3,25 +3,28 @@
 use super::*;
 use crate::{
     course::Stored,
-    host::{HostEvent, HostRequest},
+    host::{WindowEvent, WindowRequest},
     model::complete::complete,
-    protocol::FromEngine,
+    protocol::{
+        ClusterUpdate, HistoryRequest, HistoryUpdate, LessonRequest, LessonUpdate, Request, SessionUpdate,
+        TerminalUpdate, Update,
+    },
     state::{Kept, action::Action, sample},
 };
 use ottla_view::{LabView, LessonStatus, Running, TerminalChunk, TerminalStream};
 
 const SECOND: u64 = 1_000_000;
 
-fn heard(message: FromEngine) -> Action {
-    Action::Host(HostEvent::Engine(Box::new(message)))
+fn heard(message: Update) -> Action {
+    Action::Host(WindowEvent::Engine(Box::new(message)))
 }
 
 fn seen(now_us: u64) -> Action {
-    heard(FromEngine::View(Box::new(LabView { now_us, ..sample::view() })))
+    heard(ClusterUpdate::View(Box::new(LabView { now_us, ..sample::view() })).into())
 }
 
 fn visiting(at_us: u64, visit: Visit) -> Action {
-    heard(FromEngine::Visiting { terminals: 2, at_us, visit })
+    heard(HistoryUpdate::Visiting { terminals: 2, at_us, visit }.into())
 }
 
 fn typed(at_us: u64, text: &str) -> Moment {
@@ -30,15 +33,15 @@ fn typed(at_us: u64, text: &str) -> Moment {
 }
 
 /// What is asked of the engine.
-fn asked(effects: Vec<Effect>) -> Vec<ToEngine> {
+fn asked(effects: Vec<Effect>) -> Vec<Request> {
     let message = |effect| match effect {
-        Effect::Host(HostRequest::Engine(message)) => Some(message),
+        Effect::Host(WindowRequest::Engine(message)) => Some(message),
         _ => None,
     };
     effects.into_iter().filter_map(message).collect()
 }
 
-fn travel(state: &mut State, way: Way) -> Vec<ToEngine> {
+fn travel(state: &mut State, way: Way) -> Vec<Request> {
     asked(state.apply(Action::Travel(way)))
 }
 
@@ -47,12 +50,12 @@ fn state(lines: &[&str]) -> State {
     let lesson = "first-records";
     let mut state = State::new(Some(lesson.into()), Kept::default());
     let text = Stored::by_id(lesson).map(Stored::text);
-    state.apply(Action::Host(HostEvent::Text { lesson: lesson.into(), text }));
-    state.apply(heard(FromEngine::Opened { lesson: Some(lesson.into()), restored: false, terminals: 2 }));
+    state.apply(Action::Host(WindowEvent::Text { lesson: lesson.into(), text }));
+    state.apply(heard(SessionUpdate::Opened { lesson: Some(lesson.into()), restored: false, terminals: 2 }.into()));
     state.apply(seen(2 * SECOND));
     for (at_us, line) in (3..).map(|second| second * SECOND).zip(lines) {
         state.apply(Action::Line { terminal: 0, text: (*line).into() });
-        state.apply(heard(FromEngine::Line { anew: false, moments: vec![typed(at_us, line)] }));
+        state.apply(heard(HistoryUpdate::Line { anew: false, moments: vec![typed(at_us, line)] }.into()));
         state.apply(seen(at_us + SECOND / 2));
     }
     state
@@ -63,18 +66,27 @@ fn one_goes_from_event_to_event_and_back_to_now() {
     let mut state = state(&["ls", "date"]);
     assert_eq!(travel(&mut state, Way::Event { next: true }), [], "nothing stands beyond now");
     let visit = Visit { now_us: 4_500_000, undone: false };
-    assert_eq!(travel(&mut state, Way::Event { next: false }), [ToEngine::Visit { at_us: 4 * SECOND }]);
+    assert_eq!(
+        travel(&mut state, Way::Event { next: false }),
+        [Request::History(HistoryRequest::Visit { at_us: 4 * SECOND })]
+    );
     // Until the engine has answered, the last moment that was wanted waits.
     assert_eq!(travel(&mut state, Way::Event { next: false }), []);
     assert_eq!(travel(&mut state, Way::To(2 * SECOND)), []);
-    assert_eq!(asked(state.apply(visiting(4 * SECOND, visit))), [ToEngine::Visit { at_us: 2 * SECOND }]);
+    assert_eq!(
+        asked(state.apply(visiting(4 * SECOND, visit))),
+        [Request::History(HistoryRequest::Visit { at_us: 2 * SECOND })]
+    );
     assert_eq!(asked(state.apply(visiting(2 * SECOND, visit))), []);
     assert_eq!((state.at_us(), state.newest_us()), (2 * SECOND, 4_500_000));
     assert!(state.terminals.all.iter().all(|terminal| terminal.is_past));
-    assert_eq!(travel(&mut state, Way::Event { next: true }), [ToEngine::Visit { at_us: 3 * SECOND }]);
+    assert_eq!(
+        travel(&mut state, Way::Event { next: true }),
+        [Request::History(HistoryRequest::Visit { at_us: 3 * SECOND })]
+    );
     state.apply(visiting(3 * SECOND, visit));
-    assert_eq!(travel(&mut state, Way::Now), [ToEngine::Now]);
-    state.apply(heard(FromEngine::BackNow));
+    assert_eq!(travel(&mut state, Way::Now), [Request::History(HistoryRequest::Now)]);
+    state.apply(heard(HistoryUpdate::BackNow.into()));
     assert!(state.line.visit.is_none() && !state.terminals.all[0].is_past);
     assert_eq!(state.at_us(), 4_500_000);
 }
@@ -83,17 +95,19 @@ fn one_goes_from_event_to_event_and_back_to_now() {
 fn what_was_taken_back_stands_at_its_prompt() {
     let mut state = state(&["ls", "date"]);
     assert_eq!(state.line.deed(state.at_us()), Some("date"));
-    assert_eq!(travel(&mut state, Way::Undo), [ToEngine::Undo]);
+    assert_eq!(travel(&mut state, Way::Undo), [Request::History(HistoryRequest::Undo)]);
     state.apply(visiting(4 * SECOND, Visit { now_us: 4_500_000, undone: true }));
     assert_eq!(state.terminals.all[0].offers.words, ["date"]);
     assert_eq!(state.line.next(state.at_us()).map(|mark| mark.words.as_str()), Some("date"));
-    state.apply(heard(FromEngine::BackNow));
+    state.apply(heard(HistoryUpdate::BackNow.into()));
     assert_eq!(complete("date", &state.terminals.all[0].offers).map(|done| done.line).as_deref(), Some(""));
     assert_eq!(travel(&mut State::new(None, Kept::default()), Way::Undo), [], "nothing was done");
 }
 
 fn verdict(step: u32, done: &[u32]) -> Action {
-    heard(FromEngine::Progress(Box::new(LessonStatus { step, done: done.to_vec(), ..LessonStatus::default() })))
+    heard(
+        LessonUpdate::Progress(Box::new(LessonStatus { step, done: done.to_vec(), ..LessonStatus::default() })).into(),
+    )
 }
 
 /// The step and the number of completed tasks: as shown, and as saved.
@@ -109,16 +123,15 @@ fn only_the_engine_completes_a_task() {
     let mut state = state(&[create]);
     assert_eq!(progress(&state), [(0, 0); 2]);
     assert!(state.apply(verdict(0, &[0])).contains(&Effect::KeepProgress));
-    assert_eq!(asked(state.apply(Action::Step(1))), [ToEngine::Begin { step: 1 }]);
+    assert_eq!(asked(state.apply(Action::Step(1))), [Request::Lesson(LessonRequest::Begin { step: 1 })]);
     state.apply(verdict(0, &[0]));
     assert_eq!(progress(&state), [(1, 1); 2], "a verdict that crossed the request is ignored");
     state.apply(verdict(1, &[0, 1]));
     assert_eq!((progress(&state), state.progress.lessons["first-records"].done), ([(1, 2); 2], false));
-    state.apply(heard(FromEngine::Progress(Box::new(LessonStatus {
-        step: 5,
-        is_completed: true,
-        ..LessonStatus::default()
-    }))));
+    state.apply(heard(
+        LessonUpdate::Progress(Box::new(LessonStatus { step: 5, is_completed: true, ..LessonStatus::default() }))
+            .into(),
+    ));
     assert!(state.progress.lessons["first-records"].done);
 }
 
@@ -131,12 +144,12 @@ fn the_lesson_goes_back_and_its_progress_only_when_something_is_done() {
     state.apply(visiting(3_500_000, visit));
     assert_eq!(state.apply(verdict(0, &[])), []);
     assert_eq!(progress(&state), [(0, 0), (1, 1)]);
-    state.apply(heard(FromEngine::BackNow));
+    state.apply(heard(HistoryUpdate::BackNow.into()));
     assert_eq!(progress(&state), [(1, 1); 2]);
 
     state.apply(visiting(3_500_000, visit));
     state.apply(verdict(0, &[]));
-    state.apply(heard(FromEngine::Running(vec![None::<Running>, None])));
+    state.apply(heard(TerminalUpdate::Running(vec![None::<Running>, None]).into()));
     state.apply(Action::Line { terminal: 0, text: "pwd".into() });
     assert!(state.line.visit.is_none() && state.notices.all() == [Notice::SecondRun]);
     assert_eq!(progress(&state), [(0, 0); 2]);
@@ -145,9 +158,9 @@ fn the_lesson_goes_back_and_its_progress_only_when_something_is_done() {
 #[test]
 fn what_is_shown_leaves_the_learners_run_as_it_is() {
     let mut state = state(&[]);
-    state.apply(heard(FromEngine::Running(vec![None::<Running>, None])));
+    state.apply(heard(TerminalUpdate::Running(vec![None::<Running>, None]).into()));
     let effects = asked(state.apply(Action::ShowHow { terminal: 0, command: "ls".into() }));
-    assert_eq!(effects[0], ToEngine::Part);
+    assert_eq!(effects[0], HistoryRequest::Part.into());
     state.apply(verdict(0, &[0]));
     assert_eq!((progress(&state), state.notices.all()), ([(0, 1); 2], &[Notice::Shown][..]));
     let (from_us, to_us) = (4 * SECOND, 4 * SECOND);
@@ -161,9 +174,9 @@ fn what_is_shown_leaves_the_learners_run_as_it_is() {
         lost: 0,
         moments: Vec::new(),
     };
-    state.apply(heard(FromEngine::OtherRuns(vec![own])));
-    assert_eq!(travel(&mut state, Way::Left), [ToEngine::GoOnWith { run: 1 }]);
-    state.apply(heard(FromEngine::GoesOnWith { terminals: 2 }));
+    state.apply(heard(HistoryUpdate::OtherRuns(vec![own]).into()));
+    assert_eq!(travel(&mut state, Way::Left), [Request::History(HistoryRequest::GoOnWith { run: 1 })]);
+    state.apply(heard(HistoryUpdate::GoesOnWith { terminals: 2 }.into()));
     state.apply(verdict(0, &[]));
     assert_eq!((progress(&state), state.notices.all()), ([(0, 0); 2], &[][..]));
 }
@@ -179,12 +192,12 @@ fn the_terminals_are_as_they_were_left() {
             line: None,
             severity: None,
         };
-        heard(FromEngine::Terminal(vec![chunk]))
+        heard(TerminalUpdate::Output(vec![chunk]).into())
     };
     let lines = |state: &State| state.terminals.all[0].buffer.lines();
     let busy = Running { command: "cat".into(), reads: true };
     state.apply(print("a\nb\n"));
-    state.apply(heard(FromEngine::Running(vec![Some(busy), None])));
+    state.apply(heard(TerminalUpdate::Running(vec![Some(busy), None]).into()));
     state.apply(Action::Run { terminal: 0, command: "ls".into() });
     let visit = Visit { now_us: 4 * SECOND, undone: false };
     state.apply(visiting(3 * SECOND, visit));
@@ -195,6 +208,6 @@ fn the_terminals_are_as_they_were_left() {
         (0, true),
         "what waits is not typed in the past"
     );
-    state.apply(heard(FromEngine::BackNow));
+    state.apply(heard(HistoryUpdate::BackNow.into()));
     assert!(lines(&state) == 2 && !state.terminals.all[0].queue.is_empty());
 }

@@ -41,7 +41,7 @@ use self::{
     xray::{Looked, Script},
 };
 use crate::{
-    host::HostRequest,
+    host::WindowRequest,
     model::{steps::StepRow, vocabulary::Vocabulary},
     protocol::{CommandName, GoalRow, KeptLab, WaitsFor},
     shared::Shared,
@@ -294,7 +294,7 @@ pub struct Kept {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
     /// The window is asked for something.
-    Host(HostRequest),
+    Host(WindowRequest),
     /// The browser keeps the layout.
     KeepLayout,
     /// The browser keeps the settings, and they take effect.

@@ -2,33 +2,33 @@
 
 use crate::{
     course::Stored,
-    host::{HostEvent, HostRequest},
+    host::{WindowEvent, WindowRequest},
     model::route::Route,
-    protocol::{FromEngine, Notice, RecoveryReason, ToEngine},
+    protocol::{HistoryUpdate, LessonUpdate, Notice, RecoveryReason, SessionRequest, SessionUpdate, Update},
     state::{Dialog, Effect, Inspected, Kept, State, action::Action, notices::Told},
 };
 use ottla_view::{LabInput, TerminalChunk, TerminalStream, Trouble, Visit};
 
 const LESSON: &str = "acks";
 
-fn hear(state: &mut State, message: FromEngine) -> Vec<Effect> {
-    state.apply(Action::Host(HostEvent::Engine(Box::new(message))))
+fn hear(state: &mut State, message: Update) -> Vec<Effect> {
+    state.apply(Action::Host(WindowEvent::Engine(Box::new(message))))
 }
 
 fn open(state: &mut State, lesson: Option<&str>, restored: bool) -> Vec<Effect> {
-    hear(state, FromEngine::Opened { lesson: lesson.map(str::to_owned), restored, terminals: 2 })
+    hear(state, SessionUpdate::Opened { lesson: lesson.map(str::to_owned), restored, terminals: 2 }.into())
 }
 
 fn lesson() -> State {
     let mut state = State::new(Some(LESSON.into()), Kept::default());
     let text = Stored::by_id(LESSON).map(Stored::text);
-    state.apply(Action::Host(HostEvent::Text { lesson: LESSON.into(), text }));
+    state.apply(Action::Host(WindowEvent::Text { lesson: LESSON.into(), text }));
     open(&mut state, Some(LESSON), false);
     state
 }
 
 fn visit(state: &mut State) {
-    hear(state, FromEngine::Visiting { terminals: 2, at_us: 5, visit: Visit { now_us: 9, undone: false } });
+    hear(state, HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit: Visit { now_us: 9, undone: false } }.into());
 }
 
 fn recovered(can_restart_step: bool) -> Notice {
@@ -48,16 +48,16 @@ fn panels_and_notices_end_with_their_run() {
             assert!(state.inspected.is_some(), "the causes link to moments, so the panel stays in the history");
             state.apply(Action::Lab(LabInput::HealAll));
         }),
-        ("other branch", |state| drop(hear(state, FromEngine::GoesOnWith { terminals: 2 }))),
-        ("step restart", |state| drop(hear(state, FromEngine::Again { terminals: 2 }))),
+        ("other branch", |state| drop(hear(state, HistoryUpdate::GoesOnWith { terminals: 2 }.into()))),
+        ("step restart", |state| drop(hear(state, LessonUpdate::Again { terminals: 2 }.into()))),
         ("reset", |state| drop(open(state, Some(LESSON), false))),
         ("other lesson", |state| drop(state.apply(Action::Route(Route::Sandbox)))),
     ];
     for (name, change) in changes {
         let mut state = lesson();
         show_me(&mut state);
-        hear(&mut state, FromEngine::Notice(recovered(true)));
-        hear(&mut state, FromEngine::Notice(Notice::StorageFull));
+        hear(&mut state, SessionUpdate::Notice(recovered(true)).into());
+        hear(&mut state, SessionUpdate::Notice(Notice::StorageFull).into());
         state.apply(Action::Inspect(Some(Inspected::Why(Trouble::Down(1), None))));
         state.apply(Action::Xray(3));
         assert_eq!((state.notices.all().len(), state.dialog), (3, Some(Dialog::Xray)));
@@ -71,8 +71,8 @@ fn panels_and_notices_end_with_their_run() {
 #[test]
 fn notices_about_a_lab_outlive_a_branch_but_not_the_lab() {
     let mut state = lesson();
-    hear(&mut state, FromEngine::Notice(Notice::DamagedLab("why".into())));
-    hear(&mut state, FromEngine::GoesOnWith { terminals: 2 });
+    hear(&mut state, SessionUpdate::Notice(Notice::DamagedLab("why".into())).into());
+    hear(&mut state, HistoryUpdate::GoesOnWith { terminals: 2 }.into());
     assert_eq!(state.notices.all().len(), 1);
     state.apply(Action::Route(Route::Sandbox));
     assert_eq!(state.notices.all(), []);
@@ -101,18 +101,18 @@ fn a_resumed_run_is_not_presented_as_a_restart() {
         line: Some(4),
         severity: None,
     };
-    hear(&mut state, FromEngine::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 });
+    hear(&mut state, HistoryUpdate::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 }.into());
     let block = &state.terminals.all[0].buffer.blocks()[0];
     assert_eq!((block.past, block.lines[0].number, state.begun_us()), (false, Some(4), 2));
     assert!(state.notices.all().is_empty());
-    hear(&mut state, FromEngine::Notice(recovered(false)));
+    hear(&mut state, SessionUpdate::Notice(recovered(false)).into());
     assert_eq!(state.notices.all(), [Told::RecoveredLesson(RecoveryReason::TooSlow)]);
 }
 
 #[test]
 fn a_link_shows_no_other_lab_until_it_opens_or_fails() {
-    let linked = FromEngine::Linked { says: String::new(), lesson: None };
-    for end in [linked, FromEngine::Notice(Notice::DamagedRun("why".into()))] {
+    let linked = HistoryUpdate::Linked { says: String::new(), lesson: None }.into();
+    for end in [linked, Update::Session(SessionUpdate::Notice(Notice::DamagedRun("why".into())))] {
         let mut state = State::new(Some(LESSON.into()), Kept::default());
         state.apply(Action::Route(Route::Run("abc".into())));
         assert!(state.linked.is_loading());
@@ -128,9 +128,9 @@ fn going_back_from_a_link_to_the_same_lesson_opens_the_learners_lab() {
     let mut state = lesson();
     state.apply(Action::Route(Route::Run("abc".into())));
     open(&mut state, None, false);
-    hear(&mut state, FromEngine::Linked { says: "Look.".into(), lesson: Some(LESSON.into()) });
+    hear(&mut state, HistoryUpdate::Linked { says: "Look.".into(), lesson: Some(LESSON.into()) }.into());
     let effects = state.apply(Action::Route(Route::Lesson(LESSON.into())));
-    let own = ToEngine::OpenLesson { lesson: Some(LESSON.into()) };
-    assert!(effects.contains(&Effect::Host(HostRequest::Engine(own))), "{effects:?}");
+    let own = SessionRequest::OpenLesson { lesson: Some(LESSON.into()) }.into();
+    assert!(effects.contains(&Effect::Host(WindowRequest::Engine(own))), "{effects:?}");
     assert_eq!(state.linked.says, None);
 }

@@ -7,7 +7,7 @@ use crate::{
         moments::{Kind, last},
         route::Route,
     },
-    protocol::{NoLink, Notice, ToEngine},
+    protocol::{HistoryRequest, NoLink, Notice, SessionRequest},
     shared::Shared,
     text::moments::{BEGINS, sentence},
 };
@@ -69,7 +69,7 @@ impl State {
         });
         self.dialog = Some(Dialog::Share);
         self.sharing = Shared::new(Sharing { says: says.clone(), with_lesson, link: None });
-        vec![engine(ToEngine::Share { says, with_lesson })]
+        vec![engine(HistoryRequest::Share { says, with_lesson })]
     }
 
     /// The address asks for a run.
@@ -84,7 +84,7 @@ impl State {
             return Vec::new();
         }
         self.linked.is_coming = true;
-        vec![engine(ToEngine::OpenLink(link.to_owned()))]
+        vec![engine(SessionRequest::OpenLink(link.to_owned()))]
     }
 
     /// A lab is there: a link that waited for it is opened; a recorded run has a progress of its own.
@@ -149,7 +149,7 @@ impl State {
         self.lesson.clone_from(&lesson);
         let text = self.read_lesson();
         let address = Effect::Address(Route::hash(lesson.as_deref()));
-        text.into_iter().chain([engine(ToEngine::OpenLesson { lesson }), address]).collect()
+        text.into_iter().chain([engine(SessionRequest::OpenLesson { lesson }), address]).collect()
     }
 }
 
@@ -157,18 +157,18 @@ impl State {
 mod tests {
     use super::*;
     use crate::{
-        host::{HostEvent, HostRequest},
-        protocol::FromEngine,
+        host::{WindowEvent, WindowRequest},
+        protocol::{ClusterUpdate, HistoryRequest, HistoryUpdate, Request, SessionRequest, SessionUpdate, Update},
         state::{Kept, action::Action, sample},
     };
     use ottla_view::{LabInput, LabView, Visit};
 
-    fn heard(message: FromEngine) -> Action {
-        Action::Host(HostEvent::Engine(Box::new(message)))
+    fn heard(message: Update) -> Action {
+        Action::Host(WindowEvent::Engine(Box::new(message)))
     }
 
     fn opened(lesson: &str) -> Action {
-        heard(FromEngine::Opened { lesson: Some(lesson.into()), restored: true, terminals: 2 })
+        heard(SessionUpdate::Opened { lesson: Some(lesson.into()), restored: true, terminals: 2 }.into())
     }
 
     #[test]
@@ -176,19 +176,19 @@ mod tests {
         let mut state = State::new(Some("first-records".into()), Kept::default());
         state.apply(Action::Route(Route::Run("abc".into())));
         let effects = state.apply(opened("first-records"));
-        let ask = || Effect::Host(HostRequest::Engine(ToEngine::OpenLink("abc".into())));
+        let ask = || Effect::Host(WindowRequest::Engine(SessionRequest::OpenLink("abc".into()).into()));
         assert!(effects.contains(&ask()), "the page was opened with it: {effects:?}");
         state.apply(Action::Step(2));
         let kept = (*state.progress).clone();
 
-        state.apply(heard(FromEngine::Opened { lesson: None, restored: false, terminals: 2 }));
-        state.apply(heard(FromEngine::Notice(Notice::RecordedRun)));
-        let text = Effect::Host(HostRequest::Text { lesson: "acks".into() });
-        let linked = FromEngine::Linked { says: "Look.".into(), lesson: Some("acks".into()) };
+        state.apply(heard(SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into()));
+        state.apply(heard(SessionUpdate::Notice(Notice::RecordedRun).into()));
+        let text = Effect::Host(WindowRequest::Text { lesson: "acks".into() });
+        let linked = HistoryUpdate::Linked { says: "Look.".into(), lesson: Some("acks".into()) }.into();
         assert_eq!(state.apply(heard(linked)), [text], "the lesson is read beside it");
         let visit = Visit { now_us: 9, undone: false };
-        state.apply(heard(FromEngine::Visiting { terminals: 2, at_us: 5, visit }));
-        state.apply(heard(FromEngine::View(Box::new(LabView { now_us: 5, ..sample::view() }))));
+        state.apply(heard(HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit }.into()));
+        state.apply(heard(ClusterUpdate::View(Box::new(LabView { now_us: 5, ..sample::view() })).into()));
         assert_eq!(state.linked.says.as_deref(), Some("Look."));
         state.apply(Action::Lab(LabInput::HealAll));
         state.apply(Action::Predict { question: 0, answer: 1, words: String::new() });
@@ -196,8 +196,8 @@ mod tests {
         assert_eq!(*state.progress, kept);
 
         let effects = state.apply(Action::Home);
-        let open = ToEngine::OpenLesson { lesson: Some("first-records".into()) };
-        assert!(effects.contains(&Effect::Host(HostRequest::Engine(open))), "{effects:?}");
+        let open = SessionRequest::OpenLesson { lesson: Some("first-records".into()) }.into();
+        assert!(effects.contains(&Effect::Host(WindowRequest::Engine(open))), "{effects:?}");
         state.apply(opened("first-records"));
         assert_eq!((state.step(), &*state.progress), (0, &kept));
     }
@@ -206,10 +206,13 @@ mod tests {
     fn a_link_says_what_happened() {
         let mut state = State::new(None, Kept::default());
         let share = |says: &str, with_lesson| {
-            [Effect::Host(HostRequest::Engine(ToEngine::Share { says: says.into(), with_lesson }))]
+            [Effect::Host(WindowRequest::Engine(Request::History(HistoryRequest::Share {
+                says: says.into(),
+                with_lesson,
+            })))]
         };
         assert_eq!(state.apply(Action::Share(None, true)), share("Start of the run.", true));
-        state.apply(heard(FromEngine::Link(Err(NoLink::TooLong))));
+        state.apply(heard(HistoryUpdate::Link(Err(NoLink::TooLong)).into()));
         assert_eq!(state.sharing.link, Some(Err(NoLink::TooLong)));
         assert_eq!(state.apply(Action::Share(Some("Look!".into()), false)), share("Look!", false));
         assert_eq!((state.sharing.link.is_none(), state.dialog), (true, Some(Dialog::Share)));

@@ -2,9 +2,9 @@
 
 use super::{Effect, Engine, State, action::Action, apply::engine, progress::Progress};
 use crate::{
-    host::HostRequest,
+    host::WindowRequest,
     model::steps::{Stand, StepRow},
-    protocol::ToEngine,
+    protocol::{InputRequest, LessonRequest, Request},
     shared::Shared,
 };
 use ottla_prose::Block;
@@ -19,7 +19,7 @@ impl State {
         (self.blocks, self.steps) = (Shared::default(), Shared::default());
         self.missed.clear();
         (self.all_steps, self.has_gone_on, self.has_no_text) = (false, false, false);
-        self.lesson.clone().map(|lesson| Effect::Host(HostRequest::Text { lesson }))
+        self.lesson.clone().map(|lesson| Effect::Host(WindowRequest::Text { lesson }))
     }
 
     /// The text of a lesson has come, or can't be had.
@@ -66,7 +66,8 @@ impl State {
         let mut effects = Vec::new();
         if restored {
             let saved = self.course_now().lessons.get(&lesson).cloned().unwrap_or_default();
-            effects.push(engine(ToEngine::ImportProgress { step: saved.step, tasks: Vec::from_iter(saved.deeds) }));
+            effects
+                .push(engine(LessonRequest::ImportProgress { step: saved.step, tasks: Vec::from_iter(saved.deeds) }));
         } else if !has_gone_on {
             let progress = self.course_mut().of(&lesson);
             (progress.step, progress.deeds) = (0, Default::default());
@@ -82,7 +83,7 @@ impl State {
     pub(super) fn request_step(&mut self) -> Option<Effect> {
         let step = self.course_now().lessons.get(self.lesson.as_ref()?).map_or(0, |progress| progress.step);
         self.requested_step = Some(step);
-        Some(engine(ToEngine::Begin { step }))
+        Some(engine(LessonRequest::Begin { step }))
     }
 
     /// Takes the engine's verdict.
@@ -126,8 +127,8 @@ impl State {
                 self.all_steps = *all;
                 Vec::new()
             }
-            Action::TryAgain => vec![engine(ToEngine::TryAgain), Effect::Focus(OPEN_STEP)],
-            Action::GoBackTo(step) => vec![engine(ToEngine::GoBackTo { step: *step }), Effect::Focus(OPEN_STEP)],
+            Action::TryAgain => vec![engine(LessonRequest::TryAgain), Effect::Focus(OPEN_STEP)],
+            Action::GoBackTo(step) => vec![engine(LessonRequest::GoBackTo { step: *step }), Effect::Focus(OPEN_STEP)],
             _ => Vec::new(),
         }
     }
@@ -147,13 +148,15 @@ impl State {
     pub(super) fn answers(&self) -> Vec<Effect> {
         let lesson = self.lesson.as_ref().and_then(|lesson| self.course_now().lessons.get(lesson));
         let answered = lesson.into_iter().flat_map(|lesson| lesson.answers.keys());
-        let answer = |question: &u32| engine(ToEngine::Predict { question: *question, answer: String::new() });
+        let answer = |question: &u32| engine(LessonRequest::Predict { question: *question, answer: String::new() });
         answered.map(answer).collect()
     }
 
     /// An input while the history is shown starts a new branch there.
     pub(super) fn branch_on_input(&mut self, effects: &[Effect]) -> Vec<Effect> {
-        let is_input = |effect: &Effect| matches!(effect, Effect::Host(HostRequest::Engine(ToEngine::Input(_))));
+        let is_input = |effect: &Effect| {
+            matches!(effect, Effect::Host(WindowRequest::Engine(Request::Input(InputRequest::Apply(_)))))
+        };
         if effects.iter().any(is_input) { self.begin_run() } else { Vec::new() }
     }
 

@@ -1,21 +1,21 @@
 //! Time and what a person does in it. Serves `apply`; invariant: where somebody waits for an answer and no time passes, the terminal says so.
 
 use super::{Clock, State, action::Action};
-use crate::protocol::ToEngine;
+use crate::protocol::{ClockRequest, Request};
 use ottla_view::LabInput;
 
 impl State {
     /// A person lets time run, whatever holds it, or pauses it; what the engine is to be told.
-    pub(super) fn play(&mut self, playing: bool) -> ToEngine {
+    pub(super) fn play(&mut self, playing: bool) -> Request {
         self.time(Clock { playing, waits: None, ..self.clock });
-        if playing { ToEngine::Play } else { ToEngine::Pause }
+        if playing { ClockRequest::Play.into() } else { ClockRequest::Pause.into() }
     }
 
     /// A person sets the speed; what the engine is to be told.
-    pub(super) fn run_at(&mut self, speed: u32) -> ToEngine {
+    pub(super) fn run_at(&mut self, speed: u32) -> Request {
         self.clock.speed = speed;
         self.watch_no_more();
-        ToEngine::Speed(speed)
+        ClockRequest::Speed(speed).into()
     }
 
     /// Time runs or stands.

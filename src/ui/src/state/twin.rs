@@ -1,7 +1,7 @@
 //! Two runs of a lab side by side. Serves `apply`; invariant: the run that goes on is the left one, and nothing is chosen for the learner.
 
 use super::{Effect, State, apply::engine, line::Way, picture::Picture};
-use crate::protocol::ToEngine;
+use crate::protocol::HistoryRequest;
 use ottla_view::{Comparison, LabView, OtherRun, Variation};
 
 /// The second run, and how it is had.
@@ -48,17 +48,17 @@ impl State {
             }
             Differ::With(variation) => {
                 self.twin = Twin { plays: true, ..Twin::default() };
-                vec![engine(ToEngine::Differently(variation))]
+                vec![engine(HistoryRequest::Differently(variation))]
             }
             Differ::Compare(run) => {
                 self.twin.plays = true;
                 self.layout.runs = false;
-                vec![engine(ToEngine::Compare { run: Some(run) })]
+                vec![engine(HistoryRequest::Compare { run: Some(run) })]
             }
             Differ::Leave => {
                 let is_compared = self.twin.both.is_some();
                 self.twin = Twin::default();
-                if is_compared { vec![engine(ToEngine::Compare { run: None })] } else { Vec::new() }
+                if is_compared { vec![engine(HistoryRequest::Compare { run: None })] } else { Vec::new() }
             }
         }
     }
@@ -95,7 +95,7 @@ impl State {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::Kept;
+    use crate::{protocol::HistoryRequest, state::Kept};
 
     #[test]
     fn a_run_that_could_not_be_played_leaves_nobody_waiting() {
@@ -116,7 +116,7 @@ mod tests {
         assert_eq!(state.hear_runs(vec![run(1)]), []);
         assert!(state.twin.chooses && !state.twin.plays);
         state.differ(with());
-        assert_eq!(state.hear_runs(vec![run(1), run(2)]), [engine(ToEngine::Compare { run: Some(2) })]);
+        assert_eq!(state.hear_runs(vec![run(1), run(2)]), [engine(HistoryRequest::Compare { run: Some(2) })]);
         state.compared(None);
         assert!(!state.twin.is_open());
     }

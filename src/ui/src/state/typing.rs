@@ -2,8 +2,8 @@
 
 use super::{Effect, State, action::Action, layout::Pane, runs, terminal::Keys};
 use crate::{
-    host::HostRequest,
-    protocol::ToEngine,
+    host::WindowRequest,
+    protocol::InputRequest,
     state::terminal::{Turn, elsewhere},
 };
 use ottla_view::LabInput;
@@ -124,7 +124,7 @@ pub fn input_id(terminal: usize) -> String {
 }
 
 pub(super) fn lab(input: LabInput) -> Effect {
-    Effect::Host(HostRequest::Engine(ToEngine::Input(input)))
+    Effect::Host(WindowRequest::Engine(InputRequest::Apply(input).into()))
 }
 
 fn typed(terminal: usize, keys: Vec<Keys>) -> Vec<Effect> {

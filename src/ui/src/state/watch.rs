@@ -2,7 +2,7 @@
 //! began with are the learner's to find, and a speed that a person chose is never changed.
 
 use super::{Effect, State, apply::engine};
-use crate::{model::watch::is_about, protocol::ToEngine, shared::Shared};
+use crate::{model::watch::is_about, protocol::ClockRequest, shared::Shared};
 use ottla_view::{EventLine, Happened};
 
 /// The speeds of time, in thousandths of real time: as it is, and while something is to be seen.
@@ -101,7 +101,7 @@ impl State {
             return Vec::new();
         }
         self.moments.slow_until_us = None;
-        vec![engine(ToEngine::Speed(REAL_TIME))]
+        vec![engine(ClockRequest::Speed(REAL_TIME))]
     }
 
     /// Something happened: the first thing that the open step is about, after the learner has done something, is to be seen.
@@ -119,7 +119,7 @@ impl State {
         };
         self.moments.slow_until_us = Some(line.at_us.max(self.picture.now_us) + LASTS_US);
         self.moments.is_news = false;
-        vec![engine(ToEngine::Speed(SLOW))]
+        vec![engine(ClockRequest::Speed(SLOW))]
     }
 
     /// Whether time runs slowly to let something be seen.
@@ -136,7 +136,7 @@ impl State {
     pub(super) fn watch_ends(&mut self) -> Vec<Effect> {
         let was_slow = self.watches();
         self.watch_no_more();
-        if was_slow { vec![engine(ToEngine::Speed(REAL_TIME))] } else { Vec::new() }
+        if was_slow { vec![engine(ClockRequest::Speed(REAL_TIME))] } else { Vec::new() }
     }
 
     /// Another lab comes, or this one goes back.

@@ -4,7 +4,7 @@
 use super::{Effect, Inspected, State, apply::engine, layout::Pane};
 use crate::{
     model::otherwise::{self, Offer},
-    protocol::ToEngine,
+    protocol::InspectRequest,
     shared::Shared,
     text::why::YOURS,
 };
@@ -25,7 +25,7 @@ impl State {
         let Some(Inspected::Why(trouble, None)) = what else { return None };
         let layout = &mut self.layout;
         (layout.tables, layout.everything, layout.full, layout.current) = (false, false, None, Pane::Cluster);
-        Some(engine(ToEngine::Why(trouble.clone())))
+        Some(engine(InspectRequest::Why(trouble.clone())))
     }
 
     /// The engine has looked for the causes.
@@ -73,7 +73,10 @@ fn topic<'t>(trouble: &'t Trouble, chain: &'t [Cause]) -> &'t str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::{Kept, action::Action};
+    use crate::{
+        protocol::InspectRequest,
+        state::{Kept, action::Action},
+    };
     use ottla_view::{Fault, FaultKind};
 
     #[test]
@@ -81,7 +84,7 @@ mod tests {
         let mut state = State::new(None, Kept::default());
         state.layout.tables = true;
         let asks = |state: &mut State| state.apply(Action::Inspect(Some(Inspected::Why(Trouble::Down(1), None))));
-        assert_eq!(asks(&mut state), [engine(ToEngine::Why(Trouble::Down(1)))]);
+        assert_eq!(asks(&mut state), [engine(InspectRequest::Why(Trouble::Down(1)))]);
         assert!(!state.layout.tables && state.layout.current == Pane::Cluster);
         let what = Happened::Fault(Fault { node: 1, pid: None, what: FaultKind::Killed });
         let event =

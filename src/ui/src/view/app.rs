@@ -15,7 +15,7 @@ use super::{
 use crate::{
     course,
     dom::{self, keep, listen::Listener},
-    host::HostRequest,
+    host::WindowRequest,
     model::route::Route,
     state::{Dialog, Effect, State, action::Action, guess::Guessing, layout::Pane, line::Way, twin::Differ},
     text,
@@ -28,7 +28,7 @@ use yew::prelude::*;
 #[derive(Debug, Properties, PartialEq)]
 pub struct AppProps {
     /// Where requests to the window go.
-    pub host: Callback<HostRequest>,
+    pub host: Callback<WindowRequest>,
 }
 
 /// The whole page.
@@ -58,9 +58,9 @@ impl Component for App {
         let (lesson, unknown) = course::lesson_of(&route, kept.progress.last.as_deref());
         let mut state = State::new(lesson.clone(), kept);
         if let Some(lesson) = lesson.clone() {
-            cx.props().host.emit(HostRequest::Text { lesson });
+            cx.props().host.emit(WindowRequest::Text { lesson });
         }
-        cx.props().host.emit(HostRequest::Open { lesson });
+        cx.props().host.emit(WindowRequest::Open { lesson });
         if let Some(id) = unknown {
             state.apply(Action::Route(Route::Lesson(id)));
         }

@@ -3,7 +3,7 @@
 use super::kit::{Button, Glyph};
 use crate::{
     messages::msg,
-    protocol::{Notice, RecoveryReason, ToEngine},
+    protocol::{InspectRequest, Notice, RecoveryReason},
     state::{
         Dialog,
         action::Action,
@@ -65,7 +65,7 @@ type Help = (&'static str, fn() -> Action);
 
 /// A notice's sentence, and what helps.
 fn parts(told: &Told) -> (String, Option<Help>) {
-    let download: fn() -> Action = || Action::Engine(ToEngine::DownloadJournal);
+    let download: fn() -> Action = || Action::Engine(InspectRequest::DownloadJournal.into());
     let labs: fn() -> Action = || Action::Dialog(Some(Dialog::Settings));
     match told {
         Told::Engine(Notice::MemoryOnly(why)) => (words::memory_only(why), Some((words::DOWNLOAD, download))),

@@ -8,7 +8,7 @@ use crate::{
     dom,
     messages::msg,
     model::{route::Route, time},
-    protocol::ToEngine,
+    protocol::InspectRequest,
     state::{State, action::Action, layout::Pane},
     text::share as words,
 };
@@ -34,7 +34,7 @@ pub fn share(state: &State, act: &Callback<Action>) -> Html {
         Some(Err(why)) => html! {
             <>
                 <p role="alert">{ words::no_link(*why) }</p>
-                <Button label={crate::text::settings::DOWNLOAD} class="is-main" on={act.reform(|_| Action::Engine(ToEngine::DownloadJournal))} />
+                <Button label={crate::text::settings::DOWNLOAD} class="is-main" on={act.reform(|_| Action::Engine(InspectRequest::DownloadJournal.into()))} />
             </>
         },
         link => {

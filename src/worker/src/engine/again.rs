@@ -6,7 +6,7 @@ use ottla_lab::{
     Lab,
     protocol::{LabInput, LabView, PartitionRow},
 };
-use ottla_view::messages::{FromEngine, OtherLeader};
+use ottla_view::messages::{OtherLeader, TerminalUpdate, Update};
 
 /// How long replicas may take to be in sync again, and a command to end, in milliseconds of virtual time.
 const PATIENCE_MS: u64 = 20_000;
@@ -27,7 +27,7 @@ impl Engine {
     }
 
     /// What the terminals showed, and who leads now that did not.
-    pub(super) fn past(&mut self) -> Option<FromEngine> {
+    pub(super) fn past(&mut self) -> Option<Update> {
         let screen = self.past.take()?;
         let view = self.lab.view();
         let now =
@@ -37,7 +37,7 @@ impl Engine {
             let partition = format!("{}-{}", moved.topic, moved.partition);
             (leader != Some(moved.leader)).then_some(OtherLeader { partition, before: moved.leader, now: leader })
         });
-        Some(FromEngine::Past { terminals: screen.chunks(), others: others.collect() })
+        Some(TerminalUpdate::Past { terminals: screen.chunks(), others: others.collect() }.into())
     }
 }
 

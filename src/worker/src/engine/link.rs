@@ -3,7 +3,7 @@
 
 use super::{Engine, playback::Playback, times::Player};
 use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput};
-use ottla_view::messages::{FromEngine, NoLink, Notice};
+use ottla_view::messages::{HistoryUpdate, NoLink, Notice, SessionUpdate, Update};
 use ottla_world::Time;
 
 /// What a link says beside its run.
@@ -32,13 +32,13 @@ impl Engine {
     }
 
     /// What follows the greeting of a run from an address: its moment.
-    pub fn arrive_by_link(&mut self, arrival: Arrival) -> Vec<FromEngine> {
+    pub fn link_updates(&mut self, arrival: Arrival) -> Vec<Update> {
         let Arrival { at_us, says, lesson, compared } = arrival;
         lesson.iter().for_each(|id| self.attach_lesson(id));
-        let mut all = vec![FromEngine::Linked { says, lesson }];
+        let mut all = vec![HistoryUpdate::Linked { says, lesson }.into()];
         all.extend(self.screen.messages());
         if self.newest().is_astray() {
-            all.push(FromEngine::Notice(Notice::Astray));
+            all.push(SessionUpdate::Notice(Notice::Astray).into());
         }
         all.extend(compared.map(|journal| self.compare_with(&journal)).unwrap_or_default());
         all.extend(self.visit(at_us));
@@ -47,13 +47,14 @@ impl Engine {
     }
 
     /// A link to the open run, or to both runs of a comparison, at the moment that is shown.
-    pub(super) fn share(&self, says: &str, with_lesson: bool) -> FromEngine {
+    pub(super) fn share(&self, says: &str, with_lesson: bool) -> Update {
         let lesson = self.session.as_ref().filter(|_| with_lesson).map(|session| session.lesson().id.clone());
         let link = self.newest().comparison_link(self.compared_journal().as_ref(), self.lab.now(), lesson, says);
-        FromEngine::Link(link.map_err(|error| match error {
+        HistoryUpdate::Link(link.map_err(|error| match error {
             LinkError::FromDisks => NoLink::FromDisks,
             _ => NoLink::TooLong,
         }))
+        .into()
     }
 }
 

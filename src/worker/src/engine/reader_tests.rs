@@ -1,19 +1,21 @@
 //! Tests of the engine with somebody who reads: how time waits, and that nothing runs out meanwhile.
 
 use super::*;
-use ottla_lesson::Step;
+use ottla_lab::protocol::LabInput;
+use ottla_lesson::{Lesson, Step};
+use ottla_view::messages::{ClockRequest, ClusterUpdate, InputRequest, LessonRequest, LessonUpdate, Update};
 
 /// So long each step is read about, in ticks of a quarter of a second.
 const READING: u32 = 240;
 const TICK_US: u64 = 250_000;
 
-fn type_line(engine: &mut Engine, line: &str) -> Vec<FromEngine> {
-    engine.handle(&ToEngine::Input(LabInput::Type { terminal: 0, text: line.to_owned() }))
+fn type_line(engine: &mut Engine, line: &str) -> Vec<Update> {
+    engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: line.to_owned() }).into())
 }
 
-fn waits(messages: &[FromEngine]) -> Option<Option<WaitsFor>> {
+fn waits(messages: &[Update]) -> Option<Option<WaitsFor>> {
     let mut clocks = messages.iter().filter_map(|message| match message {
-        FromEngine::Clock { waits, .. } => Some(*waits),
+        Update::Cluster(ClusterUpdate::Clock { waits, .. }) => Some(*waits),
         _ => None,
     });
     clocks.next_back()
@@ -23,7 +25,7 @@ fn waits(messages: &[FromEngine]) -> Option<Option<WaitsFor>> {
 fn until_it_waits(engine: &mut Engine) -> (WaitsFor, u64) {
     let before = engine.lab().now();
     for _ in 0..1000 {
-        if let Some(Some(found)) = waits(&engine.tick(TICK_US)) {
+        if let Some(Some(found)) = waits(&engine.advance(TICK_US)) {
             return (found, engine.lab().now().millis_since(before) / 1000);
         }
     }
@@ -33,7 +35,7 @@ fn until_it_waits(engine: &mut Engine) -> (WaitsFor, u64) {
 /// A lesson whose second step is a question; that step is open.
 fn at_a_question() -> Engine {
     let mut engine = Engine::open(Some("immutable"), None).unwrap();
-    engine.handle(&ToEngine::Begin { step: 1 });
+    engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
     engine
 }
 
@@ -42,24 +44,28 @@ fn time_waits_for_an_answer_and_goes_on_with_each_step() {
     let mut engine = at_a_question();
     assert_eq!(until_it_waits(&mut engine), (WaitsFor::Answer(0), 1), "what came before the question is done");
     let stands = engine.lab().now();
-    (0..100).for_each(|_| drop(engine.tick(TICK_US)));
+    (0..100).for_each(|_| drop(engine.advance(TICK_US)));
     assert_eq!(engine.lab().now(), stands);
     assert_eq!(waits(&type_line(&mut engine, "help")), Some(None), "what was typed answers");
     assert_eq!(until_it_waits(&mut engine), (WaitsFor::Answer(0), 1));
-    assert_eq!(waits(&engine.handle(&ToEngine::Speed(10_000))), Some(None), "whoever turns time up wants it to pass");
-    assert_eq!(waits(&engine.handle(&ToEngine::Speed(1000))), Some(Some(WaitsFor::Answer(0))));
-    let answer = ToEngine::Predict { question: 0, answer: "Write another record".to_owned() };
-    assert_eq!(waits(&engine.handle(&answer)), Some(None));
-    assert!((0..200).all(|_| waits(&engine.tick(TICK_US)).is_none()), "it waits once a question");
+    assert_eq!(
+        waits(&engine.handle_request(&ClockRequest::Speed(10_000).into())),
+        Some(None),
+        "whoever turns time up wants it to pass"
+    );
+    assert_eq!(waits(&engine.handle_request(&ClockRequest::Speed(1000).into())), Some(Some(WaitsFor::Answer(0))));
+    let answer = LessonRequest::Predict { question: 0, answer: "Write another record".to_owned() }.into();
+    assert_eq!(waits(&engine.handle_request(&answer)), Some(None));
+    assert!((0..200).all(|_| waits(&engine.advance(TICK_US)).is_none()), "it waits once a question");
 }
 
 #[test]
 fn whoever_lets_time_run_is_not_held_again() {
     let mut engine = at_a_question();
     until_it_waits(&mut engine);
-    assert_eq!(waits(&engine.handle(&ToEngine::Play)), Some(None));
+    assert_eq!(waits(&engine.handle_request(&ClockRequest::Play.into())), Some(None));
     type_line(&mut engine, "help");
-    assert!((0..200).all(|_| waits(&engine.tick(TICK_US)).is_none()));
+    assert!((0..200).all(|_| waits(&engine.advance(TICK_US)).is_none()));
 }
 
 /// Plays a lesson's solution, with a minute of reading before each step; the goals that are missing in the end.
@@ -68,19 +74,22 @@ fn read(id: &str) -> Vec<String> {
     let mut goals = Vec::new();
     let mut pass = |engine: &mut Engine, ticks: u64| {
         for _ in 0..ticks {
-            let messages = engine.tick(TICK_US);
+            let messages = engine.advance(TICK_US);
             if let Some(Some(WaitsFor::Answer(question))) = waits(&messages) {
-                engine.handle(&ToEngine::Predict { question, answer: String::new() });
+                engine.handle_request(&LessonRequest::Predict { question, answer: String::new() }.into());
             }
-            goals
-                .extend(messages.into_iter().filter_map(|m| if let FromEngine::Goals(g) = m { Some(g) } else { None }));
+            goals.extend(
+                messages
+                    .into_iter()
+                    .filter_map(|m| if let Update::Lesson(LessonUpdate::Goals(g)) = m { Some(g) } else { None }),
+            );
         }
     };
     for step in Lesson::by_id(id).unwrap().solution {
         let ticks = if let Step::Sleep(seconds) = step { seconds * 4 } else { u64::from(READING) };
         pass(&mut engine, ticks);
         for input in step.inputs(engine.lab()) {
-            engine.handle(&ToEngine::Input(input));
+            engine.handle_request(&InputRequest::Apply(input).into());
         }
     }
     pass(&mut engine, 120);

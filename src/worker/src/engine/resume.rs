@@ -10,7 +10,7 @@ use super::{
 use crate::store::{Kept, Place, StoreOp};
 use ottla_lab::{DiskContents, Lab, LabJournal, protocol::LabInput};
 use ottla_lesson::{Lesson, Patience, Session};
-use ottla_view::messages::{FromEngine, Notice, RecoveryReason};
+use ottla_view::messages::{Notice, RecoveryReason, SessionUpdate, Update};
 use ottla_world::{Content, JournalEntry, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
 
@@ -73,11 +73,12 @@ impl Engine {
         Ok(engine)
     }
 
-    fn recovery_notice(&self, reason: RecoveryReason) -> FromEngine {
-        FromEngine::Notice(Notice::Recovered {
+    fn recovery_notice(&self, reason: RecoveryReason) -> Update {
+        SessionUpdate::Notice(Notice::Recovered {
             reason,
             can_restart_step: self.session.is_some() && !self.is_step_start_lost(None),
         })
+        .into()
     }
 }
 

@@ -2,12 +2,12 @@
 
 use super::{AT_ONCE, Engine};
 use ottla_lesson::{Lesson, Session};
-use ottla_view::messages::{FromEngine, WaitsFor};
+use ottla_view::messages::{LessonUpdate, Update, WaitsFor};
 use std::collections::BTreeSet;
 
 impl Engine {
     /// The learner opens a step. Paging through the steps while looking at the history changes nothing.
-    pub(super) fn begin_step(&mut self, step: u32) -> Vec<FromEngine> {
+    pub(super) fn begin_step(&mut self, step: u32) -> Vec<Update> {
         if self.times.is_away() {
             return Vec::new();
         }
@@ -21,7 +21,7 @@ impl Engine {
     }
 
     /// Continues from the progress that an earlier release stored in the window, unless the engine has its own.
-    pub(super) fn import_progress(&mut self, step: u32, tasks: &[u32]) -> Vec<FromEngine> {
+    pub(super) fn import_progress(&mut self, step: u32, tasks: &[u32]) -> Vec<Update> {
         let Some(session) = &mut self.session else { return Vec::new() };
         session.import(step, tasks, &self.lab);
         let step = session.step();
@@ -29,13 +29,13 @@ impl Engine {
     }
 
     /// Goes back to the start of `step`, or of the open step. What was done since stays available as another branch.
-    pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<FromEngine> {
+    pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<Update> {
         if !self.rewind_to_step_start(step) {
             return Vec::new();
         }
-        let mut all = vec![FromEngine::Again { terminals: self.terminals }];
+        let mut all = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
         all.extend(self.screen.messages());
-        all.push(self.beginning());
+        all.push(self.journal_update());
         all.extend(self.tell_runs());
         all.extend(self.news(AT_ONCE));
         all
@@ -50,7 +50,7 @@ impl Engine {
     }
 
     /// The verdict on the moment that is shown, if it has changed.
-    pub(super) fn progress(&mut self) -> Option<FromEngine> {
+    pub(super) fn progress(&mut self) -> Option<Update> {
         let is_past = self.times.is_away();
         if let Some(newest) = self.times.newest().and_then(|newest| newest.session.as_ref()) {
             self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);
@@ -64,63 +64,70 @@ impl Engine {
             return None;
         }
         self.last_status = Some(status.clone());
-        Some(FromEngine::Progress(Box::new(status)))
+        Some(LessonUpdate::Progress(Box::new(status)).into())
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ottla_view::{LabInput, messages::ToEngine};
+    use ottla_view::{
+        LabInput,
+        messages::{HistoryRequest, InputRequest, LessonRequest, LessonUpdate, Update},
+    };
 
     const CREATE: &str =
         "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --replication-factor 3";
 
     /// The step and the completed tasks of the last verdict among the messages.
-    fn verdict(messages: Vec<FromEngine>) -> Option<(u32, Vec<u32>)> {
+    fn verdict(messages: Vec<Update>) -> Option<(u32, Vec<u32>)> {
         messages.into_iter().rev().find_map(|message| match message {
-            FromEngine::Progress(status) => Some((status.step, status.done)),
+            Update::Lesson(LessonUpdate::Progress(status)) => Some((status.step, status.done)),
             _ => None,
         })
     }
 
     fn run(engine: &mut Engine, text: &str) -> Option<(u32, Vec<u32>)> {
-        let mut messages = engine.handle(&ToEngine::Input(LabInput::Type { terminal: 0, text: text.to_owned() }));
-        (0..30).for_each(|_| messages.extend(engine.tick(100_000)));
+        let mut messages =
+            engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: text.to_owned() }).into());
+        (0..30).for_each(|_| messages.extend(engine.advance(100_000)));
         verdict(messages)
     }
 
     /// The first lesson with its second step open, and the time at which the first one opened.
     fn second_step() -> (Engine, u64) {
         let mut engine = Engine::open(Some("first-records"), None).unwrap();
-        engine.greeting();
-        engine.handle(&ToEngine::Begin { step: 0 });
+        engine.initial_updates();
+        engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
         let start_us = engine.lab().now().as_micros();
         assert_eq!(run(&mut engine, &CREATE.replace('3', "4")), Some((0, vec![])));
         assert_eq!(run(&mut engine, CREATE), Some((0, vec![0])));
-        assert_eq!(verdict(engine.handle(&ToEngine::Begin { step: 1 })), Some((1, vec![0])));
-        engine.tick(100_000);
+        assert_eq!(verdict(engine.handle_request(&LessonRequest::Begin { step: 1 }.into())), Some((1, vec![0])));
+        engine.advance(100_000);
         (engine, start_us)
     }
 
     #[test]
     fn the_history_shows_the_progress_of_its_moment() {
         let (mut engine, start_us) = second_step();
-        assert_eq!(verdict(engine.handle(&ToEngine::Visit { at_us: start_us + 1_000_000 })), Some((0, vec![])));
-        assert_eq!(verdict(engine.handle(&ToEngine::Now)), Some((1, vec![0])));
+        assert_eq!(
+            verdict(engine.handle_request(&HistoryRequest::Visit { at_us: start_us + 1_000_000 }.into())),
+            Some((0, vec![]))
+        );
+        assert_eq!(verdict(engine.handle_request(&HistoryRequest::Now.into())), Some((1, vec![0])));
     }
 
     #[test]
     fn going_back_to_an_earlier_step_reopens_its_tasks() {
         let (mut engine, _) = second_step();
-        assert_eq!(verdict(engine.handle(&ToEngine::GoBackTo { step: 0 })), Some((0, vec![])));
+        assert_eq!(verdict(engine.handle_request(&LessonRequest::GoBackTo { step: 0 }.into())), Some((0, vec![])));
         assert_eq!(run(&mut engine, CREATE), Some((0, vec![0])), "the topic is gone too");
     }
 
     #[test]
     fn the_engines_progress_wins_over_the_windows() {
         let (mut engine, _) = second_step();
-        let import = ToEngine::ImportProgress { step: 3, tasks: vec![0, 1, 2] };
-        assert_eq!(verdict(engine.handle(&import)), Some((1, vec![0])));
+        let import = LessonRequest::ImportProgress { step: 3, tasks: vec![0, 1, 2] }.into();
+        assert_eq!(verdict(engine.handle_request(&import)), Some((1, vec![0])));
     }
 }

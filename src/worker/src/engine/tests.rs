@@ -2,10 +2,15 @@
 
 use super::*;
 use crate::store::memory::MemoryStore;
+use ottla_lab::protocol::LabInput;
+use ottla_view::messages::{
+    ClockRequest, ClusterUpdate, HistoryRequest, HistoryUpdate, InputRequest, InspectRequest, InspectUpdate, Notice,
+    SessionUpdate, TerminalUpdate, Update,
+};
 
-fn texts(messages: &[FromEngine]) -> String {
-    let of = |m: &FromEngine| match m {
-        FromEngine::Terminal(chunks) => chunks.iter().map(|c| c.text.clone()).collect(),
+fn texts(messages: &[Update]) -> String {
+    let of = |m: &Update| match m {
+        Update::Terminal(TerminalUpdate::Output(chunks)) => chunks.iter().map(|c| c.text.clone()).collect(),
         _ => String::new(),
     };
     messages.iter().map(of).collect()
@@ -13,9 +18,9 @@ fn texts(messages: &[FromEngine]) -> String {
 
 fn run(engine: &mut Engine, line: &str, ms: u64) -> String {
     let input = LabInput::Type { terminal: 0, text: line.to_owned() };
-    let mut text = texts(&engine.handle(&ToEngine::Input(input)));
+    let mut text = texts(&engine.handle_request(&InputRequest::Apply(input).into()));
     for _ in 0..ms / 100 {
-        text.push_str(&texts(&engine.tick(100_000)));
+        text.push_str(&texts(&engine.advance(100_000)));
     }
     text
 }
@@ -44,10 +49,14 @@ fn records_survive_a_reload_of_the_page() {
     engine.recall(value("screen:sandbox"), value("run:sandbox"));
     let now = leaders(&engine).concat();
     assert_eq!(now.iter().map(|row| row.leader).collect::<Vec<_>>(), led);
-    let greeting = engine.greeting();
-    let past = greeting
-        .iter()
-        .find_map(|m| if let FromEngine::Past { terminals, others } = m { Some((terminals, others)) } else { None });
+    let greeting = engine.initial_updates();
+    let past = greeting.iter().find_map(|m| {
+        if let Update::Terminal(TerminalUpdate::Past { terminals, others }) = m {
+            Some((terminals, others))
+        } else {
+            None
+        }
+    });
     let (terminals, others) = past.unwrap();
     assert!(terminals.iter().any(|chunk| chunk.text.contains("--create --topic t")) && others.is_empty(), "{others:?}");
     let read =
@@ -61,8 +70,8 @@ fn records_survive_a_reload_of_the_page() {
     assert!(journal.header.lab.get("disks").is_none(), "{}", journal.header.lab);
     let again = Lab::replay(&journal).unwrap();
     assert!(!again.is_astray() && again.state_hash() == engine.lab().state_hash());
-    let answer = engine.handle(&ToEngine::Share { says: String::new(), with_lesson: false });
-    assert!(matches!(answer.as_slice(), [FromEngine::Link(Ok(_))]), "{answer:?}");
+    let answer = engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
+    assert!(matches!(answer.as_slice(), [Update::History(HistoryUpdate::Link(Ok(_)))]), "{answer:?}");
 }
 
 #[test]
@@ -75,7 +84,12 @@ fn a_lab_goes_on_with_the_cluster_it_was_kept_with() {
     // As if today's lesson had been written for another cluster.
     kept.meta.config.settings.insert("num.partitions".to_owned(), "7".to_owned());
     let mut again = Engine::open(Some("acks"), Some(&kept)).unwrap();
-    assert!(again.greeting().iter().any(|m| matches!(m, FromEngine::Opened { restored: true, .. })));
+    assert!(
+        again
+            .initial_updates()
+            .iter()
+            .any(|m| matches!(m, Update::Session(SessionUpdate::Opened { restored: true, .. })))
+    );
     assert_eq!(again.lab().config(), &kept.meta.config);
 }
 
@@ -88,7 +102,7 @@ fn an_idle_cluster_stores_little() {
     store.take(engine.take_batch(0));
     let before = store.written_bytes;
     for _ in 0..600 {
-        (0..10).for_each(|_| drop(engine.tick(100_000)));
+        (0..10).for_each(|_| drop(engine.advance(100_000)));
         store.take(engine.take_batch(0));
     }
     let a_second = (store.written_bytes - before) / 600;
@@ -98,11 +112,11 @@ fn an_idle_cluster_stores_little() {
 #[test]
 fn paused_time_stands_and_a_step_is_one_event() {
     let mut engine = Engine::open(None, None).unwrap();
-    engine.handle(&ToEngine::Pause);
+    engine.handle_request(&ClockRequest::Pause.into());
     let before = engine.lab().now();
-    engine.tick(1_000_000);
+    engine.advance(1_000_000);
     assert_eq!(engine.lab().now(), before);
-    engine.handle(&ToEngine::Step { interesting: false });
+    engine.handle_request(&ClockRequest::Step { interesting: false }.into());
     assert!(engine.lab().now() > before || engine.lab().next_event_at().is_some());
 }
 
@@ -110,12 +124,12 @@ fn paused_time_stands_and_a_step_is_one_event() {
 fn a_line_that_waited_for_the_lab_is_answered_as_if_it_had_not() {
     let list = |waits: bool, typed_after_ms: u64| {
         let mut engine = Engine::open(None, None).unwrap();
-        engine.greeting();
+        engine.initial_updates();
         engine.make_up_for(if waits { 900_000 } else { 0 });
-        (0..typed_after_ms / 10).for_each(|_| drop(engine.tick(10_000)));
+        (0..typed_after_ms / 10).for_each(|_| drop(engine.advance(10_000)));
         let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t";
         let input = LabInput::Type { terminal: 0, text: create.to_owned() };
-        texts(&engine.handle(&ToEngine::Input(input))).contains("Created topic t.")
+        texts(&engine.handle_request(&InputRequest::Apply(input).into())).contains("Created topic t.")
     };
     assert_eq!([list(true, 20), list(false, 20), list(true, 300)], [true, false, false]);
 }
@@ -123,15 +137,15 @@ fn a_line_that_waited_for_the_lab_is_answered_as_if_it_had_not() {
 #[test]
 fn a_hidden_page_rests_and_goes_on_where_it_stood() {
     let mut engine = Engine::open(None, None).unwrap();
-    engine.handle(&ToEngine::Speed(100_000));
-    engine.tick(30_000);
+    engine.handle_request(&ClockRequest::Speed(100_000).into());
+    engine.advance(30_000);
     let before = engine.lab().now();
-    assert!(engine.handle(&ToEngine::Hidden(true)).is_empty());
-    assert!((0..100).all(|_| engine.tick(1_000_000).is_empty()), "nothing is drawn");
+    assert!(engine.handle_request(&ClockRequest::Hidden(true).into()).is_empty());
+    assert!((0..100).all(|_| engine.advance(1_000_000).is_empty()), "nothing is drawn");
     assert_eq!(engine.lab().now(), before);
-    engine.handle(&ToEngine::Hidden(false));
+    engine.handle_request(&ClockRequest::Hidden(false).into());
     assert_eq!(engine.lab().now(), before, "no jump");
-    engine.tick(30_000);
+    engine.advance(30_000);
     assert_eq!(engine.lab().now().since(before), 3_000_000, "as fast as it was");
 }
 
@@ -142,26 +156,27 @@ fn a_recorded_run_plays_at_its_own_times_until_the_person_does_something() {
     run(&mut engine, "fault kill 2", 2000);
     let text = engine.lab().journal().to_text();
     let mut again = Engine::open_run(&text).unwrap();
-    let greeting = again.greeting();
-    assert!(greeting.iter().any(|m| matches!(m, FromEngine::Opened { terminals: 2, .. })));
-    let of_other_version = |m: &FromEngine| matches!(m, FromEngine::Notice(Notice::OtherVersion(v)) if v == "99.0.0");
-    assert!(!greeting.iter().any(|m| matches!(m, FromEngine::Notice(_))));
+    let greeting = again.initial_updates();
+    assert!(greeting.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Opened { terminals: 2, .. }))));
+    let of_other_version =
+        |m: &Update| matches!(m, Update::Session(SessionUpdate::Notice(Notice::OtherVersion(v))) if v == "99.0.0");
+    assert!(!greeting.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Notice(_)))));
     let newer = text.replacen(ottla_lab::ENGINE_VERSION, "99.0.0", 1);
-    assert!(Engine::open_run(&newer).unwrap().greeting().iter().any(of_other_version));
-    again.handle(&ToEngine::Play);
+    assert!(Engine::open_run(&newer).unwrap().initial_updates().iter().any(of_other_version));
+    again.handle_request(&ClockRequest::Play.into());
     let until = engine.lab().now();
     while again.lab().now() < until {
         let left = until.since(again.lab().now());
-        again.tick(left.min(100_000));
+        again.advance(left.min(100_000));
     }
     assert_eq!(again.lab().state_hash(), engine.lab().state_hash());
     assert!(again.take_batch(0).is_none(), "a recorded run is not kept");
 
     let mut other = Engine::open_run(&text).unwrap();
-    other.handle(&ToEngine::Step { interesting: true });
-    other.handle(&ToEngine::Input(LabInput::Mark));
-    other.handle(&ToEngine::Play);
-    (0..200).for_each(|_| drop(other.tick(100_000)));
+    other.handle_request(&ClockRequest::Step { interesting: true }.into());
+    other.handle_request(&InputRequest::Apply(LabInput::Mark).into());
+    other.handle_request(&ClockRequest::Play.into());
+    (0..200).for_each(|_| drop(other.advance(100_000)));
     assert!(other.lab().view().topics.iter().all(|topic| topic.name != "t"), "the rest of the recording is left out");
 }
 
@@ -180,17 +195,25 @@ fn a_file_that_is_no_run_is_refused_with_a_reason() {
 fn what_a_command_did_is_told_when_it_is_asked_for() {
     let mut engine = Engine::open(None, None).unwrap();
     let text = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t".to_owned();
-    let mut messages = engine.handle(&ToEngine::Input(LabInput::Type { terminal: 1, text }));
-    (0..40).for_each(|_| messages.extend(engine.tick(100_000)));
-    let marks = messages.iter().find_map(|m| if let FromEngine::Marks(marks) = m { Some(marks) } else { None });
+    let mut messages = engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 1, text }).into());
+    (0..40).for_each(|_| messages.extend(engine.advance(100_000)));
+    let marks = messages
+        .iter()
+        .find_map(|m| if let Update::Terminal(TerminalUpdate::Marks(marks)) = m { Some(marks) } else { None });
     let line = marks.unwrap()[0].line;
-    let answer = engine.handle(&ToEngine::Xray { line });
-    let [FromEngine::Xray { view: Some(view), .. }] = answer.as_slice() else { panic!("{answer:?}") };
+    let answer = engine.handle_request(&InspectRequest::Xray { line }.into());
+    let [Update::Inspect(InspectUpdate::Xray { view: Some(view), .. })] = answer.as_slice() else {
+        panic!("{answer:?}")
+    };
     assert!(view.exchanges.iter().any(|exchange| exchange.api == "CreateTopics"));
-    let answer = engine.handle(&ToEngine::XrayExchange { line, number: 0 });
-    assert!(matches!(answer.as_slice(), [FromEngine::XrayExchange(exchange)] if exchange.answer.is_some()));
-    let answer = engine.handle(&ToEngine::Script { terminal: Some(1) });
-    assert!(matches!(answer.as_slice(), [FromEngine::Script { text, .. }] if text.contains("--create --topic t")));
+    let answer = engine.handle_request(&InspectRequest::XrayExchange { line, number: 0 }.into());
+    assert!(
+        matches!(answer.as_slice(), [Update::Inspect(InspectUpdate::XrayExchange(exchange))] if exchange.answer.is_some())
+    );
+    let answer = engine.handle_request(&InspectRequest::Script { terminal: Some(1) }.into());
+    assert!(
+        matches!(answer.as_slice(), [Update::Inspect(InspectUpdate::Script { text, .. })] if text.contains("--create --topic t"))
+    );
 }
 
 #[test]
@@ -199,8 +222,10 @@ fn pictures_of_many_replicas_come_less_often_and_hold_their_last_records_only() 
     let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions";
     run(&mut engine, &format!("{create} 100 --replication-factor 3"), 3000);
     run(&mut engine, "seq 100 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t", 5000);
-    let messages = (0..18).flat_map(|_| engine.tick(100_000)).collect::<Vec<_>>();
-    let pictures = messages.iter().filter_map(|m| if let FromEngine::View(view) = m { Some(view) } else { None });
+    let messages = (0..18).flat_map(|_| engine.advance(100_000)).collect::<Vec<_>>();
+    let pictures = messages
+        .iter()
+        .filter_map(|m| if let Update::Cluster(ClusterUpdate::View(view)) = m { Some(view) } else { None });
     let pictures = pictures.collect::<Vec<_>>();
     assert_eq!(pictures.len(), 2, "one in 900 ms");
     let all = engine.lab().view();
@@ -214,8 +239,10 @@ fn pictures_of_many_replicas_come_less_often_and_hold_their_last_records_only() 
     // What the page looks at comes whole, and at once.
     let fullest = all.brokers[0].replicas.iter().max_by_key(|replica| replica.cells.len()).unwrap();
     let looked_at = vec![format!("t-{}", fullest.partition)];
-    let messages = engine.handle(&ToEngine::Look(looked_at));
-    let picture = messages.iter().find_map(|m| if let FromEngine::View(view) = m { Some(view) } else { None });
+    let messages = engine.handle_request(&InspectRequest::Look(looked_at).into());
+    let picture = messages
+        .iter()
+        .find_map(|m| if let Update::Cluster(ClusterUpdate::View(view)) = m { Some(view) } else { None });
     assert_eq!(most(picture.unwrap()), most(&all));
 }
 
@@ -241,10 +268,10 @@ fn what_runs_in_a_terminal_is_told() {
             "^C" => LabInput::Interrupt { terminal },
             _ => LabInput::Type { terminal, text: line.clone() },
         };
-        let mut messages = engine.handle(&ToEngine::Input(input));
-        (0..ms / 100).for_each(|_| messages.extend(engine.tick(100_000)));
+        let mut messages = engine.handle_request(&InputRequest::Apply(input).into());
+        (0..ms / 100).for_each(|_| messages.extend(engine.advance(100_000)));
         for message in messages {
-            if let FromEngine::Running(now) = message {
+            if let Update::Terminal(TerminalUpdate::Running(now)) = message {
                 running = now;
             }
         }
@@ -257,10 +284,10 @@ fn what_runs_in_a_terminal_is_told() {
 #[test]
 fn groups_keep_their_partitions_while_nobody_types() {
     let mut engine = Engine::open(Some("rebalance"), None).unwrap();
-    engine.handle(&ToEngine::Speed(100_000));
+    engine.handle_request(&ClockRequest::Speed(100_000).into());
     let until = engine.lab().now().plus_millis(180_000);
     while engine.lab().now() < until {
-        engine.tick(100_000);
+        engine.advance(100_000);
     }
     let groups = engine.lab().view().groups;
     assert_eq!(groups.len(), 2);

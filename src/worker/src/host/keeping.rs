@@ -6,7 +6,7 @@
 use super::{Host, Shared, now_ms};
 use crate::store::{Batch, Store, StoreError, StoreOp};
 use gloo_timers::future::TimeoutFuture;
-use ottla_view::messages::{FromEngine, Notice};
+use ottla_view::messages::{Notice, SessionUpdate};
 use std::{collections::VecDeque, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 
@@ -193,7 +193,7 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
             StoreError::Lost => {
                 drop(host);
                 release(shared);
-                shared.borrow().port.post(&FromEngine::StorageLost);
+                shared.borrow().port.post(&SessionUpdate::StorageLost.into());
                 return;
             }
             StoreError::Quota => {

@@ -15,7 +15,7 @@ use crate::{
     },
 };
 use js_sys::{Array, Uint8Array};
-use ottla_view::messages::{FromEngine, KeptLab, LabsRequest, Notice};
+use ottla_view::messages::{KeptLab, LabsRequest, Notice, SessionUpdate};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File};
@@ -40,7 +40,7 @@ pub(super) fn answer(host: &Shared, request: LabsRequest) {
         };
         let host = shared.borrow();
         match listed {
-            Ok(labs) => host.port.post(&FromEngine::Labs(labs)),
+            Ok(labs) => host.port.post(&SessionUpdate::Labs(labs).into()),
             Err(error) => host.notice(Notice::MemoryOnly(error.to_string())),
         }
     });
@@ -92,7 +92,7 @@ async fn try_again(shared: &Shared, key: &str) -> Result<(), StoreError> {
 
 /// Opens a lab that may belong to another lesson than the one the window shows.
 fn go_and_open(shared: &Shared, wish: Wish) {
-    shared.borrow().port.post(&FromEngine::GoesTo { lesson: wish.lesson.clone() });
+    shared.borrow().port.post(&SessionUpdate::GoesTo { lesson: wish.lesson.clone() }.into());
     opening::open(shared, wish);
 }
 

@@ -15,7 +15,7 @@ use crate::{
 };
 use gloo_timers::callback::Interval;
 use ottla_lab::LabConfig;
-use ottla_view::messages::{FromEngine, Notice, ToEngine};
+use ottla_view::messages::{ClockRequest, LessonRequest, Notice, Request, SessionRequest, SessionUpdate, Update};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, UnwrapThrowExt};
 use web_sys::Blob;
@@ -26,7 +26,7 @@ const TICK_MS: u32 = 33;
 const PAGE_BYTES: usize = 64 << 10;
 
 struct Host {
-    port: Port<FromEngine>,
+    port: Port<Update>,
     engine: Option<Engine>,
     keeping: Keeping,
     opening: bool,
@@ -44,12 +44,12 @@ struct Host {
 type Shared = Rc<RefCell<Host>>;
 
 impl Host {
-    fn post_all(&self, messages: &[FromEngine]) {
+    fn post_all(&self, messages: &[Update]) {
         messages.iter().for_each(|message| self.port.post(message));
     }
 
     fn notice(&self, notice: Notice) {
-        self.port.post(&FromEngine::Notice(notice));
+        self.port.post(&SessionUpdate::Notice(notice).into());
     }
 }
 
@@ -67,7 +67,10 @@ pub fn start() {
             asked_ms: 0.0,
             after_crash: false,
         }));
-        host.borrow().post_all(&[FromEngine::Ready, FromEngine::Commands(reference::names())]);
+        host.borrow().post_all(&[
+            Update::Session(SessionUpdate::Ready),
+            Update::Session(SessionUpdate::Commands(reference::names())),
+        ]);
         let ticking = host.clone();
         Interval::new(TICK_MS, move || tick(&ticking)).forget();
         let taking = host.clone();
@@ -82,17 +85,43 @@ fn now_ms() -> f64 {
     scope.performance().expect_throw("a worker has a clock").now()
 }
 
-fn take(host: &Shared, message: ToEngine) {
+fn take(host: &Shared, message: Request) {
     match message {
-        ToEngine::Panic => panic!("asked to"),
-        ToEngine::Open { lesson, owns_storage, afresh } => {
+        Request::Session(request) => handle_session(host, request),
+        Request::Lesson(LessonRequest::TryAgain) if is_step_start_lost(host, None) => {
+            handle_session(host, SessionRequest::Reset)
+        }
+        Request::Lesson(LessonRequest::GoBackTo { step }) if is_step_start_lost(host, Some(step)) => {
+            handle_session(host, SessionRequest::Reset)
+        }
+        other => {
+            let mut host_now = host.borrow_mut();
+            let rests =
+                matches!(other, Request::Clock(ClockRequest::Pause) | Request::Clock(ClockRequest::Hidden(true)));
+            let foretold = host_now.engine.as_mut().map(|engine| engine.before_request(&other)).unwrap_or_default();
+            host_now.post_all(&foretold);
+            let messages = host_now.engine.as_mut().map(|engine| engine.handle_request(&other)).unwrap_or_default();
+            host_now.post_all(&messages);
+            host_now.keeping.hurry();
+            drop(host_now);
+            if rests {
+                keeping::flush(host);
+            }
+        }
+    }
+}
+
+fn handle_session(host: &Shared, request: SessionRequest) {
+    match request {
+        SessionRequest::Panic => panic!("asked to"),
+        SessionRequest::Open { lesson, owns_storage, afresh } => {
             opening::open(host, Wish { afresh, ..Wish::new(lesson, owns_storage) });
         }
-        ToEngine::OpenLesson { lesson } => {
+        SessionRequest::OpenLesson { lesson } => {
             let owns = host.borrow().wish.as_ref().is_some_and(|wish| wish.owns_storage);
             opening::open(host, Wish::new(lesson, owns));
         }
-        ToEngine::Reset => {
+        SessionRequest::Reset => {
             let wish = host.borrow().wish.clone().unwrap_or_default();
             // A sandbox begins again as it was made.
             let sandbox = host
@@ -103,7 +132,7 @@ fn take(host: &Shared, message: ToEngine) {
                 .map(|engine| engine.lab().config().clone());
             opening::open(host, Wish { afresh: true, given: None, sandbox: sandbox.unwrap_or_default(), ..wish });
         }
-        ToEngine::Make { brokers, controllers, version, seed } => {
+        SessionRequest::Make { brokers, controllers, version, seed } => {
             let owns = host.borrow().wish.as_ref().is_some_and(|wish| wish.owns_storage);
             let sandbox = LabConfig {
                 brokers: brokers.clamp(1, 9),
@@ -114,32 +143,17 @@ fn take(host: &Shared, message: ToEngine) {
             };
             opening::open(host, Wish { afresh: true, sandbox, ..Wish::new(None, owns) });
         }
-        ToEngine::TryAgain if is_step_start_lost(host, None) => take(host, ToEngine::Reset),
-        ToEngine::GoBackTo { step } if is_step_start_lost(host, Some(step)) => take(host, ToEngine::Reset),
-        ToEngine::AfterCrash => host.borrow_mut().after_crash = true,
-        ToEngine::Release => keeping::release(host),
-        ToEngine::Labs(request) => labs::answer(host, request),
-        ToEngine::Manual(name) => {
-            host.borrow().port.post(&FromEngine::Manual(reference::page(&name).map(Box::new)));
+        SessionRequest::AfterCrash => host.borrow_mut().after_crash = true,
+        SessionRequest::Release => keeping::release(host),
+        SessionRequest::Labs(request) => labs::answer(host, request),
+        SessionRequest::Manual(name) => {
+            host.borrow().port.post(&SessionUpdate::Manual(reference::page(&name).map(Box::new)).into());
         }
-        ToEngine::OpenRun(text) => open_run(host, Engine::open_run(&text).map(|engine| (engine, None))),
-        ToEngine::OpenLink(text) => {
+        SessionRequest::OpenRun(text) => open_run(host, Engine::open_run(&text).map(|engine| (engine, None))),
+        SessionRequest::OpenLink(text) => {
             open_run(host, Engine::open_link(&text).map(|(engine, arrival)| (engine, Some(arrival))));
         }
-        ToEngine::Export => export(&host.borrow()),
-        other => {
-            let mut host_now = host.borrow_mut();
-            let rests = matches!(other, ToEngine::Pause | ToEngine::Hidden(true));
-            let foretold = host_now.engine.as_mut().map(|engine| engine.foretell(&other)).unwrap_or_default();
-            host_now.post_all(&foretold);
-            let messages = host_now.engine.as_mut().map(|engine| engine.handle(&other)).unwrap_or_default();
-            host_now.post_all(&messages);
-            host_now.keeping.hurry();
-            drop(host_now);
-            if rests {
-                keeping::flush(host);
-            }
-        }
+        SessionRequest::Export => export(&host.borrow()),
     }
 }
 
@@ -167,11 +181,11 @@ fn open_run(host: &Shared, opened: Result<(Engine, Option<Arrival>), String>) {
     let mut host = host.borrow_mut();
     match opened {
         Ok((mut engine, arrival)) if !host.opening => {
-            host.post_all(&engine.greeting());
-            host.port.post(&engine.beginning());
+            host.post_all(&engine.initial_updates());
+            host.port.post(&engine.journal_update());
             host.notice(Notice::RecordedRun);
             if let Some(arrival) = arrival {
-                host.post_all(&engine.arrive_by_link(arrival));
+                host.post_all(&engine.link_updates(arrival));
             }
             host.engine = Some(engine);
             host.last_tick_ms = now_ms();
@@ -188,7 +202,7 @@ fn tick(shared: &Shared) {
     host.last_tick_ms = now;
     let elapsed_us = if host.keeping.is_behind() { 0 } else { elapsed_us };
     let Some(engine) = &mut host.engine else { return };
-    let messages = engine.tick(elapsed_us);
+    let messages = engine.advance(elapsed_us);
     engine.takes(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
     host.post_all(&messages);
     drop(host);

@@ -141,8 +141,8 @@ fn open_engine(wish: &Wish, found: &Found, after_crash: bool) -> Result<Engine, 
 }
 
 fn begin(host: &mut Host, mut engine: Engine, found: Found) {
-    host.post_all(&engine.greeting());
-    host.port.post(&engine.beginning());
+    host.post_all(&engine.initial_updates());
+    host.port.post(&engine.journal_update());
     found.notice.into_iter().for_each(|notice| host.notice(notice));
     host.last_tick_ms = now_ms();
     engine.make_up_for(((host.last_tick_ms - host.asked_ms) * 1000.0) as u64);

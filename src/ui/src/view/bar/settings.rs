@@ -2,7 +2,7 @@
 
 use super::labs::KeptLabs;
 use crate::{
-    protocol::KeptLab,
+    protocol::{InspectRequest, KeptLab, SessionRequest},
     shared::Shared,
     state::{
         action::Action,
@@ -61,7 +61,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<KeptLab>>, act: &C
                 <p>{ words::LAB_ABOUT }</p>
                 <div class="row">
                     <Button label={words::DOWNLOAD}
-                        on={act.reform(|_| Action::Engine(crate::protocol::ToEngine::DownloadJournal))} />
+                        on={act.reform(|_| Action::Engine(InspectRequest::DownloadJournal.into()))} />
                     <label class="button file-picker">
                         { words::PLAY_RUN }
                         <input type="file" class="sr" accept=".json,.journal" onchange={read_file(act, Action::OpenRun)} />
@@ -73,7 +73,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<KeptLab>>, act: &C
                 <legend>{ words::REAL }</legend>
                 <p>{ words::REAL_ABOUT }</p>
                 <div class="row">
-                    <Button label={words::TAKE_ALONG} on={act.reform(|_| Action::Engine(crate::protocol::ToEngine::Export))} />
+                    <Button label={words::TAKE_ALONG} on={act.reform(|_| Action::Engine(SessionRequest::Export.into()))} />
                 </div>
             </fieldset>
             <KeptLabs labs={labs.clone()} />

@@ -8,7 +8,7 @@ use crate::{
         keys::{letter, without_word},
         vocabulary::Vocabulary,
     },
-    protocol::ToEngine,
+    protocol::InputRequest,
     shared::Shared,
     state::{
         Engine,
@@ -266,7 +266,7 @@ impl Keys {
     fn complete(&self, input: &HtmlInputElement) {
         let (line, cursor) = line_and_cursor(input);
         let (terminal, before) = (u32::try_from(self.index).unwrap_or(0), line[..cursor].to_owned());
-        self.act.emit(Action::Engine(ToEngine::Complete { terminal, before }));
+        self.act.emit(Action::Engine(InputRequest::Complete { terminal, before }.into()));
     }
 
     /// The engine has answered.

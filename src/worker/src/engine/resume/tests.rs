@@ -2,7 +2,13 @@
 
 use super::*;
 use crate::store::memory::MemoryStore;
-use ottla_view::{Told, messages::ToEngine};
+use ottla_view::{
+    Told,
+    messages::{
+        ClockRequest, ClusterUpdate, HistoryRequest, HistoryUpdate, InputRequest, LessonRequest, Request,
+        SessionUpdate, TerminalUpdate, Update,
+    },
+};
 
 const SERVER: &str = "--bootstrap-server localhost:9092";
 
@@ -18,7 +24,7 @@ impl Tab {
     fn open(lesson: Option<&'static str>) -> Tab {
         let (store, mut engine) = (MemoryStore::default(), Engine::open(lesson, None).unwrap());
         engine.keep_at(store.fresh(lesson.unwrap_or("sandbox")));
-        engine.greeting();
+        engine.initial_updates();
         Tab { lesson, engine, store, wall_ms: 0 }
     }
 
@@ -32,30 +38,31 @@ impl Tab {
     }
 
     /// Sends a message and lets time pass, faster than real time so that no lesson pauses it.
-    fn send(&mut self, message: ToEngine, ms: u64) -> Vec<FromEngine> {
-        let mut all = self.engine.handle(&message);
-        self.engine.handle(&ToEngine::Speed(2_000));
-        all.extend((0..ms / 200).flat_map(|_| self.engine.tick(100_000)));
+    fn send(&mut self, message: Request, ms: u64) -> Vec<Update> {
+        let mut all = self.engine.handle_request(&message);
+        self.engine.handle_request(&ClockRequest::Speed(2_000).into());
+        all.extend((0..ms / 200).flat_map(|_| self.engine.advance(100_000)));
         self.save();
         all
     }
 
     fn type_line(&mut self, terminal: u32, text: &str, ms: u64) -> String {
         let input = LabInput::Type { terminal, text: text.to_owned() };
-        let chunks = |message| if let FromEngine::Terminal(chunks) = message { chunks } else { Vec::new() };
-        self.send(ToEngine::Input(input), ms).into_iter().flat_map(chunks).map(|chunk| chunk.text).collect()
+        let chunks =
+            |message| if let Update::Terminal(TerminalUpdate::Output(chunks)) = message { chunks } else { Vec::new() };
+        self.send(InputRequest::Apply(input).into(), ms).into_iter().flat_map(chunks).map(|chunk| chunk.text).collect()
     }
 
-    fn reload_with(&mut self, replay: Replay<'_>) -> Vec<FromEngine> {
+    fn reload_with(&mut self, replay: Replay<'_>) -> Vec<Update> {
         let (place, kept) = self.store.open(self.lab()).unwrap();
         let values = RunValues::read(self.lab(), |key| self.store.values.get(&key).cloned());
         self.engine = Engine::reopen(self.lesson, &kept, place, &values, replay).unwrap();
-        let greeting = self.engine.greeting();
+        let greeting = self.engine.initial_updates();
         self.save();
         greeting
     }
 
-    fn reload(&mut self) -> Vec<FromEngine> {
+    fn reload(&mut self) -> Vec<Update> {
         self.reload_with(Replay::Until(&mut || false))
     }
 
@@ -82,15 +89,17 @@ impl Tab {
 
     fn records(&mut self, topic: &str) -> String {
         let terminal = self.engine.terminals;
-        self.send(ToEngine::Input(LabInput::OpenTerminal), 200);
+        self.send(InputRequest::Apply(LabInput::OpenTerminal).into(), 200);
         let consume = format!("kafka-console-consumer.sh {SERVER} --topic {topic} --partition 0 --offset earliest");
         self.type_line(terminal, &consume, 12_000)
     }
 }
 
-fn recovered(greeting: &[FromEngine]) -> Option<(RecoveryReason, bool)> {
+fn recovered(greeting: &[Update]) -> Option<(RecoveryReason, bool)> {
     greeting.iter().find_map(|message| match message {
-        FromEngine::Notice(Notice::Recovered { reason, can_restart_step }) => Some((*reason, *can_restart_step)),
+        Update::Session(SessionUpdate::Notice(Notice::Recovered { reason, can_restart_step })) => {
+            Some((*reason, *can_restart_step))
+        }
         _ => None,
     })
 }
@@ -110,14 +119,14 @@ fn sandbox() -> Tab {
 /// The lesson on acks at the start of its second step: two producers run.
 fn acks() -> Tab {
     let mut tab = Tab::open(Some("acks"));
-    tab.engine.handle(&ToEngine::Begin { step: 0 });
-    tab.send(ToEngine::Input(LabInput::OpenTerminal), 200);
+    tab.engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
+    tab.send(InputRequest::Apply(LabInput::OpenTerminal).into(), 200);
     for (terminal, topic, acks) in [(0, "tips", "1"), (1, "payments", "all")] {
         let produce = format!("kafka-console-producer.sh {SERVER} --topic {topic} --request-required-acks {acks}");
         tab.type_line(terminal, &produce, 2_000);
         tab.type_line(terminal, "first", 2_000);
     }
-    tab.engine.handle(&ToEngine::Begin { step: 1 });
+    tab.engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
     tab.save();
     tab
 }
@@ -140,13 +149,13 @@ fn programs_faults_counts_and_progress_survive_a_reload() {
         let greeting = tab.reload();
         assert_eq!(recovered(&greeting), None);
         assert_eq!((tab.hash(), tab.engine.newest_progress(), tab.engine.lab().view()), before);
-        assert!(matches!(greeting[0], FromEngine::Opened { restored: true, terminals: 3, .. }));
-        let has = |wanted: &dyn Fn(&FromEngine) -> bool| greeting.iter().any(wanted);
-        assert!(has(&|m| matches!(m, FromEngine::Resumed { terminals, .. }
+        assert!(matches!(greeting[0], Update::Session(SessionUpdate::Opened { restored: true, terminals: 3, .. })));
+        let has = |wanted: &dyn Fn(&Update) -> bool| greeting.iter().any(wanted);
+        assert!(has(&|m| matches!(m, Update::History(HistoryUpdate::Resumed { terminals, .. })
             if terminals.iter().any(|chunk| chunk.text == "fault kill 1\n"))));
-        assert!(has(&|m| matches!(m, FromEngine::Marks(marks) if marks.len() >= 2)));
-        assert!(has(&|m| matches!(m, FromEngine::Events(lines) if !lines.is_empty())));
-        assert!(has(&|m| matches!(m, FromEngine::Line { moments, .. }
+        assert!(has(&|m| matches!(m, Update::Terminal(TerminalUpdate::Marks(marks)) if marks.len() >= 2)));
+        assert!(has(&|m| matches!(m, Update::Cluster(ClusterUpdate::Events(lines)) if !lines.is_empty())));
+        assert!(has(&|m| matches!(m, Update::History(HistoryUpdate::Line { moments, .. })
             if moments.iter().any(|moment| matches!(moment.what, Told::Lost { .. })))));
     }
 }
@@ -154,7 +163,7 @@ fn programs_faults_counts_and_progress_survive_a_reload() {
 #[test]
 fn a_paused_run_resumes_paused_even_between_two_events_of_one_instant() {
     let mut tab = sandbox();
-    tab.send(ToEngine::Pause, 0);
+    tab.send(ClockRequest::Pause.into(), 0);
     tab.type_line(1, "echo later", 0);
     let now = tab.engine.lab().now();
     assert_eq!(tab.engine.lab().next_event_at(), Some(now));
@@ -167,8 +176,11 @@ fn a_paused_run_resumes_paused_even_between_two_events_of_one_instant() {
 fn a_reload_while_the_history_is_shown_resumes_at_the_newest_moment() {
     let mut tab = sandbox();
     let hash = tab.hash();
-    let visit = tab.send(ToEngine::Visit { at_us: tab.engine.lab().now().as_micros() - 2_000_000 }, 0);
-    assert!(visit.iter().any(|m| matches!(m, FromEngine::Marks(marks) if marks.len() == 2)), "X-ray buttons stay");
+    let visit = tab.send(HistoryRequest::Visit { at_us: tab.engine.lab().now().as_micros() - 2_000_000 }.into(), 0);
+    assert!(
+        visit.iter().any(|m| matches!(m, Update::Terminal(TerminalUpdate::Marks(marks)) if marks.len() == 2)),
+        "X-ray buttons stay"
+    );
     assert_eq!((recovered(&tab.reload()), tab.hash(), tab.engine.clock.is_playing()), (None, hash, true));
 }
 
@@ -176,19 +188,21 @@ fn a_reload_while_the_history_is_shown_resumes_at_the_newest_moment() {
 fn an_open_editor_opens_again_and_a_closed_one_does_not() {
     let mut tab = Tab::open(None);
     tab.type_line(0, "nano notes.txt", 400);
-    let editor = |greeting: Vec<FromEngine>| {
-        greeting.into_iter().find_map(|m| if let FromEngine::Edit(editing) = m { Some(editing.pid) } else { None })
+    let editor = |greeting: Vec<Update>| {
+        greeting.into_iter().find_map(|m| {
+            if let Update::Terminal(TerminalUpdate::Edit(editing)) = m { Some(editing.pid) } else { None }
+        })
     };
     let pid = editor(tab.reload()).unwrap();
-    tab.send(ToEngine::Input(LabInput::Edited { pid, text: Some("saved\n".into()) }), 400);
+    tab.send(InputRequest::Apply(LabInput::Edited { pid, text: Some("saved\n".into()) }).into(), 400);
     assert_eq!(editor(tab.reload()), None);
 }
 
 #[test]
 fn the_journal_and_the_progress_are_written_with_the_record() {
     let mut tab = acks();
-    tab.engine.handle(&ToEngine::Input(LabInput::Type { terminal: 0, text: "more".into() }));
-    (0..20).for_each(|_| drop(tab.engine.tick(100_000)));
+    tab.engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: "more".into() }).into());
+    (0..20).for_each(|_| drop(tab.engine.advance(100_000)));
     let lists = tab.engine.take_batch(0).unwrap().lists;
     let with_record = lists.iter().find(|list| list.iter().any(|op| matches!(op, StoreOp::Record(_)))).unwrap();
     for name in ["run:acks", "resume:acks"] {
@@ -203,7 +217,7 @@ fn the_journal_and_the_progress_are_written_with_the_record() {
 
 #[test]
 fn the_step_restarts_after_a_reload_and_after_each_kind_of_recovery() {
-    type Reload = fn(&mut Tab) -> Vec<FromEngine>;
+    type Reload = fn(&mut Tab) -> Vec<Update>;
     let reloads: [(Reload, Option<RecoveryReason>); 4] = [
         (Tab::reload, None),
         (|tab| tab.reload_with(Replay::Until(&mut || true)), Some(RecoveryReason::TooSlow)),
@@ -225,13 +239,13 @@ fn the_step_restarts_after_a_reload_and_after_each_kind_of_recovery() {
         assert_eq!(recovered(&reload(&mut tab)), reason.map(|reason| (reason, true)));
         assert_eq!((tab.goals(), tab.programs()), (goals, if reason.is_some() { 0 } else { 2 }));
         // The page sends what it has stored; that does not move the start of the step.
-        tab.send(ToEngine::ImportProgress { step: 0, tasks: Vec::new() }, 0);
+        tab.send(LessonRequest::ImportProgress { step: 0, tasks: Vec::new() }.into(), 0);
         assert_eq!(tab.step(), 1);
         // A second reload resumes, and repeats a notice that the learner has not acted on.
         let hash = tab.hash();
         assert_eq!((recovered(&tab.reload()), tab.hash()), (reason.map(|reason| (reason, true)), hash));
 
-        tab.engine.handle(&ToEngine::TryAgain);
+        tab.engine.handle_request(&LessonRequest::TryAgain.into());
         assert_eq!((tab.hash(), tab.goals(), tab.programs(), tab.step()), (at_start, 0, 2, 1), "{reason:?}");
         lose_a_record(&mut tab);
         assert_eq!(tab.goals(), goals);
@@ -254,7 +268,7 @@ fn without_the_journal_only_the_lesson_can_restart() {
 fn a_recovered_run_resumes_without_replaying_what_came_before() {
     for has_journal in [true, false] {
         let mut tab = sandbox();
-        tab.send(ToEngine::Play, 120_000);
+        tab.send(ClockRequest::Play.into(), 120_000);
         if !has_journal {
             tab.store.values.remove("run:sandbox");
         }
@@ -316,7 +330,7 @@ fn each_branch_has_its_own_progress_after_a_reload() {
     let mut tab = acks();
     let at_start = tab.hash();
     lose_a_record(&mut tab);
-    tab.engine.handle(&ToEngine::Begin { step: 2 });
+    tab.engine.handle_request(&LessonRequest::Begin { step: 2 }.into());
     let ahead = tab.engine.newest_progress();
     assert!(tab.engine.rewind_to_step_start(Some(1)));
     tab.save();
@@ -324,7 +338,7 @@ fn each_branch_has_its_own_progress_after_a_reload() {
     assert_ne!(ahead, behind);
     tab.reload();
     assert_eq!((tab.hash(), tab.engine.newest_progress()), (at_start, behind));
-    tab.engine.handle(&ToEngine::GoOnWith { run: 1 });
+    tab.engine.handle_request(&HistoryRequest::GoOnWith { run: 1 }.into());
     assert_eq!(tab.engine.newest_progress(), ahead);
 }
 
@@ -334,16 +348,18 @@ fn a_link_to_a_comparison_opens_both_runs() {
     lose_a_record(&mut tab);
     assert!(tab.engine.rewind_to_step_start(None));
     tab.type_line(0, "safe", 3_000);
-    let bills = |messages: Vec<FromEngine>| {
-        let both = messages.into_iter().find_map(|m| if let FromEngine::Compared(both) = m { both } else { None });
+    let bills = |messages: Vec<Update>| {
+        let both = messages
+            .into_iter()
+            .find_map(|m| if let Update::History(HistoryUpdate::Compared(both)) = m { both } else { None });
         both.map(|both| (both.this.lost, both.other.lost))
     };
-    assert_eq!(bills(tab.engine.handle(&ToEngine::Compare { run: Some(1) })), Some((0, 1)));
-    let answer = tab.engine.handle(&ToEngine::Share { says: String::new(), with_lesson: false });
-    let [FromEngine::Link(Ok(link))] = answer.as_slice() else { panic!("{answer:?}") };
+    assert_eq!(bills(tab.engine.handle_request(&HistoryRequest::Compare { run: Some(1) }.into())), Some((0, 1)));
+    let answer = tab.engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
+    let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else { panic!("{answer:?}") };
     let (mut engine, arrival) = Engine::open_link(link).unwrap();
-    engine.greeting();
-    assert_eq!(bills(engine.arrive_by_link(arrival)), Some((0, 1)));
+    engine.initial_updates();
+    assert_eq!(bills(engine.link_updates(arrival)), Some((0, 1)));
 }
 
 #[test]
@@ -351,7 +367,7 @@ fn a_lesson_is_won_after_a_recovery_and_a_restart_of_the_step() {
     let mut tab = acks();
     tab.type_line(2, "fault link 1 2 cut; fault link 1 3 cut", 1_000);
     assert!(recovered(&tab.reload_with(Replay::Until(&mut || true))).is_some());
-    tab.send(ToEngine::TryAgain, 0);
+    tab.send(LessonRequest::TryAgain.into(), 0);
     lose_a_record(&mut tab);
     let consume = "kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic payments --from-beginning";
     tab.type_line(2, consume, 15_000);

@@ -6,7 +6,10 @@ use ottla_lab::{
     Lab,
     protocol::{GroupRow, HoldRow, LabInput, LabView, NodeState, OffsetsPast, PartitionRow},
 };
-use ottla_view::{Guess, LastReader, Question, Seen as _, messages::FromEngine};
+use ottla_view::{
+    Guess, LastReader, Question, Seen as _,
+    messages::{HistoryUpdate, Update},
+};
 use ottla_world::{Pid, ProcessState};
 
 /// So far it looks ahead, and in such steps, in milliseconds of virtual time.
@@ -19,8 +22,8 @@ const OTHERS: u64 = 2;
 
 impl Engine {
     /// Asks about what comes next, if it is worth a question.
-    pub(in crate::engine) fn guess(&mut self) -> FromEngine {
-        FromEngine::Question(question(&self.lab).map(Box::new))
+    pub(in crate::engine) fn guess(&mut self) -> Update {
+        HistoryUpdate::Question(question(&self.lab).map(Box::new)).into()
     }
 }
 

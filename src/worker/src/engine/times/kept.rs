@@ -8,7 +8,7 @@ use crate::{
 };
 use ottla_lab::LabJournal;
 use ottla_lesson::Session;
-use ottla_view::messages::FromEngine;
+use ottla_view::messages::Update;
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -77,12 +77,12 @@ impl Engine {
     }
 
     /// The runs that were left, for a page that has just been opened.
-    pub(in crate::engine) fn left_runs(&self) -> Option<FromEngine> {
+    pub(in crate::engine) fn left_runs(&self) -> Option<Update> {
         (!self.times.others.is_empty()).then(|| self.other_runs())
     }
 
     /// Adds a run that came with a link, and shows it beside the open one.
-    pub(in crate::engine) fn compare_with(&mut self, journal: &LabJournal) -> Vec<FromEngine> {
+    pub(in crate::engine) fn compare_with(&mut self, journal: &LabJournal) -> Vec<Update> {
         let end = journal.entries.last().map_or(Time::ZERO, |last| last.at);
         let Some(Player { moment, checkpoints, line, .. }) = self.played(journal, end, &LessonProgress::default())
         else {

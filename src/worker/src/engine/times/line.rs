@@ -1,7 +1,10 @@
 //! What a run's line of time tells. Serves the past; invariant: bounded; what people did and what was lost goes last, and the page always has the same list.
 
 use ottla_lab::{Lab, protocol::*};
-use ottla_view::{Moment, Told, messages::FromEngine};
+use ottla_view::{
+    Moment, Told,
+    messages::{HistoryUpdate, Update},
+};
 use ottla_world::{JournalEntry, Time};
 use std::collections::BTreeMap;
 
@@ -158,11 +161,11 @@ impl Line {
     }
 
     /// What the page does not know yet.
-    pub(super) fn news(&mut self) -> Option<FromEngine> {
+    pub(super) fn news(&mut self) -> Option<Update> {
         let untold = std::mem::take(&mut self.untold);
         if std::mem::take(&mut self.anew) {
-            return Some(FromEngine::Line { anew: true, moments: self.moments.clone() });
+            return Some(HistoryUpdate::Line { anew: true, moments: self.moments.clone() }.into());
         }
-        (!untold.is_empty()).then_some(FromEngine::Line { anew: false, moments: untold })
+        (!untold.is_empty()).then_some(HistoryUpdate::Line { anew: false, moments: untold }.into())
     }
 }

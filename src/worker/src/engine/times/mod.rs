@@ -20,7 +20,7 @@ use super::{AT_ONCE, Engine, snapshot::Snapshot};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
     EventLine, LabView, TerminalChunk, Visit,
-    messages::{FromEngine, Notice, ToEngine},
+    messages::{HistoryRequest, HistoryUpdate, Notice, SessionUpdate, Update},
 };
 use ottla_world::{JournalEntry, Time};
 
@@ -103,27 +103,26 @@ impl Times {
     }
 
     /// What the line of time has to tell that is new.
-    pub(super) fn news(&mut self) -> Option<FromEngine> {
+    pub(super) fn news(&mut self) -> Option<Update> {
         self.line.news()
     }
 }
 
 impl Engine {
     /// What a page asks for that has to do with time.
-    pub(super) fn go_through_time(&mut self, message: &ToEngine) -> Vec<FromEngine> {
+    pub(super) fn go_through_time(&mut self, message: &HistoryRequest) -> Vec<Update> {
         match message {
-            ToEngine::Visit { at_us } => self.visit(*at_us),
-            ToEngine::Now if self.times.is_compared() => self.visit(u64::MAX),
-            ToEngine::Now => self.back_now(),
-            ToEngine::Undo => self.undo(),
-            ToEngine::Part => self.part(),
-            ToEngine::GoOnWith { run } => self.go_on_with(*run),
-            ToEngine::Drop { run } => self.drop_run(*run),
-            ToEngine::Differently(change) => self.differently(change),
-            ToEngine::Compare { run } => self.compare(*run),
-            ToEngine::Guess => vec![self.guess()],
-            ToEngine::Share { says, with_lesson } => vec![self.share(says, *with_lesson)],
-            _ => Vec::new(),
+            HistoryRequest::Visit { at_us } => self.visit(*at_us),
+            HistoryRequest::Now if self.times.is_compared() => self.visit(u64::MAX),
+            HistoryRequest::Now => self.back_now(),
+            HistoryRequest::Undo => self.undo(),
+            HistoryRequest::Part => self.part(),
+            HistoryRequest::GoOnWith { run } => self.go_on_with(*run),
+            HistoryRequest::Drop { run } => self.drop_run(*run),
+            HistoryRequest::Differently(change) => self.differently(change),
+            HistoryRequest::Compare { run } => self.compare(*run),
+            HistoryRequest::Guess => vec![self.guess()],
+            HistoryRequest::Share { says, with_lesson } => vec![self.share(says, *with_lesson)],
         }
     }
 
@@ -167,7 +166,7 @@ impl Engine {
     }
 
     /// Shows the lab as it was.
-    pub(super) fn visit(&mut self, at_us: u64) -> Vec<FromEngine> {
+    pub(super) fn visit(&mut self, at_us: u64) -> Vec<Update> {
         let Some(begin) = self.times.checkpoints.begin() else { return Vec::new() };
         let at = Time::from_micros(at_us).max(begin);
         let newest = self.newest();
@@ -181,7 +180,7 @@ impl Engine {
     }
 
     /// Shows the lab just before the last thing that a person did, seen from the moment that is shown.
-    pub(super) fn undo(&mut self) -> Vec<FromEngine> {
+    pub(super) fn undo(&mut self) -> Vec<Update> {
         let done = self.lab.entries().iter().rposition(|entry| is_deed(&entry.input));
         let Some(inputs) = done else { return Vec::new() };
         let moment = self.moment(self.lab.entries()[inputs].at, inputs);
@@ -194,7 +193,7 @@ impl Engine {
         checkpoints.moment(away.as_ref().map_or(&self.lab, |away| &away.newest.lab), at, inputs)
     }
 
-    fn look_at(&mut self, moment: Snapshot, undone: bool) -> Vec<FromEngine> {
+    fn look_at(&mut self, moment: Snapshot, undone: bool) -> Vec<Update> {
         self.follow_twin(moment.lab.now());
         let shown = self.show(moment);
         match &mut self.times.away {
@@ -207,7 +206,7 @@ impl Engine {
         self.clock.set(false, self.clock.speed());
         let now_us = self.newest().now().as_micros();
         let (terminals, at_us) = (self.terminals, self.lab.now().as_micros());
-        let mut all = vec![FromEngine::Visiting { terminals, at_us, visit: Visit { now_us, undone } }];
+        let mut all = vec![HistoryUpdate::Visiting { terminals, at_us, visit: Visit { now_us, undone } }.into()];
         all.extend(self.screen.messages());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));
@@ -215,17 +214,17 @@ impl Engine {
     }
 
     /// Shows the newest moment again, as it was left.
-    pub(super) fn back_now(&mut self) -> Vec<FromEngine> {
+    pub(super) fn back_now(&mut self) -> Vec<Update> {
         let Some(away) = self.times.away.take() else { return Vec::new() };
         drop(self.show(*away.newest));
         self.clock.set(away.is_playing, self.clock.speed());
-        let mut all = vec![FromEngine::BackNow, self.clock_message()];
+        let mut all = vec![HistoryUpdate::BackNow.into(), self.clock_message()];
         all.extend(self.news(AT_ONCE));
         all
     }
 
     /// Something is about to be done: in the past it begins a run of its own.
-    pub(super) fn begin_run(&mut self) -> Vec<FromEngine> {
+    pub(super) fn begin_run(&mut self) -> Vec<Update> {
         let Some(away) = self.times.away.take() else { return Vec::new() };
         self.playback.leave();
         self.clock.set(away.is_playing, self.clock.speed());
@@ -234,7 +233,7 @@ impl Engine {
     }
 
     /// A run of its own begins, at the moment that is shown.
-    fn part(&mut self) -> Vec<FromEngine> {
+    fn part(&mut self) -> Vec<Update> {
         if self.times.is_away() {
             return self.begin_run();
         }
@@ -243,17 +242,20 @@ impl Engine {
         self.begun()
     }
 
-    fn begun(&mut self) -> Vec<FromEngine> {
-        let mut all: Vec<FromEngine> =
-            self.leave_twin().into_iter().chain([FromEngine::Begun, self.beginning()]).collect();
+    fn begun(&mut self) -> Vec<Update> {
+        let mut all: Vec<Update> = self
+            .leave_twin()
+            .into_iter()
+            .chain([Update::History(HistoryUpdate::Begun), self.journal_update()])
+            .collect();
         all.extend(self.tell_runs());
         all.push(self.clock_message());
         all
     }
 
     /// No run is shown beside this one any more.
-    pub(super) fn leave_twin(&mut self) -> Option<FromEngine> {
-        self.times.twin.take().map(|_| FromEngine::Compared(None))
+    pub(super) fn leave_twin(&mut self) -> Option<Update> {
+        self.times.twin.take().map(|_| Update::History(HistoryUpdate::Compared(None)))
     }
 
     /// The run that went on is one of the others from now on; the lab that is shown goes on.
@@ -266,18 +268,18 @@ impl Engine {
     }
 
     /// The line of time and the other runs, for a page that knows neither.
-    pub(super) fn tell_runs(&mut self) -> Vec<FromEngine> {
+    pub(super) fn tell_runs(&mut self) -> Vec<Update> {
         self.times.line.tell_anew();
         let line = self.times.line.news();
         line.into_iter().chain([self.other_runs()]).collect()
     }
 
-    fn other_runs(&self) -> FromEngine {
-        FromEngine::OtherRuns(self.times.others.rows(self.newest()))
+    fn other_runs(&self) -> Update {
+        HistoryUpdate::OtherRuns(self.times.others.rows(self.newest())).into()
     }
 
     /// Goes on with another run.
-    pub(super) fn go_on_with(&mut self, run: u32) -> Vec<FromEngine> {
+    pub(super) fn go_on_with(&mut self, run: u32) -> Vec<Update> {
         self.wake(run, Time::MAX);
         let Some(other) = self.times.others.take(run) else { return Vec::new() };
         let compared = self.leave_twin();
@@ -288,21 +290,21 @@ impl Engine {
         self.times.others.add(left, checkpoints, line);
         self.expect_step_start();
         self.keep_anew();
-        let mut all: Vec<FromEngine> = compared.into_iter().collect();
-        all.push(FromEngine::GoesOnWith { terminals: self.terminals });
+        let mut all: Vec<Update> = compared.into_iter().collect();
+        all.push(HistoryUpdate::GoesOnWith { terminals: self.terminals }.into());
         all.extend(self.screen.messages());
-        all.push(self.beginning());
+        all.push(self.journal_update());
         all.extend(self.tell_runs());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));
         // It was kept by another version, and played by this one.
         let other_version = self.playback.other_version.take();
-        all.extend(other_version.map(|version| FromEngine::Notice(Notice::OtherVersion(version))));
+        all.extend(other_version.map(|version| Update::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))));
         all
     }
 
     /// Forgets another run.
-    pub(super) fn drop_run(&mut self, run: u32) -> Vec<FromEngine> {
+    pub(super) fn drop_run(&mut self, run: u32) -> Vec<Update> {
         drop(self.times.others.take(run));
         vec![self.other_runs()]
     }

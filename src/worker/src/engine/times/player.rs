@@ -7,7 +7,10 @@ use super::{
 };
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::protocol::LabInput;
-use ottla_view::{Editing, EventLine, messages::FromEngine};
+use ottla_view::{
+    Editing, EventLine,
+    messages::{ClusterUpdate, HistoryUpdate, TerminalUpdate, Update},
+};
 use ottla_world::{JournalEntry, Time};
 use std::{collections::VecDeque, rc::Rc};
 
@@ -160,16 +163,20 @@ impl Player {
     }
 
     /// What a page needs to look as it did at the end of the run.
-    pub(in crate::engine) fn take_resume_messages(&mut self) -> Vec<FromEngine> {
+    pub(in crate::engine) fn take_resume_messages(&mut self) -> Vec<Update> {
         let began = self.checkpoints.begin().unwrap_or(Time::ZERO);
         let last_input = self.moment.lab.entries().iter().rfind(|entry| is_deed(&entry.input));
-        let resumed = FromEngine::Resumed {
+        let resumed = HistoryUpdate::Resumed {
             terminals: self.moment.screen.chunks(),
             began_us: began.as_micros(),
             last_input_us: last_input.map_or(began, |entry| entry.at.max(began)).as_micros(),
-        };
-        let events = FromEngine::Events(std::mem::take(&mut self.events).into());
-        let editors = std::mem::take(&mut self.editing).into_iter().map(FromEngine::Edit);
-        [resumed, FromEngine::Marks(self.moment.screen.marks()), events].into_iter().chain(editors).collect()
+        }
+        .into();
+        let events = ClusterUpdate::Events(std::mem::take(&mut self.events).into()).into();
+        let editors = std::mem::take(&mut self.editing).into_iter().map(TerminalUpdate::Edit).map(Update::from);
+        [resumed, Update::Terminal(TerminalUpdate::Marks(self.moment.screen.marks())), events]
+            .into_iter()
+            .chain(editors)
+            .collect()
     }
 }

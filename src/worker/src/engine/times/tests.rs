@@ -3,22 +3,28 @@
 use super::*;
 use crate::store::memory::MemoryStore;
 use ottla_lab::protocol::NodeAction;
-use ottla_view::{Guess, Question, Told, Variation, messages::ToEngine};
+use ottla_view::{
+    Guess, Question, Told, Variation,
+    messages::{
+        ClockRequest, ClusterUpdate, HistoryRequest, HistoryUpdate, InputRequest, Request, SessionUpdate,
+        TerminalUpdate, Update,
+    },
+};
 
 pub(super) const SERVER: &str = "--bootstrap-server localhost:9092";
 
-pub(super) fn typed(terminal: u32, text: &str) -> ToEngine {
-    ToEngine::Input(LabInput::Type { terminal, text: text.to_owned() })
+pub(super) fn typed(terminal: u32, text: &str) -> Request {
+    InputRequest::Apply(LabInput::Type { terminal, text: text.to_owned() }).into()
 }
 
-pub(super) fn pass(engine: &mut Engine, ms: u64) -> Vec<FromEngine> {
-    (0..ms / 100).flat_map(|_| engine.tick(100_000)).collect()
+pub(super) fn pass(engine: &mut Engine, ms: u64) -> Vec<Update> {
+    (0..ms / 100).flat_map(|_| engine.advance(100_000)).collect()
 }
 
 /// An engine in which something was done, and what the lab was at some moments.
 fn played(seed: u64) -> (Engine, Vec<(u64, u64)>) {
     let mut engine = Engine::open(None, None).unwrap();
-    engine.greeting();
+    engine.initial_updates();
     let lines = [
         format!("kafka-topics.sh {SERVER} --create --topic t --partitions 2 --replication-factor 3"),
         format!("seq {} | kafka-console-producer.sh {SERVER} --topic t", 10 + seed % 50),
@@ -28,10 +34,10 @@ fn played(seed: u64) -> (Engine, Vec<(u64, u64)>) {
     ];
     let (mut moments, mut chance) = (Vec::new(), seed);
     for (nth, line) in lines.iter().enumerate() {
-        engine.handle(&typed(nth as u32 % 2, line));
+        engine.handle_request(&typed(nth as u32 % 2, line));
         for _ in 0..4 {
             chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-            engine.tick(50_000 + (chance >> 33) % 200_000);
+            engine.advance(50_000 + (chance >> 33) % 200_000);
             pass(&mut engine, 800);
             moments.push((engine.lab().now().as_micros(), engine.lab().state_hash()));
         }
@@ -46,21 +52,24 @@ fn going_back_and_forward_again_gives_the_same_lab() {
         let newest = moments.last().unwrap().1;
         // Of each four moments one is that in which the next line is typed.
         for (_, (at_us, hash)) in moments.iter().enumerate().filter(|(nth, _)| nth % 4 == 2).rev() {
-            let answer = engine.handle(&ToEngine::Visit { at_us: *at_us });
-            assert!(matches!(answer[0], FromEngine::Visiting { at_us: at, .. } if at == *at_us));
+            let answer = engine.handle_request(&HistoryRequest::Visit { at_us: *at_us }.into());
+            assert!(matches!(answer[0], Update::History(HistoryUpdate::Visiting { at_us: at, .. }) if at == *at_us));
             assert_eq!(engine.lab().state_hash(), *hash, "seed {seed}, {at_us}");
         }
         // Watched from the beginning, the run ends where it was left.
-        engine.handle(&ToEngine::Visit { at_us: 0 });
-        engine.handle(&ToEngine::Speed(10_000));
-        engine.handle(&ToEngine::Play);
-        let ticks = std::iter::repeat_with(|| engine.tick(100_000)).take(2_000).flatten();
-        let all: Vec<FromEngine> = ticks.take_while(|message| *message != FromEngine::BackNow).collect();
-        assert!(all.iter().any(|message| matches!(message, FromEngine::Terminal(_))), "what was typed is seen again");
+        engine.handle_request(&HistoryRequest::Visit { at_us: 0 }.into());
+        engine.handle_request(&ClockRequest::Speed(10_000).into());
+        engine.handle_request(&ClockRequest::Play.into());
+        let ticks = std::iter::repeat_with(|| engine.advance(100_000)).take(2_000).flatten();
+        let all: Vec<Update> = ticks.take_while(|message| *message != HistoryUpdate::BackNow.into()).collect();
+        assert!(
+            all.iter().any(|message| matches!(message, Update::Terminal(TerminalUpdate::Output(_)))),
+            "what was typed is seen again"
+        );
         assert!(!engine.times.is_away());
         assert_eq!(engine.lab().state_hash(), newest, "a look at the past changes nothing");
-        engine.handle(&ToEngine::Visit { at_us: moments[2].0 });
-        assert_eq!(engine.handle(&ToEngine::Now)[0], FromEngine::BackNow);
+        engine.handle_request(&HistoryRequest::Visit { at_us: moments[2].0 }.into());
+        assert_eq!(engine.handle_request(&HistoryRequest::Now.into())[0], HistoryUpdate::BackNow.into());
         assert_eq!(engine.lab().state_hash(), newest);
     }
 }
@@ -71,19 +80,18 @@ fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
     let mut store = MemoryStore::default();
     engine.keep_at(store.fresh("sandbox"));
     store.take(engine.take_batch(1));
-    engine.handle(&ToEngine::Visit { at_us: moments[6].0 });
+    engine.handle_request(&HistoryRequest::Visit { at_us: moments[6].0 }.into());
     assert!(engine.lab().now() < Time::from_micros(moments[7].0));
     store.take(engine.take_batch(2));
     let kept = store.open("sandbox").unwrap().1;
     assert_eq!(kept.meta.now_us, moments.last().unwrap().0, "a look at the past is not kept");
-    let begun = engine.handle(&typed(0, "echo otherwise"));
-    assert_eq!(begun[0], FromEngine::Begun);
+    let begun = engine.handle_request(&typed(0, "echo otherwise"));
+    assert_eq!(begun[0], HistoryUpdate::Begun.into());
     pass(&mut engine, 2_000);
-    let others = |messages: &[FromEngine]| {
-        let rows = messages
-            .iter()
-            .rev()
-            .find_map(|m| if let FromEngine::OtherRuns(rows) = m { Some(rows.clone()) } else { None });
+    let others = |messages: &[Update]| {
+        let rows = messages.iter().rev().find_map(|m| {
+            if let Update::History(HistoryUpdate::OtherRuns(rows)) = m { Some(rows.clone()) } else { None }
+        });
         rows.unwrap()
     };
     let [other] = others(&begun).try_into().unwrap();
@@ -93,33 +101,37 @@ fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
     store.take(engine.take_batch(3_000));
     assert_eq!(store.open("sandbox").unwrap().1.disks, engine.lab().disk_contents(), "the run that goes on is kept");
     let begun_hash = engine.lab().state_hash();
-    let back = engine.handle(&ToEngine::GoOnWith { run: other.id });
-    assert!(matches!(back[0], FromEngine::GoesOnWith { terminals: 2 }));
+    let back = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
+    assert!(matches!(back[0], Update::History(HistoryUpdate::GoesOnWith { terminals: 2 })));
     assert_eq!(engine.lab().state_hash(), moments.last().unwrap().1);
     let [left] = others(&back).try_into().unwrap();
     assert_eq!(left.did, Some(LabInput::Type { terminal: 0, text: "echo otherwise".into() }));
-    engine.handle(&ToEngine::GoOnWith { run: left.id });
+    engine.handle_request(&HistoryRequest::GoOnWith { run: left.id }.into());
     assert_eq!(engine.lab().state_hash(), begun_hash);
     let run = others(&engine.tell_runs())[0].id;
-    assert_eq!(engine.handle(&ToEngine::Drop { run }), [FromEngine::OtherRuns(Vec::new())]);
+    assert_eq!(
+        engine.handle_request(&HistoryRequest::Drop { run }.into()),
+        [Update::History(HistoryUpdate::OtherRuns(Vec::new()))]
+    );
 }
 
 #[test]
 fn what_is_shown_gets_a_run_of_its_own() {
     let mut engine = Engine::open(None, None).unwrap();
-    engine.greeting();
-    engine.handle(&typed(0, "touch mine"));
+    engine.initial_updates();
+    engine.handle_request(&typed(0, "touch mine"));
     pass(&mut engine, 500);
     let (now, hash) = (engine.lab().now(), engine.lab().state_hash());
-    let parts = engine.handle(&ToEngine::Part);
-    let Some(FromEngine::OtherRuns(runs)) = parts.iter().find(|message| matches!(message, FromEngine::OtherRuns(_)))
+    let parts = engine.handle_request(&HistoryRequest::Part.into());
+    let Some(Update::History(HistoryUpdate::OtherRuns(runs))) =
+        parts.iter().find(|message| matches!(message, Update::History(HistoryUpdate::OtherRuns(_))))
     else {
         panic!("{parts:?}")
     };
     assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash), "it goes on where it was");
-    engine.handle(&typed(0, "touch theirs"));
+    engine.handle_request(&typed(0, "touch theirs"));
     pass(&mut engine, 500);
-    engine.handle(&ToEngine::GoOnWith { run: runs[0].id });
+    engine.handle_request(&HistoryRequest::GoOnWith { run: runs[0].id }.into());
     assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash));
 }
 
@@ -128,11 +140,13 @@ fn other_runs_are_there_again_after_a_reload() {
     let (mut engine, moments) = played(6);
     let mut store = MemoryStore::default();
     engine.keep_at(store.fresh("sandbox"));
-    engine.handle(&ToEngine::Visit { at_us: moments[6].0 });
-    engine.handle(&typed(0, "echo otherwise"));
+    engine.handle_request(&HistoryRequest::Visit { at_us: moments[6].0 }.into());
+    engine.handle_request(&typed(0, "echo otherwise"));
     pass(&mut engine, 2_000);
-    let runs = |messages: &[FromEngine]| {
-        messages.iter().find_map(|m| if let FromEngine::OtherRuns(rows) = m { Some(rows.clone()) } else { None })
+    let runs = |messages: &[Update]| {
+        messages.iter().find_map(|m| {
+            if let Update::History(HistoryUpdate::OtherRuns(rows)) = m { Some(rows.clone()) } else { None }
+        })
     };
     let [before] = runs(&engine.tell_runs()).unwrap().try_into().unwrap();
     engine.sync();
@@ -144,7 +158,7 @@ fn other_runs_are_there_again_after_a_reload() {
         engine.keep_at(place);
         engine.recall(None, store.values.get("run:sandbox").map(String::as_str));
         engine.recall_left(&store.values["left:sandbox"]);
-        let greeting = engine.greeting();
+        let greeting = engine.initial_updates();
         (engine, runs(&greeting).unwrap())
     };
     let (mut engine, rows) = open(&store);
@@ -153,46 +167,48 @@ fn other_runs_are_there_again_after_a_reload() {
         (&after.did, after.from_us, after.to_us, after.acknowledged),
         (&before.did, before.from_us, before.to_us, before.acknowledged)
     );
-    engine.handle(&ToEngine::GoOnWith { run: after.id });
+    engine.handle_request(&HistoryRequest::GoOnWith { run: after.id }.into());
     assert_eq!(engine.lab().state_hash(), moments.last().unwrap().1, "it goes on as it was left");
 
     // Played by another version than the one that kept it, it may go another way, and says so.
     let older = store.values["left:sandbox"].replace(ottla_lab::ENGINE_VERSION, "0.0.9");
     store.values.insert("left:sandbox".into(), older);
     let (mut engine, rows) = open(&store);
-    let told = engine.handle(&ToEngine::GoOnWith { run: rows[0].id });
+    let told = engine.handle_request(&HistoryRequest::GoOnWith { run: rows[0].id }.into());
     let notice = Notice::OtherVersion("0.0.9".into());
-    assert!(told.contains(&FromEngine::Notice(notice)), "{told:?}");
+    assert!(told.contains(&SessionUpdate::Notice(notice).into()), "{told:?}");
 
     // Both can be seen side by side from where they parted, which was before the reload.
     let (mut engine, rows) = open(&store);
-    let answer = engine.handle(&ToEngine::Compare { run: Some(rows[0].id) });
-    assert!(matches!(answer[0], FromEngine::Compared(Some(_))), "{:?}", answer[0]);
+    let answer = engine.handle_request(&HistoryRequest::Compare { run: Some(rows[0].id) }.into());
+    assert!(matches!(answer[0], Update::History(HistoryUpdate::Compared(Some(_)))), "{:?}", answer[0]);
     let mut engine = Engine::open(None, None).unwrap();
     engine.keep_at(store.fresh("sandbox"));
     engine.recall_left(&store.values["left:sandbox"]);
     engine.recall_left("no list");
-    assert_eq!(runs(&engine.greeting()), None, "they were another lab's");
+    assert_eq!(runs(&engine.initial_updates()), None, "they were another lab's");
 }
 
 #[test]
 fn the_last_deed_is_taken_back_and_the_one_before_it() {
     let mut engine = Engine::open(None, None).unwrap();
-    engine.greeting();
+    engine.initial_updates();
     pass(&mut engine, 300);
-    engine.handle(&typed(0, "touch a"));
+    engine.handle_request(&typed(0, "touch a"));
     pass(&mut engine, 300);
-    engine.handle(&ToEngine::Input(LabInput::Node { node: 2, action: NodeAction::Kill }));
+    engine.handle_request(&InputRequest::Apply(LabInput::Node { node: 2, action: NodeAction::Kill }).into());
     pass(&mut engine, 300);
-    let undone = engine.handle(&ToEngine::Undo);
-    assert!(matches!(undone[0], FromEngine::Visiting { visit: Visit { undone: true, .. }, .. }));
+    let undone = engine.handle_request(&HistoryRequest::Undo.into());
+    assert!(matches!(undone[0], Update::History(HistoryUpdate::Visiting { visit: Visit { undone: true, .. }, .. })));
     assert!(engine.lab().node_is_alive(2) && engine.lab().entries().iter().any(|entry| is_deed(&entry.input)));
-    engine.handle(&ToEngine::Undo);
+    engine.handle_request(&HistoryRequest::Undo.into());
     assert!(!engine.lab().entries().iter().any(|entry| is_deed(&entry.input)));
-    assert!(engine.handle(&ToEngine::Undo).is_empty(), "nothing was done before");
-    engine.handle(&typed(0, "ls"));
+    assert!(engine.handle_request(&HistoryRequest::Undo.into()).is_empty(), "nothing was done before");
+    engine.handle_request(&typed(0, "ls"));
     assert!(
-        pass(&mut engine, 300).iter().all(|m| !matches!(m, FromEngine::Terminal(text) if text[0].text.contains('a')))
+        pass(&mut engine, 300)
+            .iter()
+            .all(|m| !matches!(m, Update::Terminal(TerminalUpdate::Output(text)) if text[0].text.contains('a')))
     );
 }
 
@@ -200,29 +216,37 @@ fn the_last_deed_is_taken_back_and_the_one_before_it() {
 fn the_line_tells_what_was_done_and_what_was_lost() {
     let (mut engine, moments) = played(7);
     let all = engine.tell_runs();
-    let Some(FromEngine::Line { anew: true, moments: line }) = all.first() else { panic!("{all:?}") };
+    let Some(Update::History(HistoryUpdate::Line { anew: true, moments: line })) = all.first() else {
+        panic!("{all:?}")
+    };
     assert!(line.is_sorted_by_key(|moment| moment.at_us));
     let did = line.iter().filter(|moment| matches!(moment.what, Told::Did { reads: false, .. })).count();
     assert_eq!(did, 5);
     let down = |moment: &ottla_view::Moment| matches!(&moment.what, Told::Happened(event) if event.node == Some(2));
     assert!(line.iter().any(down), "broker 2 died");
-    engine.handle(&ToEngine::Visit { at_us: moments[3].0 });
+    engine.handle_request(&HistoryRequest::Visit { at_us: moments[3].0 }.into());
     let quiet = pass(&mut engine, 500);
-    assert!(!quiet.iter().any(|m| matches!(m, FromEngine::Line { .. } | FromEngine::Events(_))), "{quiet:?}");
+    assert!(
+        !quiet.iter().any(|m| matches!(
+            m,
+            Update::History(HistoryUpdate::Line { .. }) | Update::Cluster(ClusterUpdate::Events(_))
+        )),
+        "{quiet:?}"
+    );
 }
 
 #[test]
 fn a_link_opens_at_its_moment_with_the_whole_run() {
     let (mut engine, moments) = played(8);
-    engine.handle(&ToEngine::Visit { at_us: moments[9].0 });
-    let answer = engine.handle(&ToEngine::Share { says: "Look".into(), with_lesson: true });
-    let [FromEngine::Link(Ok(link))] = answer.as_slice() else { panic!("{answer:?}") };
+    engine.handle_request(&HistoryRequest::Visit { at_us: moments[9].0 }.into());
+    let answer = engine.handle_request(&HistoryRequest::Share { says: "Look".into(), with_lesson: true }.into());
+    let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else { panic!("{answer:?}") };
     let (mut other, arrival) = Engine::open_link(link).unwrap();
-    assert!(matches!(other.greeting()[0], FromEngine::Opened { terminals: 2, .. }));
-    let shown = other.arrive_by_link(arrival);
-    assert_eq!(shown[0], FromEngine::Linked { says: "Look".into(), lesson: None });
+    assert!(matches!(other.initial_updates()[0], Update::Session(SessionUpdate::Opened { terminals: 2, .. })));
+    let shown = other.link_updates(arrival);
+    assert_eq!(shown[0], HistoryUpdate::Linked { says: "Look".into(), lesson: None }.into());
     assert_eq!(other.lab().state_hash(), moments[9].1);
-    other.handle(&ToEngine::Now);
+    other.handle_request(&HistoryRequest::Now.into());
     assert_eq!(other.lab().now(), engine.newest().now());
     assert_eq!(other.newest().world().events(), engine.newest().world().events());
     assert!(link.len() < 2_000, "{} letters", link.len());
@@ -231,7 +255,7 @@ fn a_link_opens_at_its_moment_with_the_whole_run() {
 #[test]
 fn the_same_run_with_one_thing_changed_stands_beside_it() {
     let mut engine = Engine::open(Some("acks"), None).unwrap();
-    engine.greeting();
+    engine.initial_updates();
     let write = format!("kafka-console-producer.sh {SERVER},localhost:9093 --topic tips --request-required-acks 1");
     for (line, ms) in [
         (write.as_str(), 1_500),
@@ -240,71 +264,84 @@ fn the_same_run_with_one_thing_changed_stands_beside_it() {
         ("two euros", 600),
         ("fault kill 1", 20_000),
     ] {
-        engine.handle(&typed(u32::from(line.starts_with("fault")), line));
-        engine.handle(&ToEngine::Speed(2_000));
+        engine.handle_request(&typed(u32::from(line.starts_with("fault")), line));
+        engine.handle_request(&ClockRequest::Speed(2_000).into());
         pass(&mut engine, ms);
     }
     let hash = engine.lab().state_hash();
-    let runs = |messages: Vec<FromEngine>| match messages.into_iter().next() {
-        Some(FromEngine::OtherRuns(rows)) => rows,
+    let runs = |messages: Vec<Update>| match messages.into_iter().next() {
+        Some(Update::History(HistoryUpdate::OtherRuns(rows))) => rows,
         other => panic!("{other:?}"),
     };
     let wrote = engine.lab().entries().iter().find(|entry| is_deed(&entry.input)).unwrap().clone();
     let instead = LabInput::Type { terminal: 0, text: write.replace("acks 1", "acks all") };
     let (at_us, did) = (wrote.at.as_micros(), wrote.input);
-    let [other] =
-        runs(engine.handle(&ToEngine::Differently(Box::new(Variation::Deed { at_us, did, instead: Some(instead) }))))
-            .try_into()
-            .unwrap();
+    let [other] = runs(engine.handle_request(
+        &HistoryRequest::Differently(Box::new(Variation::Deed { at_us, did, instead: Some(instead) })).into(),
+    ))
+    .try_into()
+    .unwrap();
     assert_eq!((other.from_us, other.lost), (at_us, 0));
-    let answer = engine.handle(&ToEngine::Compare { run: Some(other.id) });
-    let FromEngine::Compared(Some(comparison)) = &answer[0] else { panic!("{answer:?}") };
+    let answer = engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
+    let Update::History(HistoryUpdate::Compared(Some(comparison))) = &answer[0] else { panic!("{answer:?}") };
     assert_eq!((comparison.this.lost, comparison.other.lost), (1, 0), "{comparison:?}");
     assert!(comparison.other.waited_ms > comparison.this.waited_ms, "{comparison:?}");
     let differs_us = comparison.differs_us.unwrap();
     assert!(
         answer.iter().any(
-            |message| matches!(message, FromEngine::Beside(view) if view.now_us == engine.lab().now().as_micros())
+            |message| matches!(message, Update::History(HistoryUpdate::Beside(view)) if view.now_us == engine.lab().now().as_micros())
         )
     );
     // Both go on in step from where they are looked at, and stand at the end.
-    engine.handle(&ToEngine::Visit { at_us: differs_us });
-    engine.handle(&ToEngine::Play);
+    engine.handle_request(&HistoryRequest::Visit { at_us: differs_us }.into());
+    engine.handle_request(&ClockRequest::Play.into());
     let seen = pass(&mut engine, 60_000);
     assert!(
-        seen.iter().any(|message| matches!(message, FromEngine::Beside(_))) && !seen.contains(&FromEngine::BackNow)
+        seen.iter().any(|message| matches!(message, Update::History(HistoryUpdate::Beside(_))))
+            && !seen.contains(&Update::History(HistoryUpdate::BackNow))
     );
-    let back = engine.handle(&ToEngine::Compare { run: None });
-    assert_eq!(back[..2], [FromEngine::Compared(None), FromEngine::BackNow]);
+    let back = engine.handle_request(&HistoryRequest::Compare { run: None }.into());
+    assert_eq!(back[..2], [Update::History(HistoryUpdate::Compared(None)), Update::History(HistoryUpdate::BackNow)]);
     assert_eq!(engine.lab().state_hash(), hash, "neither look has changed the run");
     // Another run goes on while two are compared, or one is asked for that is gone: the page looks at one again.
-    engine.handle(&ToEngine::Compare { run: Some(other.id) });
-    let gone = engine.handle(&ToEngine::GoOnWith { run: other.id });
-    assert!(gone.contains(&FromEngine::Compared(None)) && !engine.times.is_compared());
-    assert_eq!(engine.handle(&ToEngine::Compare { run: Some(99) }), [FromEngine::Compared(None)]);
+    engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
+    let gone = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
+    assert!(gone.contains(&HistoryUpdate::Compared(None).into()) && !engine.times.is_compared());
+    assert_eq!(
+        engine.handle_request(&HistoryRequest::Compare { run: Some(99) }.into()),
+        [Update::History(HistoryUpdate::Compared(None))]
+    );
     let change = Variation::Setting { key: "min.insync.replicas".into(), value: "2".into() };
-    let made = runs(engine.handle(&ToEngine::Differently(Box::new(change))));
+    let made = runs(engine.handle_request(&HistoryRequest::Differently(Box::new(change)).into()));
     assert_eq!(made.len(), 2);
-    assert_eq!(runs(engine.handle(&ToEngine::Differently(Box::new(Variation::Chance { seed: 99 })))).len(), 3);
+    assert_eq!(
+        runs(engine.handle_request(&HistoryRequest::Differently(Box::new(Variation::Chance { seed: 99 })).into()))
+            .len(),
+        3
+    );
 }
 
 /// Pauses with these things done, asks, and watches.
 fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
     let mut engine = Engine::open(Some("acks"), None).unwrap();
-    engine.greeting();
+    engine.initial_updates();
     pass(&mut engine, 1_000);
-    assert_eq!(engine.handle(&ToEngine::Guess), [FromEngine::Question(None)], "all is well");
+    assert_eq!(
+        engine.handle_request(&HistoryRequest::Guess.into()),
+        [Update::History(HistoryUpdate::Question(None))],
+        "all is well"
+    );
     for (terminal, line, ms) in typed_lines {
-        engine.handle(&typed(*terminal, line));
-        engine.handle(&ToEngine::Speed(2_000));
+        engine.handle_request(&typed(*terminal, line));
+        engine.handle_request(&ClockRequest::Speed(2_000).into());
         pass(&mut engine, *ms);
     }
     let (now, hash) = (engine.lab().now(), engine.lab().state_hash());
-    let answer = engine.handle(&ToEngine::Guess);
-    let [FromEngine::Question(Some(question))] = answer.as_slice() else { panic!("{answer:?}") };
+    let answer = engine.handle_request(&HistoryRequest::Guess.into());
+    let [Update::History(HistoryUpdate::Question(Some(question)))] = answer.as_slice() else { panic!("{answer:?}") };
     assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash), "it only looks ahead");
     while engine.lab().now().as_micros() < question.then_us {
-        engine.tick(50_000);
+        engine.advance(50_000);
     }
     let view = engine.lab().view();
     let leader = || {
@@ -379,10 +416,10 @@ fn what_comes_twice_is_asked_before_somebody_reads_it_again() {
 #[test]
 fn who_looks_at_what_was_long_ago_can_look_around_there() {
     let mut engine = Engine::open(None, None).unwrap();
-    engine.greeting();
-    engine.handle(&ToEngine::Speed(1_000_000));
+    engine.initial_updates();
+    engine.handle_request(&ClockRequest::Speed(1_000_000).into());
     while engine.lab().now().as_millis() < 1_800_000 {
-        engine.tick(100_000);
+        engine.advance(100_000);
     }
     // Where the run has least that was kept.
     let nearest =
@@ -390,13 +427,13 @@ fn who_looks_at_what_was_long_ago_can_look_around_there() {
     let times = (1..60).map(|half| Time::from_millis(half * 30_000));
     let far = times.max_by_key(|at| nearest(&engine, *at)).unwrap();
     assert!(nearest(&engine, far) > 60_000, "{} ms", nearest(&engine, far));
-    engine.handle(&ToEngine::Visit { at_us: far.as_micros() });
+    engine.handle_request(&HistoryRequest::Visit { at_us: far.as_micros() }.into());
     let hash = engine.lab().state_hash();
     for before_ms in [0, 1_000, 20_000] {
         let there = Time::from_millis(far.as_millis() - before_ms);
         assert!(nearest(&engine, there) <= 60_000, "{before_ms} ms before");
-        engine.handle(&ToEngine::Visit { at_us: there.as_micros() });
+        engine.handle_request(&HistoryRequest::Visit { at_us: there.as_micros() }.into());
     }
-    engine.handle(&ToEngine::Visit { at_us: far.as_micros() });
+    engine.handle_request(&HistoryRequest::Visit { at_us: far.as_micros() }.into());
     assert_eq!(engine.lab().state_hash(), hash);
 }

@@ -4,7 +4,10 @@
 use super::{Engine, line::is_deed, player::Player, until_deed};
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, protocol::LabInput};
-use ottla_view::{Bill, Comparison, Variation, messages::FromEngine};
+use ottla_view::{
+    Bill, Comparison, Variation,
+    messages::{HistoryUpdate, Update},
+};
 use ottla_world::{JournalEntry, Time};
 
 /// Two runs are compared at most so often, each to its own end, and at least so far apart, in microseconds.
@@ -21,7 +24,7 @@ pub(in crate::engine) struct Twin {
 
 impl Engine {
     /// Plays the run that goes on once more with one thing changed.
-    pub(in crate::engine) fn differently(&mut self, change: &Variation) -> Vec<FromEngine> {
+    pub(in crate::engine) fn differently(&mut self, change: &Variation) -> Vec<Update> {
         if let Some(mut player) = self.changed(change) {
             self.copy_progress_to(&mut player);
             let Player { moment, checkpoints, line, .. } = player;
@@ -98,7 +101,7 @@ impl Engine {
     }
 
     /// Shows another run beside the one that goes on.
-    pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<FromEngine> {
+    pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<Update> {
         drop(self.leave_twin());
         let parted = run.and_then(|id| Some((id, self.times.others.row(id, self.newest())?.from_us)));
         if let Some((id, from_us)) = parted {
@@ -112,12 +115,12 @@ impl Engine {
         });
         let Some((twin, comparison)) = both else {
             // Also of a run that is gone: whoever asked for it waits no longer.
-            let mut all = vec![FromEngine::Compared(None)];
+            let mut all = vec![HistoryUpdate::Compared(None).into()];
             all.extend(self.back_now());
             return all;
         };
         self.times.twin = Some(twin);
-        let mut all = vec![FromEngine::Compared(Some(comparison))];
+        let mut all = vec![HistoryUpdate::Compared(Some(comparison)).into()];
         all.extend(self.visit(end.as_micros()));
         all
     }
@@ -132,9 +135,9 @@ impl Engine {
     }
 
     /// The picture of the other run.
-    pub(in crate::engine) fn beside(&self) -> Option<FromEngine> {
+    pub(in crate::engine) fn beside(&self) -> Option<Update> {
         let twin = self.times.twin.as_ref()?;
-        Some(FromEngine::Beside(Box::new(twin.shown.lab.picture(&self.looked_at))))
+        Some(HistoryUpdate::Beside(Box::new(twin.shown.lab.picture(&self.looked_at))).into())
     }
 
     fn comparison(&mut self, run: u32) -> Option<Comparison> {

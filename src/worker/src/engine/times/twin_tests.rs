@@ -4,15 +4,18 @@ use super::{
     tests::{SERVER, pass, typed},
     *,
 };
-use ottla_view::{Comparison, OtherRun, Unlike, Variation};
+use ottla_view::{
+    Comparison, OtherRun, Unlike, Variation,
+    messages::{HistoryUpdate, InputRequest, Update},
+};
 
 /// Terminal, line, and the milliseconds after it.
 fn played(lesson: Option<&str>, lines: &[(u32, &str, u64)]) -> Engine {
     let mut engine = Engine::open(lesson, None).unwrap();
-    engine.greeting();
-    engine.handle(&ToEngine::Input(LabInput::OpenTerminal));
+    engine.initial_updates();
+    engine.handle_request(&InputRequest::Apply(LabInput::OpenTerminal).into());
     for (terminal, line, ms) in lines {
-        engine.handle(&typed(*terminal, &line.replace("SERVER", SERVER)));
+        engine.handle_request(&typed(*terminal, &line.replace("SERVER", SERVER)));
         pass(&mut engine, *ms);
     }
     engine
@@ -26,9 +29,13 @@ fn lines_with(engine: &Engine, words: &str) -> Vec<(u64, LabInput)> {
 }
 
 fn beside(engine: &mut Engine, change: Variation) -> (OtherRun, Comparison) {
-    let FromEngine::OtherRuns(mut runs) = engine.differently(&change).remove(0) else { panic!("no runs") };
+    let Update::History(HistoryUpdate::OtherRuns(mut runs)) = engine.differently(&change).remove(0) else {
+        panic!("no runs")
+    };
     let run = runs.pop().unwrap();
-    let FromEngine::Compared(Some(both)) = engine.compare(Some(run.id)).remove(0) else { panic!("not compared") };
+    let Update::History(HistoryUpdate::Compared(Some(both))) = engine.compare(Some(run.id)).remove(0) else {
+        panic!("not compared")
+    };
     engine.compare(None);
     (run, both)
 }

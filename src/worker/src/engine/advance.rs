@@ -1,0 +1,91 @@
+//! Advances virtual time: with real time, or one event at a time.
+
+use super::{Engine, clock};
+use ottla_lab::{Lab, protocol::LabInput};
+use ottla_lesson::WaitsFor;
+use ottla_view::messages::{ClusterUpdate, Update};
+use ottla_world::Time;
+
+/// The longest wait that is made up for, in microseconds, and how much faster than time that ends.
+const MOST_LATE_US: u64 = 600_000;
+const LATE_FADES: u64 = 4;
+/// The longest jump to the next interesting event, in milliseconds of virtual time.
+const JUMP_LIMIT_MS: u64 = 600_000;
+
+impl Engine {
+    /// So much real time has passed: virtual time follows. While nobody sees the page there is nothing to do.
+    pub fn advance(&mut self, elapsed_us: u64) -> Vec<Update> {
+        if self.clock.is_resting() {
+            return Vec::new();
+        }
+        // What waited comes at once; who types later has not.
+        self.late_us = self.late_us.saturating_sub(LATE_FADES * elapsed_us);
+        if let Some(until) = self.clock.target(self.lab.now(), elapsed_us) {
+            self.pass(until);
+        }
+        self.arrive().unwrap_or_else(|| self.news(elapsed_us))
+    }
+
+    pub(super) fn pass(&mut self, until: Time) {
+        let (playback, times) = (&mut self.playback, &mut self.times);
+        if let Some(newest) = times.until() {
+            // What is over waits for nobody.
+            clock::pass(&mut self.lab, playback, until.min(newest), |_, _| {});
+            return times.pass_twin(self.lab.now());
+        }
+        let mut told = |lab: &Lab, input: &LabInput| times.does(lab, input);
+        if self.clock.is_fast() {
+            clock::pass(&mut self.lab, playback, until, told);
+        } else {
+            self.patience.pass(&mut self.lab, until, |lab, until| clock::pass(lab, playback, until, &mut told));
+        }
+        self.pass_times();
+    }
+
+    /// Whoever watches the past is in the present at its end.
+    pub(super) fn arrive(&mut self) -> Option<Vec<Update>> {
+        let is_there = self.clock.is_playing() && self.times.until()? <= self.lab.now();
+        is_there
+            .then(|| if self.times.is_compared() { self.set_clock(false, self.clock.speed()) } else { self.back_now() })
+    }
+
+    /// So much real time has passed before the lab was there: a line that waited for it is answered as if it had not had to.
+    pub fn make_up_for(&mut self, waited_us: u64) {
+        self.late_us = waited_us.min(MOST_LATE_US);
+    }
+
+    pub(super) fn step(&mut self, interesting: bool) {
+        self.clock.set(false, self.clock.speed());
+        let limit = if interesting { self.lab.now().plus_millis(JUMP_LIMIT_MS) } else { Time::MAX };
+        let limit = self.times.until().unwrap_or(limit).min(limit);
+        loop {
+            let recorded = self.playback.next_at();
+            let happened = self.lab.step(recorded.map_or(limit, |at| at.min(limit)));
+            if !happened && recorded.is_some_and(|at| at <= limit) {
+                self.lab.run_until(recorded.unwrap_or(limit));
+                let times = &mut self.times;
+                self.playback.apply_due(&mut self.lab, |lab, input| times.does(lab, input));
+            } else if !happened {
+                return;
+            }
+            if !interesting || self.lab.last_event_is_interesting() {
+                return;
+            }
+        }
+    }
+
+    pub(super) fn set_clock(&mut self, playing: bool, speed: u32) -> Vec<Update> {
+        self.clock.set(playing, speed);
+        self.waits = self.waits_for();
+        vec![self.clock_message()]
+    }
+
+    pub(super) fn clock_message(&self) -> Update {
+        ClusterUpdate::Clock { playing: self.clock.is_playing(), speed: self.clock.speed(), waits: self.waits }.into()
+    }
+
+    /// For what time waits although it was told to run.
+    pub(super) fn waits_for(&self) -> Option<WaitsFor> {
+        self.patience.holds().filter(|_| self.clock.is_playing() && !self.clock.is_fast())
+    }
+}

@@ -1,0 +1,125 @@
+//! Creates an engine for a lesson, the sandbox or a recorded run, and builds the first updates for the page.
+
+use super::{
+    AT_ONCE, Clock, Engine, GOALS_EVERY_US, TERMINALS, VIEW_EVERY_US, playback::Playback, run::RunWriter,
+    screen::Screen, times::Times,
+};
+use crate::{messages::msg, store::Kept};
+use ottla_lab::{
+    Lab, LabConfig, LabError,
+    protocol::{LabInput, LabView},
+};
+use ottla_lesson::{Lesson, Patience, Session};
+use ottla_view::messages::{Notice, SessionUpdate, Update};
+use ottla_world::Time;
+use std::collections::BTreeSet;
+
+impl Engine {
+    /// Opens a lesson's lab, or the sandbox, from what was kept of it, or afresh.
+    ///
+    /// # Errors
+    /// There is no such lesson, its lab can't be made, or its setup fails.
+    pub fn open(lesson: Option<&str>, kept: Option<&Kept>) -> Result<Engine, String> {
+        Engine::open_with(lesson, kept, LabConfig::default())
+    }
+
+    /// The same, with a sandbox as it was asked for.
+    ///
+    /// # Errors
+    /// As [`Engine::open`].
+    pub fn open_with(lesson: Option<&str>, kept: Option<&Kept>, sandbox: LabConfig) -> Result<Engine, String> {
+        let lesson = lesson.map(Lesson::played).transpose().map_err(|e| e.to_string())?;
+        let lab = match kept {
+            // What was kept goes on with the cluster it was kept with, whatever the lesson says since.
+            Some(kept) => {
+                Lab::reopen(kept.meta.config.clone(), kept.disks.clone(), Time::from_micros(kept.meta.now_us))
+            }
+            None => Lab::new(lesson.as_ref().map_or(sandbox, Lesson::lab_config)),
+        };
+        let mut lab = lab.map_err(|e: LabError| e.to_string())?;
+        lab.settle();
+        let done = kept.map(|kept| kept.meta.goals.clone()).unwrap_or_default();
+        let terminals = kept.map_or(TERMINALS, |kept| kept.meta.terminals.clamp(TERMINALS, 8));
+        if let (None, Some(lesson)) = (kept, &lesson) {
+            set_up(&mut lab, lesson)?;
+        }
+        for _ in 0..terminals {
+            lab.apply(&LabInput::OpenTerminal);
+        }
+        let patience = lesson.as_ref().map(|lesson| Patience::new(lesson, lab.now())).unwrap_or_default();
+        let session = lesson.map(|lesson| Session::new(lesson, done));
+        Ok(Engine { restored: kept.is_some(), ..Engine::over(lab, session, patience, terminals) })
+    }
+
+    /// Opens a recorded run at its beginning; time stands, so that it can be watched from its first event.
+    ///
+    /// # Errors
+    /// Text that is no journal, or one of a lab out of bounds.
+    pub fn open_run(text: &str) -> Result<Engine, String> {
+        Playback::open(text).map(|(lab, playback, terminals)| Engine::playing(lab, playback, terminals))
+    }
+
+    pub(super) fn playing(lab: Lab, playback: Playback, terminals: u32) -> Engine {
+        let mut clock = Clock::default();
+        clock.set(false, clock.speed());
+        Engine { playback, clock, ..Engine::over(lab, None, Patience::default(), terminals) }
+    }
+
+    pub(super) fn over(lab: Lab, session: Option<Session>, patience: Patience, terminals: u32) -> Engine {
+        Engine {
+            keeper: None,
+            run_writer: RunWriter::default(),
+            recovery_op: None,
+            playback: Playback::default(),
+            session,
+            clock: Clock::default(),
+            patience,
+            waits: None,
+            terminals,
+            restored: false,
+            late_us: 0,
+            told: None,
+            since_view_us: VIEW_EVERY_US,
+            since_goals_us: GOALS_EVERY_US,
+            last_view: LabView::default(),
+            looked_at: BTreeSet::new(),
+            last_running: Vec::new(),
+            last_goals: Vec::new(),
+            last_missed: Vec::new(),
+            last_status: None,
+            times: Times::default(),
+            memory_bytes: 0,
+            screen: Screen::default(),
+            past: None,
+            opening: Vec::new(),
+            lab,
+        }
+    }
+
+    /// The messages that tell a page what it looks at.
+    pub fn initial_updates(&mut self) -> Vec<Update> {
+        self.begin_times();
+        let lesson = self.session.as_ref().map(|s| s.lesson().id.clone());
+        let (restored, terminals) = (self.restored, self.terminals);
+        let mut all = vec![SessionUpdate::Opened { lesson, restored, terminals }.into(), self.clock_message()];
+        all.extend(self.past());
+        all.append(&mut self.opening);
+        all.extend(self.news(AT_ONCE));
+        all.extend(self.left_runs());
+        let other_version = self.playback.other_version.take();
+        all.extend(other_version.map(|version| Update::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))));
+        all
+    }
+}
+
+fn set_up(lab: &mut Lab, lesson: &Lesson) -> Result<(), String> {
+    for script in &lesson.setup {
+        let Some(spawned) = lab.apply(&LabInput::Run { script: script.clone(), stdin: None }) else { continue };
+        let limit = lab.now().plus_millis(60_000);
+        while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
+        if lab.exit_code(&spawned) != Some(0) {
+            return Err(msg!(error_lesson_setup, script));
+        }
+    }
+    Ok(())
+}

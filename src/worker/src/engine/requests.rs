@@ -1,0 +1,113 @@
+//! Dispatches the window's requests, with one handler per group.
+
+use super::{AT_ONCE, Engine, MOST_LOOKED_AT};
+use ottla_view::{
+    LabInput,
+    messages::{
+        ClockRequest, InputRequest, InspectRequest, InspectUpdate, LessonRequest, Request, TerminalUpdate, Update,
+    },
+};
+
+impl Engine {
+    /// Takes a message of the page. Opening another lab, storage and panics are the host's business.
+    pub fn handle_request(&mut self, message: &Request) -> Vec<Update> {
+        match message {
+            Request::Input(request) => self.handle_input(request),
+            Request::Clock(request) => self.handle_clock(request),
+            Request::Lesson(request) => self.handle_lesson(request),
+            Request::History(request) => self.go_through_time(request),
+            Request::Inspect(request) => self.handle_inspect(request),
+            Request::Session(_) => Vec::new(),
+        }
+    }
+
+    fn handle_input(&mut self, request: &InputRequest) -> Vec<Update> {
+        match request {
+            InputRequest::Apply(input) => self.input(input),
+            InputRequest::Complete { terminal, before } => {
+                vec![TerminalUpdate::Offers(self.lab.offers(*terminal, before, &self.last_view)).into()]
+            }
+        }
+    }
+
+    fn handle_clock(&mut self, request: &ClockRequest) -> Vec<Update> {
+        match request {
+            ClockRequest::Play => {
+                self.patience.let_go(&self.lab);
+                self.set_clock(true, self.clock.speed())
+            }
+            ClockRequest::Pause => self.set_clock(false, self.clock.speed()),
+            ClockRequest::Speed(speed) => self.set_clock(self.clock.is_playing(), *speed),
+            ClockRequest::Step { interesting } => {
+                self.step(*interesting);
+                self.arrive().unwrap_or_else(|| self.news(AT_ONCE))
+            }
+            ClockRequest::Hidden(hidden) => {
+                self.clock.rest(*hidden);
+                if *hidden { Vec::new() } else { self.news(AT_ONCE) }
+            }
+        }
+    }
+
+    fn handle_lesson(&mut self, request: &LessonRequest) -> Vec<Update> {
+        match request {
+            LessonRequest::Predict { question, .. } => {
+                self.patience.answered(*question);
+                self.news(0)
+            }
+            LessonRequest::Begin { step } => self.begin_step(*step),
+            LessonRequest::TryAgain => self.restart_step(None),
+            LessonRequest::GoBackTo { step } => self.restart_step(Some(*step)),
+            LessonRequest::ImportProgress { step, tasks } => self.import_progress(*step, tasks),
+            LessonRequest::Hint { goal } => {
+                if let Some(session) = &mut self.session {
+                    session.hint(goal);
+                }
+                self.goals()
+            }
+        }
+    }
+
+    fn handle_inspect(&mut self, request: &InspectRequest) -> Vec<Update> {
+        match request {
+            InspectRequest::Look(partitions) => {
+                self.looked_at = partitions.iter().take(MOST_LOOKED_AT).cloned().collect();
+                self.news(AT_ONCE)
+            }
+            &InspectRequest::Xray { line } => {
+                vec![InspectUpdate::Xray { line, view: self.lab.xray(line).map(Box::new) }.into()]
+            }
+            InspectRequest::XrayExchange { line, number } => self
+                .lab
+                .xray_exchange(*line, *number)
+                .map(Box::new)
+                .map(InspectUpdate::XrayExchange)
+                .map(Update::from)
+                .into_iter()
+                .collect(),
+            InspectRequest::Why(trouble) => vec![InspectUpdate::Why(self.lab.why(trouble).map(Box::new)).into()],
+            &InspectRequest::Script { terminal } => {
+                vec![InspectUpdate::Script { terminal, text: self.lab.script(terminal) }.into()]
+            }
+            InspectRequest::DownloadJournal => vec![InspectUpdate::Journal(self.newest().journal().to_text()).into()],
+        }
+    }
+
+    /// Somebody does something to the lab.
+    fn input(&mut self, input: &LabInput) -> Vec<Update> {
+        let mut all = self.begin_run();
+        self.playback.leave();
+        if *input == LabInput::OpenTerminal {
+            self.terminals += 1;
+        }
+        self.patience.stepped(input, self.lab.now());
+        self.times.does(&self.lab, input);
+        self.lab.apply(input);
+        if let (Some(until), late_us @ 1..) = (self.clock.target(self.lab.now(), 0), std::mem::take(&mut self.late_us))
+        {
+            self.pass(until + late_us);
+        }
+        all.extend(self.news(AT_ONCE));
+        all
+    }
+}

@@ -1,0 +1,96 @@
+//! Collects the updates for the window: terminal output, events, the cluster view and goals.
+
+use super::{Engine, GOALS_EVERY_US, SLOWEST_VIEW_EVERY_US, VIEW_EVERY_US, VIEW_EVERY_US_PER_REPLICA};
+use ottla_lab::protocol::replicas;
+use ottla_lesson::GoalState;
+use ottla_view::messages::{ClusterUpdate, GoalRow, LessonUpdate, SessionUpdate, TerminalUpdate, Update};
+
+impl Engine {
+    /// What is new for the page: text at once, pictures and goals now and then.
+    pub(super) fn news(&mut self, elapsed_us: u64) -> Vec<Update> {
+        let is_past = self.times.is_away();
+        let lines = if is_past { Vec::new() } else { self.untold() };
+        let mut all = if lines.is_empty() { Vec::new() } else { vec![SessionUpdate::Run(lines).into()] };
+        // Before the text: whoever sees a typed line come back knows what came of it.
+        let running = self.lab.running();
+        if running != self.last_running {
+            self.last_running.clone_from(&running);
+            all.push(TerminalUpdate::Running(running).into());
+        }
+        let chunks = self.lab.take_chunks();
+        if !chunks.is_empty() {
+            self.screen.hear(&chunks);
+            self.times.printed(self.lab.now(), &chunks);
+            all.push(TerminalUpdate::Output(chunks).into());
+        }
+        let (marks, editing, events) = (self.lab.take_marks(), self.lab.take_editing(), self.lab.take_events());
+        if !marks.is_empty() {
+            self.screen.mark(&marks);
+            all.push(TerminalUpdate::Marks(marks).into());
+        }
+        // All that was told when it happened.
+        if !is_past {
+            all.extend(editing.into_iter().map(TerminalUpdate::Edit).map(Update::from));
+            if !events.is_empty() {
+                self.times.happened(&events);
+                all.push(ClusterUpdate::Events(events).into());
+            }
+        }
+        self.since_view_us = self.since_view_us.saturating_add(elapsed_us);
+        if self.since_view_us >= self.view_every_us() {
+            self.since_view_us = 0;
+            let view = self.lab.picture(&self.looked_at);
+            if view != self.last_view {
+                self.screen.see(&view);
+                self.times.booked(&view);
+                self.last_view = view.clone();
+                all.push(ClusterUpdate::View(Box::new(view)).into());
+                all.extend(self.beside());
+            }
+        }
+        all.extend(self.times.news());
+        self.since_goals_us = self.since_goals_us.saturating_add(elapsed_us);
+        if self.since_goals_us >= GOALS_EVERY_US {
+            self.since_goals_us = 0;
+            all.extend(self.goals());
+            self.patience.look(&self.lab);
+        }
+        all.extend(self.progress());
+        if self.waits != self.waits_for() {
+            self.waits = self.waits_for();
+            if self.waits.is_some() {
+                // Nobody knows for how long: what was written is kept first, as before a pause.
+                self.sync();
+            }
+            all.push(self.clock_message());
+        }
+        all
+    }
+
+    fn view_every_us(&self) -> u64 {
+        let replicas = replicas(&self.last_view.topics) as u64;
+        (replicas * VIEW_EVERY_US_PER_REPLICA).clamp(VIEW_EVERY_US, SLOWEST_VIEW_EVERY_US)
+    }
+
+    pub(super) fn goals(&mut self) -> Vec<Update> {
+        let Some(session) = &mut self.session else { return Vec::new() };
+        let (goals, said) = session.look(&self.lab);
+        let is_past = self.times.is_away();
+        let mut all: Vec<Update> =
+            said.into_iter().filter(|_| !is_past).map(LessonUpdate::Say).map(Update::from).collect();
+        if goals != self.last_goals {
+            self.last_goals = goals.clone();
+            all.push(LessonUpdate::Goals(goals.into_iter().map(row).collect()).into());
+        }
+        if !is_past && session.missed() != self.last_missed {
+            self.last_missed = session.missed().to_vec();
+            all.push(LessonUpdate::Missed(self.last_missed.clone()).into());
+        }
+        all
+    }
+}
+
+fn row(state: GoalState) -> GoalRow {
+    let GoalState { id, text, done, missing, hints, more_hints } = state;
+    GoalRow { id, text, done, missing, hints, more_hints }
+}
