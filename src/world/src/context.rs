@@ -84,6 +84,7 @@ pub struct SpawnSpec {
 pub struct Context<'a> {
     pub(crate) now: Time,
     pub(crate) wall_ms: i64,
+    pub(crate) stdout_broken: bool,
     pub(crate) pid: Pid,
     pub(crate) host: HostId,
     pub(crate) disk: &'a mut Disk,
@@ -111,6 +112,7 @@ impl<'a> Context<'a> {
         Context {
             now,
             wall_ms,
+            stdout_broken: false,
             pid: Pid(1),
             host: HostId(0),
             disk,
@@ -130,6 +132,7 @@ impl<'a> Context<'a> {
         part(&mut Context {
             now: self.now,
             wall_ms: self.wall_ms,
+            stdout_broken: self.stdout_broken,
             pid: self.pid,
             host: self.host,
             disk: self.disk,
@@ -196,6 +199,11 @@ impl<'a> Context<'a> {
     /// The process's own streams, to hand them on to a child or to ask whether they are a terminal.
     pub fn stdio(&self) -> &Stdio {
         self.stdio
+    }
+
+    /// Whether standard output is a pipe whose reader has exited, so that a write fails with EPIPE.
+    pub fn is_stdout_broken(&self) -> bool {
+        self.stdout_broken
     }
 
     /// Opens a connection to `host:port`.

@@ -43,6 +43,10 @@ pub trait Process: Stated {
     fn ignores_suspend(&self) -> bool {
         false
     }
+    /// Whether it survives a write to a pipe that has no reader, as the JVM does. The data is discarded.
+    fn ignores_sigpipe(&self) -> bool {
+        false
+    }
     /// A copy, for checkpoints.
     fn boxed_clone(&self) -> Box<dyn Process>;
     /// For read-only views by those who know the concrete type.

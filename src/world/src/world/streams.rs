@@ -41,6 +41,13 @@ pub(super) struct Pipe {
     pub(super) is_file: bool,
 }
 
+impl Pipe {
+    /// Whether every process that held the reading end has exited.
+    pub(super) fn is_broken(&self) -> bool {
+        self.had_holder && self.holders == 0
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct PipeReader {
     pub(super) pid: Pid,
@@ -297,7 +304,11 @@ impl World {
         let Some(pipe) = self.pipes.get_mut(&id) else { return };
         match pipe.reader {
             Some(reader) => self.schedule(self.now, Event::Input { pid: reader.pid, input: reader.data(id, data) }),
-            None if pipe.had_holder && pipe.holders == 0 => self.end(pid, ExitStatus::Signal(Signal::Pipe)),
+            None if pipe.is_broken() => {
+                if !self.slots.get(&pid).is_some_and(|slot| slot.process.ignores_sigpipe()) {
+                    self.end(pid, ExitStatus::Signal(Signal::Pipe));
+                }
+            }
             None => pipe.waiting.push(data),
         }
     }

@@ -147,6 +147,10 @@ impl World {
         self.ran.push(pid);
         let true_wall_ms = self.true_wall_ms();
         let Some(slot) = self.slots.get_mut(&pid) else { return };
+        let stdout_broken = match &slot.stdio.stdout {
+            crate::Sink::Pipe(id) => self.pipes.get(id).is_some_and(super::streams::Pipe::is_broken),
+            _ => false,
+        };
         let host = slot.host;
         let skew_ms = self.hosts[host.0 as usize].skew_ms;
         let mut outputs = std::mem::take(&mut self.outputs);
@@ -154,6 +158,7 @@ impl World {
         let mut context = Context {
             now: self.now,
             wall_ms: true_wall_ms + skew_ms,
+            stdout_broken,
             pid,
             host,
             disk,
