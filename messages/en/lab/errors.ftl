@@ -13,6 +13,7 @@ error-link-changed = characters are missing or were changed
 error-link-not-text = its content is not valid text
 error-link-no-run = it does not contain a run
 error-disks-too-large = the run started from saved disk contents that were too large to include in the journal
+error-zookeeper-security = [ottla] { $name }: TLS, SASL and ACLs for ZooKeeper are not supported. Remove this setting; see docs/compatibility.md.
 error-one-log-dir = Ottla supports only one log directory per server. Set log.dirs to a single directory
 error-static-quorum = Ottla does not support adding controllers later. Format the directory with --standalone, or set controller.quorum.voters in every server's configuration
 error-broker-id-required = Ottla does not support generated broker IDs. Set broker.id

@@ -118,7 +118,7 @@ pub(super) fn zookeeper(
         return Err(format!("My id {my_id} not in the peer list"));
     }
     let ports = own.map(|member| [member.quorum_port, member.election_port]);
-    Ok(ServerPlan {
+    let plan = ServerPlan {
         version,
         file: file.to_owned(),
         id: FIRST_ZOOKEEPER.saturating_add_unsigned(my_id),
@@ -130,7 +130,33 @@ pub(super) fn zookeeper(
         voters: Vec::new(),
         bootstrap: Vec::new(),
         properties,
-    })
+    };
+    check_zookeeper(&plan).map(|()| plan)
+}
+
+/// Refuses malformed numbers, contradictory session timeouts, and the settings of ZooKeeper that are not implemented.
+fn check_zookeeper(plan: &ServerPlan) -> Result<(), String> {
+    const NUMBERS: [&str; 5] = ["tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout"];
+    const SECURITY: [&str; 8] = [
+        "authProvider.",
+        "enforce.auth",
+        "kerberos.",
+        "quorum.auth.",
+        "requireClientAuth",
+        "secureClientPort",
+        "sessionRequire",
+        "ssl",
+    ];
+    for (name, value) in plan.properties.iter().map(|(name, value)| (name.as_str(), value.trim())) {
+        if NUMBERS.contains(&name) && value.parse::<i32>().is_err() {
+            return Err(format!("For input string: \"{value}\""));
+        }
+        if SECURITY.iter().any(|prefix| name.starts_with(prefix)) && !["", "false"].contains(&value) {
+            return Err(msg!(error_zookeeper_security, name));
+        }
+    }
+    let (min, max) = config(plan).session_timeout_bounds_ms();
+    if min > max { Err("minSessionTimeout must not be larger than maxSessionTimeout".to_owned()) } else { Ok(()) }
 }
 
 /// The servers of a quorum: `server.1=localhost:2888:3888`.
@@ -157,6 +183,9 @@ fn config(plan: &ServerPlan) -> ServerConfig {
         tick_ms: number("tickTime", usual.tick_ms).max(1),
         init_limit: number("initLimit", usual.init_limit),
         sync_limit: number("syncLimit", usual.sync_limit),
+        min_session_timeout_ms: get("minSessionTimeout").and_then(|text| text.parse().ok()),
+        max_session_timeout_ms: get("maxSessionTimeout").and_then(|text| text.parse().ok()),
+        max_request_bytes: number("-Djute.maxbuffer", usual.max_request_bytes),
         commands: commands.map_or_else(|| usual.commands.clone(), Iterator::collect),
         ..usual
     }
@@ -219,6 +248,10 @@ impl Process for ZooKeeperServer {
 
     fn next_wakeup(&self) -> Option<Time> {
         self.server.next_wakeup()
+    }
+
+    fn ignores_sigpipe(&self) -> bool {
+        true
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {

@@ -23,6 +23,7 @@ impl Running {
         client.said.received += 1;
         self.totals.received += 1;
         match client.stage {
+            _ if frame.len() as u64 > self.config.max_request_bytes => self.end(cx, Some(connection)),
             // `echo ruok | nc` sends the line's end, too.
             Stage::Silent if frame.trim_ascii_end().len() == 4 => self.handle_word(cx, connection, &frame),
             Stage::Silent => self.handle_connect(cx, connection, frame),

@@ -57,6 +57,12 @@ pub struct ServerConfig {
     pub snap_count: u64,
     /// The plain-text commands it answers (`4lw.commands.whitelist`); `*` is all of them.
     pub commands: Vec<String>,
+    /// `minSessionTimeout` in milliseconds. The default is 2 ticks.
+    pub min_session_timeout_ms: Option<u64>,
+    /// `maxSessionTimeout` in milliseconds. The default is 20 ticks.
+    pub max_session_timeout_ms: Option<u64>,
+    /// `jute.maxbuffer`: the server closes the connection of a client that sends a larger request.
+    pub max_request_bytes: u64,
 }
 
 impl ServerConfig {
@@ -73,6 +79,9 @@ impl ServerConfig {
             sync_limit: 5,
             snap_count: 100_000,
             commands: vec!["srvr".into()],
+            min_session_timeout_ms: None,
+            max_session_timeout_ms: None,
+            max_request_bytes: 0xf_ffff,
         }
     }
 
@@ -83,7 +92,13 @@ impl ServerConfig {
 
     /// What becomes of the time a client asks for.
     pub(super) fn timeout_ms(&self, asked: i32) -> i32 {
-        let (low, high) = (2 * self.tick_ms, 20 * self.tick_ms);
-        u64::try_from(asked).unwrap_or(0).clamp(low, high) as i32
+        let (min, max) = self.session_timeout_bounds_ms();
+        i32::try_from(u64::try_from(asked).unwrap_or(0).max(min).min(max)).unwrap_or(i32::MAX)
+    }
+
+    /// The shortest and the longest session timeout that it grants.
+    pub fn session_timeout_bounds_ms(&self) -> (u64, u64) {
+        let ticks = |count: u64| self.tick_ms.saturating_mul(count);
+        (self.min_session_timeout_ms.unwrap_or(ticks(2)), self.max_session_timeout_ms.unwrap_or(ticks(20)))
     }
 }

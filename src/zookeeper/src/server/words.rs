@@ -147,7 +147,8 @@ impl Running {
         let mut text = format!("clientPort={}\nsecureClientPort=-1\n", config.client_port);
         let _ = writeln!(text, "dataDir={dir}\ndataDirSize={bytes}\ndataLogDir={dir}\ndataLogSize={bytes}");
         let _ = writeln!(text, "tickTime={}\nmaxClientCnxns=0", config.tick_ms);
-        let _ = writeln!(text, "minSessionTimeout={}\nmaxSessionTimeout={}", 2 * config.tick_ms, 20 * config.tick_ms);
+        let (min, max) = config.session_timeout_bounds_ms();
+        let _ = writeln!(text, "minSessionTimeout={min}\nmaxSessionTimeout={max}");
         if config.release >= Release::V3_8 {
             text.push_str("clientPortListenBacklog=-1\n");
         }
