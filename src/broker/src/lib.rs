@@ -35,3 +35,4 @@ pub use view::{
     BrokerStateName, BrokerView, FollowerProgress, GroupKind, GroupView, MemberView, PartitionView, ReplicaMarks,
     ReplicaRole, SharePartitionView, ShareRecordState, ShareRunView,
 };
+pub use zookeeper::duplicate_id::DuplicateBrokerId;

@@ -10,7 +10,7 @@ use ottla_controller::{
     controller::{ApiError, Controller, ControllerResult},
     error_response,
     image::ConfigResource,
-    znodes::{Entity, administered, config_writes},
+    znodes::{DELETED_TOPICS, Entity, administered, config_writes},
 };
 use ottla_wire::{ApiKey, ErrorCode, Request, RequestKind, ResponseKind, messages::AlterPartitionResponse};
 use ottla_world::{ConnectionId, Context, Time};
@@ -258,9 +258,16 @@ impl Broker {
         let Some(id) = task.asker else {
             return self.creating.clear();
         };
-        let refusal = refused.and_then(|code| {
+        let mut refusal = refused.and_then(|code| {
             error_response(&task.body, &ApiError::from(code)).or_else(|| offsets::refused(&task.response, code))
         });
+        if let Some(ResponseKind::CreateTopics(response)) = &mut refusal {
+            let office = self.observer.zookeeper().and_then(|beside| beside.office.as_ref());
+            let is_marked = |topic: &str| {
+                office.is_some_and(|office| office.mirror.names(DELETED_TOPICS).any(|name| name == topic))
+            };
+            words::name_existing_topics(self.config.version, response, &is_marked);
+        }
         let response = self.with_preprocessed(id, refusal.unwrap_or(task.response));
         self.respond(cx, id, response);
     }

@@ -12,6 +12,7 @@
 
 mod admin;
 mod channels;
+pub(crate) mod duplicate_id;
 mod mirror;
 mod news;
 mod office;

@@ -307,6 +307,10 @@ impl Broker {
                     office.doomed.insert(topic_id);
                     return true;
                 }
+                if let Some(plan) = plan::take_offline(controller, &office.mirror, &office.doomed) {
+                    self.begin_step(cx, office, plan, None);
+                    return true;
+                }
                 if let Some((at, every_ms)) = office.balance.filter(|(at, _)| *at <= cx.now()) {
                     office.balance = Some((at.plus_millis(every_ms), every_ms));
                     let records = controller.balance_leaders().records;

@@ -7,6 +7,7 @@ use ottla_controller::{
     MetadataRecord,
     controller::Controller,
     image::{PartitionState, TopicImage},
+    record::{NO_LEADER, PartitionChange},
     znodes::{
         BROKER_IDS, BrokerNode, DELETED_TOPICS, PREFERRED_ELECTION, REASSIGNMENT, TOPICS, TopicNode, Write,
         named_partitions, topic_path,
@@ -45,7 +46,7 @@ pub(super) fn next(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce
     broker_gone(controller, mirror)
         .or_else(|| broker_come(controller, mirror))
         .or_else(|| Plan::of(Reason::SessionOver, controller.forget_the_absent()))
-        .or_else(|| Plan::of(Reason::Broker, controller.elect_missing()))
+        .or_else(|| Plan::of(Reason::Broker, elections(controller, mirror)))
         .or_else(|| deletion(controller, mirror))
         .or_else(|| written_topic(controller, mirror, new_id))
         .or_else(|| election(controller, mirror))
@@ -93,6 +94,35 @@ fn deletion(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
 pub(super) fn doomed(controller: &Controller, mirror: &Mirror, told: &BTreeSet<Uuid>) -> Option<Uuid> {
     let known = mirror.names(DELETED_TOPICS).filter_map(|name| controller.image().topic(name));
     known.map(|topic| topic.id).find(|id| !told.contains(id))
+}
+
+fn is_marked_for_deletion(mirror: &Mirror, topic: &TopicImage) -> bool {
+    mirror.names(DELETED_TOPICS).any(|name| *name == topic.name)
+}
+
+/// Leaders for the partitions that have none, unless their topic is marked for deletion.
+fn elections(controller: &Controller, mirror: &Mirror) -> Vec<MetadataRecord> {
+    let mut records = controller.elect_missing();
+    records.retain(|record| {
+        let MetadataRecord::PartitionChange(change) = record else { return true };
+        !controller.image().topic_by_id(change.topic_id).is_some_and(|topic| is_marked_for_deletion(mirror, topic))
+    });
+    records
+}
+
+/// Takes the replicas of topics whose deletion is pending offline: no leader remains, and the ISR keeps only its last member.
+pub(super) fn take_offline(controller: &Controller, mirror: &Mirror, pending: &BTreeSet<Uuid>) -> Option<Plan> {
+    let topics = pending.iter().filter_map(|id| controller.image().topic_by_id(*id));
+    let mut records = Vec::new();
+    for topic in topics.filter(|topic| is_marked_for_deletion(mirror, topic)) {
+        for (index, state) in topic.partitions.iter().filter(|(_, state)| state.has_leader() && !state.is_reassigning())
+        {
+            let isr = state.isr.last().map(|last| vec![*last]);
+            let change = PartitionChange { isr, leader: NO_LEADER, ..PartitionChange::new(topic.id, *index) };
+            records.push(MetadataRecord::PartitionChange(change));
+        }
+    }
+    Plan::of(Reason::Client, records)
 }
 
 /// A topic, or partitions of one, that somebody has written down.

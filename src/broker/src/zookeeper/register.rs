@@ -85,6 +85,9 @@ impl Broker {
             (Errand::RegisteredBefore, Err(ZkError::NoNode)) => self.register_beside(cx),
             (Errand::Registered | Errand::RegisteredBefore, other) => {
                 // The node of an earlier life, whose session is not over yet.
+                if let Ok(Answer::Data { stat, .. }) = &other {
+                    cx.note(crate::DuplicateBrokerId { owner: stat.ephemeral_owner, session });
+                }
                 let why = other.err().unwrap_or(ZkError::NodeExists);
                 cx.note(Fact::Fatal(format!("Fatal error during KafkaServer startup. Prepare to shutdown: {why}")));
                 self.stop_at_once(cx);

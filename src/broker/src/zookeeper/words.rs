@@ -4,7 +4,9 @@
 use ottla_controller::MetadataImage;
 use ottla_wire::{
     ErrorCode, KafkaVersion, RequestKind, ResponseKind,
-    messages::{ElectLeadersResponse, incremental_alter_configs_response::AlterConfigsResourceResponse},
+    messages::{
+        CreateTopicsResponse, ElectLeadersResponse, incremental_alter_configs_response::AlterConfigsResourceResponse,
+    },
     str_bytes,
 };
 
@@ -73,6 +75,20 @@ fn of_resource(version: KafkaVersion, row: &mut AlterConfigsResourceResponse) {
     row.error_message = Some(str_bytes(&text));
     if version == KafkaVersion::V2_8 {
         row.error_code = ErrorCode::InvalidRequest.code();
+    }
+}
+
+/// Words the errors of topics whose znode exists. Since 3.x the message says when such a topic is being deleted.
+pub(super) fn name_existing_topics(
+    version: KafkaVersion,
+    response: &mut CreateTopicsResponse,
+    is_marked: &dyn Fn(&str) -> bool,
+) {
+    for row in response.topics.iter_mut().filter(|row| row.error_code == ErrorCode::TopicAlreadyExists.code()) {
+        let name = row.name.as_str();
+        let state =
+            if version > KafkaVersion::V2_8 && is_marked(name) { "is marked for deletion" } else { "already exists" };
+        row.error_message = Some(str_bytes(&format!("Topic '{name}' {state}.")));
     }
 }
 

@@ -164,6 +164,9 @@ impl ServerNode {
             let address = self.plan.broker.map(|port| self.plan.address(port)).unwrap_or_default();
             self.said.note(cx, fact, &address);
         }
+        if let Some(duplicate) = note.fact() {
+            self.said.duplicate_id(cx, *duplicate);
+        }
         cx.emit(Output::Note { note });
     }
 
@@ -334,6 +337,10 @@ impl Process for ServerNode {
         let controller = self.controller.as_ref().and_then(|part| part.next_wakeup());
         let discovery = self.discovery.as_ref().and_then(Discovery::next_wakeup);
         [broker, controller, discovery, self.reaches_until].into_iter().flatten().min()
+    }
+
+    fn ignores_sigpipe(&self) -> bool {
+        true
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {

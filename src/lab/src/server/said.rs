@@ -1,6 +1,7 @@
 //! What a server writes on its standard output: of a real one's hundreds of lines those by which a person sees what it does. Serves
 //! servers started by hand; invariant: each is in Kafka's words, and printed when the engine did what it says.
 
+use ottla_broker::DuplicateBrokerId;
 use ottla_client::Level;
 use ottla_fact::{BrokerFact, ControllerFact, Fact};
 use ottla_shell::{Cause, Diagnostic, Diagnostics, calendar::DateTime};
@@ -28,6 +29,8 @@ pub(super) struct Said {
     id: i32,
     version: KafkaVersion,
     started: bool,
+    /// Whether the reason for a fatal error has been logged already.
+    failed: bool,
 }
 
 /// A line as log4j writes it.
@@ -37,7 +40,7 @@ pub(super) fn line(wall_ms: i64, level: &str, text: &str, logger: &str) -> Strin
 
 impl Said {
     pub(super) fn new(id: i32, version: KafkaVersion) -> Said {
-        Said { id, version, started: false }
+        Said { id, version, started: false, failed: false }
     }
 
     /// Says these lines, if it is a broker beside ZooKeeper.
@@ -96,6 +99,29 @@ impl Said {
         let port = connect.split([',', '/']).next().and_then(|one| one.rsplit_once(':')).map_or("2181", |one| one.1);
         let text = format!("Socket error occurred: localhost/127.0.0.1:{port}: Connection refused");
         self.info(cx, &text, CLIENT);
+    }
+
+    /// Logs the errors of a broker whose `broker.id` is in use.
+    pub(super) fn duplicate_id(&mut self, cx: &mut Context<'_>, duplicate: DuplicateBrokerId) {
+        let is_old = self.version == KafkaVersion::V2_8;
+        let [owner, session] =
+            [duplicate.owner, duplicate.session].map(|id| if is_old { id.to_string() } else { format!("{id:#x}") });
+        let text = format!(
+            "Error while creating ephemeral at /brokers/ids/{{id}}, node already exists and owner '{owner}' does not match \
+             current session '{session}'"
+        );
+        self.say(cx, Some(Level::Error), &text, "kafka.zk.KafkaZkClient$CheckedEphemeral");
+        let exception = "org.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists\n";
+        let text = "[KafkaServer id={id}] Fatal error during KafkaServer startup. Prepare to shutdown";
+        self.say(cx, Some(Level::Error), text, SERVER_BESIDE);
+        cx.print(Fd::Stdout, exception);
+        if is_old {
+            self.say(cx, Some(Level::Error), "Exiting Kafka.", "kafka.Kafka$");
+        } else {
+            self.say(cx, Some(Level::Error), "Exiting Kafka due to fatal exception during startup.", "kafka.Kafka$");
+            cx.print(Fd::Stdout, exception);
+        }
+        self.failed = true;
     }
 
     /// All that was to be started runs.
@@ -184,6 +210,7 @@ impl Said {
                 (format!("{text} {epoch} and epoch zk version is now {epoch}"), "kafka.controller.KafkaController")
             }
             Fact::Broker(BrokerFact::Unfenced) => return self.unfenced(cx, address),
+            Fact::Fatal(_) if self.failed => return,
             Fact::Fatal(why) if self.version.has_zookeeper() => {
                 return self.say(cx, Some(Level::Error), why, SERVER_BESIDE);
             }
