@@ -13,6 +13,7 @@ mod log;
 mod network;
 mod node;
 mod producer;
+mod sensors;
 mod settings;
 mod share;
 #[cfg(test)]
@@ -33,4 +34,5 @@ pub use producer::{
     BatchView, Producer, ProducerEvent, ProducerMetrics, ProducerRecord, ProducerView, QueueView, RequestView, SendId,
     TransactionCall, TransactionEvent, TransactionState,
 };
+pub use sensors::{Sample, Scope, Sensor, Sensors, Series};
 pub use share::{AcknowledgeType, ShareConsumer, ShareConsumerEvent};

@@ -37,6 +37,19 @@ pub struct Record {
 }
 
 impl Record {
+    /// Its uncompressed size in a batch with this header, in bytes.
+    #[must_use]
+    pub fn size_in(&self, batch: &crate::BatchHeader) -> usize {
+        let parts = RecordParts {
+            timestamp_delta: self.timestamp.wrapping_sub(batch.base_timestamp),
+            offset_delta: self.offset.wrapping_sub(batch.base_offset) as i32,
+            key: self.key.as_deref(),
+            value: self.value.as_deref(),
+            headers: &self.headers,
+        };
+        parts.size()
+    }
+
     /// Whether the record deletes its key in a compacted topic.
     #[must_use]
     pub fn is_tombstone(&self) -> bool {

@@ -22,6 +22,7 @@ pub(crate) struct Fetched {
     offset: i64,
     error: ErrorCode,
     preferred_replica: i32,
+    log_start_offset: i64,
     records: Bytes,
     /// Producer id and first offset of each aborted transaction, by offset.
     aborted: Vec<(i64, i64)>,
@@ -32,6 +33,8 @@ pub(crate) struct Fetched {
 #[derive(Clone, Debug, Default)]
 struct Parsed {
     records: VecDeque<ConsumerRecord>,
+    /// The uncompressed size of those records.
+    bytes: usize,
     /// The offset behind everything that was fetched.
     next_offset: i64,
     last_epoch: Option<i32>,
@@ -51,6 +54,7 @@ impl Fetched {
             partition: from.partition.clone(),
             offset: from.offset,
             error: ErrorCode::from_code(data.error_code),
+            log_start_offset: data.log_start_offset,
             preferred_replica: data.preferred_read_replica.0,
             records: data.records.clone().unwrap_or_default(),
             aborted,
@@ -61,6 +65,12 @@ impl Fetched {
     /// Nothing in it and nothing to say.
     fn is_empty(&self) -> bool {
         self.error.is_none() && self.records.is_empty() && self.preferred_replica < 0
+    }
+
+    /// The number of its records and their size in bytes.
+    pub(super) fn measure(&mut self, read_committed: bool, check_crcs: bool) -> (usize, usize) {
+        let parsed = self.parse(read_committed, check_crcs);
+        (parsed.records.len(), parsed.bytes)
     }
 
     fn parse(&mut self, read_committed: bool, check_crcs: bool) -> &mut Parsed {
@@ -108,6 +118,7 @@ impl Fetched {
 impl Parsed {
     fn take(&mut self, partition: &TopicPartition, batch: &Batch, records: Vec<Record>, from: i64) {
         let wanted = records.into_iter().filter(|record| record.offset >= from);
+        let wanted = wanted.inspect(|record| self.bytes += record.size_in(&batch.header));
         self.records.extend(wanted.map(|record| ConsumerRecord::read(partition, batch, record)));
     }
 }
@@ -175,6 +186,9 @@ impl Consumer {
         }
         let parsed = fetched.parse(self.config.read_committed, self.config.check_crcs);
         let count = parsed.records.len().min(usize::try_from(room).unwrap_or(usize::MAX));
+        // A partial poll is charged its share of the bytes. The total is exact once the fetch is drained.
+        let bytes = (parsed.bytes as u64 * count as u64).checked_div(parsed.records.len() as u64).unwrap_or(0);
+        parsed.bytes -= bytes as usize;
         let taken: Vec<ConsumerRecord> = parsed.records.drain(..count).collect();
         let more = !parsed.records.is_empty();
         let (next, epoch) = match taken.last().filter(|_| more) {
@@ -188,6 +202,8 @@ impl Consumer {
             position.offset_epoch = epoch.or(position.offset_epoch);
         }
         fetched.offset = next;
+        self.record_consumed(&fetched.partition, count, bytes);
+        self.record_position(&fetched.partition, next, fetched.log_start_offset);
         records.extend(taken);
         if let Some(error) = broken {
             self.fail(error);

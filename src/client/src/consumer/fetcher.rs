@@ -143,6 +143,7 @@ impl Consumer {
             }
             return;
         }
+        let first_new = self.buffered.len();
         for topic in &response.responses {
             let name = if topic.topic.is_empty() {
                 let known = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned);
@@ -160,6 +161,7 @@ impl Consumer {
                 self.buffered.push_back(Fetched::new(from, data));
             }
         }
+        self.record_fetch(first_new);
         self.drop_empty(cx);
     }
 

@@ -1,7 +1,7 @@
 //! Heartbeats of a member of a consumer group. Serves `membership`; invariant: a heartbeat holds what changed since the last one that was
 //! answered, and all when the member joins or an answer is missing (Kafka's `ConsumerHeartbeatRequestManager`).
 
-use super::membership::{LocalAssignment, Phase};
+use super::membership::{LocalAssignment, MEMBERSHIP_LOGGER, Phase};
 use super::{Asked, Consumer};
 use crate::JavaError;
 use crate::network::Outcome;
@@ -31,6 +31,14 @@ pub(crate) struct Sent {
     has_settings: bool,
     topics: Option<BTreeSet<String>>,
     local: Option<LocalAssignment>,
+}
+
+/// The warning of a member that leaves its group while it knows no coordinator.
+pub(crate) fn leave_skipped(member_id: &str, epoch: i32) -> String {
+    format!(
+        "Heartbeat to leave group cannot be sent (most probably due to coordinator not known/available). Member {member_id} \
+         with epoch {epoch} will transition to UNSUBSCRIBED."
+    )
 }
 
 impl Consumer {
@@ -119,8 +127,12 @@ impl Consumer {
     /// Tells the coordinator that it leaves, once, whatever the answer; true if there was somebody to tell.
     pub(super) fn leave_consumer_group(&mut self, cx: &mut Context<'_>) -> bool {
         let node = self.coordinator.node.clone().filter(|_| self.membership.is_in_group());
+        let epoch = if self.config.group_instance_id.is_some() { AWAY_EPOCH } else { LEFT_EPOCH };
+        if node.is_none() && self.membership.is_in_group() {
+            let text = leave_skipped(&self.coordinator.member_id, epoch);
+            self.network.log.warn(MEMBERSHIP_LOGGER, text);
+        }
         if let Some(node) = &node {
-            let epoch = if self.config.group_instance_id.is_some() { AWAY_EPOCH } else { LEFT_EPOCH };
             let body = ConsumerGroupHeartbeatRequest::default()
                 .with_group_id(group_id(self.config.group_id.as_deref().unwrap_or_default()))
                 .with_member_id(str_bytes(&self.coordinator.member_id))

@@ -191,12 +191,14 @@ impl Consumer {
             self.membership.phase = Phase::Acknowledging;
             return;
         }
+        self.network.sensors.start_rebalance(cx.now());
         let owned: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
         let revoked: BTreeSet<TopicPartition> = owned.difference(&assigned).cloned().collect();
         if !self.has_committed_before(cx, !revoked.is_empty()) {
             return;
         }
         self.give_back(revoked, false);
+        self.network.sensors.finish_rebalance();
         self.subscription.assign(&assigned);
         self.events.push(ConsumerEvent::Assigned { partitions: assigned.difference(&owned).cloned().collect() });
         self.schedule_auto_commit(cx.now());

@@ -1,6 +1,10 @@
 //! What a consumer counts. Serves the performance test and pictures; invariant: totals that only grow and maxima (Kafka's
 //! `consumer-fetch-manager-metrics`, from which the names come).
 
+use crate::{Scope, Sensor, Sensors, TopicPartition};
+use ottla_world::Time;
+use std::collections::BTreeMap;
+
 /// Totals since the consumer was made.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ConsumerMetrics {
@@ -26,5 +30,60 @@ impl super::Consumer {
     /// What it has counted.
     pub fn metrics(&self) -> ConsumerMetrics {
         self.metrics
+    }
+
+    /// The sensors behind Kafka's metrics, to enable them or to record what only the application knows.
+    pub fn sensors_mut(&mut self) -> &mut Sensors {
+        &mut self.network.sensors
+    }
+
+    /// A copy of the sensors, with the current values of the gauges.
+    pub fn sensor_snapshot(&self, now: Time) -> Sensors {
+        let mut sensors = self.network.sensor_snapshot(now);
+        sensors.record(Sensor::AssignedPartitions, self.subscription.partitions.len() as f64);
+        for (partition, state) in &self.subscription.partitions {
+            let replica = state.preferred_replica.map_or(-1, |(id, _)| id);
+            sensors.record_only_in(
+                Scope::Partition(partition.clone()),
+                Sensor::PreferredReadReplica,
+                f64::from(replica),
+            );
+        }
+        sensors
+    }
+
+    /// Records the size of a fetch response, whose partitions are buffered from index `first` on.
+    pub(super) fn record_fetch(&mut self, first: usize) {
+        if !self.network.sensors.is_enabled() || first == self.buffered.len() {
+            return;
+        }
+        let mut sizes: BTreeMap<Scope, (usize, usize)> = BTreeMap::new();
+        for fetched in self.buffered.range_mut(first..) {
+            let (records, bytes) = fetched.measure(self.config.read_committed, self.config.check_crcs);
+            for scope in [Scope::Client, Scope::Topic(fetched.partition.topic.clone())] {
+                let size = sizes.entry(scope).or_default();
+                *size = (size.0 + records, size.1 + bytes);
+            }
+        }
+        for (scope, (records, bytes)) in sizes {
+            self.network.sensors.record_only_in(scope.clone(), Sensor::FetchRecords, records as f64);
+            self.network.sensors.record_only_in(scope, Sensor::FetchSize, bytes as f64);
+        }
+    }
+
+    /// Records what a poll returns from one partition.
+    pub(super) fn record_consumed(&mut self, partition: &TopicPartition, records: usize, bytes: u64) {
+        let topic = || Scope::Topic(partition.topic.clone());
+        self.network.sensors.record_in(topic, Sensor::RecordsConsumed, records as f64);
+        self.network.sensors.record_in(topic, Sensor::BytesConsumed, bytes as f64);
+    }
+
+    /// Records how far a position is from both ends of the log.
+    pub(super) fn record_position(&mut self, partition: &TopicPartition, position: i64, log_start_offset: i64) {
+        let scope = || Scope::Partition(partition.clone());
+        if let Some(lag) = self.current_lag(partition) {
+            self.network.sensors.record_in(scope, Sensor::RecordsLag, lag as f64);
+        }
+        self.network.sensors.record_in(scope, Sensor::RecordsLead, (position - log_start_offset.max(0)) as f64);
     }
 }

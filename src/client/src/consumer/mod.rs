@@ -24,6 +24,7 @@ mod tests;
 #[cfg(test)]
 mod work_tests;
 
+pub(crate) use heartbeat::leave_skipped;
 pub use metrics::ConsumerMetrics;
 pub(crate) use protocol::read_assignment;
 pub use protocol::{assigned_partitions, owned_partitions};

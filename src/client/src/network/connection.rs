@@ -26,6 +26,7 @@ pub(crate) struct InFlight {
     pub(crate) api_key: ApiKey,
     pub(crate) version: i16,
     pub(crate) purpose: Purpose,
+    pub(crate) sent: Time,
     pub(crate) deadline: Time,
 }
 

@@ -2,6 +2,7 @@
 //! no longer known changes nothing.
 
 use super::{Completion, Features, InFlight, LOGGER, NetworkClient, Outcome, Purpose, State};
+use crate::Sensor;
 use bytes::Bytes;
 use ottla_wire::java::hash_map_order;
 use ottla_wire::{
@@ -18,6 +19,7 @@ const API_VERSIONS_VERSION: i16 = 4;
 impl NetworkClient {
     /// Takes an input; true if it was for one of its connections.
     pub(crate) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
+        self.sensors.advance(cx.now());
         let (Input::Connected { connection }
         | Input::ConnectFailed { connection, .. }
         | Input::Frame { connection, .. }
@@ -49,6 +51,7 @@ impl NetworkClient {
     fn connected(&mut self, cx: &mut Context<'_>, node: i32) {
         if let Some(state) = self.nodes.get_mut(&node) {
             state.opened();
+            self.sensors.record(Sensor::ConnectionCreated, 1.0);
         }
         self.ask_versions(cx, node, API_VERSIONS_VERSION);
     }
@@ -81,8 +84,9 @@ impl NetworkClient {
         let Some(state) = self.nodes.get_mut(&node) else { return false };
         let Some(connection) = state.connection else { return false };
         self.sent = (self.sent.0 + 1, self.sent.1 + frame.len() as u64);
+        self.sensors.record_frame(node, Sensor::BytesSent, frame.len());
         cx.send(connection, frame);
-        state.in_flight.push_back(InFlight { correlation_id, api_key, version, purpose, deadline });
+        state.in_flight.push_back(InFlight { correlation_id, api_key, version, purpose, sent: cx.now(), deadline });
         true
     }
 
@@ -90,6 +94,7 @@ impl NetworkClient {
         let Some(state) = self.nodes.get_mut(&node) else { return };
         let Some(request) = state.in_flight.pop_front() else { return };
         state.last_used = cx.now();
+        self.sensors.record_frame(node, Sensor::BytesReceived, frame.len());
         let mut decoded = decode_response(request.api_key, request.version, frame);
         if decoded.is_err() && request.purpose == Purpose::ApiVersions {
             decoded = decode_response(ApiKey::ApiVersions, 0, frame);
@@ -101,6 +106,8 @@ impl NetworkClient {
                     state.throttled_until = cx.now().plus_millis(throttle_ms);
                 }
                 lift_response(request.version, &mut response);
+                self.sensors.record(Sensor::ThrottleTime, throttle_ms as f64);
+                self.sensors.record_response(node, request.sent, &response);
                 self.completed(cx, node, request, response);
             }
             _ => {
@@ -186,6 +193,7 @@ impl NetworkClient {
     /// The connection is gone by the other side's doing.
     fn lost(&mut self, cx: &mut Context<'_>, node: i32, connection: ConnectionId, timed_out: bool) {
         self.by_connection.remove(&connection);
+        self.sensors.record(Sensor::ConnectionClosed, 1.0);
         let reconnect = self.config.reconnect;
         let Some(state) = self.nodes.get_mut(&node) else { return };
         let requests = state.disconnected(reconnect, cx.rng());

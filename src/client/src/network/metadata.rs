@@ -76,7 +76,7 @@ pub(crate) struct Metadata {
     request_version: u64,
     /// Counts updates: whoever waits for one compares.
     pub(crate) update_version: u64,
-    last_success: Option<Time>,
+    pub(super) last_success: Option<Time>,
     attempts: u32,
     equivalent_responses: u32,
     attempts_until: Time,

@@ -9,7 +9,7 @@ pub(crate) mod mailbox;
 pub(crate) mod metadata;
 mod refresh;
 
-use crate::{JavaError, Node, log::Log};
+use crate::{JavaError, Node, Sensor, Sensors, log::Log};
 use backoff::Backoff;
 use connection::{InFlight, NodeConnection, Purpose, State};
 use metadata::Metadata;
@@ -92,6 +92,7 @@ pub(crate) struct NetworkClient {
     pub(crate) features: Features,
     /// Requests sent so far, and their bytes.
     pub(crate) sent: (u64, u64),
+    pub(crate) sensors: Sensors,
     nodes: BTreeMap<i32, NodeConnection>,
     by_connection: BTreeMap<ConnectionId, i32>,
     completions: Vec<Completion>,
@@ -115,6 +116,7 @@ impl NetworkClient {
             log,
             features: Features { epoch: -1, levels: BTreeMap::new() },
             sent: (0, 0),
+            sensors: Sensors::default(),
             nodes: BTreeMap::new(),
             by_connection: BTreeMap::new(),
             completions: Vec::new(),
@@ -203,12 +205,13 @@ impl NetworkClient {
             (Ok(_), None) => Outcome::Disconnected,
             (Ok(frame), Some((connection, to))) => {
                 self.sent = (self.sent.0 + 1, self.sent.1 + frame.len() as u64);
+                self.sensors.record_frame(node, Sensor::BytesSent, frame.len());
                 cx.send(connection, frame);
                 to.last_used = cx.now();
                 if request.expects_response {
                     let purpose = Purpose::Owner(tag);
-                    let version = request.version;
-                    to.in_flight.push_back(InFlight { correlation_id, api_key, version, purpose, deadline });
+                    let (version, sent) = (request.version, cx.now());
+                    to.in_flight.push_back(InFlight { correlation_id, api_key, version, purpose, sent, deadline });
                     return tag;
                 }
                 Outcome::Sent
@@ -247,6 +250,17 @@ impl NetworkClient {
         self.completions.clear();
         self.metadata_in_flight = false;
         self.wakeup = None;
+    }
+
+    /// A copy of the sensors, with the current state of the connections.
+    pub(crate) fn sensor_snapshot(&self, now: Time) -> Sensors {
+        let mut sensors = self.sensors.clone();
+        sensors.advance(now);
+        sensors.record(Sensor::ConnectionCount, self.by_connection.len() as f64);
+        sensors.record(Sensor::RequestsInFlight, self.nodes.values().map(|n| n.in_flight.len()).sum::<usize>() as f64);
+        let age_ms = self.metadata.last_success.map_or(0, |at| now.millis_since(at));
+        sensors.record(Sensor::MetadataAgeSeconds, age_ms as f64 / 1000.0);
+        sensors
     }
 
     /// When `poll` has something to do.

@@ -12,6 +12,7 @@ pub(crate) const METADATA_VERSION: i16 = 13;
 impl NetworkClient {
     /// Does what is due: time-outs, then the metadata.
     pub(crate) fn poll(&mut self, cx: &mut Context<'_>) {
+        self.sensors.advance(cx.now());
         self.expire(cx);
         let now = cx.now();
         self.metadata.expire(now);

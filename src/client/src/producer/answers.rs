@@ -5,7 +5,7 @@ use super::Producer;
 use super::batch::{BatchId, ProducerBatch};
 use super::record::ProducerEvent;
 use super::sender::InFlightProduce;
-use crate::{JavaError, Node, TopicPartition};
+use crate::{JavaError, Node, Scope, Sensor, TopicPartition};
 use ottla_wire::{
     ErrorCode,
     messages::ProduceResponse,
@@ -121,6 +121,7 @@ impl Producer {
                 ),
             );
             self.metrics.batches_split += 1;
+            self.network.sensors.record(Sensor::BatchSplit, 1.0);
             let parts = self.accumulator.split(&self.config, id);
             if let Some(identity) = &mut self.identity {
                 identity.split(id, &partition, &parts);
@@ -137,7 +138,13 @@ impl Producer {
             );
             let attempts = self.accumulator.batches.get(&id).map_or(0, |b| b.attempts);
             let backoff_ms = self.config.retry.draw_ms(cx.rng(), u32::try_from(attempts).unwrap_or(u32::MAX));
-            self.metrics.records_retried += self.accumulator.batches.get(&id).map_or(0, |b| b.records.len() as u64);
+            let records = self.accumulator.batches.get(&id).map_or(0, |b| b.records.len() as u64);
+            self.metrics.records_retried += records;
+            self.network.sensors.record_in(
+                || Scope::Topic(partition.topic.clone()),
+                Sensor::RecordRetries,
+                records as f64,
+            );
             self.accumulator.reenqueue(id, backoff_ms, cx.now());
         } else {
             self.refuse_batch(id, answer, attempts_left > 0);
@@ -248,6 +255,8 @@ impl Producer {
 
     fn tell_failure(&mut self, batch: &ProducerBatch, error_of: impl Fn(i32) -> JavaError) {
         self.metrics.records_failed += batch.records.len() as u64;
+        let topic = || Scope::Topic(batch.partition.topic.clone());
+        self.network.sensors.record_in(topic, Sensor::RecordErrors, batch.records.len() as f64);
         for (index, record) in batch.records.iter().enumerate() {
             self.events.push(ProducerEvent::Failed {
                 send: record.send,

@@ -1,6 +1,10 @@
 //! What a producer counts. Serves pictures and lessons; invariant: plain totals that only grow and maxima, so that whoever
 //! looks twice can tell the rate between (Kafka's `producer-metrics`, from which the names come).
 
+use super::batch::ProducerBatch;
+use crate::{Scope, Sensor, Sensors};
+use ottla_world::Time;
+
 /// Totals since the producer was made. An average of Kafka's is a total here beside the number it is divided by.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ProducerMetrics {
@@ -70,4 +74,29 @@ impl ProducerMetrics {
         self.throttle_ms += throttle_ms;
         self.longest_throttle_ms = self.longest_throttle_ms.max(throttle_ms);
     }
+}
+
+impl super::Producer {
+    /// The sensors behind Kafka's metrics, to enable them or to record what only the application knows.
+    pub fn sensors_mut(&mut self) -> &mut Sensors {
+        &mut self.network.sensors
+    }
+
+    /// A copy of the sensors, with the current values of the gauges.
+    pub fn sensor_snapshot(&self, now: Time) -> Sensors {
+        let mut sensors = self.network.sensor_snapshot(now);
+        sensors.record(Sensor::BufferTotalBytes, self.config.buffer_memory as f64);
+        sensors.record(Sensor::BufferAvailableBytes, self.accumulator.free_bytes(&self.config) as f64);
+        sensors.record(Sensor::WaitingThreads, f64::from(self.accumulator.exhausted));
+        sensors
+    }
+}
+
+/// Records a batch in a produce request. `plain_bytes` is its size without compression.
+pub(super) fn record_batch(sensors: &mut Sensors, batch: &ProducerBatch, bytes: u64, plain_bytes: u64, now: Time) {
+    let topic = || Scope::Topic(batch.partition.topic.clone());
+    sensors.record_in(topic, Sensor::RecordsSent, batch.records.len() as f64);
+    sensors.record_in(topic, Sensor::BatchSize, bytes as f64);
+    sensors.record_in(topic, Sensor::CompressionRate, bytes as f64 / plain_bytes as f64);
+    sensors.record(Sensor::QueueTime, now.millis_since(batch.created) as f64);
 }

@@ -128,6 +128,7 @@ impl Producer {
         }
         let mut batches = BTreeMap::new();
         let mut topics: BTreeMap<String, Vec<(i32, Bytes)>> = BTreeMap::new();
+        let mut records = 0;
         for id in drained {
             let Some(batch) = self.accumulator.batches.get_mut(&id) else { continue };
             let bytes = batch.build(self.transaction.is_some());
@@ -135,6 +136,8 @@ impl Producer {
             let (plain, size) = (batch.builder.estimated_size() as u64, bytes.len() as u64);
             let waited_ms = (batch.attempts == 0).then(|| now.millis_since(batch.created));
             self.metrics.batch_sent(batch.records.len() as u64, size, plain, waited_ms);
+            super::metrics::record_batch(&mut self.network.sensors, batch, size, plain, now);
+            records += batch.records.len();
             if self.config.compression != Compression::None {
                 self.accumulator.learn_ratio(&partition.topic, plain, size);
             }
@@ -147,6 +150,7 @@ impl Producer {
         let request = self.produce_request(node, topics);
         let tag = self.network.send(cx, node, request);
         self.metrics.produce_requests += 1;
+        self.network.sensors.record(crate::Sensor::RecordsPerRequest, records as f64);
         self.in_flight.insert(tag, InFlightProduce { node, sent: now, batches });
     }
 

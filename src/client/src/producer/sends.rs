@@ -7,7 +7,7 @@ use super::batch::SentRecord;
 use super::config::PartitionerKind;
 use super::partitioner::partition_for_key;
 use super::record::{ProducerEvent, ProducerRecord, SendId};
-use crate::{JavaError, TopicPartition};
+use crate::{JavaError, Sensor, TopicPartition};
 use bytes::Bytes;
 use ottla_records::{RecordHeader, record_size_upper_bound};
 use ottla_world::{Context, Time};
@@ -70,7 +70,12 @@ impl Producer {
         let count = self.network.metadata.partition_count(&topic);
         let chosen = head.record.partition;
         match count {
-            Some(count) if chosen.is_none_or(|partition| partition < count) => self.append(cx, head, count, since),
+            Some(count) if chosen.is_none_or(|partition| partition < count) => {
+                if head.seen_update.is_some() && head.needs_memory_since.is_none() {
+                    self.network.sensors.record(Sensor::MetadataWaitNs, now.since(since) as f64 * 1000.0);
+                }
+                self.append(cx, head, count, since)
+            }
             _ => {
                 if since.plus_millis(self.config.max_block_ms) <= now {
                     return Step::Fail(self.metadata_timeout(&topic, chosen, count));
@@ -136,7 +141,10 @@ impl Producer {
         }
         match self.accumulator.append(&self.config, cx.now(), &partition, appendable) {
             Ok(bytes) => {
-                self.metrics.buffer_wait_ms += head.needs_memory_since.map_or(0, |since| cx.now().millis_since(since));
+                self.network.sensors.record(Sensor::RecordSize, size as f64);
+                if let Some(since) = head.needs_memory_since {
+                    self.record_buffer_wait(since, cx.now());
+                }
                 if let Some(transaction) = &mut self.transaction {
                     transaction.add_partition(&partition);
                 }
@@ -149,7 +157,8 @@ impl Producer {
             Err((_, needed)) => {
                 let waits_since = *head.needs_memory_since.get_or_insert(cx.now());
                 if since.plus_millis(self.config.max_block_ms) <= cx.now() {
-                    self.metrics.buffer_wait_ms += cx.now().millis_since(waits_since);
+                    self.record_buffer_wait(waits_since, cx.now());
+                    self.network.sensors.record(Sensor::BufferExhausted, 1.0);
                     self.metrics.buffer_exhausted += 1;
                     return Step::Fail(self.memory_timeout(needed));
                 }
@@ -157,6 +166,11 @@ impl Producer {
                 Step::Wait
             }
         }
+    }
+
+    fn record_buffer_wait(&mut self, since: Time, now: Time) {
+        self.metrics.buffer_wait_ms += now.millis_since(since);
+        self.network.sensors.record(Sensor::BufferWaitNs, now.since(since) as f64 * 1000.0);
     }
 
     fn choose_partition(&mut self, cx: &mut Context<'_>, record: &ProducerRecord, count: i32) -> i32 {
@@ -207,6 +221,7 @@ impl Producer {
             transaction.record_failed(&error);
         }
         self.metrics.records_failed += 1;
+        self.network.sensors.record(Sensor::RecordErrors, 1.0);
         self.events.push(ProducerEvent::Failed {
             send: send.id,
             topic: send.record.topic.clone(),

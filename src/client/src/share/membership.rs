@@ -102,7 +102,11 @@ impl ShareConsumer {
     /// Tells the coordinator that it goes.
     pub(super) fn leave(&mut self, cx: &mut Context<'_>) {
         let is_in = self.membership.epoch > JOINS;
-        self.membership.epoch = LEAVES;
+        let has_left = std::mem::replace(&mut self.membership.epoch, LEAVES) == LEAVES;
+        if self.membership.coordinator.is_none() && !has_left && !self.membership.member_id.is_empty() {
+            let text = crate::consumer::leave_skipped(&self.membership.member_id, LEAVES);
+            self.network.log.warn("org.apache.kafka.clients.consumer.internals.ShareMembershipManager", text);
+        }
         if let Some(node) = self.membership.coordinator.clone().filter(|_| is_in) {
             let request = self.heartbeat();
             self.ask(cx, &node, RequestKind::ShareGroupHeartbeat(request), (1, 1), Asked::Leave);
