@@ -188,7 +188,7 @@ fn what_an_old_server_can_not_be_it_says() {
         ("zookeeper-server-start.sh config/server.properties", 2, "dataDir is not set"),
         ("zookeeper-server-start.sh quorum.properties", 2, "quorum/myid file is missing"),
         ("zookeeper-server-start.sh config/zookeeper.properties", 1, "Address already in use"),
-        ("kafka-server-start.sh config/zookeeper.properties", 1, "\"zookeeper.connect\""),
+        ("kafka-server-start.sh config/zookeeper.properties", 1, "`zookeeper.connect`"),
         ("kafka-server-start.sh config/server.properties", 1, "Failed to acquire lock"),
         ("kafka-server-start.sh config/server.properties --override broker.id=5", 1, "stored broker.id 0"),
         ("nc localhost 2182", 1, ""),
@@ -197,6 +197,33 @@ fn what_an_old_server_can_not_be_it_says() {
         let (found, out, _) = run(&mut lab, command);
         assert!(found == Some(code) && out.contains(why), "{command}: {found:?} {out}");
     }
+}
+
+#[test]
+fn zookeeper_applies_its_limits_and_refuses_unsupported_settings() {
+    let mut lab = bare_beside_zookeeper();
+    let with = |settings: &str| format!("(cat config/zookeeper.properties; printf '%s\\n' {settings}) > zk.properties");
+    for (settings, why) in [
+        ("minSessionTimeout=70000", "minSessionTimeout must not be larger than maxSessionTimeout"),
+        ("maxSessionTimeout=1m", "For input string: \"1m\""),
+        ("secureClientPort=2281", "[ottla] secureClientPort: "),
+    ] {
+        let (code, out, _) = run(&mut lab, &format!("{}; zookeeper-server-start.sh zk.properties", with(settings)));
+        assert!(code == Some(2) && out.contains(why), "{settings}: {code:?} {out}");
+    }
+    run(&mut lab, &with("minSessionTimeout=7000 maxSessionTimeout=8000 4lw.commands.whitelist=cons,conf"));
+    run(&mut lab, "KAFKA_OPTS=-Djute.maxbuffer=2000 zookeeper-server-start.sh -daemon zk.properties; sleep 1");
+    start(&mut lab, "config/server.properties");
+    start(&mut lab, &format!("{SECOND} --override port=9093 --override zookeeper.session.timeout.ms=1000"));
+    let sessions = run(&mut lab, "echo cons | nc localhost 2181").1;
+    assert!(sessions.contains(",to=8000,") && sessions.contains(",to=7000,"), "{sessions}");
+    assert!(
+        run(&mut lab, "echo conf | nc localhost 2181").1.contains("minSessionTimeout=7000\nmaxSessionTimeout=8000\n")
+    );
+    let mut create =
+        |bytes| run(&mut lab, &format!("zookeeper-shell.sh localhost:2181 create /n{bytes} {}", "x".repeat(bytes))).2;
+    assert!(create(1900).contains("Created /n1900"));
+    assert!(create(2000).contains("ConnectionLoss for /n2000"));
 }
 
 /// A lab of 2.8 with ZooKeeper and broker 0.

@@ -1,7 +1,10 @@
 //! JSON files as Kafka's tools read them (`server.util.json`). Serves tools with a file of partitions; invariant: what is missing or of
 //! another type ends in a `JsonMappingException`.
 
+use super::jackson;
+use crate::messages::msg;
 use ottla_client::JavaError;
+use ottla_wire::KafkaVersion;
 use serde_json::Value;
 
 fn mapping(message: String) -> JavaError {
@@ -14,7 +17,39 @@ fn expected(what: &str, value: &Value) -> JavaError {
 
 /// The first value of a text; what stands behind it is not looked at.
 pub fn parse(text: &str) -> Option<Value> {
-    serde_json::Deserializer::from_str(text).into_iter().next()?.ok()
+    try_parse(KafkaVersion::default(), text).ok()
+}
+
+/// Like [`parse`], but keeps the exception (`Json.tryParseFull`). A text that holds only whitespace is read as null.
+///
+/// # Errors
+/// The exception of that version's Jackson.
+pub fn try_parse(version: KafkaVersion, text: &str) -> Result<Value, JavaError> {
+    if text.is_empty() {
+        let location = match version {
+            KafkaVersion::V2_8 => "[Source: UNKNOWN; line: -1, column: -1]",
+            _ => "[Source: UNKNOWN; byte offset: #UNKNOWN]",
+        };
+        let message = format!("The input string shouldn't be empty\n at {location}");
+        return Err(JavaError::new("com.fasterxml.jackson.core.JsonParseException", message));
+    }
+    jackson::parse(text).map(Option::unwrap_or_default).map_err(|error| error.exception(version, text))
+}
+
+/// An `[ottla]` line that says where and why the file at `path` is malformed, or `None` if it is valid JSON.
+pub fn hint(path: &str, text: &str) -> Option<String> {
+    let error = match jackson::parse(text) {
+        Ok(Some(_)) => return None,
+        Ok(None) => return Some(format!("{}\n", msg!(hint_json_empty, path))),
+        Err(error) => error,
+    };
+    let reason = match () {
+        () if text.chars().take(4).any(|c| c == '\0') => msg!(hint_json_utf16).to_owned(),
+        () if text.starts_with('\u{feff}') => msg!(hint_json_bom).to_owned(),
+        () => error.summary(),
+    };
+    let at = error.position(KafkaVersion::V4_3);
+    Some(format!("{}\n", msg!(hint_json_malformed, path, line = at.line, column = at.column, reason)))
 }
 
 /// A field of an object, if it is there.
@@ -96,6 +131,23 @@ mod tests {
             ("", false),
         ] {
             assert_eq!(parse(text).is_some(), is_read, "{text:?}");
+        }
+    }
+
+    #[test]
+    fn the_hint_names_the_position_and_the_cause() {
+        assert_eq!(hint("a.json", "{}"), None);
+        for (text, expected) in [
+            ("{\r\n  “a”: 1}", "line 2, column 3: Unexpected character ('“'"),
+            (
+                "{\"a\":\n[1",
+                "line 2, column 3: Unexpected end-of-input: expected close marker for Array (start marker at line 2,",
+            ),
+            ("\u{feff}{}", "line 1, column 1: The file starts with a byte order mark"),
+            ("\u{fffd}\u{fffd}{\0}\0", "UTF-16"),
+            ("\n", "a.json is empty"),
+        ] {
+            assert!(hint("a.json", text).unwrap().contains(expected), "{text:?}");
         }
     }
 }

@@ -7,6 +7,7 @@ mod checks;
 mod date_format;
 mod hash;
 mod help;
+mod jackson;
 pub mod json;
 mod log;
 mod options;

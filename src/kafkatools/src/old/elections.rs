@@ -80,11 +80,7 @@ fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
     let parsed = Parsed::parse(&PREFERRED, &io.tool.invocation.args.clone())?;
     let wanted = match parsed.value("path-to-json-file")? {
         None => None,
-        Some(path) => {
-            let found = io.tool.read_file(path).and_then(|text| partitions(&text));
-            let empty = "Preferred replica election data is empty";
-            Some(found.ok_or_else(|| JavaError::new("kafka.admin.AdminOperationException", empty))?)
-        }
+        Some(path) => Some(partitions(io.tool, path)?),
     };
     let mut config = match parsed.value("admin.config")? {
         Some(path) => io.tool.load_properties(path)?,

@@ -5,7 +5,7 @@ use super::options::PREFERRED;
 use super::znodes::{Answers, Round, ZnodeCommand, json, names};
 use crate::java::Parsed;
 use crate::tools::Tool;
-use ottla_client::TopicPartition;
+use ottla_client::{JavaError, TopicPartition};
 use ottla_zookeeper::{CreateMode, Request};
 
 const PATH: &str = "/admin/preferred_replica_election";
@@ -44,14 +44,7 @@ impl ZnodeCommand for PreferredElection {
             return Err(1);
         }
         if let Ok(Some(path)) = parsed.value("path-to-json-file") {
-            let list = tool.read_file(path).and_then(|text| partitions(&text));
-            if list.is_none() {
-                tool.println(format!(
-                    "Failed to start preferred replica election\nUnable to read partitions from {path}"
-                ));
-                return Err(0);
-            }
-            self.wanted = list;
+            self.wanted = Some(partitions(tool, path).map_err(|error| tool.uncaught(&error)).map_err(|()| 1)?);
         }
         tool.println("Warning: --zookeeper is deprecated and will be removed in a future version of Kafka.");
         tool.println("Use --bootstrap-server instead to specify a broker to connect to.");
@@ -89,13 +82,15 @@ impl ZnodeCommand for PreferredElection {
 }
 
 /// The partitions of a file.
-pub(super) fn partitions(text: &str) -> Option<Vec<TopicPartition>> {
-    let value: serde_json::Value = serde_json::from_str(text).ok()?;
-    let named = |row: &serde_json::Value| {
-        let number = i32::try_from(row["partition"].as_i64()?).ok()?;
-        Some(TopicPartition::new(row["topic"].as_str()?, number))
-    };
-    value["partitions"].as_array()?.iter().map(named).collect()
+pub(super) fn partitions(tool: &mut Tool<'_, '_>, path: &str) -> Result<Vec<TopicPartition>, JavaError> {
+    use crate::java::json::{array, field, int, optional_field, parse, text};
+    let content = tool.read_json_file(path).ok_or_else(|| JavaError::new("java.nio.file.NoSuchFileException", path))?;
+    let empty = || JavaError::new("kafka.admin.AdminOperationException", "Preferred replica election data is empty");
+    let value = parse(&content).ok_or_else(empty)?;
+    let rows = array(optional_field(&value, "partitions")?.ok_or_else(empty)?)?;
+    rows.iter()
+        .map(|row| Ok(TopicPartition::new(text(field(row, "topic")?)?, int(field(row, "partition")?)?)))
+        .collect()
 }
 
 impl PreferredElection {

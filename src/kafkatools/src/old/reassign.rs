@@ -115,11 +115,11 @@ impl Reassign {
         let option = if generates { "topics-to-move-json-file" } else { "reassignment-json-file" };
         let path = self.parsed.value(option)?.unwrap_or_default();
         let missing = || JavaError::new("java.nio.file.NoSuchFileException", path);
-        let text = tool.read_file(path).ok_or_else(missing)?;
+        let text = tool.read_json_file(path).ok_or_else(missing)?;
         if generates {
             self.topics = topics(&text)?;
         } else {
-            let (rows, _) = read(&text)?;
+            let (rows, _) = read(tool.version(), &text)?;
             check(&rows)?;
             self.plan = rows.into_iter().collect();
             let topics: BTreeSet<&String> = self.plan.keys().map(|partition| &partition.topic).collect();
@@ -136,9 +136,9 @@ impl Reassign {
             return self.generate(tool, &known, &now);
         }
         let moving = match answers.get(1) {
-            Some(Ok(Answer::Data { data: Some(data), .. })) => {
-                read(&String::from_utf8_lossy(data)).map(|(rows, _)| rows.into_iter().collect()).unwrap_or_default()
-            }
+            Some(Ok(Answer::Data { data: Some(data), .. })) => read(tool.version(), &String::from_utf8_lossy(data))
+                .map(|(rows, _)| rows.into_iter().collect())
+                .unwrap_or_default(),
             _ => Plan::new(),
         };
         if self.parsed.has("verify") {

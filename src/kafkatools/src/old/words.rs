@@ -53,6 +53,7 @@ const OF_2_8: &[Row] = &[
 #[rustfmt::skip]
 const OF_3_9: &[Row] = &[
     ("kafka-", FAILED, "org.apache.kafka.server.common.AdminCommandFailedException"),
+    ("kafka-", "org.apache.kafka.tools.AdminOperationException", "org.apache.kafka.server.common.AdminOperationException"),
     ("kafka-broker-api-versions", "ListConfigResources(74)", "ListClientMetricsResources(74)"),
     ("kafka-configs", ABOUT_CONFIGS, "broker, ip or client-metrics"),
     ("kafka-configs", ENTITIES, "users, brokers, ips, broker-loggers, client-metrics with a"),

@@ -100,7 +100,8 @@ pub fn program(name: &str, invocation: &Invocation) -> Option<Program> {
         && let Some(tool) = run_class::tool_in(version_of(invocation), class)
     {
         // By the catalogue: a version may have the tool otherwise.
-        let call = Invocation { name: tool.to_owned(), args: args.to_vec(), ..invocation.clone() };
+        let name = run_class::command_name(version_of(invocation), class, tool);
+        let call = Invocation { name, args: args.to_vec(), ..invocation.clone() };
         return call.program().or_else(|| program(tool, &call));
     }
     let ToolSpec { process, reads_stdin, startup_us, .. } = *find(name)?;

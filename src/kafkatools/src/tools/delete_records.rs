@@ -117,7 +117,7 @@ fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
     let path = parsed.value("offset-json-file")?.unwrap_or_default();
     let missing = JavaError::new("java.nio.file.NoSuchFileException", path);
     let unreadable = JavaError::new("java.io.IOException", format!("Unable to read file {path}")).caused_by(missing);
-    let before = parse(&io.tool.read_file(path).ok_or(unreadable)?)?;
+    let before = parse(&io.tool.read_json_file(path).ok_or(unreadable)?)?;
     io.open(&config)?;
     io.tool.println("Executing records delete operation");
     Ok(Step::Ask(AdminRequest::DeleteRecords { before }))

@@ -26,10 +26,15 @@ const OLD: &[(&str, &str, &str)] = &[
 const BESIDE_ZOOKEEPER: &[(&str, &str, &str)] =
     &[("kafka-", "zookeeper", msg!(hint_use_bootstrap)), ("kafka-", "new-consumer", msg!(hint_new_consumer))];
 
+/// Whether the user has left the hints switched on.
+pub fn hints_enabled(invocation: &Invocation) -> bool {
+    invocation.env.variables.get(SWITCH).is_none_or(|value| value != "off")
+}
+
 /// The line for a command that was refused; `None` if there is nothing to say.
 pub fn hint(invocation: &Invocation) -> Option<String> {
     let old = if super::version_of(invocation) < KafkaVersion::V4_3 { BESIDE_ZOOKEEPER } else { OLD };
-    if invocation.env.variables.get(SWITCH).is_some_and(|value| value == "off") {
+    if !hints_enabled(invocation) {
         return None;
     }
     let name = super::command_of(invocation);

@@ -2,26 +2,58 @@
 //! does what the tool does, and any other is not found.
 
 use super::tool::{Main, Tool};
-use ottla_wire::KafkaVersion;
+use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use ottla_world::{Input, Time};
 
-/// Classes of old with other names than today, and the versions that had them.
+/// Classes that have moved since, their tools, and the last of our versions that has them under this name.
 const MOVED: &[(&str, &str, KafkaVersion)] = &[
-    ("kafka.admin.ConsumerGroupCommand", "kafka-consumer-groups", KafkaVersion::V2_8),
-    ("kafka.admin.TopicCommand", "kafka-topics", KafkaVersion::V2_8),
-    ("kafka.tools.ConsoleConsumer", "kafka-console-consumer", KafkaVersion::V2_8),
-    ("kafka.tools.ConsoleProducer", "kafka-console-producer", KafkaVersion::V2_8),
-    ("kafka.tools.ConsoleProducer", "kafka-console-producer", KafkaVersion::V3_9),
-    ("kafka.tools.DumpLogSegments", "kafka-dump-log", KafkaVersion::V2_8),
-    ("kafka.tools.DumpLogSegments", "kafka-dump-log", KafkaVersion::V3_9),
-    ("kafka.tools.GetOffsetShell", "kafka-get-offsets", KafkaVersion::V2_8),
+    ("kafka.admin.AclCommand", "kafka-acls", V3_9),
+    ("kafka.admin.BrokerApiVersionsCommand", "kafka-broker-api-versions", V3_9),
+    ("kafka.admin.ConsumerGroupCommand", "kafka-consumer-groups", V2_8),
+    ("kafka.admin.DeleteRecordsCommand", "kafka-delete-records", V2_8),
+    ("kafka.admin.FeatureCommand", "kafka-features", V2_8),
+    ("kafka.admin.LeaderElectionCommand", "kafka-leader-election", V2_8),
+    ("kafka.admin.LogDirsCommand", "kafka-log-dirs", V2_8),
+    ("kafka.admin.PreferredReplicaLeaderElectionCommand", "kafka-preferred-replica-election", V2_8),
+    ("kafka.admin.ReassignPartitionsCommand", "kafka-reassign-partitions", V2_8),
+    ("kafka.admin.TopicCommand", "kafka-topics", V2_8),
+    ("kafka.tools.ClusterTool", "kafka-cluster", V2_8),
+    ("kafka.tools.ConsoleConsumer", "kafka-console-consumer", V2_8),
+    ("kafka.tools.ConsoleProducer", "kafka-console-producer", V3_9),
+    ("kafka.tools.ConsumerPerformance", "kafka-consumer-perf-test", V2_8),
+    ("kafka.tools.DumpLogSegments", "kafka-dump-log", V3_9),
+    ("kafka.tools.EndToEndLatency", "kafka-e2e-latency", V2_8),
+    ("kafka.tools.GetOffsetShell", "kafka-get-offsets", V2_8),
+    ("org.apache.zookeeper.server.quorum.QuorumPeerMain", "zookeeper-server-start", V3_9),
 ];
+
+/// Classes of 2.8 that still run in 3.9, after a warning.
+const REDIRECTED: &[&str] = &["kafka.admin.FeatureCommand", "kafka.tools.ClusterTool", "kafka.tools.EndToEndLatency"];
+
+fn is_redirected(version: KafkaVersion, class: &str) -> bool {
+    version == V3_9 && REDIRECTED.contains(&class)
+}
 
 /// The tool of a class in a version.
 pub fn tool_in(version: KafkaVersion, class: &str) -> Option<&'static str> {
-    let moved = |tool: &str| MOVED.iter().any(|(_, other, since)| *other == tool && *since == version);
-    let old = MOVED.iter().find(|(known, _, since)| *known == class && *since == version).map(|(_, tool, _)| *tool);
-    old.or_else(|| tool_of(class).filter(|tool| !moved(tool)))
+    if let Some((_, tool, until)) = MOVED.iter().find(|(known, ..)| *known == class) {
+        return (version <= *until || is_redirected(version, class)).then_some(tool);
+    }
+    let has_old_name = |tool: &str| MOVED.iter().any(|(_, other, until)| *other == tool && version <= *until);
+    let is_later = |tool: &str| super::find(tool).is_some_and(|tool| version < tool.since);
+    tool_of(class).filter(|tool| !has_old_name(tool) && !is_later(tool))
+}
+
+/// The name under which a class runs its tool. A redirected class becomes the tool's directory, for [`deprecation_warning`].
+pub fn command_name(version: KafkaVersion, class: &str, tool: &str) -> String {
+    if is_redirected(version, class) { format!("{class}/{tool}") } else { tool.to_owned() }
+}
+
+/// The line that a command prints first if it was started through a redirected class.
+pub fn deprecation_warning(command_name: &str) -> Option<&'static str> {
+    let warning = "WARNING: The 'kafka.tools' package is deprecated and will change to 'org.apache.kafka.tools' in the next major \
+                   release.";
+    command_name.split_once('/').filter(|(class, _)| REDIRECTED.contains(class)).map(|_| warning)
 }
 
 /// The tool of a class.
@@ -67,5 +99,17 @@ mod tests {
         assert_eq!(tool_of("kafka.admin.ConfigCommand"), Some("kafka-configs"));
         assert_eq!(tool_of("kafka.tools.GetOffsetShell"), None);
         assert_eq!(class_of("kafka-get-offsets").as_deref(), Some("org.apache.kafka.tools.GetOffsetShell"));
+        for (class, versions) in [
+            ("kafka.admin.LogDirsCommand", [true, false, false]),
+            ("org.apache.kafka.tools.LogDirsCommand", [false, true, true]),
+            ("kafka.admin.AclCommand", [true, true, false]),
+            ("org.apache.kafka.tools.AclCommand", [false, false, true]),
+            ("kafka.tools.ClusterTool", [true, true, false]),
+            ("org.apache.kafka.tools.ClusterTool", [false, true, true]),
+            ("org.apache.kafka.tools.GroupsCommand", [false, false, true]),
+            ("org.apache.kafka.tools.ProducerPerformance", [true, true, true]),
+        ] {
+            assert_eq!(KafkaVersion::ALL.map(|version| tool_in(version, class).is_some()), versions, "{class}");
+        }
     }
 }

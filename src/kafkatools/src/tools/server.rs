@@ -119,7 +119,20 @@ fn daemon(tool: &mut Tool<'_, '_>, args: &[String]) {
 /// The file's properties with the overrides applied. Prints the error if there is one.
 fn properties(tool: &mut Tool<'_, '_>, file: &str, rest: &[String]) -> Option<BTreeMap<String, String>> {
     let loaded = tool.load_properties(file).inspect_err(|error| report_missing_file(tool, file, error)).ok()?;
-    with_overrides(loaded, rest).inspect_err(|text| tool.print(text.as_bytes())).ok()
+    let mut properties = with_overrides(loaded, rest).inspect_err(|text| tool.print(text.as_bytes())).ok()?;
+    if server(tool).start == START_ZOOKEEPER {
+        // ZooKeeper reads this limit from a JVM option, not from its file.
+        let options = tool.invocation.env.variables.get("KAFKA_OPTS").map_or("", String::as_str);
+        properties.extend(parse_key_values(&limit_options(options)));
+    } else {
+        let result = super::server_config::validate_server(tool.version(), &properties);
+        result.inspect_err(|error| report_fatal(tool, error)).ok()?;
+    }
+    Some(properties)
+}
+
+fn limit_options(jvm_options: &str) -> Vec<String> {
+    jvm_options.split_whitespace().filter(|word| word.starts_with("-Djute.maxbuffer=")).map(str::to_owned).collect()
 }
 
 fn report_missing_file(tool: &mut Tool<'_, '_>, file: &str, error: &JavaError) {
@@ -132,6 +145,11 @@ fn report_missing_file(tool: &mut Tool<'_, '_>, file: &str, error: &JavaError) {
         );
         return tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::default());
     }
+    report_fatal(tool, error);
+}
+
+fn report_fatal(tool: &mut Tool<'_, '_>, error: &JavaError) {
+    let time = DateTime::from_millis(tool.cx.wall_ms()).log4j();
     let text =
         format!("[{time}] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n{}", java::stack_trace(error));
     tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::from_exception(error));

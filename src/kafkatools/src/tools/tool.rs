@@ -1,9 +1,13 @@
 //! A Java program as a process: what it prints, how it ends. Serves Kafka's tools; invariant: output is gathered during one input
 //! and written at its end, and nothing is written after the exit.
 
-use super::{command_of, old_options::hint};
+use super::{
+    command_of,
+    old_options::{hint, hints_enabled},
+    output::Output,
+};
 use crate::{
-    diagnostic::{Cause, Diagnostic, Diagnostics},
+    diagnostic::Cause,
     java::{self, OptionSpec, Parsed},
     old,
 };
@@ -84,9 +88,9 @@ pub struct Tool<'a, 'w> {
     pub cx: &'a mut Context<'w>,
     /// How it was called.
     pub invocation: &'a Invocation,
-    out: Vec<u8>,
-    err: Vec<u8>,
-    diagnostics: Vec<Diagnostic>,
+    output: Output,
+    /// An `[ottla]` line that explains a failure during this input.
+    hint: Option<String>,
     exit: Option<Ending>,
 }
 
@@ -155,7 +159,7 @@ impl Tool<'_, '_> {
 
     /// Prints bytes on standard output.
     pub fn print(&mut self, data: &[u8]) {
-        self.out.extend_from_slice(data);
+        self.output.write(Fd::Stdout, data);
     }
 
     /// Prints a line on standard error.
@@ -166,15 +170,14 @@ impl Tool<'_, '_> {
 
     /// Prints on standard error.
     pub fn eprint(&mut self, text: impl AsRef<str>) {
-        self.err.extend_from_slice(self.said(text.as_ref()).as_bytes());
+        let text = self.said(text.as_ref());
+        self.output.write(Fd::Stderr, text.as_bytes());
     }
 
     /// Prints a warning or an error, and records what it is.
     pub fn report(&mut self, fd: Fd, text: &str, level: Option<Level>, cause: Cause) {
         let text = self.said(text);
-        let buffer = if fd == Fd::Stdout { &mut self.out } else { &mut self.err };
-        self.diagnostics.push(Diagnostic::new(fd, buffer.len(), &text, level, cause));
-        buffer.extend_from_slice(text.as_bytes());
+        self.output.report(fd, &text, level, cause);
     }
 
     /// Prints a line on standard error that reports a failure.
@@ -300,6 +303,14 @@ impl Tool<'_, '_> {
         Files::of(self.cx).read_all(&name).map(|data| String::from_utf8_lossy(&data).into_owned())
     }
 
+    /// Reads a file that should contain JSON. Most of Kafka's tools do not say where the JSON is malformed, so if the tool fails
+    /// in a terminal, an `[ottla]` line gives the position.
+    pub fn read_json_file(&mut self, path: &str) -> Option<String> {
+        let text = self.read_file(path)?;
+        self.hint = java::json::hint(path, &text);
+        Some(text)
+    }
+
     /// The properties in a file.
     ///
     /// # Errors
@@ -371,22 +382,19 @@ impl Process for JavaProcess {
     }
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
-        let mut tool =
-            Tool { cx, invocation: &self.invocation, out: vec![], err: vec![], diagnostics: vec![], exit: None };
+        let mut tool = Tool { cx, invocation: &self.invocation, output: Output::default(), hint: None, exit: None };
+        if input == Input::Start
+            && let Some(warning) = super::run_class::deprecation_warning(&self.invocation.name)
+        {
+            tool.println(warning);
+        }
         self.main.take(&mut tool, &input);
-        let Tool { cx, out, mut err, diagnostics, exit, .. } = tool;
+        let Tool { cx, mut output, hint: own_hint, exit, .. } = tool;
         if matches!(exit, Some(Ending::Code(1..))) && matches!(cx.stdio().stderr, Sink::Terminal(_)) {
-            err.extend(hint(&self.invocation).unwrap_or_default().into_bytes());
+            let text = own_hint.filter(|_| hints_enabled(&self.invocation)).or_else(|| hint(&self.invocation));
+            output.write(Fd::Stderr, text.unwrap_or_default().as_bytes());
         }
-        let (in_out, in_err): (Vec<_>, Vec<_>) = diagnostics.into_iter().partition(|one| one.fd == Fd::Stdout);
-        for (fd, data, diagnostics) in [(Fd::Stdout, out, in_out), (Fd::Stderr, err, in_err)] {
-            if !diagnostics.is_empty() {
-                cx.note(Diagnostics(diagnostics));
-            }
-            if !data.is_empty() {
-                cx.print(fd, data);
-            }
-        }
+        output.flush(cx);
         match exit {
             Some(Ending::Code(code)) => cx.exit(code),
             Some(Ending::Crash) => cx.signal(cx.pid(), Signal::Kill),
@@ -396,6 +404,12 @@ impl Process for JavaProcess {
 
     fn next_wakeup(&self) -> Option<Time> {
         self.main.wakeup()
+    }
+
+    fn ignores_sigpipe(&self) -> bool {
+        // The sample applications end on SIGPIPE, so that `| head` stops them.
+        let name = command_of(&self.invocation);
+        !crate::APPLICATIONS.commands.iter().any(|command| command.name == name)
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {

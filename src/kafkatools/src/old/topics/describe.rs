@@ -82,8 +82,9 @@ impl Topic {
             if is_reported {
                 let leader = leader.map_or("none".to_owned(), |leader| leader.to_string());
                 let (name, replicas, isr) = (&self.name, joined(replicas), joined(isr));
+                let marked = if self.is_going { "\tMarkedForDeletion: true" } else { "" };
                 rows.push(format!(
-                    "\tTopic: {name}\tPartition: {id}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}"
+                    "\tTopic: {name}\tPartition: {id}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}{marked}"
                 ));
             }
         }

@@ -168,6 +168,9 @@ impl Topics {
         }
         if self.parsed.has("delete") {
             let said = |topic: &String| {
+                if going.contains(topic) {
+                    return format!("Topic {topic} is already marked for deletion.");
+                }
                 let note = "Note: This will have no impact if delete.topic.enable is not set to true.";
                 format!("Topic {topic} is marked for deletion.\n{note}")
             };

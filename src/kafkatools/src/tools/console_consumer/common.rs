@@ -7,7 +7,7 @@ use crate::{
     tools::tool::Tool,
 };
 use ottla_client::JavaError;
-use ottla_wire::java::string_hash;
+use ottla_wire::{KafkaVersion, java::string_hash};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Why the tool ends before it begins.
@@ -126,5 +126,9 @@ pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, 
     }
     properties.extend(parse_key_values(parsed.values(used[0])));
     crate::old::forget_later(tool.version(), &mut properties);
-    Formatter::new(tool, class, &properties).map_err(|error| Refusal::Usage(error.text().to_owned()))
+    Formatter::new(tool, class, &properties).map_err(|error| match tool.version() {
+        _ if error.is("UnsupportedOperationException") => Refusal::Line(error.text().to_owned()),
+        KafkaVersion::V2_8 => Refusal::Thrown(error),
+        _ => Refusal::Usage(error.text().to_owned()),
+    })
 }

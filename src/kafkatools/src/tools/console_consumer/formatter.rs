@@ -2,7 +2,7 @@
 //! fixed order whatever the order of the options.
 
 use super::deserializer::Deserializer;
-use crate::tools::tool::Tool;
+use crate::{messages::msg, tools::tool::Tool};
 use bytes::Bytes;
 use ottla_client::{ConsumerRecord, JavaError, RecordTimestampType};
 use ottla_wire::{
@@ -13,6 +13,11 @@ use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
 const COMMITS: &str = "kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter";
+/// Formatters of 2.8 and 3.9 that are not implemented.
+const UNSUPPORTED: &[&str] = &[
+    "kafka.coordinator.group.GroupMetadataManager$GroupMetadataMessageFormatter",
+    "kafka.coordinator.transaction.TransactionLog$TransactionLogMessageFormatter",
+];
 
 /// What prints records.
 #[derive(Clone, Debug)]
@@ -53,6 +58,20 @@ impl Formatter {
         class: &str,
         properties: &BTreeMap<String, String>,
     ) -> Result<Formatter, JavaError> {
+        let is_missing = match tool.version() {
+            KafkaVersion::V2_8 => {
+                let classes = ["DefaultMessageFormatter", "LoggingMessageFormatter", "NoOpMessageFormatter"];
+                class != COMMITS && !class.strip_prefix("kafka.tools.").is_some_and(|name| classes.contains(&name))
+            }
+            KafkaVersion::V3_9 => class.contains(".ShareGroup"),
+            KafkaVersion::V4_3 => false,
+        };
+        if tool.version().has_zookeeper() && UNSUPPORTED.contains(&class) {
+            return Err(JavaError::new("java.lang.UnsupportedOperationException", msg!(hint_old_formatter, class)));
+        }
+        if is_missing {
+            return Err(JavaError::new("java.lang.ClassNotFoundException", class));
+        }
         match today(tool, class).as_str() {
             COMMITS if tool.version().has_zookeeper() => Ok(Formatter::Commits),
             "org.apache.kafka.tools.consumer.DefaultMessageFormatter"

@@ -7,8 +7,13 @@ use crate::{
     tools::tool::{Clients, Main, Tool},
 };
 use ottla_client::{ConsumerRecord, JavaError, LogLine};
-use ottla_world::{Context, Input, Signal, Time};
-use std::fmt::Debug;
+use ottla_world::{Context, Input, Signal, Sink, Time};
+use std::{collections::VecDeque, fmt::Debug};
+
+/// How long a write to a pipe takes, in microseconds.
+const PIPE_WRITE_US: u64 = 20;
+/// A write to a pipe holds one record, plus this fraction of those printed so far. Long topics therefore need few events.
+const PIPE_CHUNK_DIVISOR: u64 = 32;
 
 /// Where records come from.
 pub trait Source: Clone + Debug + 'static {
@@ -76,6 +81,10 @@ pub struct Reading<S> {
     max_messages: Option<u64>,
     timeout_ms: Option<u64>,
     count: u64,
+    /// Records of the last poll that have not been printed yet.
+    pending: VecDeque<ConsumerRecord>,
+    /// The end of the pause after a write to a pipe.
+    resume_at: Option<Time>,
     /// When waiting for the next record ends.
     deadline: Option<Time>,
     closing: Option<Ending>,
@@ -112,6 +121,8 @@ impl<S: Source> Reading<S> {
             max_messages: None,
             timeout_ms,
             count: 0,
+            pending: VecDeque::new(),
+            resume_at: None,
             deadline: None,
             closing: None,
         };
@@ -132,6 +143,8 @@ impl<S: Source> Reading<S> {
 
     fn close(&mut self, tool: &mut Tool<'_, '_>, code: u8, error: Option<JavaError>) {
         self.closing = Some(Ending { code, error });
+        self.resume_at = None;
+        self.source.give_back(&Vec::from(std::mem::take(&mut self.pending)));
         self.source.close(tool.cx);
     }
 
@@ -142,11 +155,22 @@ impl<S: Source> Reading<S> {
     }
 
     fn work(&mut self, tool: &mut Tool<'_, '_>) {
-        self.source.work(tool.cx);
-        while self.closing.is_none() {
+        if self.resume_at.is_some_and(|at| at > tool.cx.now()) {
+            return;
+        }
+        self.resume_at = None;
+        // Like Java, it does not poll, and so does not commit, while records of the last poll are pending.
+        match self.pending.is_empty() {
+            true => self.source.work(tool.cx),
+            false => self.print(tool),
+        }
+        while self.closing.is_none() && self.resume_at.is_none() {
             match self.source.records(tool.cx) {
                 Ok(records) if records.is_empty() => break,
-                Ok(records) => self.print(tool, &records),
+                Ok(records) => {
+                    self.pending = records.into();
+                    self.print(tool);
+                }
                 Err(error) => self.give_up(tool, &error),
             }
         }
@@ -160,33 +184,40 @@ impl<S: Source> Reading<S> {
         self.end(tool);
     }
 
-    fn print(&mut self, tool: &mut Tool<'_, '_>, records: &[ConsumerRecord]) {
-        for (index, record) in records.iter().enumerate() {
-            self.count += 1;
-            let mut text = Vec::new();
-            let written = self.formatter.write(record, &mut text);
-            tool.print(&text);
-            let printed = match written {
-                Ok(()) => true,
-                Err(error) if self.passes_errors => {
-                    let text = format!("Error processing message, {} this message: ", S::PASSING);
-                    tool.log_exception(&text, &error, S::LOGGER);
-                    false
-                }
-                Err(error) => {
-                    self.source.give_back(&records[index + 1..]);
-                    return self.close(tool, 1, Some(error));
-                }
-            };
-            if let Err(error) = self.source.settle(record, printed) {
-                return self.close(tool, 1, Some(error));
-            }
-            if self.max_messages.is_some_and(|max| self.count >= max) {
-                self.source.give_back(&records[index + 1..]);
-                return self.close(tool, 0, None);
-            }
+    /// Prints pending records. Into a pipe it prints only a few and then pauses, so that it notices when the reader has exited.
+    fn print(&mut self, tool: &mut Tool<'_, '_>) {
+        let is_piped = matches!(tool.cx.stdio().stdout, Sink::Pipe(_));
+        let limit = if is_piped { 1 + self.count / PIPE_CHUNK_DIVISOR } else { u64::MAX };
+        for _ in 0..limit {
+            let Some(record) = self.pending.pop_front() else { break };
+            self.print_record(tool, &record);
         }
+        self.resume_at = (is_piped && self.closing.is_none()).then(|| tool.cx.now() + PIPE_WRITE_US);
         self.wait_for_next(tool);
+    }
+
+    fn print_record(&mut self, tool: &mut Tool<'_, '_>, record: &ConsumerRecord) {
+        self.count += 1;
+        let mut text = Vec::new();
+        let written = self.formatter.write(record, &mut text);
+        tool.print(&text);
+        let printed = match written {
+            Ok(()) => true,
+            Err(error) if self.passes_errors => {
+                let text = format!("Error processing message, {} this message: ", S::PASSING);
+                tool.log_exception(&text, &error, S::LOGGER);
+                false
+            }
+            Err(error) => return self.close(tool, 1, Some(error)),
+        };
+        if let Err(error) = self.source.settle(record, printed) {
+            self.close(tool, 1, Some(error));
+        } else if !text.is_empty() && tool.cx.is_stdout_broken() {
+            tool.eprintln("Unable to write to standard out, closing consumer.");
+            self.close(tool, 0, None);
+        } else if self.max_messages.is_some_and(|max| self.count >= max) {
+            self.close(tool, 0, None);
+        }
     }
 
     /// Ends the tool once the source is closed.
@@ -238,7 +269,7 @@ impl<S: Source> Main for ConsoleReader<S> {
     fn next_wakeup(&self) -> Option<Time> {
         let running = self.running.as_ref()?;
         let deadline = running.deadline.filter(|_| running.closing.is_none());
-        [running.source.next_wakeup(), deadline].into_iter().flatten().min()
+        running.resume_at.or_else(|| [running.source.next_wakeup(), deadline].into_iter().flatten().min())
     }
 
     fn clients(&self) -> Clients<'_> {

@@ -77,7 +77,7 @@ impl Ask {
             Input::ConnectFailed { connection, error } if self.connection == Some(*connection) => {
                 self.failed(tool, *error);
             }
-            Input::Closed { connection } if self.connection == Some(*connection) => self.later(tool),
+            Input::Closed { connection } if self.connection == Some(*connection) => self.disconnected(tool),
             Input::Frame { connection, frame } if self.connection == Some(*connection) => {
                 tool.cx.close(*connection);
                 let answer = ottla_wire::decode_response(ApiKey::Metadata, VERSION, frame);
@@ -126,17 +126,29 @@ impl Ask {
     }
 
     fn failed(&mut self, tool: &mut Tool<'_, '_>, error: ConnectError) {
-        let Some((server, failures)) = self.servers.get_mut(self.current) else { return };
+        let Some((server, _)) = self.servers.get(self.current) else { return };
         let (kind, why) = trouble(server, error);
+        self.report_failure(tool, 3, kind, &why, "CONNECT");
+    }
+
+    /// The server closed the connection without a response, as ZooKeeper does.
+    fn disconnected(&mut self, tool: &mut Tool<'_, '_>) {
+        let why = "Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration \
+                   (connecting to a SSL listener?) or broker version is < 0.10 (see api.version.request)";
+        self.report_failure(tool, 6, "Broker transport failure", why, "APIVERSION_QUERY");
+    }
+
+    fn report_failure(&mut self, tool: &mut Tool<'_, '_>, level: u8, kind: &str, why: &str, state: &str) {
+        let Some((server, failures)) = self.servers.get_mut(self.current) else { return };
         let again = match *failures {
             0 => String::new(),
             count => format!(", {count} identical error(s) suppressed"),
         };
         *failures += 1;
-        let text = format!("{server}/bootstrap: {why} (after 0ms in state CONNECT{again})");
+        let text = format!("{server}/bootstrap: {why} (after 0ms in state {state}{again})");
         let line = format!("[thrd:{server}/bootstrap]: {text}");
         if !self.quiet {
-            log(tool, 3, "FAIL", self.role, &line);
+            log(tool, level, "FAIL", self.role, &line);
         }
         if again.is_empty() {
             self.troubles.push(format!("Local: {kind}: {text}"));

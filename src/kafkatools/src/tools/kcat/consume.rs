@@ -4,10 +4,11 @@ use super::{
     ask::log,
     format::write,
     options::{From, Options},
+    stdout::Stdout,
 };
 use crate::tools::tool::Tool;
 use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetAndMetadata, TopicPartition};
-use ottla_world::{Input, Time};
+use ottla_world::{Input, Sink, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How often a group's offsets are committed, in milliseconds (`auto.commit.interval.ms`).
@@ -43,6 +44,7 @@ pub struct Consuming {
     /// Nothing is said of the group.
     quiet: bool,
     code: Option<u8>,
+    stdout: Stdout,
 }
 
 /// Topics, some of which are patterns, as one pattern.
@@ -72,6 +74,7 @@ impl Consuming {
             member_id: String::new(),
             quiet: false,
             code: None,
+            stdout: Stdout::default(),
         }
     }
 
@@ -190,6 +193,13 @@ impl Consuming {
                 break;
             }
             self.print(tool, options, records);
+            if tool.has_exited() {
+                return self.code;
+            }
+            // The pipe's reader runs between two polls, and may exit.
+            if matches!(tool.cx.stdio().stdout, Sink::Pipe(_)) {
+                break;
+            }
         }
         // librdkafka has its own log.
         self.consumer.take_log();
@@ -219,7 +229,7 @@ impl Consuming {
         if self.code.is_none() && !self.uncommitted.is_empty() && tool.cx.now() >= self.commit_at {
             self.commit(tool);
         }
-        self.code.filter(|_| self.consumer.is_closed())
+        self.code.filter(|_| self.consumer.is_closed()).inspect(|_| self.stdout.flush(tool))
     }
 
     fn print(&mut self, tool: &mut Tool<'_, '_>, options: &Options, records: Vec<ConsumerRecord>) {
@@ -235,7 +245,9 @@ impl Consuming {
             let broker = self.leaders.get(&partition).copied().unwrap_or(-1);
             let mut text = Vec::new();
             let written = write(&record, options, broker, &mut text);
-            tool.print(&text);
+            if self.stdout.write(tool, &text, options.unbuffered).is_err() {
+                return self.abort_on_broken_pipe(tool, options, &record);
+            }
             if let Err(why) = written {
                 let place = format!("{} [{}] at offset {}", record.topic, record.partition, record.offset);
                 let end = if options.goes_on { "" } else { ": terminating" };
@@ -250,6 +262,19 @@ impl Consuming {
                 return self.close(tool, 0);
             }
         }
+    }
+
+    /// Exits at once. Unlike Kafka's console consumer, kcat neither commits nor leaves its group.
+    fn abort_on_broken_pipe(&mut self, tool: &mut Tool<'_, '_>, options: &Options, record: &ConsumerRecord) {
+        let ConsumerRecord { topic, partition, offset, value, .. } = record;
+        let bytes = value.as_ref().map_or(0, bytes::Bytes::len);
+        let what = match options.json {
+            true => "Output write error".to_owned(),
+            false => format!("Write error for message of {bytes} bytes in {topic} [{partition}] at offset {offset}"),
+        };
+        tool.error_line(format!("% ERROR: {what}: Broken pipe"));
+        self.code = Some(1);
+        tool.exit(1);
     }
 
     /// Tells which partitions have no more records now.

@@ -15,6 +15,7 @@ mod properties;
 mod query;
 mod settings;
 mod state;
+mod stdout;
 mod table;
 mod unmade;
 mod unpack;

@@ -70,6 +70,8 @@ pub struct Options {
     pub quiet: bool,
     /// `-J`.
     pub json: bool,
+    /// `-u`: standard output is not buffered.
+    pub unbuffered: bool,
     /// `-f`.
     pub format: Option<String>,
     /// `-D`.
@@ -428,6 +430,7 @@ impl Options {
             exits_at_end: args.has('e'),
             quiet: given.verbosity == 0,
             json: args.has('J'),
+            unbuffered: args.has('u'),
             format: args.value('f').map(str::to_owned),
             key_delimiter: bytes('K')?,
             delimiter: bytes('D')?.unwrap_or_else(|| vec![b'\n']),

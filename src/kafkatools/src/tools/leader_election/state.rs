@@ -84,7 +84,7 @@ impl LeaderElection {
             Some(path) => {
                 let missing = JavaError::new("java.nio.file.NoSuchFileException", path);
                 let unreadable = JavaError::new("java.io.IOException", format!("Unable to read file {path}"));
-                let text = io.tool.read_file(path).ok_or_else(|| runtime(unreadable.caused_by(missing)))?;
+                let text = io.tool.read_json_file(path).ok_or_else(|| runtime(unreadable.caused_by(missing)))?;
                 Some(parse_partitions(&text)?)
             }
             None => None,

@@ -1,7 +1,7 @@
 //! kafka-consumer-perf-test (Kafka's `ConsumerPerformance`). Serves the shell; invariant: whole polls are counted, so the count may go
 //! beyond what was asked for.
 
-use super::metrics;
+use super::metrics::{Client, Report};
 use crate::{
     java::{
         Argument, Kind, OptionSpec, Parsed, flag, format_date, invalid_with, one_of, parse_key_values, required,
@@ -10,7 +10,8 @@ use crate::{
     messages::msg,
     tools::tool::{Clients, Main, Tool},
 };
-use ottla_client::{Consumer, ConsumerEvent, JavaError};
+use ottla_client::{Consumer, ConsumerEvent, JavaError, Sensor};
+use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
@@ -66,8 +67,8 @@ struct Running {
     last: Time,
     reported: (Time, u64, u64),
     date_format: String,
-    prints_metrics: bool,
-    client_id: String,
+    /// Present with `--print-metrics`.
+    metrics: Option<Report>,
     join_started: Time,
     join_ms: u64,
     closing: bool,
@@ -180,7 +181,9 @@ fn settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String,
         ("check.crcs", "false"),
     ];
     config.extend(given.map(|(name, value)| (name.to_owned(), value.to_owned())));
-    config.entry("client.id".to_owned()).or_insert_with(|| "perf-consumer-client".to_owned());
+    let is_unnamed = tool.version() == KafkaVersion::V2_8;
+    let client_id = if is_unnamed { format!("consumer-{group}-1") } else { "perf-consumer-client".to_owned() };
+    config.entry("client.id".to_owned()).or_insert(client_id);
     Ok(config)
 }
 
@@ -199,6 +202,8 @@ impl Running {
         let interval = number("reporting-interval")?.unwrap_or(5000);
         let date_format = parsed.value("date-format")?.unwrap_or_default().to_owned();
         let now = tool.cx.now();
+        let client_id = config.get("client.id").map_or("", String::as_str);
+        let metrics = parsed.has("print-metrics").then(|| Report::start(tool, client_id, consumer.sensors_mut()));
         Ok(Running {
             consumer,
             wanted: wanted.unwrap_or(0),
@@ -211,8 +216,7 @@ impl Running {
             last: now,
             reported: (now, 0, 0),
             date_format,
-            prints_metrics: parsed.has("print-metrics"),
-            client_id: config.get("client.id").cloned().unwrap_or_default(),
+            metrics,
             join_started: now,
             join_ms: 0,
             closing: false,
@@ -228,6 +232,7 @@ impl Running {
         self.consumer.poll(tool.cx);
         let now = tool.cx.now();
         while !self.closing && self.records < self.wanted {
+            self.record_poll(now);
             let records = self.consumer.poll_records(tool.cx);
             if records.is_empty() {
                 break;
@@ -240,6 +245,7 @@ impl Running {
         }
         self.consumer.take_log().iter().for_each(|line| tool.log(line));
         for event in self.consumer.take_events() {
+            self.record_callback(&event);
             match event {
                 ConsumerEvent::Assigned { .. } => {
                     self.join_ms += now.millis_since(self.join_started);
@@ -253,7 +259,35 @@ impl Running {
             self.finish(tool);
         }
         if self.closing && self.consumer.is_closed() {
+            if tool.version() < KafkaVersion::V4_3 {
+                self.consumer.take_events().iter().for_each(|event| self.record_callback(event));
+                self.print_metrics(tool, Client::ClosedConsumer);
+            }
             tool.exit(0);
+        }
+    }
+
+    /// Processing takes no virtual time, so the tool spends all of its time idle in `poll`.
+    fn record_poll(&mut self, now: Time) {
+        let since_last_ms = self.consumer.polled_at().map_or(0, |at| now.millis_since(at));
+        self.consumer.sensors_mut().record(Sensor::TimeBetweenPolls, since_last_ms as f64);
+        self.consumer.sensors_mut().record(Sensor::PollIdleRatio, 1.0);
+    }
+
+    /// Records a call of the rebalance listener, which takes no virtual time.
+    fn record_callback(&mut self, event: &ConsumerEvent) {
+        let sensor = match event {
+            ConsumerEvent::Assigned { .. } => Sensor::PartitionsAssigned,
+            ConsumerEvent::Revoked { .. } => Sensor::PartitionsRevoked,
+            ConsumerEvent::Lost { .. } => Sensor::PartitionsLost,
+            _ => return,
+        };
+        self.consumer.sensors_mut().record(sensor, 0.0);
+    }
+
+    fn print_metrics(&self, tool: &mut Tool<'_, '_>, client: Client) {
+        if let Some(metrics) = &self.metrics {
+            metrics.print(tool, client, &self.consumer.sensor_snapshot(tool.cx.now()));
         }
     }
 
@@ -283,9 +317,8 @@ impl Running {
             let row = self.row(tool.cx.now().millis_since(self.started), self.bytes, self.records);
             tool.println(format!("{}, {}, {row}", self.time(self.start_ms), self.time(tool.cx.wall_ms())));
         }
-        if self.prints_metrics {
-            let counted = metrics::of_consumer(&self.consumer.metrics(), self.records);
-            metrics::lines(&self.client_id, &counted).iter().for_each(|line| tool.println(line));
+        if tool.version() == KafkaVersion::V4_3 {
+            self.print_metrics(tool, Client::Consumer);
         }
         self.closing = true;
         self.consumer.close(tool.cx);

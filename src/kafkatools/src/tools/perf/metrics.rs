@@ -1,56 +1,266 @@
-//! What `--print-metrics` shows (`ToolsUtils.printMetrics`). Serves both performance tests; invariant: the names are Kafka's own, and only
-//! metrics that were really counted are there.
+//! The table that `--print-metrics` prints (`ToolsUtils.printMetrics`), computed from a client's sensors.
 
-use ottla_client::{ConsumerMetrics, ProducerMetrics};
+use crate::{old, tools::tool::Tool};
+use ottla_client::{Scope, Sensor, Sensors, Series};
 use ottla_command::pad;
+use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
+use ottla_world::Time;
 
-/// A metric: its group, its name, its value.
-pub type Metric = (&'static str, &'static str, f64);
+#[allow(clippy::enum_glob_use, reason = "the tables below name every variant")]
+use {Sensor::*, Stat::*};
 
-/// The lines, sorted by name.
-pub fn lines(client_id: &str, metrics: &[Metric]) -> Vec<String> {
-    let name = |(group, name, _): &Metric| format!("{group}:{name}:{{client-id={client_id}}}");
-    let mut rows: Vec<(String, f64)> = metrics.iter().map(|metric| (name(metric), metric.2)).collect();
-    rows.sort_by(|a, b| a.0.cmp(&b.0));
-    let width = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
-    let mut lines = vec![String::new(), pad::left("Metric Name", width) + "   Value"];
-    lines.extend(rows.iter().map(|(name, value)| format!("{} : {value:.3}", pad::left(name, width))));
-    lines
+/// How metrics are computed from a sensor. The first four yield two metrics each, whose names have these suffixes.
+#[derive(Clone, Copy, Debug)]
+enum Stat {
+    /// `-rate` and `-total` of the values.
+    Meter,
+    /// `-rate` and `-total` of the number of values.
+    Events,
+    /// `-rate-per-hour` and `-total` of the number of values.
+    HourlyEvents,
+    /// `-avg` and `-max`.
+    AvgMax,
+    Avg,
+    Max,
+    Min,
+    Sum,
+    /// The share of time that these nanoseconds take up.
+    Ratio,
+    Last,
+    /// The latest value as an integer, or -1.
+    LastId,
+    /// Whole seconds since the latest value, or -1.
+    Age,
 }
 
-/// What a consumer has counted, which was given so many records.
-pub fn of_consumer(counted: &ConsumerMetrics, records: u64) -> Vec<Metric> {
-    let average = if counted.fetches == 0 { f64::NAN } else { counted.throttle_ms as f64 / counted.fetches as f64 };
-    let rows = [
-        ("fetch-throttle-time-avg", average),
-        ("fetch-throttle-time-max", counted.longest_throttle_ms as f64),
-        ("records-consumed-total", records as f64),
-    ];
-    rows.map(|(name, value)| ("consumer-fetch-manager-metrics", name, value)).to_vec()
+/// A name, its sensor and its statistic. There is no sensor for what never happens or takes no virtual time.
+type Metric = (&'static str, Option<Sensor>, Stat);
+
+const TRAFFIC: &[Metric] = &[
+    ("incoming-byte", Some(BytesReceived), Meter),
+    ("outgoing-byte", Some(BytesSent), Meter),
+    ("request", Some(BytesSent), Events),
+    ("request-size", Some(BytesSent), AvgMax),
+    ("response", Some(BytesReceived), Events),
+];
+const LATENCY: &[Metric] = &[("request-latency", Some(RequestLatency), AvgMax)];
+const SELECTOR: &[Metric] = &[
+    ("connection-close", Some(ConnectionClosed), Events),
+    ("connection-count", Some(ConnectionCount), Last),
+    ("connection-creation", Some(ConnectionCreated), Events),
+    ("failed-authentication", None, Events),
+    ("failed-reauthentication", None, Events),
+    ("io-ratio", None, Ratio),
+    ("io-time-ns-avg", None, Sum),
+    ("io-time-ns-total", None, Sum),
+    ("io-wait-ratio", Some(IoWaitNs), Ratio),
+    ("io-wait-time-ns-avg", Some(IoWaitNs), Avg),
+    ("io-wait-time-ns-total", Some(IoWaitNs), Sum),
+    ("io-waittime-total", Some(IoWaitNs), Sum),
+    ("iotime-total", None, Sum),
+    ("network-io", Some(NetworkIo), Events),
+    ("reauthentication-latency", None, AvgMax),
+    ("select", Some(IoWaitNs), Events),
+    ("successful-authentication", None, Events),
+    ("successful-authentication-no-reauth-total", None, Sum),
+    ("successful-reauthentication", None, Events),
+];
+const SENDS: &[Metric] = &[
+    ("record-error", Some(RecordErrors), Meter),
+    ("record-retry", Some(RecordRetries), Meter),
+    ("record-send", Some(RecordsSent), Meter),
+];
+const PRODUCER: &[Metric] = &[
+    ("batch-size", Some(BatchSize), AvgMax),
+    ("batch-split", Some(BatchSplit), Events),
+    ("buffer-available-bytes", Some(BufferAvailableBytes), Last),
+    ("buffer-exhausted", Some(BufferExhausted), Events),
+    ("buffer-total-bytes", Some(BufferTotalBytes), Last),
+    ("bufferpool-wait-ratio", Some(BufferWaitNs), Ratio),
+    ("bufferpool-wait-time-ns-total", Some(BufferWaitNs), Sum),
+    ("bufferpool-wait-time-total", Some(BufferWaitNs), Sum),
+    ("compression-rate-avg", Some(CompressionRate), Avg),
+    ("flush-time-ns-total", Some(FlushNs), Sum),
+    ("metadata-age", Some(MetadataAgeSeconds), Last),
+    ("metadata-wait-time-ns-total", Some(MetadataWaitNs), Sum),
+    ("produce-throttle-time", Some(ThrottleTime), AvgMax),
+    ("record-queue-time", Some(QueueTime), AvgMax),
+    ("record-size", Some(RecordSize), AvgMax),
+    ("records-per-request-avg", Some(RecordsPerRequest), Avg),
+    ("requests-in-flight", Some(RequestsInFlight), Last),
+    ("txn-abort-time-ns-total", None, Sum),
+    ("txn-begin-time-ns-total", None, Sum),
+    ("txn-commit-time-ns-total", Some(TxnCommitNs), Sum),
+    ("txn-init-time-ns-total", Some(TxnInitNs), Sum),
+    ("txn-prepare-time-ns-total", None, Sum),
+    ("txn-send-offsets-time-ns-total", None, Sum),
+    ("waiting-threads", Some(WaitingThreads), Last),
+];
+const PRODUCER_TOPIC: &[Metric] = &[("byte", Some(BatchSize), Meter), ("compression-rate", Some(CompressionRate), Avg)];
+const CONSUMER: &[Metric] = &[
+    ("commit-sync-time-ns-total", None, Sum),
+    ("committed-time-ns-total", None, Sum),
+    ("last-poll-seconds-ago", Some(TimeBetweenPolls), Age),
+    ("poll-idle-ratio-avg", Some(PollIdleRatio), Avg),
+    ("time-between-poll", Some(TimeBetweenPolls), AvgMax),
+];
+const COORDINATOR: &[Metric] = &[
+    ("assigned-partitions", Some(AssignedPartitions), Last),
+    ("commit", Some(CommitLatency), Events),
+    ("commit-latency", Some(CommitLatency), AvgMax),
+    ("failed-rebalance", Some(FailedRebalance), HourlyEvents),
+    ("heartbeat", Some(HeartbeatLatency), Events),
+    ("heartbeat-response-time-max", Some(HeartbeatLatency), Max),
+    ("join", Some(JoinLatency), Events),
+    ("join-time", Some(JoinLatency), AvgMax),
+    ("last-heartbeat-seconds-ago", Some(HeartbeatLatency), Age),
+    ("last-rebalance-seconds-ago", Some(RebalanceLatency), Age),
+    ("partition-assigned-latency", Some(PartitionsAssigned), AvgMax),
+    ("partition-lost-latency", Some(PartitionsLost), AvgMax),
+    ("partition-revoked-latency", Some(PartitionsRevoked), AvgMax),
+    ("rebalance", Some(RebalanceLatency), HourlyEvents),
+    ("rebalance-latency", Some(RebalanceLatency), AvgMax),
+    ("rebalance-latency-total", Some(RebalanceLatency), Sum),
+    ("sync", Some(SyncLatency), Events),
+    ("sync-time", Some(SyncLatency), AvgMax),
+];
+const FETCHED: &[Metric] = &[
+    ("bytes-consumed", Some(BytesConsumed), Meter),
+    ("fetch-size", Some(FetchSize), AvgMax),
+    ("records-consumed", Some(RecordsConsumed), Meter),
+    ("records-per-request-avg", Some(FetchRecords), Avg),
+];
+const FETCHES: &[Metric] = &[
+    ("fetch", Some(RequestLatency), Events),
+    ("fetch-latency", Some(RequestLatency), AvgMax),
+    ("fetch-throttle-time", Some(ThrottleTime), AvgMax),
+];
+const EXTREMES: &[Metric] = &[("records-lag-max", Some(RecordsLag), Max), ("records-lead-min", Some(RecordsLead), Min)];
+const PARTITION: &[Metric] = &[
+    ("preferred-read-replica", Some(PreferredReadReplica), LastId),
+    ("records-lag", Some(RecordsLag), Last),
+    ("records-lag-avg", Some(RecordsLag), Avg),
+    ("records-lead", Some(RecordsLead), Last),
+    ("records-lead-avg", Some(RecordsLead), Avg),
+];
+
+/// The kind of client, which decides the groups of metrics.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Client {
+    /// A producer.
+    Producer,
+    /// A consumer.
+    Consumer,
+    /// A consumer after `close`, which removes the groups of its network client. Older tools print this one.
+    ClosedConsumer,
 }
 
-/// What a producer has counted.
-pub fn of_producer(counted: &ProducerMetrics) -> Vec<Metric> {
-    let each = |sum: u64, count: u64| if count == 0 { f64::NAN } else { sum as f64 / count as f64 };
-    let total = |number: u64| number as f64;
-    let (batches, responses) = (counted.batches, counted.responses);
-    let rows = [
-        ("batch-size-avg", each(counted.batch_bytes, batches)),
-        ("batch-size-max", total(counted.largest_batch_bytes)),
-        ("batch-split-total", total(counted.batches_split)),
-        ("compression-rate-avg", each(counted.compression_permille, batches) / 1000.0),
-        ("outgoing-byte-total", total(counted.outgoing_bytes)),
-        ("produce-throttle-time-avg", each(counted.throttle_ms, responses)),
-        ("produce-throttle-time-max", total(counted.longest_throttle_ms)),
-        ("record-error-total", total(counted.records_failed)),
-        ("record-queue-time-avg", each(counted.queue_ms, batches)),
-        ("record-queue-time-max", total(counted.longest_queue_ms)),
-        ("record-retry-total", total(counted.records_retried)),
-        ("record-send-total", total(counted.records_sent)),
-        ("records-per-request-avg", each(counted.records_sent, counted.produce_requests)),
-        ("request-latency-avg", each(counted.latency_ms, responses)),
-        ("request-latency-max", total(counted.longest_latency_ms)),
-        ("request-total", total(counted.requests)),
+fn groups(client: Client, scope: &Scope) -> &'static [(&'static str, &'static [&'static [Metric]])] {
+    const FETCH: &str = "consumer-fetch-manager-metrics";
+    const OF_CONSUMER: &[(&str, &[&[Metric]])] = &[
+        ("consumer-metrics", &[TRAFFIC, SELECTOR, CONSUMER]),
+        ("consumer-coordinator-metrics", &[COORDINATOR]),
+        (FETCH, &[FETCHED, FETCHES, EXTREMES]),
     ];
-    rows.map(|(name, value)| ("producer-metrics", name, value)).to_vec()
+    match (client, scope) {
+        (Client::Producer, Scope::Client) => &[("producer-metrics", &[TRAFFIC, LATENCY, SELECTOR, SENDS, PRODUCER])],
+        (Client::Producer, Scope::Node(_)) => &[("producer-node-metrics", &[TRAFFIC, LATENCY])],
+        (Client::Producer, _) => &[("producer-topic-metrics", &[SENDS, PRODUCER_TOPIC])],
+        (Client::Consumer, Scope::Client) => OF_CONSUMER,
+        (Client::Consumer, Scope::Node(_)) => &[("consumer-node-metrics", &[TRAFFIC, LATENCY])],
+        (Client::ClosedConsumer, Scope::Client) => &OF_CONSUMER[1..],
+        (Client::ClosedConsumer, Scope::Node(_)) => &[],
+        (_, Scope::Topic(_)) => &[(FETCH, &[FETCHED])],
+        (_, Scope::Partition(_)) => &[(FETCH, &[EXTREMES, PARTITION])],
+    }
+}
+
+fn exists_in(version: KafkaVersion, name: &str) -> bool {
+    match name {
+        "bufferpool-wait-time-total" | "io-waittime-total" | "iotime-total" => version < V4_3,
+        "txn-prepare-time-ns-total" => version == V4_3,
+        _ => version > V2_8 || !name.ends_with("-ns-total"),
+    }
+}
+
+/// The suffixes and values of the metrics that a statistic yields.
+fn values(stat: Stat, series: &Series, now: Time) -> Vec<(&'static str, f64)> {
+    let recent = series.recent(now);
+    let (seconds, average) = (recent.rate_seconds(now), recent.sum / recent.count);
+    let value = match stat {
+        Meter => return vec![("-rate", recent.sum / seconds), ("-total", series.total.sum)],
+        Events => return vec![("-rate", recent.count / seconds), ("-total", series.total.count)],
+        HourlyEvents => {
+            let hours = (now.millis_since(series.total.start) as f64 / 3_600_000.0).max(1.0);
+            return vec![("-rate-per-hour", series.total.count / hours), ("-total", series.total.count)];
+        }
+        AvgMax => return vec![("-avg", average), ("-max", recent.max)],
+        Avg => average,
+        Max => recent.max,
+        Min => recent.min,
+        Sum => series.total.sum,
+        Ratio => recent.sum / 1e9 / seconds,
+        Last => series.last.map_or(0.0, |(value, _)| value),
+        LastId => series.last.map_or(-1.0, |(value, _)| value),
+        Age => series.last.map_or(-1.0, |(_, at)| (now.millis_since(at) / 1000) as f64),
+    };
+    vec![("", value)]
+}
+
+/// The tags after `client-id`. Kafka replaces the dots in a topic's name.
+fn tags(scope: &Scope) -> String {
+    match scope {
+        Scope::Client => String::new(),
+        Scope::Node(id) => format!(", node-id=node-{id}"),
+        Scope::Topic(topic) => format!(", topic={}", topic.replace('.', "_")),
+        Scope::Partition(at) => format!(", topic={}, partition={}", at.topic.replace('.', "_"), at.partition),
+    }
+}
+
+/// A client whose metrics are to be printed.
+#[derive(Clone, Debug)]
+pub struct Report {
+    client_id: String,
+    start_ms: i64,
+}
+
+impl Report {
+    /// Enables the sensors of a client that was just created.
+    pub fn start(tool: &Tool<'_, '_>, client_id: &str, sensors: &mut Sensors) -> Report {
+        sensors.enable(tool.cx.now());
+        Report { client_id: client_id.to_owned(), start_ms: tool.cx.wall_ms() }
+    }
+
+    /// Prints the table, sorted by name.
+    pub fn print(&self, tool: &mut Tool<'_, '_>, client: Client, sensors: &Sensors) {
+        let (version, now) = (tool.version(), tool.cx.now());
+        let key = |name: &str, scope: &Scope| format!("{name}:{{client-id={}{}}}", self.client_id, tags(scope));
+        let mut rows = Vec::new();
+        for scope in sensors.scopes() {
+            for (group, tables) in groups(client, scope) {
+                for (name, sensor, stat) in tables.iter().copied().flatten().filter(|row| exists_in(version, row.0)) {
+                    let series = sensor.map_or_else(|| Series::new(now), |sensor| sensors.series(scope, sensor));
+                    let decimals = if matches!(stat, LastId) { 0 } else { 3 };
+                    rows.extend(values(*stat, &series, now).into_iter().map(|(suffix, value)| {
+                        (key(&format!("{group}:{name}{suffix}"), scope), format!("{value:.decimals$}"))
+                    }));
+                }
+            }
+        }
+        if client != Client::ClosedConsumer {
+            let commit = match version {
+                V2_8 => "3146c6ff4a24cc24",
+                V3_9 => "f745dfdcee2b9851",
+                V4_3 => "26b251a451ce941d",
+            };
+            let release = old::release(version).split(' ').next().unwrap_or_default();
+            let info = [("commit-id", commit), ("start-time-ms", &self.start_ms.to_string()), ("version", release)];
+            rows.extend(info.map(|(name, value)| (key(&format!("app-info:{name}"), &Scope::Client), value.to_owned())));
+        }
+        rows.push((key("kafka-metrics-count:count", &Scope::Client), format!("{}.000", rows.len() + 1)));
+        rows.sort();
+        let width = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
+        tool.println(format!("\n{}   Value", pad::left("Metric Name", width)));
+        rows.iter().for_each(|(name, value)| tool.println(format!("{} : {value}", pad::left(name, width))));
+    }
 }

@@ -2,7 +2,7 @@
 //! and never more than a program could make.
 
 use super::{
-    metrics,
+    metrics::{Client, Report},
     payload::Payload,
     producer_options::{TOOL, check},
     stats::Stats,
@@ -19,7 +19,8 @@ use crate::{
         tool::{Clients, Main, Tool},
     },
 };
-use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, SendId};
+use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, SendId, Sensor, TransactionCall};
+use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
@@ -57,8 +58,10 @@ struct Running {
     stats: Stats,
     /// The same without the records that warmed up.
     steady: Option<Stats>,
-    /// The client's id, if its metrics are wanted.
-    metrics_of: Option<String>,
+    /// Present with `--print-metrics`.
+    report: Option<Report>,
+    /// When the latest blocking call was made: the start of transactions, a commit or the final flush.
+    blocked_since: Time,
     code: Option<u8>,
 }
 
@@ -176,9 +179,13 @@ impl Running {
             config.insert("bootstrap.servers".to_owned(), servers.to_owned());
         }
         let transactions = transactions(tool, arguments, &mut config);
-        config.entry("client.id".to_owned()).or_insert_with(|| "perf-producer-client".to_owned());
-        let metrics_of = config.get("client.id").filter(|_| arguments.has("print-metrics")).cloned();
+        let default_id = match config.get("transactional.id") {
+            _ if tool.version() > KafkaVersion::V2_8 => "perf-producer-client".to_owned(),
+            id => format!("producer-{}", id.map_or("1", String::as_str)),
+        };
+        let client_id = config.entry("client.id".to_owned()).or_insert(default_id).clone();
         let mut producer = tool.producer(&config)?;
+        let report = arguments.has("print-metrics").then(|| Report::start(tool, &client_id, producer.sensors_mut()));
         if transactions.is_some() {
             producer.init_transactions(tool.cx);
         }
@@ -209,13 +216,15 @@ impl Running {
             open: BTreeMap::new(),
             stats: Stats::new(wanted, interval_ms, false, now.as_millis()),
             steady: None,
-            metrics_of,
+            report,
+            blocked_since: now,
             code: None,
         })
     }
 
     fn work(&mut self, tool: &mut Tool<'_, '_>) {
         self.producer.poll(tool.cx);
+        self.transaction_results(tool);
         self.send_due(tool);
         self.end_when_due(tool);
         self.producer.poll(tool.cx);
@@ -223,9 +232,9 @@ impl Running {
         if self.ending && self.open.is_empty() && self.code.is_none() && !self.producer.is_blocked() {
             let now_ms = tool.cx.now().as_millis();
             [Some(&self.stats), self.steady.as_ref()].into_iter().flatten().for_each(|s| tool.println(s.total(now_ms)));
-            if let Some(client_id) = &self.metrics_of {
-                let counted = metrics::of_producer(&self.producer.metrics());
-                metrics::lines(client_id, &counted).iter().for_each(|line| tool.println(line));
+            self.record_blocked_time(Sensor::FlushNs, tool.cx.now());
+            if let Some(report) = &self.report {
+                report.print(tool, Client::Producer, &self.producer.sensor_snapshot(tool.cx.now()));
             }
             self.code = Some(0);
             self.producer.close(tool.cx);
@@ -273,6 +282,7 @@ impl Running {
     fn end_when_due(&mut self, tool: &mut Tool<'_, '_>) {
         if !self.ending && self.sent >= self.wanted && tool.cx.now() >= self.next && !self.producer.is_blocked() {
             self.ending = true;
+            self.blocked_since = tool.cx.now();
             self.commit(tool, |_, _| true);
             self.producer.flush(tool.cx);
         }
@@ -281,16 +291,33 @@ impl Running {
     fn commit(&mut self, tool: &mut Tool<'_, '_>, is_due: impl Fn(u64, Time) -> bool) {
         let Some(transactions) = &mut self.transactions else { return };
         if transactions.since.take_if(|since| is_due(transactions.duration_ms, *since)).is_some() {
+            self.blocked_since = tool.cx.now();
             self.producer.commit_transaction(tool.cx);
+        }
+    }
+
+    fn record_blocked_time(&mut self, sensor: Sensor, now: Time) {
+        let since = std::mem::replace(&mut self.blocked_since, now);
+        self.producer.sensors_mut().record(sensor, now.since(since) as f64 * 1000.0);
+    }
+
+    fn transaction_results(&mut self, tool: &mut Tool<'_, '_>) {
+        for event in self.producer.take_transaction_events() {
+            match (event.result, event.call) {
+                (Err(_), _) if tool.has_exited() => {}
+                (Err(error), _) => tool.uncaught(&error),
+                (Ok(()), TransactionCall::Init) => self.record_blocked_time(Sensor::TxnInitNs, tool.cx.now()),
+                (Ok(()), TransactionCall::Commit) => self.record_blocked_time(Sensor::TxnCommitNs, tool.cx.now()),
+                (Ok(()), _) => {}
+            }
         }
     }
 
     fn answers(&mut self, tool: &mut Tool<'_, '_>) {
         let now = tool.cx.now();
-        for event in self.producer.take_transaction_events() {
-            if let Err(error) = event.result {
-                return tool.uncaught(&error);
-            }
+        self.transaction_results(tool);
+        if tool.has_exited() {
+            return;
         }
         for event in self.producer.take_events() {
             let Some(sent) = self.open.remove(&event.send()) else { continue };

@@ -2,8 +2,9 @@
 //! and no broker twice for it.
 
 use super::moves::Dirs;
-use crate::java::json::{array, check_version, field, int, optional_field, parse, text as string};
+use crate::java::json::{array, check_version, field, int, optional_field, parse, text as string, try_parse};
 use ottla_client::{JavaError, TopicPartition};
+use ottla_wire::KafkaVersion;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -22,18 +23,6 @@ pub fn failed(message: impl Into<String>) -> JavaError {
     JavaError::new("org.apache.kafka.tools.AdminCommandFailedException", message)
 }
 
-fn json(text: &str) -> Result<Value, JavaError> {
-    parse(text).ok_or_else(|| {
-        let first = text.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default();
-        let message = format!(
-            "Unrecognized token '{first}': was expecting (JSON String, Number, Array, Object or token 'null', 'true' or \
-             'false')\n at [Source: REDACTED (`StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION` disabled); line: 1, column: 1]"
-        );
-        let cause = JavaError::new("com.fasterxml.jackson.core.JsonParseException", message.clone());
-        JavaError::new("org.apache.kafka.tools.AdminOperationException", message).caused_by(cause)
-    })
-}
-
 fn repeated<T: PartialEq + Clone>(list: &[T]) -> Vec<T> {
     let mut found: Vec<T> = Vec::new();
     for (at, item) in list.iter().enumerate() {
@@ -45,8 +34,10 @@ fn repeated<T: PartialEq + Clone>(list: &[T]) -> Vec<T> {
 }
 
 /// Reads a plan: replicas, and the directories that some of them are to have.
-pub fn read(text: &str) -> Result<(Rows, Dirs), JavaError> {
-    let value = json(text)?;
+pub fn read(version: KafkaVersion, text: &str) -> Result<(Rows, Dirs), JavaError> {
+    let value = try_parse(version, text).map_err(|cause| {
+        JavaError::new("org.apache.kafka.tools.AdminOperationException", cause.text().to_owned()).caused_by(cause)
+    })?;
     check_version(&value)?;
     let (mut rows, mut wanted) = (Rows::new(), Dirs::new());
     let partitions = optional_field(&value, "partitions")?.map(array).transpose()?;
@@ -150,8 +141,10 @@ mod tests {
     fn there_and_back_and_refused() {
         let text =
             r#"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2],"log_dirs":["any","any"]}]}"#;
-        let plan =
-            |text: &str| read(text).and_then(|(rows, _)| check(&rows).map(|()| rows.into_iter().collect::<Plan>()));
+        let plan = |text: &str| {
+            read(KafkaVersion::V4_3, text)
+                .and_then(|(rows, _)| check(&rows).map(|()| rows.into_iter().collect::<Plan>()))
+        };
         assert_eq!(write(&plan(text).unwrap(), &|_, _| "any".to_owned()), text);
         let cases = [
             (r#"{"partitions":[]}"#, "Partition reassignment list cannot be empty"),
@@ -167,7 +160,7 @@ mod tests {
         for (text, message) in cases {
             assert_eq!(plan(text).unwrap_err().text(), message);
         }
-        assert!(read("orders 0").unwrap_err().text().starts_with("Unrecognized token 'orders'"));
+        assert!(read(KafkaVersion::V4_3, "orders 0").unwrap_err().text().starts_with("Unrecognized token 'orders'"));
         assert!(brokers("1,1").is_err());
     }
 }

@@ -110,7 +110,7 @@ impl Reassign {
             let missing = JavaError::new("java.nio.file.NoSuchFileException", path);
             let unreadable =
                 JavaError::new("java.io.IOException", format!("Unable to read file {path}")).caused_by(missing);
-            text = io.tool.read_file(path).ok_or(unreadable)?;
+            text = io.tool.read_json_file(path).ok_or(unreadable)?;
         }
         io.open(&config)?;
         match self.action {
@@ -136,7 +136,7 @@ impl Reassign {
         }
         let timeout_ms = self.parsed.long("timeout")?.unwrap_or(10_000);
         self.deadline = io.tool.cx.now().plus_millis(u64::try_from(timeout_ms).unwrap_or(0));
-        let (rows, dirs) = read(text)?;
+        let (rows, dirs) = read(io.tool.version(), text)?;
         if self.action == Action::Execute {
             check(&rows)?;
         }

@@ -152,6 +152,7 @@ fn rows(tool: &mut Tool<'_, '_>, rows: Result<Vec<String>, String>) -> Result<u8
 fn server_properties(tool: &mut Tool<'_, '_>, file: &str) -> Result<BTreeMap<String, String>, Refusal> {
     let properties = tool.load_properties(file).map_err(Refusal::Thrown)?;
     if properties.contains_key("process.roles") {
+        super::server_config::validate_server(tool.version(), &properties).map_err(Refusal::Thrown)?;
         return Ok(properties);
     }
     let text = "Missing required configuration \"process.roles\" which has no default value.";

@@ -1,0 +1,183 @@
+//! Parses JSON as Jackson's `ObjectMapper.readTree` does, with its error messages and positions.
+//!
+//! Kafka 2.8, 3.9 and 4.3 use Jackson 2.10, 2.16 and 2.21. They accept the same syntax but report errors differently.
+
+mod error;
+mod scalars;
+#[cfg(test)]
+mod tests;
+
+pub use error::SyntaxError;
+
+use error::{Position, Problem};
+use serde_json::{Map, Value};
+
+/// Jackson's limit on nesting since 2.15. It is applied to 2.10 too, which has none.
+const MAX_DEPTH: usize = 1000;
+const VALUES: &str = "(JSON String, Number, Array, Object or token 'null', 'true' or 'false')";
+
+/// The first value in `text`, or `None` if there is only whitespace. What follows that value is ignored.
+///
+/// # Errors
+/// The first syntax error.
+pub fn parse(text: &str) -> Result<Option<Value>, SyntaxError> {
+    Parser { units: text.encode_utf16().collect(), next: 0, line: 1, line_start: 0, open: Vec::new() }.document()
+}
+
+/// An array or object whose closing bracket has not been read.
+struct Container {
+    value: Value,
+    start: Position,
+    /// The name of the field whose value is being read.
+    name: String,
+    is_empty: bool,
+}
+
+impl Container {
+    fn kind(&self) -> &'static str {
+        if self.value.is_array() { "Array" } else { "Object" }
+    }
+}
+
+struct Parser {
+    /// Java counts columns in UTF-16 code units.
+    units: Vec<u16>,
+    next: usize,
+    line: usize,
+    line_start: usize,
+    open: Vec<Container>,
+}
+
+impl Parser {
+    fn document(&mut self) -> Result<Option<Value>, SyntaxError> {
+        loop {
+            let Some(first) = self.token()? else {
+                let unclosed = |open: &Container| self.error(Problem::Unclosed(open.kind(), open.start));
+                return self.open.last().map(unclosed).map_or(Ok(None), Err);
+            };
+            let value = match first {
+                ']' | '}' => Some(self.close(first)?),
+                _ => self.entry(first)?,
+            };
+            let Some(value) = value else { continue };
+            match self.open.last_mut() {
+                None => return Ok(Some(value)),
+                Some(Container { value: Value::Object(fields), name, .. }) => {
+                    fields.insert(std::mem::take(name), value);
+                }
+                Some(Container { value: Value::Array(items), .. }) => items.push(value),
+                Some(_) => {}
+            }
+        }
+    }
+
+    fn close(&mut self, marker: char) -> Result<Value, SyntaxError> {
+        match self.open.pop() {
+            Some(open) if open.value.is_array() == (marker == ']') => Ok(open.value),
+            open => Err(self.error(Problem::CloseMarker(marker, open.map(|open| (open.kind(), open.start))))),
+        }
+    }
+
+    /// Reads an item or a field with the comma before it. Returns `None` if its value is a container.
+    fn entry(&mut self, mut first: char) -> Result<Option<Value>, SyntaxError> {
+        let Some(open) = self.open.last_mut() else { return self.value(first) };
+        let (kind, is_object) = (open.kind(), open.value.is_object());
+        if !std::mem::take(&mut open.is_empty) {
+            if first != ',' {
+                return Err(self.unexpected(first, &format!(": was expecting comma to separate {kind} entries")));
+            }
+            let message = || Problem::Other(format!("Unexpected end-of-input within/between {kind} entries"));
+            first = self.token()?.ok_or_else(|| self.error(message()))?;
+        }
+        if is_object {
+            first = self.field_name(first)?;
+        }
+        self.value(first)
+    }
+
+    /// Reads a name and its colon, and returns the first character of the value.
+    fn field_name(&mut self, first: char) -> Result<char, SyntaxError> {
+        if first != '"' {
+            return Err(self.unexpected(first, ": was expecting double-quote to start field name"));
+        }
+        let name = self.string("name", " in field name")?;
+        if let Some(open) = self.open.last_mut() {
+            open.name = name;
+        }
+        let at_end = " within/between Object entries";
+        match self.token()?.ok_or_else(|| self.end_of_input(at_end))? {
+            ':' => self.token()?.ok_or_else(|| self.end_of_input(at_end)),
+            other => Err(self.unexpected(other, ": was expecting a colon to separate field name and value")),
+        }
+    }
+
+    fn value(&mut self, first: char) -> Result<Option<Value>, SyntaxError> {
+        let value = match first {
+            '[' => Value::Array(Vec::new()),
+            '{' => Value::Object(Map::new()),
+            _ => return self.scalar(first).map(Some),
+        };
+        if self.open.len() == MAX_DEPTH {
+            return Err(self.error(Problem::Limit("Document nesting depth", MAX_DEPTH + 1, "NestingDepth")));
+        }
+        self.open.push(Container { value, start: self.position(self.next - 1), name: String::new(), is_empty: true });
+        Ok(None)
+    }
+
+    /// Reads the next character that is not whitespace.
+    fn token(&mut self) -> Result<Option<char>, SyntaxError> {
+        while let Some(c) = self.take() {
+            match c {
+                ' ' | '\t' => {}
+                '\r' if self.peek() == Some('\n') => {}
+                '\r' | '\n' => (self.line, self.line_start) = (self.line + 1, self.next),
+                '/' => {
+                    let why = ": maybe a (non-standard) comment? (not recognized as one since Feature 'ALLOW_COMMENTS' not \
+                               enabled for parser)";
+                    return Err(self.unexpected(c, why));
+                }
+                '\0'..' ' => {
+                    let why = r"only regular white space (\r, \n, \t) is allowed between tokens";
+                    return Err(self.error(Problem::Other(format!("Illegal character ({}): {why}", self.describe(c)))));
+                }
+                _ => return Ok(Some(c)),
+            }
+        }
+        Ok(None)
+    }
+
+    /// The next code unit. Half of a surrogate pair becomes `?`, which is also how Java prints it.
+    fn peek(&self) -> Option<char> {
+        self.units.get(self.next).map(|unit| char::from_u32(u32::from(*unit)).unwrap_or('?'))
+    }
+
+    fn take(&mut self) -> Option<char> {
+        self.peek().inspect(|_| self.next += 1)
+    }
+
+    /// Describes `c`, which was read last.
+    fn describe(&self, c: char) -> String {
+        let code = if c == '?' { u32::from(self.units[self.next - 1]) } else { u32::from(c) };
+        match code {
+            _ if c.is_control() => format!("(CTRL-CHAR, code {code})"),
+            0..=255 => format!("'{c}' (code {code})"),
+            _ => format!("'{c}' (code {code} / {code:#x})"),
+        }
+    }
+
+    fn position(&self, index: usize) -> Position {
+        Position { line: self.line, column: index - self.line_start + 1 }
+    }
+
+    fn error(&self, problem: Problem) -> SyntaxError {
+        SyntaxError { problem, at: self.position(self.next) }
+    }
+
+    fn unexpected(&self, c: char, why: &str) -> SyntaxError {
+        self.error(Problem::Character(format!("Unexpected character ({}){why}", self.describe(c))))
+    }
+
+    fn end_of_input(&self, why: &'static str) -> SyntaxError {
+        self.error(Problem::EndOfInput(why))
+    }
+}

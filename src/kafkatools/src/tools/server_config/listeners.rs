@@ -1,0 +1,187 @@
+//! Validates `listeners`, `advertised.listeners` and the settings that refer to them.
+
+use super::{Config, illegal_argument, items, require};
+use crate::messages::msg;
+use ottla_client::JavaError;
+use ottla_wire::KafkaVersion::{V2_8, V3_9, V4_3};
+use std::{collections::BTreeMap, net::IpAddr};
+
+const PROTOCOLS: [&str; 4] = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
+const MAP: &str = "listener.security.protocol.map";
+
+/// Security protocols by listener name.
+type Protocols = BTreeMap<String, String>;
+
+#[derive(Clone)]
+struct Endpoint<'a> {
+    name: String,
+    host: &'a str,
+    port: i32,
+}
+
+pub(super) fn check(config: &Config<'_>) -> Result<(), JavaError> {
+    let names = items(config.given("controller.listener.names").unwrap_or_default());
+    let controllers: Vec<String> = names.map(str::to_uppercase).collect();
+    if config.version == V4_3 && !(config.is_kraft() && config.given("controller.listener.names").is_some()) {
+        let name = if config.is_kraft() { "controller.listener.names" } else { "process.roles" };
+        return Err(JavaError::config(format!(
+            "Missing required configuration \"{name}\" which has no default value."
+        )));
+    }
+    let listeners = config.given("listeners").unwrap_or("PLAINTEXT://:9092");
+    let protocols = protocols(config, listeners, &controllers)?;
+    let listeners = endpoints(config, listeners, &protocols, true)?;
+    let advertised = config.given("advertised.listeners").map(|list| endpoints(config, list, &protocols, false));
+    let mut advertised = advertised.transpose()?.unwrap_or_else(|| listeners.clone());
+    if config.is_kraft() {
+        advertised.retain(|endpoint| !controllers.contains(&endpoint.name));
+        if let Some(name) = controllers.iter().find(|name| !protocols.contains_key(*name)) {
+            return Err(JavaError::config(format!(
+                "Controller listener with name {name} defined in controller.listener.names not found in {MAP}  (an explicit \
+                 security mapping for each controller listener is required if {MAP} is non-empty, or if there are security \
+                 protocols other than PLAINTEXT in use)"
+            )));
+        }
+    } else if config.version == V3_9 {
+        let message = format!(
+            "controller.listener.names must be empty when not running in KRaft mode: [{}]",
+            controllers.join(", ")
+        );
+        require(controllers.is_empty(), &message)?;
+    }
+    if !config.is_kraft() || config.given("process.roles").is_some_and(|roles| roles.contains("broker")) {
+        check_advertised(config, &listeners, &advertised, &protocols)?;
+    }
+    let mut used = listeners.iter().filter_map(|endpoint| protocols.get_key_value(&endpoint.name));
+    match used.find(|(_, protocol)| *protocol != "PLAINTEXT") {
+        Some((name, protocol)) => Err(JavaError::config(msg!(hint_listener_security, name, protocol))),
+        None => Ok(()),
+    }
+}
+
+fn protocols(config: &Config<'_>, listeners: &str, controllers: &[String]) -> Result<Protocols, JavaError> {
+    let Some(map) = config.given(MAP) else {
+        let mut protocols: Protocols = PROTOCOLS.iter().map(|name| ((*name).to_owned(), (*name).to_owned())).collect();
+        if config.is_kraft() {
+            if let Some(listener) = items(listeners).find(|listener| !listener.contains(':')) {
+                return Err(kafka_exception(format!("Unable to parse a listener name from {listener}")));
+            }
+            for name in controllers {
+                protocols.entry(name.clone()).or_insert_with(|| "PLAINTEXT".to_owned());
+            }
+        }
+        return Ok(protocols);
+    };
+    let entry = |item: &str| {
+        let unreadable =
+            || format!("Error parsing configuration property '{MAP}': begin 0, end -1, length {}", item.len());
+        let (name, protocol) = item.rsplit_once(':').ok_or_else(|| illegal_argument(unreadable()))?;
+        let (name, protocol) = (name.trim(), protocol.trim());
+        match PROTOCOLS.iter().any(|known| known.eq_ignore_ascii_case(protocol)) {
+            true => Ok((name.to_uppercase(), protocol.to_uppercase())),
+            false => Err(JavaError::config(format!("Invalid security protocol `{protocol}` defined in {MAP}"))),
+        }
+    };
+    items(map).map(entry).collect()
+}
+
+fn kafka_exception(message: String) -> JavaError {
+    JavaError::new("org.apache.kafka.common.KafkaException", message)
+}
+
+fn endpoint<'a>(text: &'a str, protocols: &Protocols) -> Result<Endpoint<'a>, JavaError> {
+    let parse = || {
+        let (name, address) = text.rsplit_once("://")?;
+        let (host, port) = address.rsplit_once(':')?;
+        let host = host.strip_prefix('[').unwrap_or(host);
+        let host = host.strip_suffix(']').unwrap_or(host);
+        let is_valid = host.chars().all(|c| c.is_ascii_alphanumeric() || "-%._:".contains(c)) && !port.starts_with('+');
+        Some(Endpoint { name: name.to_uppercase(), host, port: port.parse().ok().filter(|_| is_valid)? })
+    };
+    let endpoint = parse().ok_or_else(|| kafka_exception(format!("Unable to parse {text} to a broker endpoint")))?;
+    match protocols.contains_key(&endpoint.name) {
+        true => Ok(endpoint),
+        false => Err(illegal_argument(format!("No security protocol defined for listener {}", endpoint.name))),
+    }
+}
+
+fn endpoints<'a>(
+    config: &Config<'_>,
+    list: &'a str,
+    protocols: &Protocols,
+    needs_distinct_ports: bool,
+) -> Result<Vec<Endpoint<'a>>, JavaError> {
+    let is_java_list = config.version == V4_3;
+    let shown =
+        if is_java_list { format!("[{}]", items(list).collect::<Vec<_>>().join(", ")) } else { list.to_owned() };
+    let wrapped = |cause: JavaError| {
+        illegal_argument(format!("Error creating broker listeners from '{shown}': {}", cause.text())).caused_by(cause)
+    };
+    let endpoints =
+        items(list).map(|text| endpoint(text, protocols)).collect::<Result<Vec<_>, _>>().map_err(wrapped)?;
+    let conflict = |(a, b): (&Endpoint<'_>, &Endpoint<'_>)| {
+        let families =
+            a.host.parse::<IpAddr>().ok().zip(b.host.parse::<IpAddr>().ok()).filter(|_| config.version > V2_8);
+        match families.map(|(a, b)| a.is_ipv4() == b.is_ipv4()) {
+            _ if a.name == b.name => Some(format!("Each listener must have a different name, listeners: {shown}")),
+            _ if !needs_distinct_ports || a.port != b.port || a.port == 0 => None,
+            None => Some(format!("Each listener must have a different port, listeners: {shown}")),
+            Some(false) => None,
+            Some(true) => Some(format!(
+                "If you have two listeners on the same port then one needs to be IPv4 and the other IPv6, listeners: {shown}, \
+                 port: {}",
+                a.port
+            )),
+        }
+    };
+    let mut pairs = endpoints.iter().enumerate().flat_map(|(at, a)| endpoints[..at].iter().map(move |b| (a, b)));
+    match pairs.find_map(conflict) {
+        Some(message) if is_java_list => Err(wrapped(illegal_argument(message))),
+        Some(message) => Err(illegal_argument(format!("requirement failed: {message}"))),
+        None => Ok(endpoints),
+    }
+}
+
+fn check_advertised(
+    config: &Config<'_>,
+    listeners: &[Endpoint<'_>],
+    advertised: &[Endpoint<'_>],
+    protocols: &Protocols,
+) -> Result<(), JavaError> {
+    let names =
+        |endpoints: &[Endpoint<'_>]| endpoints.iter().map(|one| one.name.as_str()).collect::<Vec<_>>().join(",");
+    let advice = if config.is_kraft() { " Perhaps all listeners appear in controller.listener.names?" } else { "" };
+    let message = format!("There must be at least one broker advertised listener.{advice}");
+    require(config.version == V2_8 || !advertised.is_empty(), &message)?;
+    let inter_broker =
+        match (config.given("inter.broker.listener.name"), config.given("security.inter.broker.protocol")) {
+            (Some(_), Some(_)) => {
+                let message =
+                    "Only one of inter.broker.listener.name and security.inter.broker.protocol should be set.";
+                return Err(JavaError::config(message));
+            }
+            (Some(name), None) if !protocols.contains_key(&name.to_uppercase()) => {
+                let message =
+                    format!("Listener with name {name} defined in inter.broker.listener.name not found in {MAP}.");
+                return Err(JavaError::config(message));
+            }
+            (name, protocol) => name.or(protocol).unwrap_or("PLAINTEXT").to_uppercase(),
+        };
+    let message = format!(
+        "inter.broker.listener.name must be a listener name defined in advertised.listeners. The valid options based on \
+         currently configured listeners are {}",
+        names(advertised)
+    );
+    require(advertised.iter().any(|endpoint| endpoint.name == inter_broker), &message)?;
+    let message = format!(
+        "advertised.listeners listener names must be equal to or a subset of the ones defined in listeners. Found {}. The valid \
+         options based on the current configuration are {}",
+        names(advertised),
+        names(listeners)
+    );
+    require(advertised.iter().all(|one| listeners.iter().any(|other| other.name == one.name)), &message)?;
+    require(
+        advertised.iter().all(|endpoint| endpoint.host != "0.0.0.0"),
+        "advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.",
+    )
+}
