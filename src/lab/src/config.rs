@@ -153,6 +153,11 @@ impl LabConfig {
         (self.brokers, self.controllers) == (0, 0)
     }
 
+    /// An `[ottla]` message for each setting that is not supported. A saved lab opens despite them; new input must be refused.
+    pub fn refused_settings(&self) -> impl Iterator<Item = String> {
+        ottla_wire::config::server_absences_in(self.version, &self.settings)
+    }
+
     /// The ids of the brokers.
     pub fn broker_ids(&self) -> impl Iterator<Item = i32> + use<> {
         let ids = if self.ids.is_empty() { (1..=self.brokers as i32).collect() } else { self.ids.clone() };

@@ -67,6 +67,7 @@ pub fn check(lesson: &Lesson) -> Vec<Finding> {
 /// As [`check`], with these terms instead of the built-in glossary.
 pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     let mut findings = lint(lesson, glossary);
+    findings.extend(lesson.lab_config().refused_settings().map(Finding));
     let lab = match open(lesson) {
         Ok(lab) => lab,
         Err(finding) => {

@@ -12,6 +12,7 @@ use ottla_lab::{
     Lab, LabConfig, Spawned,
     protocol::{LabInput, NodeAction},
 };
+use ottla_wire::config::{ConfigKind, config_key_in, server_absences_in, validate};
 
 /// Silence after which a terminal has settled, and the least silence after a start, in milliseconds.
 pub(super) const QUIET_MS: u64 = 2500;
@@ -29,6 +30,7 @@ struct Runner {
 
 /// Runs all steps and tells every difference; a step that can't be run ends the run.
 pub fn run(script: &Script, masks: &Masks) -> Result<(), String> {
+    check_settings(script)?;
     let config = LabConfig {
         version: script.version,
         brokers: script.brokers,
@@ -47,6 +49,16 @@ pub fn run(script: &Script, masks: &Masks) -> Result<(), String> {
         }
     }
     if differences.is_empty() { Ok(()) } else { Err(differences) }
+}
+
+/// Refuses a `# config:` line whose value is invalid, or that a lab would accept without implementing it.
+fn check_settings(script: &Script) -> Result<(), String> {
+    for (name, value) in &script.settings {
+        if let Some(key) = config_key_in(script.version, ConfigKind::Broker, name) {
+            validate(key, value).map_err(|error| format!("{error}\n"))?;
+        }
+    }
+    server_absences_in(script.version, &script.settings).next().map_or(Ok(()), |refusal| Err(refusal + "\n"))
 }
 
 impl Runner {
@@ -210,4 +222,18 @@ pub(super) fn lines(prefix: &str, text: &str) -> Vec<String> {
         out.push(format!("{prefix} {tail}\\"));
     }
     out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn unsupported_and_invalid_settings_are_refused() {
+        let check =
+            |setting: &str| check_settings(&Script::parse(&format!("# config: {setting}\n$ true\n? 0\n")).unwrap());
+        assert!(check("authorizer.class.name=x").unwrap_err().starts_with("[ottla] authorizer.class.name: "));
+        assert!(check("num.partitions=0").unwrap_err().starts_with("Invalid value 0"));
+        assert_eq!(check("num.partitions=2"), Ok(()));
+    }
 }
