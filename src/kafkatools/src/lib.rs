@@ -17,7 +17,9 @@ mod messages {
 pub use apps::{Book, Document, Documents, Entry, Index, LedgerServer, SERVICES, SearchServer};
 pub use diagnostic::{Cause, Diagnostic, Diagnostics};
 pub use java::{parse_properties, stack_trace};
-pub use tools::{Clients, KAFKA_TOOLS, START_SERVER, START_ZOOKEEPER, TOOLS_2_8, TOOLS_3_9, commands_of};
+pub use tools::{
+    Clients, KAFKA_TOOLS, START_SERVER, START_ZOOKEEPER, TOOLS_2_8, TOOLS_3_9, commands_of, validate_server,
+};
 
 use ottla_command::catalogue::Section;
 use ottla_world::{Pid, World};

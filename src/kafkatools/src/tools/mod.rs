@@ -53,6 +53,7 @@ use ottla_command::program::Invocation;
 use ottla_wire::KafkaVersion;
 pub use registry::ToolSpec;
 pub use server::{START_SERVER, START_ZOOKEEPER};
+pub use server_config::validate_server;
 pub use tool::{Clients, JavaProcess, Main, STARTUP_US, Tool};
 
 /// The name as it stands here: people type it with `.sh`, too.

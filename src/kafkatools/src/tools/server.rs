@@ -124,9 +124,6 @@ fn properties(tool: &mut Tool<'_, '_>, file: &str, rest: &[String]) -> Option<BT
         // ZooKeeper reads this limit from a JVM option, not from its file.
         let options = tool.invocation.env.variables.get("KAFKA_OPTS").map_or("", String::as_str);
         properties.extend(parse_key_values(&limit_options(options)));
-    } else {
-        let result = super::server_config::validate_server(tool.version(), &properties);
-        result.inspect_err(|error| report_fatal(tool, error)).ok()?;
     }
     Some(properties)
 }
@@ -145,11 +142,6 @@ fn report_missing_file(tool: &mut Tool<'_, '_>, file: &str, error: &JavaError) {
         );
         return tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::default());
     }
-    report_fatal(tool, error);
-}
-
-fn report_fatal(tool: &mut Tool<'_, '_>, error: &JavaError) {
-    let time = DateTime::from_millis(tool.cx.wall_ms()).log4j();
     let text =
         format!("[{time}] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n{}", java::stack_trace(error));
     tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::from_exception(error));

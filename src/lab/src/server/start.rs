@@ -4,10 +4,7 @@
 use super::{ServerNode, ServerPlan, ZooKeeperServer, plan::Properties, restart, said};
 use crate::{Cluster, Lab, NodeKind, cluster::ZOOKEEPER_MAIN};
 use ottla_client::JavaError;
-use ottla_wire::{
-    KafkaVersion,
-    config::{ConfigKind, config_key_in, server_absences_in, validate},
-};
+use ottla_wire::{KafkaVersion, config::server_absences_in};
 use ottla_world::{HostId, Pid, Process, World};
 use std::collections::BTreeMap;
 
@@ -97,10 +94,10 @@ impl Launch<'_> {
             format!("{line}{}", ottla_shell::stack_trace(error))
         };
         let absent = server_absences_in(cluster.version(), &properties).next();
-        let invalid = invalid_value(cluster.version(), &properties);
+        ottla_shell::validate_server(cluster.version(), &properties).map_err(|error| fatal("", &error))?;
         let of = (cluster.version(), cluster.cluster_id());
         let plan = ServerPlan::read(of, file, properties, world.disk(host)).map_err(|error| fatal("", &error))?;
-        if let Some(text) = absent.or(invalid) {
+        if let Some(text) = absent {
             return Err(fatal("", &JavaError::new("org.apache.kafka.common.config.ConfigException", text)));
         }
         check_room(cluster, world, host, &plan).map_err(|error| fatal(" during startup.", &error))?;
@@ -142,13 +139,6 @@ impl ServerPlan {
     pub(crate) fn into_process(self) -> Box<dyn Process> {
         if self.zookeeper.is_empty() { Box::new(ServerNode::new(self)) } else { Box::new(ZooKeeperServer::new(self)) }
     }
-}
-
-/// Kafka's message for the first value that has the wrong type or is out of range. Unknown keys are ignored, as in Kafka.
-fn invalid_value(version: KafkaVersion, properties: &Properties) -> Option<String> {
-    let check =
-        |(name, value): (&String, &String)| validate(config_key_in(version, ConfigKind::Broker, name)?, value).err();
-    properties.iter().find_map(check).map(|error| error.to_string())
 }
 
 /// Whether directory and ports are free.
