@@ -1,6 +1,6 @@
 //! The sampled statistics behind Kafka's client metrics (`org.apache.kafka.common.metrics`).
 //!
-//! A client records nothing until [`Sensors::enable`] is called, so only tools that print metrics pay for them.
+//! A client records from its first input on, or from an earlier call of [`Sensors::enable`].
 
 use crate::TopicPartition;
 use ottla_wire::ResponseKind;
@@ -205,7 +205,8 @@ impl Sensors {
 
     /// Moves the clock. A simulated client takes no time to work, so it has waited for I/O since its last input.
     pub(crate) fn advance(&mut self, now: Time) {
-        if let Some(before) = self.now.filter(|before| *before < now) {
+        let before = *self.now.get_or_insert(now);
+        if before < now {
             self.now = Some(now);
             self.record(Sensor::IoWaitNs, now.since(before) as f64 * 1000.0);
         }

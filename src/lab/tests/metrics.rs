@@ -116,6 +116,29 @@ fn rates_follow_the_load_and_the_history_is_bounded() {
 }
 
 #[test]
+fn clients_are_sampled_while_they_run_and_every_command_reads_its_metric() {
+    for version in [KafkaVersion::V4_3, KafkaVersion::V2_8] {
+        let mut lab = lab(version, "--replica-assignment 1");
+        run(&mut lab, "JMX_PORT=9990 order-producer --topic t --rate 2 --quiet &");
+        run(&mut lab, &format!("JMX_PORT=9991 kafka-console-consumer.sh {SERVER} --topic t > /dev/null &"));
+        lab.run_for_ms(45_000);
+        let rate = values(&lab, "record-send-rate")[0];
+        assert!((1.9..=2.1).contains(&rate), "{rate}");
+        assert_eq!((values(&lab, "compression-rate-avg"), values(&lab, "records-lag-max")), (vec![1.0], vec![0.0]));
+        let mut all = lab.metrics();
+        all.dedup_by_key(|series| series.info.name);
+        // The tool of 2.8 has no wildcards, which `Size` needs.
+        for series in all.iter().filter(|series| series.info.name != "Size" || version != KafkaVersion::V2_8) {
+            let output = run(&mut lab, series.command.as_ref().unwrap());
+            assert!(output.contains(&format!(":{}=", series.info.attribute)), "{}: {output}", series.info.name);
+        }
+        run(&mut lab, "pkill -f order-producer; sleep 3");
+        let ended = lab.metrics().into_iter().find(|series| series.info.name == "batch-size-avg").unwrap();
+        assert!(ended.value.is_none() && ended.points[0].1.is_some());
+    }
+}
+
+#[test]
 fn prometheus_text_has_one_family_per_metric() {
     let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1:2");
     run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));

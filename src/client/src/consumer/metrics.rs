@@ -32,6 +32,16 @@ impl super::Consumer {
         self.metrics
     }
 
+    /// Its `client.id`, which its metrics are tagged with.
+    pub fn client_id(&self) -> &str {
+        &self.config.client_id
+    }
+
+    /// The sensors behind Kafka's metrics, without the gauges.
+    pub fn sensors(&self) -> &Sensors {
+        &self.network.sensors
+    }
+
     /// The sensors behind Kafka's metrics, to enable them or to record what only the application knows.
     pub fn sensors_mut(&mut self) -> &mut Sensors {
         &mut self.network.sensors

@@ -36,6 +36,8 @@ pub enum Kind {
     Election,
     /// How names of resources are meant.
     Pattern,
+    /// `true` or `false`.
+    Boolean,
 }
 
 impl Kind {
@@ -47,6 +49,7 @@ impl Kind {
             Kind::Long => "Long",
             Kind::Short => "Short",
             Kind::Double => "Double",
+            Kind::Boolean => "Boolean",
             Kind::Election => "[PREFERRED,UNCLEAN]",
             Kind::Pattern => "ANY|MATCH|LITERAL|PREFIXED",
         }
@@ -118,7 +121,7 @@ impl OptionSpec {
     fn may_take(&self, word: &str) -> bool {
         match self.kind {
             Kind::Integer | Kind::Long | Kind::Short | Kind::Double => word.parse::<f64>().is_ok(),
-            Kind::String | Kind::Election | Kind::Pattern => !looks_like_option(word),
+            Kind::String | Kind::Boolean | Kind::Election | Kind::Pattern => !looks_like_option(word),
         }
     }
 

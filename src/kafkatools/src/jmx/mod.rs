@@ -3,7 +3,18 @@
 //! The tool asks its host with [`QUERY`] and a port. The answer is status 0 and all attributes of the process on that port,
 //! or one of the other statuses here.
 
-use crate::tools::JavaProcess;
+mod object_name;
+mod options;
+mod tool;
+
+pub(crate) use options::TABLE;
+pub(crate) use tool::JmxTool;
+
+use crate::tools::{
+    JavaProcess,
+    perf::metrics::{Client, measure, tags},
+};
+use ottla_wire::{KafkaVersion, java::double_text};
 use ottla_world::{Pid, World};
 
 /// The first word of the question.
@@ -29,12 +40,52 @@ pub fn encode(attributes: &[Attribute]) -> String {
     attributes.iter().map(|Attribute { object, name, value }| format!("{object}\t{name}\t{value}\n")).collect()
 }
 
+fn decode(text: &str) -> Vec<Attribute> {
+    let attribute = |line: &str| {
+        let mut fields = line.splitn(3, '\t').map(str::to_owned);
+        Some(Attribute { object: fields.next()?, name: fields.next()?, value: fields.next()? })
+    };
+    text.lines().filter_map(attribute).collect()
+}
+
 /// The `JMX_PORT` that a Java program was started with.
 pub fn port_of(world: &World, pid: Pid) -> Option<u16> {
     world.process::<JavaProcess>(pid)?.variable("JMX_PORT")?.parse().ok()
 }
 
 /// The attributes of the producer and the consumer in a Java program.
-pub fn client_attributes(_world: &World, _pid: Pid) -> Vec<Attribute> {
-    Vec::new()
+pub fn client_attributes(world: &World, pid: Pid, version: KafkaVersion) -> Vec<Attribute> {
+    let (clients, now) = (crate::clients_of(world, pid).unwrap_or_default(), world.now());
+    let producer =
+        clients.producer.map(|one| (Client::Producer, "producer", one.client_id(), one.sensor_snapshot(now)));
+    let consumer =
+        clients.consumer.map(|one| (Client::Consumer, "consumer", one.client_id(), one.sensor_snapshot(now)));
+    let mut all = Vec::new();
+    for (client, domain, client_id, sensors) in producer.into_iter().chain(consumer) {
+        let client_id = quoted(client_id);
+        all.extend(measure(client, version, &sensors, now).into_iter().map(|one| {
+            let tags = tags(one.scope).replace(' ', "");
+            let value = if one.is_integer { one.value.to_string() } else { double_text(one.value) };
+            Attribute {
+                object: format!("kafka.{domain}:type={},client-id={client_id}{tags}", one.group),
+                name: one.name,
+                value,
+            }
+        }));
+    }
+    all
+}
+
+/// A client ID as a value in an object name (`Sanitizer.jmxSanitize`).
+fn quoted(value: &str) -> String {
+    if value.chars().all(|c| c.is_ascii_alphanumeric() || "-%._ ".contains(c)) {
+        return value.to_owned();
+    }
+    let escape = |c: char| match c {
+        '\n' => "\\n".to_owned(),
+        '\t' => "\\t".to_owned(),
+        '"' | '\\' | '*' | '?' => format!("\\{c}"),
+        _ => c.to_string(),
+    };
+    format!("\"{}\"", value.chars().map(escape).collect::<String>())
 }

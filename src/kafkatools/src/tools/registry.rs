@@ -11,6 +11,7 @@ use super::{
     transactions, verifiable,
 };
 use crate::{
+    jmx,
     manual::{Text, run},
     messages::msg,
     old,
@@ -396,6 +397,30 @@ pub const TOOLS: &[ToolSpec] = &[
                 msg!(manual_kafka_groups_example),
             )],
             see: &["kafka-consumer-groups", "kafka-share-groups"],
+        }),
+        ..DEFAULTS
+    },
+    ToolSpec {
+        name: "kafka-jmx",
+        summary: msg!(summary_kafka_jmx),
+        since: V3_9,
+        class: Some("org.apache.kafka.tools.JmxTool"),
+        syntax: Options(jmx::TABLE),
+        process: |call| JavaProcess::boxed(jmx::JmxTool::default(), call),
+        help_width: Some(79),
+        manual: Some(Text {
+            about: msg!(manual_kafka_jmx_about),
+            examples: &[
+                run(
+                    "kafka-jmx.sh --one-time --report-format properties --attributes Value --object-name 'kafka.server:type=ReplicaManager,*'",
+                    msg!(manual_kafka_jmx_example),
+                ),
+                run(
+                    "kafka-jmx.sh --one-time --jmx-url service:jmx:rmi:///jndi/rmi://localhost:10009/jmxrmi --object-name kafka.controller:type=KafkaController,name=ActiveControllerCount",
+                    msg!(manual_kafka_jmx_example_2),
+                ),
+            ],
+            see: &["kafka-producer-perf-test", "kafka-log-dirs"],
         }),
         ..DEFAULTS
     },

@@ -24,6 +24,7 @@ const MOVED: &[(&str, &str, KafkaVersion)] = &[
     ("kafka.tools.DumpLogSegments", "kafka-dump-log", V3_9),
     ("kafka.tools.EndToEndLatency", "kafka-e2e-latency", V2_8),
     ("kafka.tools.GetOffsetShell", "kafka-get-offsets", V2_8),
+    ("kafka.tools.JmxTool", "kafka-jmx", V2_8),
     ("org.apache.zookeeper.server.quorum.QuorumPeerMain", "zookeeper-server-start", V3_9),
 ];
 

@@ -2,9 +2,11 @@
 
 use super::reading::Value::{self, Gauge, Meter};
 use crate::messages::msg;
-use MetricUnit::{Bytes, BytesPerSecond, PerSecond};
-use Source::{Broker, Controller, LogOffset, LogSize, Topic};
+use MetricUnit::{Bytes, BytesPerSecond, Millis, PerSecond, Ratio};
+use Source::{Broker, Consumer, Controller, LogOffset, LogSize, Producer, Topic};
+use Statistic::{Avg, Max, Rate};
 use ottla_broker::{BrokerMetrics, BrokerNode, BrokerStateName, TopicMeter};
+use ottla_client::Sensor;
 use ottla_controller::ControllerMetrics;
 use ottla_log::PartitionLog;
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
@@ -60,6 +62,17 @@ pub(super) enum Source {
     LogSize,
     /// A gauge of each replica that is not plotted.
     LogOffset(fn(&PartitionLog) -> i64),
+    Producer(Sensor, Statistic),
+    Consumer(Sensor, Statistic),
+}
+
+/// What a client metric computes from the recent values of its sensor.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Statistic {
+    Avg,
+    Max,
+    /// Their sum per second.
+    Rate,
 }
 
 impl MetricInfo {
@@ -70,6 +83,9 @@ impl MetricInfo {
 
     /// The name of its MBean, without a topic, partition or client ID.
     pub fn object_name(&self) -> String {
+        if matches!(self.source, Producer(..) | Consumer(..)) {
+            return self.bean.to_owned();
+        }
         let tag = self.tag.map(|(key, value)| format!(",{key}={value}")).unwrap_or_default();
         format!("{},name={}{tag}", self.bean, self.name)
     }
@@ -101,12 +117,12 @@ impl MetricInfo {
     }
 }
 
-/// A gauge that every version has.
+/// A gauge or client metric that every version has.
 const fn metric(bean: &'static str, name: &'static str, meaning: &'static str, source: Source) -> MetricInfo {
     MetricInfo {
         name,
         bean,
-        attribute: "Value",
+        attribute: if matches!(source, Producer(..) | Consumer(..)) { name } else { "Value" },
         unit: MetricUnit::Count,
         higher_is_worse: false,
         since: V2_8,
@@ -133,7 +149,9 @@ pub fn catalog() -> &'static [MetricInfo] {
 }
 
 const CONTROLLER: &str = "kafka.controller:type=KafkaController";
+const FETCH_MANAGER: &str = "kafka.consumer:type=consumer-fetch-manager-metrics";
 const LOG: &str = "kafka.log:type=Log";
+const PRODUCER: &str = "kafka.producer:type=producer-metrics";
 const REPLICA_MANAGER: &str = "kafka.server:type=ReplicaManager";
 const TOPIC_METRICS: &str = "kafka.server:type=BrokerTopicMetrics";
 
@@ -287,4 +305,46 @@ static CATALOG: &[MetricInfo] = &[
     metric(LOG, "Size", msg!(metric_size), LogSize).unit(Bytes),
     metric(LOG, "LogStartOffset", msg!(metric_log_start_offset), LogOffset(PartitionLog::log_start_offset)),
     metric(LOG, "LogEndOffset", msg!(metric_log_end_offset), LogOffset(PartitionLog::log_end_offset)),
+    metric(PRODUCER, "record-send-rate", msg!(metric_record_send_rate), Producer(Sensor::RecordsSent, Rate))
+        .unit(PerSecond),
+    metric(PRODUCER, "record-retry-rate", msg!(metric_record_retry_rate), Producer(Sensor::RecordRetries, Rate))
+        .unit(PerSecond)
+        .alert(),
+    metric(PRODUCER, "record-error-rate", msg!(metric_record_error_rate), Producer(Sensor::RecordErrors, Rate))
+        .unit(PerSecond)
+        .alert(),
+    metric(PRODUCER, "request-latency-avg", msg!(metric_request_latency_avg), Producer(Sensor::RequestLatency, Avg))
+        .unit(Millis)
+        .alert(),
+    metric(PRODUCER, "batch-size-avg", msg!(metric_batch_size_avg), Producer(Sensor::BatchSize, Avg)).unit(Bytes),
+    metric(PRODUCER, "compression-rate-avg", msg!(metric_compression_rate_avg), Producer(Sensor::CompressionRate, Avg))
+        .unit(Ratio),
+    metric(PRODUCER, "record-queue-time-avg", msg!(metric_record_queue_time_avg), Producer(Sensor::QueueTime, Avg))
+        .unit(Millis),
+    metric(
+        PRODUCER,
+        "produce-throttle-time-avg",
+        msg!(metric_produce_throttle_time_avg),
+        Producer(Sensor::ThrottleTime, Avg),
+    )
+    .unit(Millis)
+    .alert(),
+    metric(FETCH_MANAGER, "records-lag-max", msg!(metric_records_lag_max), Consumer(Sensor::RecordsLag, Max)).alert(),
+    metric(
+        FETCH_MANAGER,
+        "records-consumed-rate",
+        msg!(metric_records_consumed_rate),
+        Consumer(Sensor::RecordsConsumed, Rate),
+    )
+    .unit(PerSecond),
+    metric(FETCH_MANAGER, "fetch-latency-avg", msg!(metric_fetch_latency_avg), Consumer(Sensor::RequestLatency, Avg))
+        .unit(Millis),
+    metric(
+        FETCH_MANAGER,
+        "fetch-throttle-time-avg",
+        msg!(metric_fetch_throttle_time_avg),
+        Consumer(Sensor::ThrottleTime, Avg),
+    )
+    .unit(Millis)
+    .alert(),
 ];

@@ -9,6 +9,8 @@ const INTERVAL_MS: u64 = 1_000;
 /// After `IDLE_AFTER_MS` without an input or a changed value, samples are this far apart.
 const IDLE_INTERVAL_MS: u64 = 15_000;
 const IDLE_AFTER_MS: u64 = 60_000;
+/// A new client replaces the oldest one that has ended, and is not sampled while this many are running.
+const MAX_CLIENTS: usize = 24;
 const MAX_MARKERS: usize = 100;
 
 /// A sampled value, or a gap.
@@ -75,10 +77,34 @@ impl MetricHistory {
         }
     }
 
+    fn add_clients(&mut self, world: &World) {
+        for pid in world.processes().map(|info| info.pid) {
+            let Some(clients) = ottla_shell::clients_of(world, pid) else { continue };
+            let ids = [clients.producer.map(|one| one.client_id()), clients.consumer.map(|one| one.client_id())];
+            for client_id in ids.into_iter().flatten() {
+                let owner = MetricOwner::Client { pid: pid.0, client_id: client_id.to_owned() };
+                if !self.samples.contains_key(&owner) && self.make_room_for_client(world) {
+                    self.samples.insert(owner, empty_samples());
+                }
+            }
+        }
+    }
+
+    fn make_room_for_client(&mut self, world: &World) -> bool {
+        if self.samples.keys().filter(|owner| matches!(owner, MetricOwner::Client { .. })).count() < MAX_CLIENTS {
+            return true;
+        }
+        let has_ended =
+            |owner: &&MetricOwner| matches!(owner, MetricOwner::Client { pid, .. } if !world.is_alive(Pid(*pid)));
+        let oldest = self.samples.keys().find(has_ended).cloned();
+        oldest.is_some_and(|owner| self.samples.remove(&owner).is_some())
+    }
+
     fn sample(&mut self, world: &World, cluster: &Cluster, at: Time) {
         for id in cluster.nodes.keys() {
             self.samples.entry(MetricOwner::Node(*id)).or_insert_with(empty_samples);
         }
+        self.add_clients(world);
         for (owner, samples) in &mut self.samples {
             let reading = Reading::new(world, cluster, owner);
             for (index, info) in catalog().iter().enumerate() {

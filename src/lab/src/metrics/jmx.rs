@@ -54,7 +54,7 @@ impl Lab {
         }
         let pid =
             self.world.processes().map(|info| info.pid).find(|pid| jmx::port_of(&self.world, *pid) == Some(port))?;
-        Some((pid, 0, jmx::client_attributes(&self.world, pid)))
+        Some((pid, 0, jmx::client_attributes(&self.world, pid, self.cluster.version())))
     }
 
     fn server_attributes(&self, reading: &Reading<'_>) -> Vec<Attribute> {
@@ -82,7 +82,18 @@ impl Lab {
             _ => "kafka-jmx.sh",
         };
         let object = match info.source {
+            // The tool of 2.8 would need each replica's name.
+            Source::LogSize if self.cluster.version() == KafkaVersion::V2_8 => return None,
             Source::LogSize | Source::LogOffset(_) => format!("'{},*'", info.object_name()),
+            Source::Producer(..) | Source::Consumer(..) => match owner {
+                // The tool of 2.8 has no wildcards. Any other ID would need quoting for JMX and for the shell.
+                MetricOwner::Client { client_id, .. }
+                    if client_id.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c)) =>
+                {
+                    format!("{},client-id={client_id}", info.bean)
+                }
+                _ => format!("'{},client-id=*'", info.bean),
+            },
             _ => info.object_name(),
         };
         Some(format!(

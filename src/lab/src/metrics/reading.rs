@@ -1,11 +1,15 @@
 //! Reads the current value of a metric from a process.
 
-use super::{MetricInfo, MetricOwner, catalog::Source};
+use super::{
+    MetricInfo, MetricOwner,
+    catalog::{Source, Statistic},
+};
 use crate::Cluster;
 use ottla_broker::{BrokerMetrics, BrokerNode};
+use ottla_client::{Scope, Sensor, Sensors};
 use ottla_controller::{ControllerMetrics, Meter};
 use ottla_wire::KafkaVersion;
-use ottla_world::{Time, World};
+use ottla_world::{Pid, Time, World};
 
 /// The value of a server's MBean.
 #[derive(Clone, Copy, Debug)]
@@ -23,13 +27,22 @@ pub(super) struct Reading<'w> {
     version: KafkaVersion,
     broker: Option<(&'w BrokerNode, BrokerMetrics<'w>)>,
     controller: Option<ControllerMetrics>,
+    producer: Option<&'w Sensors>,
+    consumer: Option<&'w Sensors>,
 }
 
 impl<'w> Reading<'w> {
     pub(super) fn new(world: &'w World, cluster: &Cluster, owner: &MetricOwner) -> Reading<'w> {
         match owner {
             MetricOwner::Node(id) => Reading::node(world, cluster, *id),
-            MetricOwner::Client { .. } => Reading::default(),
+            MetricOwner::Client { pid, client_id } => {
+                let clients = ottla_shell::clients_of(world, Pid(*pid)).unwrap_or_default();
+                Reading {
+                    producer: clients.producer.filter(|one| one.client_id() == client_id).map(|one| one.sensors()),
+                    consumer: clients.consumer.filter(|one| one.client_id() == client_id).map(|one| one.sensors()),
+                    ..Reading::default()
+                }
+            }
         }
     }
 
@@ -40,6 +53,7 @@ impl<'w> Reading<'w> {
             version: cluster.version(),
             broker: broker.and_then(|broker| Some((broker, broker.metrics()?))),
             controller: controller.or_else(|| broker?.controller_metrics()),
+            ..Reading::default()
         }
     }
 
@@ -50,6 +64,11 @@ impl<'w> Reading<'w> {
 
     /// The value that plots show.
     pub(super) fn plotted(&self, info: &MetricInfo, now: Time) -> Option<f64> {
+        match info.source {
+            Source::Producer(sensor, statistic) => return client_value(self.producer?, sensor, statistic, now),
+            Source::Consumer(sensor, statistic) => return client_value(self.consumer?, sensor, statistic, now),
+            _ => {}
+        }
         Some(match self.total(info)? {
             Value::Gauge(value) => value as f64,
             Value::Meter(meter) if info.attribute == "Count" => meter.count() as f64,
@@ -67,7 +86,7 @@ impl<'w> Reading<'w> {
             Source::Broker(read) => self.broker.as_ref().map(|(node, metrics)| read(node, metrics))?,
             Source::Topic(meter) => Value::Meter(self.broker.as_ref()?.1.meters.all_topics(meter)),
             Source::LogSize => Value::Gauge(self.broker.as_ref()?.0.marks().map(|m| m.log.size_bytes() as i64).sum()),
-            Source::LogOffset(_) => return None,
+            Source::LogOffset(_) | Source::Producer(..) | Source::Consumer(..) => return None,
         })
     }
 
@@ -94,6 +113,16 @@ impl<'w> Reading<'w> {
         beans.sort_by(|a, b| a.0.cmp(&b.0));
         beans
     }
+}
+
+fn client_value(sensors: &Sensors, sensor: Sensor, statistic: Statistic, now: Time) -> Option<f64> {
+    let recent = sensors.series(&Scope::Client, sensor).recent(now);
+    let value = match statistic {
+        Statistic::Avg => recent.sum / recent.count,
+        Statistic::Max => recent.max,
+        Statistic::Rate => recent.sum / recent.rate_seconds(now),
+    };
+    value.is_finite().then(|| rounded(value))
 }
 
 /// Rounds to three significant digits but at most three decimals, so that a steady or vanishing rate adds no samples.

@@ -208,13 +208,44 @@ fn values(stat: Stat, series: &Series, now: Time) -> Vec<(&'static str, f64)> {
 }
 
 /// The tags after `client-id`. Kafka replaces the dots in a topic's name.
-fn tags(scope: &Scope) -> String {
+pub fn tags(scope: &Scope) -> String {
     match scope {
         Scope::Client => String::new(),
         Scope::Node(id) => format!(", node-id=node-{id}"),
         Scope::Topic(topic) => format!(", topic={}", topic.replace('.', "_")),
         Scope::Partition(at) => format!(", topic={}, partition={}", at.topic.replace('.', "_"), at.partition),
     }
+}
+
+/// The value of one metric.
+#[derive(Debug)]
+pub struct Measurement<'a> {
+    pub group: &'static str,
+    pub name: String,
+    pub scope: &'a Scope,
+    pub value: f64,
+    pub is_integer: bool,
+}
+
+/// Computes all metrics of a client.
+pub fn measure(client: Client, version: KafkaVersion, sensors: &Sensors, now: Time) -> Vec<Measurement<'_>> {
+    let mut all = Vec::new();
+    for scope in sensors.scopes() {
+        for (group, tables) in groups(client, scope) {
+            for (name, sensor, stat) in tables.iter().copied().flatten().filter(|row| exists_in(version, row.0)) {
+                let series = sensor.map_or_else(|| Series::new(now), |sensor| sensors.series(scope, sensor));
+                let is_integer = matches!(stat, LastId);
+                all.extend(values(*stat, &series, now).into_iter().map(|(suffix, value)| Measurement {
+                    group,
+                    name: format!("{name}{suffix}"),
+                    scope,
+                    value,
+                    is_integer,
+                }));
+            }
+        }
+    }
+    all
 }
 
 /// A client whose metrics are to be printed.
@@ -235,18 +266,11 @@ impl Report {
     pub fn print(&self, tool: &mut Tool<'_, '_>, client: Client, sensors: &Sensors) {
         let (version, now) = (tool.version(), tool.cx.now());
         let key = |name: &str, scope: &Scope| format!("{name}:{{client-id={}{}}}", self.client_id, tags(scope));
-        let mut rows = Vec::new();
-        for scope in sensors.scopes() {
-            for (group, tables) in groups(client, scope) {
-                for (name, sensor, stat) in tables.iter().copied().flatten().filter(|row| exists_in(version, row.0)) {
-                    let series = sensor.map_or_else(|| Series::new(now), |sensor| sensors.series(scope, sensor));
-                    let decimals = if matches!(stat, LastId) { 0 } else { 3 };
-                    rows.extend(values(*stat, &series, now).into_iter().map(|(suffix, value)| {
-                        (key(&format!("{group}:{name}{suffix}"), scope), format!("{value:.decimals$}"))
-                    }));
-                }
-            }
-        }
+        let row = |one: &Measurement<'_>| {
+            let decimals = if one.is_integer { 0 } else { 3 };
+            (key(&format!("{}:{}", one.group, one.name), one.scope), format!("{:.decimals$}", one.value))
+        };
+        let mut rows: Vec<_> = measure(client, version, sensors, now).iter().map(row).collect();
         if client != Client::ClosedConsumer {
             let commit = match version {
                 V2_8 => "3146c6ff4a24cc24",

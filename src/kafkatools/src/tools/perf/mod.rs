@@ -2,7 +2,7 @@
 //! measured is virtual time, between a send and its answer, between polls.
 
 mod consumer;
-mod metrics;
+pub(crate) mod metrics;
 mod payload;
 mod producer;
 mod producer_options;
