@@ -18,12 +18,30 @@ use crate::{
 /// # Errors
 /// A package manager fails.
 pub fn install() -> Result<()> {
-    let wanted = [("kcat", "kcat"), ("java", "default-jre-headless"), ("mvn", "maven"), ("python3", "python3-venv")];
+    let wanted = [
+        ("kcat", "kcat"),
+        ("java", "default-jre-headless"),
+        ("mvn", "maven"),
+        ("python3", "python3-venv"),
+        ("curl", "curl"),
+    ];
     let missing: Vec<&str> = wanted.iter().filter(|(program, _)| !has(program)).map(|(_, package)| *package).collect();
     setup::debian_packages(&missing)?;
     fs::create_dir_all(installed(""))?;
     let node = || setup::node_packages_in(&suite("node"));
-    parallel(vec![Box::new(python), Box::new(go), Box::new(java), Box::new(node)])
+    parallel(vec![Box::new(python), Box::new(go), Box::new(java), Box::new(node), Box::new(promtool)])
+}
+
+/// Unpacks `promtool` from Debian's package. Installing the package would also start a Prometheus server.
+fn promtool() -> Result<()> {
+    if has("promtool") || installed("prometheus/usr/bin/promtool").exists() {
+        return Ok(());
+    }
+    let script =
+        "apt-get download -qq prometheus && dpkg-deb --extract prometheus_*.deb prometheus && rm prometheus_*.deb";
+    let unpack = || run("promtool", Command::new("sh").args(["-c", script]).current_dir(installed("")));
+    // A new machine may have no package lists yet. Installing any package fetches them.
+    unpack().or_else(|_| setup::debian_packages(&["dpkg"]).and_then(|()| unpack()))
 }
 
 /// Does the work unless it was done for this very file.

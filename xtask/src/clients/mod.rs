@@ -114,7 +114,10 @@ pub fn run_suites() -> Result<()> {
         let running: Vec<_> = (0..).zip(CLIENTS).map(start).collect();
         running.into_iter().map(|suite| suite.join().expect("a suite's thread panicked")).collect::<Result<_>>()
     })?;
-    report(&all)
+    report(&all)?;
+    let mut check = Command::new("timeout");
+    check.arg(LIMIT_S).arg(suite("prometheus/check.sh")).arg(target_dir().join("debug/ottla"));
+    run("promtool on /metrics", check.env("PATH", path_with_tools()?))
 }
 
 /// Takes a lab to a real broker and compares.
@@ -130,7 +133,8 @@ pub fn exported() -> Result<()> {
 /// PATH with Kafka's own tools before all else.
 fn path_with_tools() -> Result<OsString> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    Ok(std::env::join_paths([installed("java/bin")].into_iter().chain(std::env::split_paths(&path)))?)
+    let tools = [installed("java/bin"), installed("prometheus/usr/bin")];
+    Ok(std::env::join_paths(tools.into_iter().chain(std::env::split_paths(&path)))?)
 }
 
 fn verdicts(client: &Client, number: u16) -> Result<Verdicts> {

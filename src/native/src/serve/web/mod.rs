@@ -25,6 +25,7 @@ use std::{
 /// The console's page, scripts and styles; see `build.rs`.
 const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/console.rs"));
 const JSON: &str = "application/json";
+const PROMETHEUS: &str = "text/plain; version=0.0.4; charset=utf-8";
 /// The size limit of a request's body. A command can contain a record of a megabyte, in which every byte is escaped.
 const MAX_BODY_BYTES: u64 = 8 << 20;
 /// The port of kafbat UI and Redpanda Console.
@@ -88,6 +89,7 @@ impl Web {
                 let answer = self.lab.call(move |lab| terminal.exchange(lab, &body))?;
                 Some(answer.map_or_else(|_| Response::error("400 Bad Request"), |json| text(JSON, json)))
             }
+            ("GET", "metrics") => self.lab.call(|lab| lab.prometheus_metrics()).map(|body| text(PROMETHEUS, body)),
             _ => Some(FILES.respond(request)),
         }
     }
