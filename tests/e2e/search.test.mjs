@@ -53,6 +53,13 @@ test('every title, error and tool finds its own page first', () => {
   for (const { name } of index.tools.filter((tool) => tool.name !== 'kcat')) assert.equal(first(`bin/${name}.sh --help`), `#/tool/${name}`);
 });
 
+test('every metric shows its meaning first, by name and by MBean', () => {
+  assert.ok(index.metrics.length >= 30);
+  for (const { name, also, says } of index.metrics) {
+    for (const query of [name, ...also]) assert.ok(search.find(query).groups[0].hits.some(({ text }) => text === says), query);
+  }
+});
+
 test('every glossary term shows its definition', () => {
   for (const term of index.terms) assert.equal(search.find(term.name).answer?.name, term.name);
 });

@@ -3,11 +3,12 @@ import { field, match, words } from './text.js';
 
 /**
  * The index, as `src/pages/src/search.rs` writes it.
- * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], errors: KnownError[] }} Index
+ * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], metrics: Metric[], errors: KnownError[] }} Index
  * @typedef {{ id: string, title: string, chapter: string, minutes: number, description: string, settings: string[],
  *   commands: string[], passages: string[] }} Lesson
  * @typedef {{ name: string, also: string[], says: string, lesson: string, anchor: string }} Term
  * @typedef {{ name: string, says: string }} Tool
+ * @typedef {{ name: string, also: string[], says: string }} Metric
  * @typedef {{ name: string, also?: string[], code?: number, retriable?: boolean, says: string, lessons: string[],
  *   sample: string }} KnownError
  */
@@ -15,7 +16,7 @@ import { field, match, words } from './text.js';
 /**
  * @typedef {import('./text.js').Field} Field
  * @typedef {{ route: string, title: string, text?: string, sample?: string, lesson?: Lesson, foundIn?: Lesson }} Hit
- * @typedef {{ kind: 'reproductions' | 'related' | 'lessons' | 'terms' | 'settings' | 'tools' | 'errors', hits: Hit[] }} Group
+ * @typedef {{ kind: 'reproductions' | 'related' | 'lessons' | 'terms' | 'settings' | 'tools' | 'metrics' | 'errors', hits: Hit[] }} Group
  * @typedef {{ answer?: Term | KnownError, groups: Group[] }} Results
  */
 
@@ -122,7 +123,7 @@ export class Search {
    * @returns {Results}
    */
   #lookUp(query) {
-    const { terms, tools, errors, lessons } = this.#index;
+    const { terms, tools, metrics, errors, lessons } = this.#index;
     // Of `linger.ms=5`, the setting's name is what lessons have in common.
     const subject = /^\s*([\w.]+)\s*=/.exec(query)?.[1] ?? query;
     const term = this.#termNamed(subject);
@@ -142,6 +143,10 @@ export class Search {
       { kind: 'terms', hits: matching(terms).map(({ name, anchor, says }) => ({ route: `#/glossary/${anchor}`, title: name, text: says })) },
       { kind: 'errors', hits: matching(errors).map(({ name, says, lessons: [id] }) => referenceHit(name, this.#lesson(id), says)) },
     ];
+    // A metric's exact name shows its meaning first.
+    const named = metrics.filter((metric) => forms(metric).includes(query.trim()));
+    const metricHits = (named.length > 0 ? named : matching(metrics)).map((metric) => this.#metricHit(metric));
+    groups.splice(named.length > 0 ? 0 : groups.length, 0, { kind: 'metrics', hits: metricHits });
     // A tool's name leads to its reference page first, unless a lesson has the same name.
     const command = subject.trim().toLowerCase().split(/\s/)[0]?.replace(/^.*\/|\.sh$/g, '');
     const tool = tools.find(({ name }) => name === command);
@@ -176,6 +181,15 @@ export class Search {
       ));
       return score * (explaining.includes(lesson.id) ? WORD_TERM_FACTOR : 1) + (lesson.id === term?.lesson ? WEIGHTS.term : 0);
     }).map(({ lesson }) => lesson);
+  }
+
+  /**
+   * A metric leads to the first lesson that names it, or else to the lesson on monitoring.
+   * @param {Metric} metric
+   */
+  #metricHit({ name, says }) {
+    const lesson = this.#index.lessons.find(({ passages }) => passages.some((passage) => passage.includes(name)));
+    return referenceHit(name, lesson ?? this.#lesson('monitoring'), says);
   }
 
   /** @param {string | undefined} id */

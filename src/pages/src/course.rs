@@ -17,6 +17,8 @@ pub struct Course {
     pub terms: Vec<Term>,
     /// The tools that have a reference page.
     pub tools: Vec<Tool>,
+    /// The entries of `metrics.toml`, which go into the search index unchanged.
+    pub metrics: Vec<toml::Table>,
     /// The entries of `errors.toml`, which go into the search index unchanged.
     pub errors: Vec<toml::Table>,
 }
@@ -56,6 +58,11 @@ pub struct Tool {
 }
 
 #[derive(Deserialize)]
+struct MetricsFile {
+    metric: Vec<toml::Table>,
+}
+
+#[derive(Deserialize)]
 struct GlossaryFile {
     term: Vec<Term>,
 }
@@ -78,6 +85,7 @@ impl Course {
         let tools: std::collections::BTreeMap<String, String> = read_toml(&folder.join("tools.toml"))?;
         Ok(Course {
             lessons: lessons.collect::<Result<_, _>>()?,
+            metrics: read_toml::<MetricsFile>(&folder.join("metrics.toml"))?.metric,
             terms,
             tools: tools.into_iter().map(|(name, says)| Tool { name, says }).collect(),
             errors: read_toml::<ErrorsFile>(&folder.join("errors.toml"))?.error,

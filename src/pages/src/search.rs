@@ -7,10 +7,13 @@ use crate::{
 use ottla_prose::Block;
 use serde_json::{Value, json};
 
-/// The index of lessons, glossary terms, tools and errors.
+/// The index of lessons, glossary terms, tools, metrics and errors.
 pub fn index(course: &Course) -> Value {
     let lessons: Vec<Value> = course.lessons.iter().map(entry).collect();
-    json!({ "lessons": lessons, "terms": course.terms, "tools": course.tools, "errors": course.errors })
+    json!({
+        "lessons": lessons, "terms": course.terms, "tools": course.tools, "metrics": course.metrics,
+        "errors": course.errors,
+    })
 }
 
 fn entry(lesson: &Lesson) -> Value {
