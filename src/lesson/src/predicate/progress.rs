@@ -47,6 +47,13 @@ pub enum ProgressPredicate {
         /// The group.
         group: String,
     },
+    /// The group's total lag is at least `records` now.
+    LagAtLeast {
+        /// The group.
+        group: String,
+        /// The threshold.
+        records: u32,
+    },
     /// Someone tried to reset the group's offsets while it had members.
     ResetRefused {
         /// The group.
@@ -120,6 +127,7 @@ impl ProgressPredicate {
             }
             P::CaughtUpByMoreMembers { group, .. } => msg!(goal_holds_caught_up_by_more_members, group),
             P::CaughtUp { group } => msg!(goal_holds_caught_up, group),
+            P::LagAtLeast { group, records } => msg!(goal_holds_lag_at_least, group, records),
             P::ResetRefused { group } => msg!(goal_holds_reset_refused, group),
             P::ResetAndReadFrom { group, topic, partition, offset } => {
                 msg!(goal_holds_reset_and_read_from, group, offset, topic, partition)
@@ -155,6 +163,11 @@ impl ProgressPredicate {
                     Some(lag) => msg!(goal_group_lag, group, lag),
                     None => msg!(goal_no_commit, group),
                 })
+            }
+            ProgressPredicate::LagAtLeast { group, records } => {
+                let row = facts.view.groups.iter().find(|row| row.id == *group);
+                let lag = row.map_or(0, |row| Facts::lag(row, facts.view.now_us));
+                done_if(lag >= i64::from(*records), || msg!(goal_group_lag, group, lag))
             }
             ProgressPredicate::ResetRefused { group } => facts.reset_refused(group),
             ProgressPredicate::ResetAndReadFrom { group, topic, partition, offset } => {
@@ -353,6 +366,7 @@ mod tests {
                     "Group g has not committed any offsets yet.",
                     "Group g has a lag of 3 records.",
                 ),
+                row(r#"{ lag_at_least = { group = "g", records = 3 } }"#, "Group g has a lag of 0 records.", "done"),
             ],
         );
     }

@@ -33,7 +33,8 @@ impl SignalRequirement {
         let has = |wanted: &String| {
             ottla_prose::tool(command) == wanted || command.split([' ', '=']).any(|word| word == wanted)
         };
-        self.process.iter().all(has)
+        // `pkill NAME` has the name among its own arguments.
+        !SignalRequirement::is_sent_by(ottla_prose::tool(command)) && self.process.iter().all(has)
     }
 
     pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
