@@ -22,6 +22,7 @@ script-drop-packets = { $count ->
     [one] drop the next { $count } packet { $direction }
    *[other] drop the next { $count } packets { $direction }
 }
+script-upload = copy the uploaded file { $path } to this machine first
 script-terminal = terminal { $number }
 script-syntax-error =
     the shell could not parse this command:

@@ -28,6 +28,11 @@ lesson-version-two = 2.8 with ZooKeeper
 lesson-brokers = Brokers
 lesson-controllers = Controllers
 lesson-seed = Seed
+lesson-racks = Racks (optional)
+lesson-racks-about = Names for broker.rack, assigned to the brokers in turn.
+lesson-broker-settings = Broker settings (optional)
+lesson-broker-settings-about = One name=value per line, as in server.properties. They apply to all brokers and controllers.
+lesson-cluster-refused = The cluster was not created. Your current lab is unchanged.
 lesson-run-command = Run in terminal { $number }: { $command }
 lesson-run-title = Run in terminal { $number }
 lesson-not-yet = Not met: { $reason }

@@ -49,5 +49,7 @@ sandbox-why-about = "Why?" appears beside lost records and client warnings, and 
 sandbox-what-if = What-if runs
 sandbox-what-if-about = Replay your run with one change, such as acks=all instead of acks=1, and compare the outcomes side by side.
 sandbox-what-if-open = Start a what-if run
+sandbox-files-about = Upload your own records, scripts or properties files, and download what your commands write.
+sandbox-files-open = Browse files
 sandbox-reset = Reset sandbox
 sandbox-reset-about = Resetting discards the sandbox's topics, records and terminals. Your course progress stays saved.

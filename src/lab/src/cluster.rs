@@ -176,7 +176,7 @@ impl Cluster {
     /// What a node's `server.properties` says.
     pub(crate) fn settings(&self, id: i32) -> BTreeMap<String, String> {
         let plan = self.nodes.get(&id).and_then(|node| node.plan.as_ref().or(node.loaded.as_ref()));
-        plan.map_or_else(|| self.config.node_settings(), |plan| plan.properties.clone())
+        plan.map_or_else(|| self.config.settings_for(id), |plan| plan.properties.clone())
     }
 
     /// The cluster's id; of servers that a person starts, the one their directories were formatted with.
@@ -355,7 +355,7 @@ impl Cluster {
         }
         let voters = self.config.voters().collect();
         let (cluster_id, log_dir) = (self.cluster_id.clone(), format!("node-{id}"));
-        let settings = self.config.node_settings();
+        let settings = self.config.settings_for(id);
         match self.nodes[&id].kind {
             NodeKind::Broker => {
                 let port = self.nodes[&id].port;

@@ -21,6 +21,9 @@ pub struct LabConfig {
     /// The brokers' ids, if they are not 1, 2, 3…: as many as there are brokers, 100 and above.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ids: Vec<i32>,
+    /// The values of `broker.rack`, assigned to the brokers in turn. Empty if the brokers have no racks.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub racks: Vec<String>,
     /// How many controllers, 1 to 5, or how many ZooKeeper servers.
     pub controllers: u32,
     /// The port of the first broker; the others follow, and the controllers 100 above.
@@ -86,6 +89,7 @@ impl Default for LabConfig {
             version: KafkaVersion::default(),
             brokers: 3,
             ids: Vec::new(),
+            racks: Vec::new(),
             controllers: 3,
             base_port: USUAL_PORT,
             seed: 1,
@@ -182,6 +186,19 @@ impl LabConfig {
     /// The controllers with their ports.
     pub fn voters(&self) -> impl Iterator<Item = (i32, u16)> + use<> {
         self.controller_ids().zip(self.base_port + CONTROLLERS_ABOVE..)
+    }
+
+    /// The rack of a broker; `None` for other nodes, and in a lab without racks.
+    pub fn rack(&self, id: i32) -> Option<&str> {
+        let mut assigned = self.broker_ids().zip(self.racks.iter().cycle());
+        assigned.find(|(broker, _)| *broker == id).map(|(_, rack)| rack.as_str())
+    }
+
+    /// The settings of one node: [`LabConfig::node_settings`] and its rack.
+    pub fn settings_for(&self, id: i32) -> BTreeMap<String, String> {
+        let mut settings = self.node_settings();
+        settings.extend(self.rack(id).map(|rack| ("broker.rack".to_owned(), rack.to_owned())));
+        settings
     }
 
     /// The settings of every node: those of this lab over those that every lab has.

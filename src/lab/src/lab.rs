@@ -1,11 +1,13 @@
 //! The lab: a world with a cluster, terminals and a journal. Every input goes through [`Lab::apply`], which records it with its time.
 
 mod disks;
+mod files;
 mod input;
 mod observe;
 mod shells;
 
 pub use disks::{DISK_BUDGET_BYTES, DiskContents, DiskFiles};
+pub use files::uploaded_bytes;
 pub use shells::Spawned;
 
 use crate::{

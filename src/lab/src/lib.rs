@@ -6,6 +6,7 @@
 mod activity;
 mod blocks;
 mod cluster;
+mod cluster_spec;
 mod config;
 mod console;
 mod export;
@@ -41,11 +42,12 @@ pub use activity::{
 /// Other names of what share groups do.
 pub use activity::{AcknowledgeType as Judgement, AcknowledgedRecord as Judged, AcquiredRecord as Lent};
 pub use cluster::{Cluster, NodeKind};
+pub use cluster_spec::{MANAGED_SETTINGS, SpecError, check_spec, config_from_spec};
 pub use config::{LabConfig, LabError, version_text};
 pub use export::{ExportError, ExportedFile, MOST_EXPORTED_BYTES, archive};
 pub use faults::{FaultOrder, Whom};
 pub use history::{Action, ActionId, InjectedFault, ProgramRun, TypedLine};
-pub use lab::{DISK_BUDGET_BYTES, DiskContents, DiskFiles, Lab, Spawned};
+pub use lab::{DISK_BUDGET_BYTES, DiskContents, DiskFiles, Lab, Spawned, uploaded_bytes};
 pub use ledger::{HandedOver, Ledger};
 pub use link::{Link, LinkError};
 pub use ottla_shell::shell::BUILTINS;

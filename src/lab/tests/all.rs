@@ -8,6 +8,8 @@ mod boot;
 mod by_hand;
 #[path = "clients.rs"]
 mod clients;
+#[path = "cluster_spec.rs"]
+mod cluster_spec;
 #[path = "console.rs"]
 mod console;
 #[path = "export.rs"]
@@ -36,6 +38,8 @@ mod times;
 mod tutorials;
 #[path = "typing.rs"]
 mod typing;
+#[path = "uploads.rs"]
+mod uploads;
 #[path = "why.rs"]
 mod why;
 #[path = "xray.rs"]

@@ -1,7 +1,7 @@
 //! What a person does to a lab. Serves page, lessons and journals; invariant: plain data with its own shape, no engine type: it
 //! stands in journals, whose form is frozen.
 
-use crate::Load;
+use crate::{FileContent, Load};
 use serde::{Deserialize, Serialize};
 
 /// Something a person does to a lab. Stands in the journal.
@@ -94,6 +94,13 @@ pub enum LabInput {
     Died {
         /// The words.
         words: String,
+    },
+    /// Writes a file on the terminals' machine, replacing any file at that path.
+    Upload {
+        /// The path from the root, without a leading slash.
+        path: String,
+        /// The file's bytes.
+        content: FileContent,
     },
 }
 

@@ -7,6 +7,7 @@ mod clients;
 mod cluster;
 mod compat;
 pub mod envelope;
+mod files;
 mod groups;
 mod guess;
 mod happened;
@@ -30,6 +31,10 @@ pub use clients::{
 pub use cluster::{
     BrokerCard, ControllerCard, EventLine, Fate, Flight, HostFaults, LAPTOP, LabView, LinkRow, MOST_CELLS, MOST_STRIPS,
     NodeState, PartitionRow, QuorumRow, RecordCell, ReplicaStrip, SegmentBar, TopicRow, ZnodeRow, replicas,
+};
+pub use files::{
+    DirectoryEntry, DirectoryListing, FileContent, FileError, MAX_DOWNLOAD_BYTES, MAX_RUN_UPLOAD_BYTES,
+    MAX_UPLOAD_BYTES, UploadTarget, join_path,
 };
 pub use groups::{
     DealtRow, GenerationRow, GroupMemberRow, GroupRow, HoldRow, OffsetsAt, OffsetsPast, SharedPartition, SharedRun,

@@ -2,6 +2,7 @@
 //! engine state, only the last views it was sent.
 
 mod cluster;
+mod files;
 mod group;
 mod history;
 mod inspect;
@@ -13,11 +14,12 @@ mod terminal;
 #[allow(deprecated)]
 pub use crate::compat::{FromEngine, ToEngine};
 pub use cluster::{ClockRequest, ClusterUpdate, WaitsFor};
+pub use files::{FilesRequest, FilesUpdate};
 pub use history::{HistoryRequest, HistoryUpdate, NoLink};
 pub use inspect::{InspectRequest, InspectUpdate};
 pub use lesson::{GoalRow, LessonRequest, LessonUpdate};
 pub use notice::{Notice, RecoveryReason};
-pub use session::{CommandName, KeptLab, LabsRequest, SessionRequest, SessionUpdate};
+pub use session::{ClusterSpec, CommandName, KeptLab, LabsRequest, SessionRequest, SessionUpdate};
 pub use terminal::{InputRequest, OtherLeader, TerminalUpdate};
 
 use group::grouped;
@@ -37,6 +39,8 @@ grouped! {
         History(HistoryRequest),
         /// Read-only queries.
         Inspect(InspectRequest),
+        /// Directory listings, uploads and downloads.
+        Files(FilesRequest),
     }
 }
 
@@ -55,5 +59,7 @@ grouped! {
         History(HistoryUpdate),
         /// Read-only queries.
         Inspect(InspectUpdate),
+        /// Directory listings, uploads and downloads.
+        Files(FilesUpdate),
     }
 }

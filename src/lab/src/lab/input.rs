@@ -82,6 +82,7 @@ impl Lab {
             LabInput::Reseed { seed } => self.world.reseed(*seed),
             LabInput::Reopened { disks } => self.lose_power_and_start(*disks),
             LabInput::Sync => self.world.sync(),
+            LabInput::Upload { path, content } => self.upload(path, content),
             LabInput::Mark | LabInput::Died { .. } => {}
         }
         None

@@ -8,7 +8,7 @@ use super::{
     by_hand,
     twin::{quoted, words},
 };
-use crate::{Lab, messages::msg};
+use crate::{Lab, messages::msg, protocol::LabInput};
 use ottla_shell::{
     CommandKind,
     lang::{Command, List, parse},
@@ -38,6 +38,11 @@ impl Lab {
     pub fn script(&self, terminal: Option<u32>) -> String {
         let mut script = Script::default();
         let mut faults = by_hand::pressed(self).filter(|_| terminal.is_none()).peekable();
+        for entry in self.entries() {
+            if let LabInput::Upload { path, .. } = &entry.input {
+                script.comment(&msg!(script_upload, path));
+            }
+        }
         let mut place = None;
         for (line, deed) in self.xray.deeds.iter().filter(|(_, deed)| terminal.is_none_or(|one| one == deed.terminal)) {
             while let Some((_, words)) = faults.next_if(|(at, _)| *at <= deed.at) {

@@ -11,26 +11,6 @@ use std::path::PathBuf;
 /// What standard input and keys do.
 const LINES: &str = msg!(cli_serve_input);
 
-/// What makes a server what it is, which is no setting here.
-const OWN: &[&str] = &[
-    "advertised.host.name",
-    "advertised.port",
-    "broker.id",
-    "controller.listener.names",
-    "controller.quorum.bootstrap.servers",
-    "controller.quorum.voters",
-    "host.name",
-    "inter.broker.listener.name",
-    "listener.security.protocol.map",
-    "listeners",
-    "log.dir",
-    "log.dirs",
-    "node.id",
-    "port",
-    "process.roles",
-    "zookeeper.connect",
-];
-
 /// What was asked for; what was not keeps the value of an earlier run, or the lab's default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, clap::Args)]
 #[command(after_help = LINES)]
@@ -113,7 +93,7 @@ fn setting(text: &str) -> Result<(String, String), String> {
 fn check(version: KafkaVersion, key: &str, value: &str) -> Result<(), String> {
     let known = config_key_in(version, ConfigKind::Broker, key).or_else(|| config_key(ConfigKind::Broker, key));
     validate(known.ok_or_else(|| msg!(cli_serve_unknown_property, key))?, value).map_err(|e| e.to_string())?;
-    if OWN.contains(&key) {
+    if ottla_lab::MANAGED_SETTINGS.contains(&key) {
         return Err(msg!(cli_serve_managed_property, key));
     }
     absence_in(version, ConfigKind::Broker, key, value).map_or(Ok(()), Err)

@@ -5,6 +5,7 @@ pub mod keep;
 pub mod listen;
 pub mod resize;
 pub mod sight;
+pub mod upload;
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::{JsCast, JsValue};

@@ -2,6 +2,7 @@
 
 use super::{
     Dialog, Inspected,
+    files::FileAction,
     guess::Guessing,
     layout::{Pane, Separator},
     line::Way,
@@ -13,7 +14,7 @@ use super::{
 use crate::{
     host::WindowEvent,
     model::route::Route,
-    protocol::{ClockRequest, LabsRequest, Request},
+    protocol::{ClockRequest, ClusterSpec, LabsRequest, Request},
 };
 use ottla_view::LabInput;
 
@@ -148,7 +149,9 @@ pub enum Action {
     /// Goes on with the site's newer build.
     Renew,
     /// Makes another cluster for the sandbox: its version, brokers, controllers, seed.
-    Make(String, u32, u32, u64),
+    Make(ClusterSpec),
+    /// Uses the Files dialog.
+    Files(FileAction),
     /// Starts the lab afresh.
     Reset,
     /// The same, after a question if something would be lost.

@@ -80,6 +80,8 @@ impl State {
             | Action::Internal
             | Action::Runs
             | Action::Events => self.panes(action),
+            Action::Make(spec) => self.submit_cluster(spec),
+            Action::Files(action) => self.file_action(action),
             Action::Dialog(dialog) => self.turn_to(dialog),
             Action::Inspect(_) | Action::OpenLane(_) => self.look_closer(action),
             Action::Xray(_) | Action::OpenExchange(_) | Action::Script(_) => self.look_back(&action),
@@ -90,7 +92,6 @@ impl State {
             | Action::SaveCrash
             | Action::Again
             | Action::Reset
-            | Action::Make(..)
             | Action::OpenRun(_)
             | Action::Labs(_)
             | Action::OpenFile(_) => self.other_lab(action),
@@ -106,7 +107,7 @@ impl State {
     }
 
     /// A window over the page opens or closes.
-    fn turn_to(&mut self, dialog: Option<Dialog>) -> Vec<Effect> {
+    pub(super) fn turn_to(&mut self, dialog: Option<Dialog>) -> Vec<Effect> {
         // The address of a reference ends with it, so that it can be opened again.
         let left = self.dialog == Some(Dialog::Tool);
         self.dialog = dialog;
@@ -139,11 +140,6 @@ impl State {
                 self.dialog = None;
                 self.terminals.close();
                 vec![engine(SessionRequest::Reset)]
-            }
-            Action::Make(version, brokers, controllers, seed) => {
-                self.wake();
-                self.terminals.close();
-                vec![engine(SessionRequest::Make { brokers, controllers, version, seed })]
             }
             Action::OpenRun(text) => {
                 self.dialog = None;
@@ -204,6 +200,8 @@ impl State {
         if self.terminals.is_open() {
             self.terminals.close();
         }
+        self.close_files();
+        self.new_cluster.checking = None;
         let run = run.or_else(|| self.crash.run.clone());
         let told = Told::Died { words: words.clone(), has_run: run.is_some() };
         self.crash = Shared::new(Crash { words, run });
@@ -221,7 +219,7 @@ impl State {
     }
 
     /// A lab is asked for: nothing has stopped any more.
-    fn wake(&mut self) {
+    pub(super) fn wake(&mut self) {
         if self.engine == Engine::Stopped {
             self.engine = Engine::Starting;
         }
@@ -234,6 +232,7 @@ impl State {
             Update::Cluster(update) => self.cluster_update(update),
             Update::Lesson(update) => self.lesson_update(update),
             Update::History(update) => self.hear_of_time(update),
+            Update::Files(update) => self.files_update(update),
             Update::Inspect(update) => self.inspect_update(update),
         }
     }
@@ -257,6 +256,7 @@ impl State {
                     self.dialog = Some(Dialog::Tool);
                 }
             }
+            SessionUpdate::ClusterChecked(problems) => return self.cluster_checked(problems),
             SessionUpdate::StorageLost => {}
             SessionUpdate::Notice(notice) => self.hear_notice(notice),
         }
@@ -393,6 +393,7 @@ impl State {
     pub(super) fn leave(&mut self) {
         self.terminals.close();
         self.clear_lab_state();
+        self.new_cluster = Default::default();
         self.is_leaving = true;
     }
 
@@ -411,7 +412,8 @@ impl State {
         // A fresh lab's time runs at its own speed.
         drop(self.moments_begin_anew());
         let begun = self.lab_begins(restored);
-        self.answers().into_iter().chain(begun).chain(typed.into_iter().map(lab)).chain(link).collect()
+        let files = self.list_working_directory();
+        self.answers().into_iter().chain(begun).chain(typed.into_iter().map(lab)).chain(link).chain(files).collect()
     }
 
     fn see(&mut self, view: LabView) -> Vec<Effect> {

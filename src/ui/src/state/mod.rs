@@ -3,10 +3,12 @@
 
 pub mod action;
 mod apply;
+pub mod files;
 mod fork;
 pub mod guess;
 pub mod layout;
 pub mod line;
+pub mod new_cluster;
 pub mod notices;
 pub mod picture;
 pub mod progress;
@@ -111,6 +113,8 @@ pub enum Dialog {
     Again,
     /// The run as a link.
     Share,
+    /// Uploads and downloads.
+    Files,
 }
 
 /// Something in the picture that a person wants to know all about.
@@ -219,6 +223,10 @@ pub struct State {
     pub sharing: Shared<share::Sharing>,
     /// Somebody's run, from a link.
     pub linked: share::Linked,
+    /// The Files dialog.
+    pub files: Shared<files::FilesState>,
+    /// The New cluster form.
+    pub new_cluster: new_cluster::NewCluster,
 }
 
 impl State {
@@ -268,6 +276,8 @@ impl State {
             asked: None,
             sharing: Shared::default(),
             linked: share::Linked::default(),
+            files: Shared::default(),
+            new_cluster: new_cluster::NewCluster::default(),
         }
     }
 }

@@ -26,6 +26,7 @@ impl State {
         self.notices.end(Scope::Lab);
         (self.events, self.goals) = Default::default();
         self.open_lane = None;
+        self.close_files();
         (self.line, self.twin) = Default::default();
         // Colours and letters are assigned to the keys and programs of one lab.
         self.picture.marks = Shared::default();

@@ -3,6 +3,7 @@
 pub mod cluster;
 pub mod events;
 pub mod faults;
+pub mod files;
 pub mod guess;
 pub mod help;
 pub mod holds;

@@ -17,7 +17,10 @@ use crate::{
     dom::{self, keep, listen::Listener},
     host::WindowRequest,
     model::route::Route,
-    state::{Dialog, Effect, State, action::Action, guess::Guessing, layout::Pane, line::Way, twin::Differ},
+    state::{
+        Dialog, Effect, State, action::Action, files::FileAction, guess::Guessing, layout::Pane, line::Way,
+        twin::Differ,
+    },
     text,
 };
 use std::rc::Rc;
@@ -39,6 +42,7 @@ pub struct App {
     _hash: Option<Listener<Event>>,
     _keys: Option<Listener<KeyboardEvent>>,
     _kept: Option<Listener<Event>>,
+    _drops: Vec<Listener<DragEvent>>,
     keys: Rc<KeyPlan>,
     _print: Option<Listener<Event>>,
     /// What gets the focus once all is drawn: before that it may not be seen.
@@ -85,6 +89,7 @@ impl Component for App {
             _hash: window().map(|window| Listener::new(window, "hashchange", move |event| hash.emit(event))),
             _kept: window().map(|window| Listener::new(window, "storage", move |event| kept.emit(event))),
             _keys: window().map(|window| Listener::new(window, "keydown", keys)),
+            _drops: dom::upload::listen_for_drops(act.reform(|files| Action::Files(FileAction::Upload(files)))),
             keys: plan,
             _print: dom::print_query().map(|query| {
                 let act = act.clone();

@@ -144,6 +144,7 @@ mod tests {
             variant_names::<LessonRequest>(),
             variant_names::<HistoryRequest>(),
             variant_names::<InspectRequest>(),
+            variant_names::<FilesRequest>(),
         ];
         let updates = [
             variant_names::<SessionUpdate>(),
@@ -152,6 +153,7 @@ mod tests {
             variant_names::<LessonUpdate>(),
             variant_names::<HistoryUpdate>(),
             variant_names::<InspectUpdate>(),
+            variant_names::<FilesUpdate>(),
         ];
         for groups in [requests, updates] {
             let names = groups.concat();

@@ -26,23 +26,17 @@ pub enum SessionRequest {
     /// Throws the lab away and starts the lesson (or sandbox) afresh.
     Reset,
     /// Throws the sandbox away and makes another cluster in its place.
-    Make {
-        /// How many brokers, 1 to 9.
-        brokers: u32,
-        /// How many controllers, 1 to 5, or ZooKeeper servers.
-        controllers: u32,
-        /// The version of Kafka, such as `2.8`; the newest one if it is empty.
-        #[serde(default, skip_serializing_if = "String::is_empty")]
-        version: String,
-        /// The seed of everything that is chance in it.
-        seed: u64,
-    },
+    Make(ClusterSpec),
+    /// Asks whether a cluster can be created. It needs no open lab, and leaves an open one alone.
+    CheckCluster(ClusterSpec),
     /// Plays a run of a file again, from its beginning, in a lab of its own.
     OpenRun(String),
     /// Opens such a run, in a lab of its own.
     OpenLink(String),
     /// Asks for the lab as a folder for a real cluster, in one file.
     Export,
+    /// Asks for one of the lab's files as a download, by its path from the root.
+    DownloadFile(String),
     /// Another tab keeps the lab from now on: this one's goes on in memory.
     Release,
     /// Something about the labs that are kept. It needs no open lab.
@@ -87,6 +81,8 @@ pub enum SessionUpdate {
     StorageLost,
     /// Something a person should know.
     Notice(Notice),
+    /// The answer to [`SessionRequest::CheckCluster`]: one message per problem.
+    ClusterChecked(Vec<String>),
 }
 
 /// What can be done with the labs that are kept. Each request is answered with the list as it is then.
@@ -136,4 +132,24 @@ pub struct KeptLab {
     pub saved_ms: i64,
     /// Bytes in its files; 0 where that is not known.
     pub bytes: u64,
+}
+
+/// The fields of the New cluster form.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClusterSpec {
+    /// How many brokers, 1 to 9.
+    pub brokers: u32,
+    /// How many controllers, 1 to 5, or ZooKeeper servers.
+    pub controllers: u32,
+    /// The version of Kafka, such as `2.8`; the newest one if it is empty.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub version: String,
+    /// The seed of everything that is chance in it.
+    pub seed: u64,
+    /// Settings for every node, as the text of a properties file.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub settings: String,
+    /// Rack names, separated by commas or spaces.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub racks: String,
 }

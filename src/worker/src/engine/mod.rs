@@ -6,6 +6,7 @@
 mod advance;
 mod again;
 mod clock;
+mod files;
 mod journal;
 mod link;
 mod open;

@@ -17,6 +17,7 @@ impl Engine {
             Request::Lesson(request) => self.handle_lesson(request),
             Request::History(request) => self.go_through_time(request),
             Request::Inspect(request) => self.handle_inspect(request),
+            Request::Files(request) => vec![self.handle_files(request).into()],
             Request::Session(_) => Vec::new(),
         }
     }
@@ -103,6 +104,7 @@ impl Engine {
         self.patience.stepped(input, self.lab.now());
         self.times.does(&self.lab, input);
         self.lab.apply(input);
+        all.extend(self.upload_outcome(input).map(Update::from));
         if let (Some(until), late_us @ 1..) = (self.clock.target(self.lab.now(), 0), std::mem::take(&mut self.late_us))
         {
             self.pass(until + late_us);

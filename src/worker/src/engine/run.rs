@@ -3,6 +3,7 @@
 //! Both values are written in the same transaction as the lab's record. The lab still opens from its disks without them.
 
 use super::{
+    files::upload_allowance,
     screen::screen_key,
     times::{LessonProgress, left_key},
 };
@@ -131,7 +132,8 @@ fn journal_value(lab: &Lab, place: &Place) -> String {
         lab.header()
     };
     let text = Journal { header, entries: lab.entries().to_vec() }.to_text();
-    if text.len() <= MAX_JOURNAL_BYTES { format!("{}\n{text}", place.number) } else { String::new() }
+    let limit = MAX_JOURNAL_BYTES + upload_allowance([lab.entries()]);
+    if text.len() <= limit { format!("{}\n{text}", place.number) } else { String::new() }
 }
 
 /// The journal in a stored value, if it belongs to this lab.

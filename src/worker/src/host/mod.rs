@@ -14,11 +14,12 @@ use crate::{
     port::{self, Port},
 };
 use gloo_timers::callback::Interval;
-use ottla_lab::LabConfig;
-use ottla_view::messages::{ClockRequest, LessonRequest, Notice, Request, SessionRequest, SessionUpdate, Update};
+use ottla_view::messages::{
+    ClockRequest, FilesUpdate, LessonRequest, Notice, Request, SessionRequest, SessionUpdate, Update,
+};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, UnwrapThrowExt};
-use web_sys::Blob;
+use web_sys::{Blob, BlobPropertyBag};
 
 /// Real time between two ticks, in milliseconds.
 const TICK_MS: u32 = 33;
@@ -132,17 +133,18 @@ fn handle_session(host: &Shared, request: SessionRequest) {
                 .map(|engine| engine.lab().config().clone());
             opening::open(host, Wish { afresh: true, given: None, sandbox: sandbox.unwrap_or_default(), ..wish });
         }
-        SessionRequest::Make { brokers, controllers, version, seed } => {
-            let owns = host.borrow().wish.as_ref().is_some_and(|wish| wish.owns_storage);
-            let sandbox = LabConfig {
-                brokers: brokers.clamp(1, 9),
-                controllers: controllers.clamp(1, 5),
-                version: version.parse().unwrap_or_default(),
-                seed,
-                ..LabConfig::default()
-            };
-            opening::open(host, Wish { afresh: true, sandbox, ..Wish::new(None, owns) });
+        SessionRequest::Make(spec) => match ottla_lab::config_from_spec(&spec) {
+            Ok(sandbox) => {
+                let owns = host.borrow().wish.as_ref().is_some_and(|wish| wish.owns_storage);
+                opening::open(host, Wish { afresh: true, sandbox, ..Wish::new(None, owns) });
+            }
+            Err(error) => host.borrow().port.post(&SessionUpdate::ClusterChecked(error.problems).into()),
+        },
+        SessionRequest::CheckCluster(spec) => {
+            let problems = ottla_lab::check_spec(&spec).err().map(|error| error.problems).unwrap_or_default();
+            host.borrow().port.post(&SessionUpdate::ClusterChecked(problems).into());
         }
+        SessionRequest::DownloadFile(path) => download(&host.borrow(), path),
         SessionRequest::AfterCrash => host.borrow_mut().after_crash = true,
         SessionRequest::Release => keeping::release(host),
         SessionRequest::Labs(request) => labs::answer(host, request),
@@ -172,6 +174,23 @@ fn export(host: &Host) {
     match Blob::new_with_u8_array_sequence(&parts) {
         Ok(blob) => host.port.post_file("ottla-lab.zip", &blob),
         Err(_) => host.notice(Notice::NotExported(msg!(error_export_memory).to_owned())),
+    }
+}
+
+/// Offers one of the lab's files as a download.
+fn download(host: &Host, path: String) {
+    let Some(engine) = &host.engine else { return };
+    let blob = engine.lab().download(&path).and_then(|bytes| {
+        // With any other type, browsers may add an extension to the name.
+        let options = BlobPropertyBag::new();
+        options.set_type("application/octet-stream");
+        let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(&bytes[..]));
+        Blob::new_with_u8_array_sequence_and_options(&parts, &options)
+            .map_err(|_| ottla_view::FileError::TooLargeToDownload)
+    });
+    match blob {
+        Ok(blob) => host.port.post_file(path.rsplit('/').next().unwrap_or_default(), &blob),
+        Err(error) => host.port.post(&FilesUpdate::DownloadFailed { path, error }.into()),
     }
 }
 

@@ -9,6 +9,7 @@ use super::{
 use crate::{
     state::{Dialog, State, action::Action},
     view::{
+        files::files_dialog,
         lesson::again_dialog,
         share::share,
         xray::{script_dialog, xray_dialog},
@@ -22,6 +23,7 @@ pub fn dialogs(state: &State, act: &Callback<Action>) -> Html {
         None => Html::default(),
         Some(Dialog::Help) => help(&state.commands),
         Some(Dialog::Share) => share(state, act),
+        Some(Dialog::Files) => files_dialog(&state.files, act),
         Some(Dialog::Again) => again_dialog(state.lesson.is_none(), act),
         Some(Dialog::Tool) => tool_page(&state.manual),
         Some(Dialog::Settings) => settings_dialog(&state.settings, &state.labs, act),

@@ -56,6 +56,10 @@ pub enum Glyph {
     Broken,
     /// Looks through something.
     Look,
+    /// Files.
+    Folder,
+    /// Download.
+    Download,
 }
 
 impl Glyph {
@@ -86,6 +90,8 @@ impl Glyph {
             Self::Warn => "M8 2L1.5 13.5h13zM8 6.5v3.5M8 11.5v.5",
             Self::Link => "M3 5h10M3 11h10",
             Self::Look => "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3l3.7 3.7",
+            Self::Folder => "M2 3.5h4l1.5 2H14v7H2z",
+            Self::Download => "M3 13.5h10M8 2.5v8M5 7.5l3 3 3-3",
             Self::Broken => "M3 5h3M10 5h3M3 11h3M10 11h3M9 3L7 13",
         }
     }

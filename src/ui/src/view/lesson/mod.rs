@@ -5,6 +5,7 @@ mod deed;
 mod feedback;
 mod goals;
 mod look;
+mod new_cluster;
 mod predict;
 mod run;
 mod sandbox;
@@ -35,7 +36,7 @@ use crate::{
     model::{command::wrap_long_code, order::in_order, steps::StepRow},
     protocol::{CommandName, GoalRow},
     shared::Shared,
-    state::{OPEN_STEP, action::Action, layout::Pane, progress::Progress},
+    state::{OPEN_STEP, action::Action, layout::Pane, new_cluster::NewCluster, progress::Progress},
     text::{self, lesson as words, steps as step_words},
 };
 use ottla_prose::Block;
@@ -71,6 +72,8 @@ pub struct LessonPaneProps {
     pub commands: Shared<Vec<CommandName>>,
     /// For what time waits.
     pub waits: Option<WaitsFor>,
+    /// The state of the New cluster form.
+    pub new_cluster: NewCluster,
     /// The pane fills the screen.
     pub full: bool,
 }
@@ -92,7 +95,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             dom::show(&next);
         }
     });
-    let content = lesson.map_or_else(|| sandbox(&act), |lesson| lesson_html(props, lesson, &act));
+    let content = lesson.map_or_else(|| sandbox(&props.new_cluster, &act), |lesson| lesson_html(props, lesson, &act));
     html! {
         <PaneFrame pane={Pane::Lesson} full={props.full}>
             <div class="lesson-scroll" tabindex="0" key={props.lesson.clone().unwrap_or_default()}>

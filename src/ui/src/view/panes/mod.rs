@@ -45,7 +45,7 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
             data-steps={(!state.steps.steps.is_empty() || state.linked.says.is_some()).then_some("")}
             data-full={layout.full.map(Pane::word)}>
             if let Some(says) = &state.linked.says { { arrival(state, act, says) } } else { <LessonPane lesson={state.lesson.clone()} status={state.status.clone()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
-                progress={state.course_seen().clone()} commands={state.commands.clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
+                progress={state.course_seen().clone()} commands={state.commands.clone()} new_cluster={state.new_cluster.clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
             { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
             if state.engine == Engine::Stopped {
                 { safe_start(&state.crash, &state.labs, act) }

@@ -21,6 +21,7 @@ use crate::{
     state::{
         Engine,
         action::Action,
+        files::FileAction,
         input_id,
         layout::Pane,
         terminal::{Lines, Terminal, elsewhere},
@@ -70,11 +71,14 @@ pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
         }
     };
     let head = html! {
-        <div class="terminal-tabs" role="group" aria-label={words::CHOOSE}>
-            { for (0..count).map(tab) }
-            <Button label={words::OPEN} glyph={Glyph::Plus} disabled={!props.has_room}
-                on={act.reform(|_| Action::OpenTerminal)} />
-        </div>
+        <>
+            <div class="terminal-tabs" role="group" aria-label={words::CHOOSE}>
+                { for (0..count).map(tab) }
+                <Button label={words::OPEN} glyph={Glyph::Plus} disabled={!props.has_room}
+                    on={act.reform(|_| Action::OpenTerminal)} />
+            </div>
+            <Button label={msg!(files_open)} glyph={Glyph::Folder} class="terminal-files" on={act.reform(|_| Action::Files(FileAction::Open))} />
+        </>
     };
     html! {
         <PaneFrame pane={Pane::Terminals} full={props.full} {head}>

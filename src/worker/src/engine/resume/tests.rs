@@ -373,3 +373,35 @@ fn a_lesson_is_won_after_a_recovery_and_a_restart_of_the_step() {
     tab.type_line(2, consume, 15_000);
     assert!(tab.engine.session.as_ref().unwrap().is_won());
 }
+
+#[test]
+fn uploads_survive_a_reload_and_can_be_undone() {
+    let mut tab = Tab::open(None);
+    let bytes: Vec<u8> = (0..ottla_view::MAX_UPLOAD_BYTES).map(|index| (index % 251) as u8).collect();
+    let upload = LabInput::Upload { path: "large.bin".into(), content: bytes.as_slice().into() };
+    let updates = tab.send(InputRequest::Apply(upload).into(), 400);
+    assert!(
+        updates
+            .contains(&ottla_view::messages::FilesUpdate::Uploaded { path: "large.bin".into(), written: true }.into())
+    );
+    let hash = tab.hash();
+    let updates = tab.reload();
+    assert_eq!(tab.hash(), hash, "the journal is stored although it exceeds the usual limit");
+    assert!(
+        updates.iter().all(|update| ottla_view::envelope::encode(update).len() < 100_000),
+        "the timeline has no content"
+    );
+    assert_eq!(tab.engine.lab().download("large.bin").unwrap(), bytes);
+
+    tab.engine.handle_request(&HistoryRequest::Undo.into());
+    assert!(tab.engine.lab().download("large.bin").is_err());
+    tab.type_line(0, "true", 400);
+    tab.reload();
+    assert!(tab.engine.lab().download("large.bin").is_err());
+    tab.engine.handle_request(&HistoryRequest::GoOnWith { run: 1 }.into());
+    assert_eq!(tab.engine.lab().download("large.bin").unwrap(), bytes, "the run that was left is stored too");
+
+    tab.save();
+    tab.reload_with(Replay::AfterCrash);
+    assert_eq!(tab.engine.lab().download("large.bin").unwrap(), bytes);
+}

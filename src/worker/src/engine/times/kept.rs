@@ -2,6 +2,7 @@
 //! are small, and a lab opens as well without them.
 
 use super::{Engine, Times, others::Asleep, step_starts::LessonProgress};
+use crate::engine::files::upload_allowance;
 use crate::{
     engine::{playback::Playback, snapshot::Snapshot, times::player::Player},
     store::{Place, StoreOp},
@@ -48,15 +49,16 @@ impl Times {
 
     /// What the store must do, if a run was left since, or one was forgotten.
     pub(in crate::engine) fn take_op(&mut self, place: &Place) -> Option<StoreOp> {
-        let all = self.others.news()?.into_iter();
-        let kept = all.map(|Asleep { journal, acknowledged, lost, progress, .. }| KeptLeft {
+        let all = self.others.news()?;
+        let limit = MOST_BYTES + upload_allowance(all.iter().map(|run| run.journal.entries.as_slice()));
+        let kept = all.into_iter().map(|Asleep { journal, acknowledged, lost, progress, .. }| KeptLeft {
             acknowledged,
             lost,
             journal: journal.to_text(),
             progress,
         });
         let mut runs: Vec<KeptLeft> = kept.collect();
-        while runs.iter().map(|run| run.journal.len()).sum::<usize>() > MOST_BYTES {
+        while runs.iter().map(|run| run.journal.len()).sum::<usize>() > limit {
             runs.remove(0);
         }
         let value = serde_json::to_string(&KeptRuns { lab: place.number, runs }).ok()?;

@@ -1,5 +1,6 @@
 //! What a run's line of time tells. Serves the past; invariant: bounded; what people did and what was lost goes last, and the page always has the same list.
 
+use crate::engine::files::for_timeline;
 use ottla_lab::{Lab, protocol::*};
 use ottla_view::{
     Moment, Told,
@@ -38,6 +39,7 @@ pub(in crate::engine) fn is_deed(input: &LabInput) -> bool {
         | LabInput::Suspend { .. }
         | LabInput::EndOfInput { .. }
         | LabInput::Edited { .. }
+        | LabInput::Upload { .. }
         | LabInput::Node { .. }
         | LabInput::Link { .. }
         | LabInput::KillClient { .. }
@@ -71,7 +73,7 @@ impl Line {
             }
             _ => false,
         };
-        self.add(lab.now().as_micros(), Told::Did { input: input.clone(), reads });
+        self.add(lab.now().as_micros(), Told::Did { input: for_timeline(input), reads });
     }
 
     /// The cluster told this.
@@ -139,7 +141,7 @@ impl Line {
         let now_us = now.as_micros();
         let done = |at_us: u64, input: &LabInput| {
             let same = entries.iter().rev().take_while(|entry| entry.at.as_micros() >= at_us);
-            same.into_iter().any(|entry| entry.at.as_micros() == at_us && entry.input == *input)
+            same.into_iter().any(|entry| entry.at.as_micros() == at_us && for_timeline(&entry.input) == *input)
         };
         self.moments.retain(|moment| match &moment.what {
             Told::Did { input, .. } => moment.at_us < now_us || done(moment.at_us, input),

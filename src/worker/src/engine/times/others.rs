@@ -8,6 +8,7 @@ use super::{
     step_starts::LessonProgress,
     until_deed,
 };
+use crate::engine::files::for_timeline;
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, LabJournal};
 use ottla_view::{Moment, OtherRun, Told};
@@ -164,7 +165,7 @@ impl Asleep {
         let since = entries.iter().filter(|entry| is_deed(&entry.input) && entry.at.as_micros() >= from_us);
         let moments = since.map(|entry| Moment {
             at_us: entry.at.as_micros(),
-            what: Told::Did { input: entry.input.clone(), reads: false },
+            what: Told::Did { input: for_timeline(&entry.input), reads: false },
         });
         let (to_us, moments) = (end(&self.journal).as_micros(), moments.collect());
         OtherRun { id: self.id, from_us, to_us, did, unlike, acknowledged: self.acknowledged, lost: self.lost, moments }

@@ -2,6 +2,7 @@
 //! holds whichever of them goes on, and after a reload.
 
 use super::deeds;
+use crate::engine::files::for_timeline;
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
 use ottla_view::Unlike;
 use ottla_world::{JournalEntry, Time};
@@ -29,7 +30,7 @@ impl Parting {
         };
         let parted = mine.get(same).into_iter().chain(theirs.get(same)).map(|deed| deed.at).min();
         let from_us = parted.unwrap_or_else(|| end.min(newest.now())).as_micros();
-        Parting { from_us, did: did.map(|deed| deed.input.clone()), unlike }
+        Parting { from_us, did: did.map(|deed| for_timeline(&deed.input)), unlike }
     }
 }
 

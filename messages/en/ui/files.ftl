@@ -1,0 +1,37 @@
+### The Files dialog: uploads and downloads.
+
+files-title = Files
+files-open = Upload and download files
+files-upload = Upload files
+files-about = Or drop files anywhere on the page. The limit is { $file } per file and { $run } per run. Files stay in this browser, but a share link or a downloaded run includes them.
+files-drop = Drop files to upload them (up to { $limit } each)
+files-directory = Directory
+files-parent = Parent directory
+files-empty = This directory is empty.
+files-loading = Waiting for the lab to start…
+files-omitted = Entries not shown: { $count }
+files-download = Download
+files-download-name = Download { $name }
+files-exists = { $path } already exists. Replace it?
+files-replace = Replace
+files-skip = Skip
+files-uploaded = Uploaded { $path } ({ $size }).
+files-skipped = Skipped { $name }. The existing file is unchanged.
+files-not-uploaded = { $name } was not uploaded. { $reason }
+files-not-downloaded = { $name } was not downloaded. { $reason }
+files-too-many = Nothing was uploaded. Upload at most { $limit } files at a time.
+files-error-folder = It is a folder. Upload the files in it instead.
+files-error-unreadable = The browser could not read it. If it is a folder, upload the files in it instead.
+files-error-too-large = It has { $size } bytes, and the limit is { $limit } ({ $bytes } bytes).
+files-error-run-limit = The uploads of one run are limited to { $limit } in total. Reset the lab to upload more.
+files-error-download-limit = Downloads are limited to { $limit }.
+files-error-name = Its name is not allowed on Linux, or is longer than 255 bytes. Rename it.
+files-error-is-directory = A directory has the same name.
+files-error-not-a-directory = The destination is not a directory.
+files-error-read-only = A node's data directory is read-only. Choose another directory.
+files-error-disk = The lab's disk is full or failing.
+files-error-not-found = It no longer exists.
+files-bytes = { $size } B
+files-kibibytes = { $size } KiB
+files-mebibytes = { $size } MiB
+files-timeline = upload { $path }

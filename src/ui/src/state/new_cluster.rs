@@ -1,0 +1,70 @@
+//! Submits the New cluster form. The engine checks settings and racks before the current lab is given up.
+
+use super::{Effect, State, apply::engine};
+use crate::protocol::{ClusterSpec, SessionRequest};
+
+/// The id of the list of problems.
+pub const PROBLEMS: &str = "cluster-problems";
+
+/// The state of the form's last submission.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct NewCluster {
+    /// The submission that the engine is checking.
+    pub checking: Option<ClusterSpec>,
+    /// Why the engine refused it.
+    pub problems: Vec<String>,
+}
+
+impl State {
+    pub(super) fn submit_cluster(&mut self, spec: ClusterSpec) -> Vec<Effect> {
+        if self.new_cluster.checking.is_some() {
+            return Vec::new();
+        }
+        if spec.settings.is_empty() && spec.racks.is_empty() {
+            return self.create_cluster(spec);
+        }
+        self.new_cluster = NewCluster { checking: Some(spec.clone()), problems: Vec::new() };
+        vec![engine(SessionRequest::CheckCluster(spec))]
+    }
+
+    pub(super) fn cluster_checked(&mut self, problems: Vec<String>) -> Vec<Effect> {
+        match self.new_cluster.checking.take() {
+            // The user has left the sandbox since.
+            None => Vec::new(),
+            Some(spec) if problems.is_empty() => self.create_cluster(spec),
+            Some(_) => {
+                self.new_cluster.problems = problems;
+                vec![Effect::Focus(PROBLEMS)]
+            }
+        }
+    }
+
+    fn create_cluster(&mut self, spec: ClusterSpec) -> Vec<Effect> {
+        self.new_cluster = NewCluster::default();
+        self.wake();
+        self.terminals.close();
+        vec![engine(SessionRequest::Make(spec))]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::Kept;
+
+    #[test]
+    fn the_lab_is_replaced_only_after_the_check() {
+        let mut state = State::new(None, Kept::default());
+        drop(state.terminals.open(2));
+        let spec = ClusterSpec { settings: "num.partitions=2".into(), ..ClusterSpec::default() };
+        assert_eq!(state.submit_cluster(spec.clone()), [engine(SessionRequest::CheckCluster(spec.clone()))]);
+        assert_eq!(state.cluster_checked(vec!["no".into()]), [Effect::Focus(PROBLEMS)]);
+        assert!(state.terminals.is_open());
+        state.submit_cluster(spec.clone());
+        assert_eq!(state.cluster_checked(Vec::new()), [engine(SessionRequest::Make(spec.clone()))]);
+        assert!(!state.terminals.is_open() && state.new_cluster.problems.is_empty());
+        state.submit_cluster(spec);
+        state.leave();
+        assert_eq!(state.cluster_checked(Vec::new()), []);
+    }
+}

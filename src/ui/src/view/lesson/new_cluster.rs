@@ -1,0 +1,109 @@
+//! The sandbox's New cluster form.
+
+use crate::{
+    messages::msg,
+    protocol::ClusterSpec,
+    state::{
+        action::Action,
+        new_cluster::{NewCluster, PROBLEMS},
+    },
+    text::{self, lesson as words},
+    view::kit::use_act,
+};
+use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The form's properties.
+#[derive(Properties, PartialEq)]
+pub struct NewClusterFormProps {
+    /// The state of the last submission.
+    pub status: NewCluster,
+}
+
+/// The form that replaces the cluster with a new one.
+#[component]
+pub fn NewClusterForm(props: &NewClusterFormProps) -> Html {
+    let act = use_act();
+    let inputs = use_memo((), |()| Inputs::default());
+    use_effect_with(inputs.clone(), |inputs| inputs.set_defaults());
+    let version = use_state_eq(|| words::VERSIONS[0].0.to_owned());
+    let onchange = {
+        let version = version.clone();
+        Callback::from(move |event: Event| version.set(event.target_unchecked_into::<HtmlSelectElement>().value()))
+    };
+    let deciders = if *version == words::VERSIONS[0].0 { words::CONTROLLERS } else { text::stage::ZOOKEEPER };
+    let onsubmit = {
+        let (version, inputs) = (version.clone(), inputs.clone());
+        act.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            Action::Make(inputs.spec(&version))
+        })
+    };
+    let field = |label: &'static str, field: &NodeRef, most: &'static str| {
+        html! { <label>{ label }<input ref={field} type="number" required={true} min="1" max={most} /></label> }
+    };
+    let NewCluster { checking, problems } = &props.status;
+    html! {
+        <form class="make" {onsubmit}>
+            <h3>{ words::MAKE }</h3>
+            <div class="row">
+                <label>{ words::VERSION }<select {onchange}>{ for words::VERSIONS.iter().map(|(offered, name)| html! { <option value={*offered} selected={*offered == *version}>{ *name }</option> }) }</select></label>
+                { field(words::BROKERS, &inputs.brokers, "9") }{ field(deciders, &inputs.controllers, "5") }
+                { field(words::SEED, &inputs.seed, "9007199254740991") }
+            </div>
+            <label class="make-text">
+                { msg!(lesson_racks) }
+                <input ref={&inputs.racks} type="text" placeholder="a, b, c" aria-describedby="make-racks" autocapitalize="off" spellcheck="false" />
+            </label>
+            <p id="make-racks" class="make-hint">{ msg!(lesson_racks_about) }</p>
+            <label class="make-text">
+                { msg!(lesson_broker_settings) }
+                <textarea ref={&inputs.settings} rows="4" placeholder="num.partitions=3\nmin.insync.replicas=2" aria-describedby="make-settings"
+                    autocapitalize="off" spellcheck="false" />
+            </label>
+            <p id="make-settings" class="make-hint">{ msg!(lesson_broker_settings_about) }</p>
+            if !problems.is_empty() {
+                <div id={PROBLEMS} class="make-problems" role="alert" tabindex="-1">
+                    <b>{ msg!(lesson_cluster_refused) }</b>
+                    <ul>{ for problems.iter().map(|problem| html! { <li>{ problem }</li> }) }</ul>
+                </div>
+            }
+            <div class="row">
+                <button type="submit" class="button" aria-disabled={checking.is_some().then_some("true")}>{ words::MAKE_IT }</button>
+            </div>
+            <p class="muted">{ words::MAKE_ABOUT }</p>
+        </form>
+    }
+}
+
+/// The form's fields. They have no `value` attribute, because Yew would restore it whenever the form is rendered again.
+#[derive(Default, PartialEq)]
+struct Inputs {
+    brokers: NodeRef,
+    controllers: NodeRef,
+    seed: NodeRef,
+    racks: NodeRef,
+    settings: NodeRef,
+}
+
+impl Inputs {
+    fn set_defaults(&self) {
+        for (field, value) in [(&self.brokers, "3"), (&self.controllers, "3"), (&self.seed, "1")] {
+            if let Some(input) = field.cast::<HtmlInputElement>() {
+                input.set_value(value);
+            }
+        }
+    }
+
+    fn spec(&self, version: &str) -> ClusterSpec {
+        let text = |field: &NodeRef| field.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        ClusterSpec {
+            brokers: text(&self.brokers).trim().parse().unwrap_or(3),
+            controllers: text(&self.controllers).trim().parse().unwrap_or(3),
+            version: version.to_owned(),
+            seed: text(&self.seed).trim().parse().unwrap_or(1),
+            settings: self.settings.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default(),
+            racks: text(&self.racks),
+        }
+    }
+}
