@@ -4,7 +4,7 @@ use super::{
     MetricInfo, MetricOwner,
     catalog::{Source, Statistic},
 };
-use crate::Cluster;
+use crate::{Cluster, NodeKind};
 use ottla_broker::{BrokerMetrics, BrokerNode};
 use ottla_client::{Scope, Sensor, Sensors};
 use ottla_controller::{ControllerMetrics, Meter};
@@ -47,8 +47,10 @@ impl<'w> Reading<'w> {
     }
 
     pub(super) fn node(world: &'w World, cluster: &Cluster, id: i32) -> Reading<'w> {
-        let broker = cluster.broker(world, id);
-        let controller = cluster.controller(world, id).and_then(|controller| controller.metrics());
+        // Asking a node for a role that it lacks would load the lazy code for servers that are started by hand.
+        let has_role = |kind| cluster.nodes.get(&id).is_some_and(|node| node.port_as(kind).is_some());
+        let broker = has_role(NodeKind::Broker).then(|| cluster.broker(world, id)).flatten();
+        let controller = has_role(NodeKind::Controller).then(|| cluster.controller(world, id)?.metrics()).flatten();
         Reading {
             version: cluster.version(),
             broker: broker.and_then(|broker| Some((broker, broker.metrics()?))),
