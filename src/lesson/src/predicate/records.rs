@@ -132,7 +132,8 @@ impl Facts<'_> {
     }
 
     fn nothing_lost(&self, topic: &str, at_least: u32) -> Verdict {
-        let written = self.written(topic, Time::ZERO);
+        // Losses are forgotten when a topic is recreated, so its earlier acknowledgements must not count either.
+        let written = self.written(topic, self.created_at(topic));
         let lost = self.ledger.lost_in(topic);
         if lost > 0 {
             return Verdict::Missing(msg!(goal_records_lost, count = lost, topic));
@@ -144,6 +145,20 @@ impl Facts<'_> {
 #[cfg(test)]
 mod tests {
     use crate::predicate::table::{Row, check};
+
+    #[test]
+    fn records_of_a_deleted_topic_do_not_count_as_safe() {
+        let create = "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t";
+        let steps = [
+            create,
+            "[1] seq 2 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t",
+            "[1] kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic t",
+            create,
+        ];
+        let missing = "0 of 2 records acknowledged.";
+        let when = r#"{ nothing_lost = { topic = "t", at_least = 2 } }"#;
+        check(&steps, &[Row { when, before: missing, after: missing }]);
+    }
 
     #[test]
     fn table() {
