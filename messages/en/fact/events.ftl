@@ -13,6 +13,7 @@ event-controller-inactive = no longer active
 event-quorum-resigning = resigning, because a majority of voters has stopped fetching
 event-metadata-truncated = truncating the metadata log to offset { $to }
 event-fetching-snapshot = fetching the snapshot at offset { $offset }, epoch { $epoch }
+event-cluster-id-rejected = controller { $voter } rejected a fetch with INCONSISTENT_CLUSTER_ID
 event-damaged-snapshot = discarded a corrupt snapshot from the leader
 event-leader = became leader, epoch { $epoch }
 event-isr-updated = ISR updated to { $isr }

@@ -363,7 +363,7 @@ impl Broker {
             }
             (Purpose::ProducerIds, ResponseKind::AllocateProducerIds(r)) => self.producer_ids_allocated(&r),
             (Purpose::Forward(id, key, version), ResponseKind::Envelope(r)) => self.forwarded(cx, id, key, version, &r),
-            (Purpose::AutoCreate, _) => self.creating.clear(),
+            (Purpose::AutoCreate, response) => self.auto_creation_answered(cx, &response),
             (Purpose::Directories, ResponseKind::AssignReplicasToDirs(_)) => {}
             _ => cx.note("an answer of the controller that was not asked for"),
         }

@@ -32,6 +32,15 @@ pub enum BrokerFact {
         /// The one it had.
         dir: String,
     },
+    /// The controller rejected a topic that the broker tried to create automatically.
+    AutoCreationFailed {
+        /// The topic.
+        topic: String,
+        /// The name of the Kafka error.
+        error: &'static str,
+        /// The controller's explanation.
+        message: String,
+    },
 }
 
 impl Display for BrokerFact {
@@ -44,6 +53,9 @@ impl Display for BrokerFact {
             BrokerFact::Unfenced => f.write_str(msg!(event_unfenced)),
             BrokerFact::DirFailed { dir, error } => write!(f, "Stopping serving logs in dir {dir}: {error}"),
             BrokerFact::NoDirLeft { dir } => write!(f, "Shutdown broker because all log dirs in {dir} have failed"),
+            BrokerFact::AutoCreationFailed { topic, error, message } => {
+                write!(f, "Auto topic creation failed for {topic} with error '{error}': {message}")
+            }
         }
     }
 }

@@ -67,6 +67,13 @@ pub enum QuorumFact {
     },
     /// The snapshot it fetched can't be read.
     DamagedSnapshot,
+    /// A voter rejected its fetch, because the two have different cluster IDs.
+    ClusterIdRejected {
+        /// The voter's node ID.
+        voter: i32,
+        /// The voter's port.
+        port: u16,
+    },
 }
 
 /// What the active controller decided at once.
@@ -168,6 +175,7 @@ impl Display for QuorumFact {
             QuorumFact::Truncated { to } => f.write_str(&msg!(event_metadata_truncated, to)),
             QuorumFact::FetchesSnapshot { offset, epoch } => f.write_str(&msg!(event_fetching_snapshot, offset, epoch)),
             QuorumFact::DamagedSnapshot => f.write_str(msg!(event_damaged_snapshot)),
+            QuorumFact::ClusterIdRejected { voter, .. } => f.write_str(&msg!(event_cluster_id_rejected, voter)),
         }
     }
 }

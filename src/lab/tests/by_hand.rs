@@ -311,3 +311,32 @@ fn one_old_broker_is_enough_for_the_tools() {
         assert_eq!((code, err.as_str()), (Some(0), ""), "{line}");
     }
 }
+
+#[test]
+fn a_broker_does_not_start_after_zookeeper_has_lost_its_data() {
+    let mut lab = bare_beside_zookeeper();
+    let zookeeper = "zookeeper-server-start.sh -daemon config/zookeeper.properties; sleep 2";
+    let stop = "kafka-server-stop.sh; sleep 5; zookeeper-server-stop.sh; sleep 2";
+    for _ in 0..2 {
+        run(&mut lab, zookeeper);
+        start(&mut lab, "config/server.properties");
+        assert_eq!(up(&lab), [0]);
+        run(&mut lab, stop);
+    }
+    run(&mut lab, &format!("rm -r /tmp/zookeeper; {zookeeper}"));
+    let (code, log, _) = run(&mut lab, "kafka-server-start.sh config/server.properties");
+    assert!(code == Some(1) && log.contains("InconsistentClusterIdException: The Cluster ID"), "{log}");
+    // Without `meta.properties`, the broker adopts the new ID and has it at the next start.
+    run(&mut lab, "rm /tmp/kafka-logs/meta.properties");
+    for _ in 0..2 {
+        start(&mut lab, "config/server.properties");
+        assert_eq!(up(&lab), [0]);
+        run(&mut lab, "kafka-server-stop.sh; sleep 5");
+    }
+}
+
+#[test]
+fn random_uuid_never_prints_an_id_that_looks_like_an_option() {
+    let (_, ids, _) = run(&mut bare(), "for i in $(seq 400); do kafka-storage.sh random-uuid & done; wait");
+    assert_eq!(ids.lines().filter(|id| id.len() == 22 && !id.starts_with('-')).count(), 400);
+}

@@ -4,6 +4,7 @@
 use super::transactions::TRANSACTION_TOPIC;
 use crate::{connections::RequestId, node::Broker, uplink::Purpose};
 use ottla_controller::image::{PartitionState, TopicImage};
+use ottla_fact::{BrokerFact, Fact};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind, TopicName, Uuid,
     allowed::{self, NOT_ASKED_FOR},
@@ -71,6 +72,9 @@ fn place_in_long_map(id: i32) -> u32 {
     let mixed = (id ^ (id >> 16)).wrapping_mul(0x85eb_ca6b);
     (mixed ^ (mixed >> 13)) & 7
 }
+
+/// The version of the CreateTopics request for automatically created topics.
+const CREATE_TOPICS_VERSION: i16 = 7;
 
 impl Broker {
     pub(crate) fn metadata(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: &MetadataRequest) {
@@ -244,7 +248,24 @@ impl Broker {
         let request = RequestKind::CreateTopics(request);
         match self.observer.zookeeper_mut() {
             Some(beside) => beside.want_created(request),
-            None => self.send_forwarded(now, Purpose::AutoCreate, (7, None), &request, 30_000),
+            None => self.send_forwarded(now, Purpose::AutoCreate, (CREATE_TOPICS_VERSION, None), &request, 30_000),
+        }
+    }
+
+    /// Reports why the controller did not create a topic, unless another broker's request created it first.
+    pub(crate) fn auto_creation_answered(&mut self, cx: &mut Context<'_>, response: &ResponseKind) {
+        self.creating.clear();
+        let ResponseKind::Envelope(envelope) = response else { return };
+        let data = envelope.response_data.clone().unwrap_or_default();
+        let response = ottla_wire::decode_response(ottla_wire::ApiKey::CreateTopics, CREATE_TOPICS_VERSION, &data);
+        let Ok((_, ResponseKind::CreateTopics(response))) = response else { return };
+        for result in response.topics {
+            let error = ErrorCode::from_code(result.error_code);
+            if !matches!(error, ErrorCode::None | ErrorCode::TopicAlreadyExists) {
+                let topic = result.name.as_str().to_owned();
+                let message = result.error_message.as_deref().unwrap_or("null").to_owned();
+                cx.note(Fact::Broker(BrokerFact::AutoCreationFailed { topic, error: error.name(), message }));
+            }
         }
     }
 }

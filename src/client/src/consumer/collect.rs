@@ -260,9 +260,17 @@ impl Consumer {
         if self.subscription.request_reset(&fetched.partition, None) {
             return self.events.push(ConsumerEvent::OutOfRange { partition: fetched.partition.clone() });
         }
+        let Fetched { partition, offset, .. } = fetched;
+        let position = self.subscription.partitions.get(partition).and_then(|state| state.position);
+        let optional =
+            |value: Option<String>| value.map_or("Optional.empty".to_owned(), |value| format!("Optional[{value}]"));
+        let offset_epoch = optional(position.and_then(|position| position.offset_epoch).map(|epoch| epoch.to_string()));
+        let leader = optional(self.network.metadata.leader(partition).map(|(node, _)| node.to_string()));
+        let epoch =
+            position.and_then(|position| position.leader_epoch).map_or("absent".to_owned(), |epoch| epoch.to_string());
         let text = format!(
-            "Fetch position FetchPosition{{offset={}, offsetEpoch=Optional.empty}} is out of range for partition {}",
-            fetched.offset, fetched.partition
+            "Fetch position FetchPosition{{offset={offset}, offsetEpoch={offset_epoch}, \
+             currentLeader=LeaderAndEpoch{{leader={leader}, epoch={epoch}}}}} is out of range for partition {partition}"
         );
         self.fail(JavaError::new("org.apache.kafka.clients.consumer.OffsetOutOfRangeException", text));
     }

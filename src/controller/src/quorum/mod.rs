@@ -11,13 +11,13 @@ pub use committed::Committed;
 pub use server::ReplyTo;
 pub use snapshots::SnapshotSettings;
 
-use crate::raft::{MetadataLogError, Raft, RaftConfig, RaftRequest, RaftResponse};
+use crate::raft::{MetadataLogError, Raft, RaftConfig, RaftError, RaftRequest, RaftResponse};
 use crate::record::{LeaderChange, leader_change_batch};
 use crate::rpc::{
     Answer, PeerResponse, PeerState, Peers, PeersEvent, QUIET_FETCH_VERSION, raft_request_kind, raft_response_from,
     raft_version, write_fetch_request,
 };
-use ottla_fact::Fact;
+use ottla_fact::{Fact, QuorumFact};
 use ottla_wire::{ApiKey, Uuid};
 use ottla_world::{Context, FlushId, Input, Time};
 use server::Parked;
@@ -123,11 +123,24 @@ impl Quorum {
         let Some(response) = response else {
             return self.raft.handle_failure(answer.from);
         };
-        if response.error != crate::raft::RaftError::None {
+        if response.error == RaftError::InconsistentClusterId {
+            return self.rejected_by_another_cluster(cx, answer.from, &answer.tag);
+        }
+        if response.error != RaftError::None {
             self.peers.back_off(now, answer.from);
         }
         let outcome = self.take_response(cx, answer.from, answer.tag, response);
         self.check(cx, outcome);
+    }
+
+    /// The voter belongs to another cluster, so its epoch and its leader mean nothing here.
+    fn rejected_by_another_cluster(&mut self, cx: &mut Context<'_>, voter: i32, request: &RaftRequest) {
+        let port = self.config.voters.iter().find(|(id, _)| *id == voter).map(|(_, port)| *port);
+        if let (RaftRequest::Fetch(_), Some(port)) = (request, port) {
+            cx.note(Fact::Quorum(self.raft.node_id(), QuorumFact::ClusterIdRejected { voter, port }));
+        }
+        self.peers.back_off_longest(cx.now(), voter);
+        self.raft.handle_failure(voter);
     }
 
     fn take_response(

@@ -239,6 +239,13 @@ impl<T> Peers<T> {
         }
     }
 
+    /// Pauses requests to a peer for the longest backoff, after an error that a quick retry cannot fix.
+    pub fn back_off_longest(&mut self, now: Time, id: i32) {
+        if let Some(peer) = self.peer(id) {
+            peer.retry_at = Some(now.plus_millis(BACKOFF_MAX_MS));
+        }
+    }
+
     /// Gives up the requests whose time is over, closing their connections, and forgets pauses that are over.
     pub fn expire(&mut self, cx: &mut Context<'_>) -> Vec<Answer<T>> {
         let now = cx.now();

@@ -18,6 +18,7 @@ const FAILED: &str = "org.apache.kafka.tools.AdminCommandFailedException";
 #[rustfmt::skip]
 const BOTH: &[Row] = &[
     ("kafka-", " isFenced: false)", ")"),
+    ("kafka-", "batch creation. The request has not been sent, or no server response has been received yet.", "batch creation"),
     ("kafka-configs", NOT_A_PAIR, "."),
     ("kafka-configs", "An entity name must be specified with --", "an entity name must be specified with --"),
     ("kafka-configs", "An entity-name or default entity must", "an entity-name or default entity must"),

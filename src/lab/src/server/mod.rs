@@ -2,6 +2,7 @@
 //! server is the same broker and the same controller that every lab has, with what its configuration file says.
 
 mod beside;
+mod cluster_id;
 mod discovery;
 mod listeners;
 mod node;

@@ -5,13 +5,14 @@
 
 use super::{
     ServerPlan,
+    cluster_id::ClusterIdLookup,
     discovery::{Discovery, Found},
     said::{self, Said},
 };
 use bytes::Bytes;
 use ottla_broker::{BrokerConfig, BrokerNode};
 use ottla_controller::{ControllerConfig, ControllerNode};
-use ottla_fact::{BrokerFact, Fact};
+use ottla_fact::{BrokerFact, Fact, QuorumFact};
 use ottla_world::{ConnectionId, Context, FlushId, Input, Note, Output, Process, Signal, Time};
 use std::{
     any::Any,
@@ -42,6 +43,7 @@ pub(crate) struct ServerNode {
     broker: Option<Box<BrokerNode>>,
     controller: Option<Box<ControllerNode>>,
     discovery: Option<Discovery>,
+    cluster_id_lookup: Option<Box<ClusterIdLookup>>,
     /// Whose each connection to the outside is.
     owners: BTreeMap<ConnectionId, Role>,
     /// Connections from the broker to the controller beside it.
@@ -70,6 +72,7 @@ impl ServerNode {
             broker: None,
             controller: None,
             discovery: None,
+            cluster_id_lookup: None,
             owners: BTreeMap::new(),
             inner: BTreeSet::new(),
             flushes: BTreeMap::new(),
@@ -107,7 +110,11 @@ impl ServerNode {
                 let patience_ms = self.plan.properties.get("zookeeper.connection.timeout.ms");
                 let patience_ms = patience_ms.and_then(|text| text.trim().parse().ok()).unwrap_or(ZOOKEEPER_MS);
                 self.reaches_until = Some(cx.now().plus_millis(patience_ms));
-                self.start_broker(cx, Vec::new());
+                self.cluster_id_lookup = ClusterIdLookup::start(cx, &self.plan).map(Box::new);
+                match self.cluster_id_lookup {
+                    Some(_) => self.look_up_cluster_id(cx, &Input::Wake),
+                    None => self.start_broker(cx, Vec::new()),
+                }
             } else if self.plan.voters.is_empty() {
                 self.discovery = Some(Discovery::new(self.plan.bootstrap.clone(), cx.now(), PATIENCE_MS));
             } else {
@@ -145,6 +152,24 @@ impl ServerNode {
         }
     }
 
+    /// Starts the broker once ZooKeeper has returned the cluster ID, unless the log directory belongs to another cluster.
+    fn look_up_cluster_id(&mut self, cx: &mut Context<'_>, input: &Input) {
+        let lookup = self.cluster_id_lookup.as_mut();
+        let Some(result) = lookup.and_then(|lookup| lookup.handle(cx, input, &self.plan)) else { return };
+        self.cluster_id_lookup = None;
+        match result {
+            Ok(cluster_id) => {
+                self.plan.cluster_id = cluster_id;
+                self.start_broker(cx, Vec::new());
+            }
+            Err(exception) => {
+                self.said.startup_failed(cx, "", &exception);
+                cx.note(Fact::Fatal(said::startup(&exception)));
+                self.exit(cx, 1);
+            }
+        }
+    }
+
     /// ZooKeeper could not be reached, or not in time.
     fn misses_zookeeper(&mut self, cx: &mut Context<'_>, input: &Input) {
         if self.reaches_until.is_some_and(|until| until <= cx.now()) {
@@ -160,6 +185,12 @@ impl ServerNode {
         if let Some(fact) = note.fact() {
             if matches!(fact, Fact::Broker(BrokerFact::Registered { .. })) {
                 self.reaches_until = None;
+            }
+            if let Fact::Quorum(_, QuorumFact::ClusterIdRejected { voter, port }) = fact {
+                // Kafka numbers the addresses in `controller.quorum.bootstrap.servers` from -2 downwards.
+                let position = self.plan.bootstrap.iter().position(|other| other == port);
+                let node = position.filter(|_| self.plan.voters.is_empty()).map_or(*voter, |index| -2 - index as i32);
+                self.said.cluster_id_rejected(cx, node, *port);
             }
             let address = self.plan.broker.map(|port| self.plan.address(port)).unwrap_or_default();
             self.said.note(cx, fact, &address);
@@ -254,8 +285,7 @@ impl ServerNode {
     fn discover(&mut self, cx: &mut Context<'_>, input: &Input) {
         let Some(discovery) = &mut self.discovery else { return };
         if discovery.until <= cx.now() {
-            let why = "Shutting down because we were unable to register with the controller quorum.";
-            self.note(cx, Note::new(Fact::Fatal(why.to_owned())));
+            self.note(cx, Note::new(Fact::Fatal(said::NOT_REGISTERED.to_owned())));
             return self.exit(cx, 1);
         }
         match discovery.handle(cx, input) {
@@ -304,6 +334,7 @@ impl Process for ServerNode {
             return;
         }
         self.discover(cx, &input);
+        self.look_up_cluster_id(cx, &input);
         self.misses_zookeeper(cx, &input);
         if self.exited {
             return;
@@ -336,7 +367,8 @@ impl Process for ServerNode {
         let broker = self.broker.as_ref().and_then(|part| part.next_wakeup());
         let controller = self.controller.as_ref().and_then(|part| part.next_wakeup());
         let discovery = self.discovery.as_ref().and_then(Discovery::next_wakeup);
-        [broker, controller, discovery, self.reaches_until].into_iter().flatten().min()
+        let lookup = self.cluster_id_lookup.as_ref().and_then(|lookup| lookup.next_wakeup());
+        [broker, controller, discovery, lookup, self.reaches_until].into_iter().flatten().min()
     }
 
     fn ignores_sigpipe(&self) -> bool {

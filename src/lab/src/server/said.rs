@@ -18,6 +18,9 @@ const SERVER_BESIDE: &str = "kafka.server.KafkaServer";
 const CLIENT: &str = "org.apache.zookeeper.ClientCnxn";
 const PARSER: &str = "org.apache.kafka.common.utils.AppInfoParser";
 
+/// Why a KRaft broker exits when `initial.broker.registration.timeout.ms` has expired.
+pub(super) const NOT_REGISTERED: &str = "Shutting down because we were unable to register with the controller quorum.";
+
 /// What a broker beside ZooKeeper says when it can't start.
 pub(super) fn startup(why: &str) -> String {
     format!("Fatal error during KafkaServer startup. Prepare to shutdown: {why}")
@@ -31,6 +34,8 @@ pub(super) struct Said {
     started: bool,
     /// Whether the reason for a fatal error has been logged already.
     failed: bool,
+    /// How many fetches the controllers have rejected, which is the correlation ID of the next one.
+    rejected_fetches: u32,
 }
 
 /// A line as log4j writes it.
@@ -40,7 +45,7 @@ pub(super) fn line(wall_ms: i64, level: &str, text: &str, logger: &str) -> Strin
 
 impl Said {
     pub(super) fn new(id: i32, version: KafkaVersion) -> Said {
-        Said { id, version, started: false, failed: false }
+        Said { id, version, started: false, failed: false, rejected_fetches: 0 }
     }
 
     /// Says these lines, if it is a broker beside ZooKeeper.
@@ -94,6 +99,32 @@ impl Said {
         self.say(cx, Some(Level::Warn), &text, "org.apache.kafka.clients.NetworkClient");
     }
 
+    /// A controller of another cluster rejected a fetch of the metadata log.
+    pub(super) fn cluster_id_rejected(&mut self, cx: &mut Context<'_>, node: i32, port: u16) {
+        let text = format!(
+            "[RaftManager id={{id}}] Unexpected error INCONSISTENT_CLUSTER_ID in FETCH response: \
+             InboundResponse(correlationId={}, data=FetchResponseData(throttleTimeMs=0, errorCode=104, sessionId=0, \
+             responses=[], nodeEndpoints=[]), source=localhost:{port} (id: {node} rack: null isFenced: false))",
+            self.rejected_fetches
+        );
+        self.rejected_fetches += 1;
+        self.say(cx, Some(Level::Error), &text, "org.apache.kafka.raft.KafkaRaftClient");
+    }
+
+    /// Logs the exception that stops a 2.8 or 3.9 broker. `prefix` is empty until the broker knows its ID.
+    pub(super) fn startup_failed(&mut self, cx: &mut Context<'_>, prefix: &str, exception: &str) {
+        self.failed = true;
+        let text = format!("{prefix}Fatal error during KafkaServer startup. Prepare to shutdown");
+        self.say(cx, Some(Level::Error), &text, SERVER_BESIDE);
+        cx.print(Fd::Stdout, format!("{exception}\n"));
+        if self.version == KafkaVersion::V2_8 {
+            self.say(cx, Some(Level::Error), "Exiting Kafka.", "kafka.Kafka$");
+        } else {
+            self.say(cx, Some(Level::Error), "Exiting Kafka due to fatal exception during startup.", "kafka.Kafka$");
+            cx.print(Fd::Stdout, format!("{exception}\n"));
+        }
+    }
+
     /// Nobody listens where ZooKeeper should be.
     pub(super) fn no_zookeeper(&self, cx: &mut Context<'_>, connect: &str) {
         let port = connect.split([',', '/']).next().and_then(|one| one.rsplit_once(':')).map_or("2181", |one| one.1);
@@ -111,17 +142,8 @@ impl Said {
              current session '{session}'"
         );
         self.say(cx, Some(Level::Error), &text, "kafka.zk.KafkaZkClient$CheckedEphemeral");
-        let exception = "org.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists\n";
-        let text = "[KafkaServer id={id}] Fatal error during KafkaServer startup. Prepare to shutdown";
-        self.say(cx, Some(Level::Error), text, SERVER_BESIDE);
-        cx.print(Fd::Stdout, exception);
-        if is_old {
-            self.say(cx, Some(Level::Error), "Exiting Kafka.", "kafka.Kafka$");
-        } else {
-            self.say(cx, Some(Level::Error), "Exiting Kafka due to fatal exception during startup.", "kafka.Kafka$");
-            cx.print(Fd::Stdout, exception);
-        }
-        self.failed = true;
+        let exception = "org.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists";
+        self.startup_failed(cx, "[KafkaServer id={id}] ", exception);
     }
 
     /// All that was to be started runs.
@@ -211,8 +233,16 @@ impl Said {
             }
             Fact::Broker(BrokerFact::Unfenced) => return self.unfenced(cx, address),
             Fact::Fatal(_) if self.failed => return,
+            Fact::Broker(BrokerFact::AutoCreationFailed { .. }) => {
+                let logger = "kafka.server.DefaultAutoTopicCreationManager";
+                return self.say(cx, Some(Level::Warn), &fact.to_string(), logger);
+            }
             Fact::Fatal(why) if self.version.has_zookeeper() => {
                 return self.say(cx, Some(Level::Error), why, SERVER_BESIDE);
+            }
+            Fact::Fatal(why) if why == NOT_REGISTERED => {
+                let text = format!("[BrokerLifecycleManager id={{id}}] {why}");
+                return self.say(cx, Some(Level::Error), &text, LIFECYCLE);
             }
             Fact::Fatal(why) => return self.say(cx, Some(Level::Error), why, SERVER),
             Fact::Controller(_, ControllerFact::Active { epoch }) => {

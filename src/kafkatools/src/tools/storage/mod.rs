@@ -22,7 +22,7 @@ use ottla_client::JavaError;
 use ottla_command::files::{Files, resolve};
 use ottla_wire::{
     Uuid,
-    java::{unsized_hash_map_order, uuid_from_text, uuid_text},
+    java::{random_uuid, unsized_hash_map_order, uuid_from_text, uuid_text},
 };
 use ottla_world::{Input, Signal, Sink, Time};
 use std::collections::BTreeMap;
@@ -117,7 +117,7 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, Refusal> {
         "version-mapping" => rows(tool, mapping(&arguments)),
         "feature-dependencies" => rows(tool, needs(&arguments)),
         _ => {
-            let uuid = Uuid::from_bytes(tool.cx.rng().uuid_bytes());
+            let uuid = random_uuid(|| tool.cx.rng().uuid_bytes());
             tool.println(uuid_text(uuid));
             Ok(0)
         }
