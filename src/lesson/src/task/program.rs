@@ -168,6 +168,7 @@ impl ProgramRequirement {
             }
             (Outcome::Success, _) if self.has_produced_by_hand(lab, run) => done,
             (_, None) => running(),
+            (Outcome::Failure, Some(0)) if self.is_piped_producer() && has_failed_to_produce(lab, run) => done,
             (Outcome::Failure | Outcome::Unreachable, Some(0)) => open(Some(Mistake::Succeeded)),
             (Outcome::Failure, Some(_)) => done,
             (_, Some(0)) => self.after_success(lab, run),
@@ -206,6 +207,12 @@ fn line_is_running(lab: &Lab, run: &ProgramRun) -> bool {
 
 fn has_produced(lab: &Lab, run: &ProgramRun) -> bool {
     lab.activity().acknowledged().values().any(|batches| batches.iter().rev().any(|batch| batch.pid == run.pid))
+}
+
+/// A console producer logs the error of a record that it could not send, and still exits with status 0.
+fn has_failed_to_produce(lab: &Lab, run: &ProgramRun) -> bool {
+    let mut reports = lab.activity().diagnostics().iter().filter(|report| report.pid == run.pid);
+    !has_produced(lab, run) && reports.any(|report| !report.cause.exceptions.is_empty())
 }
 
 /// The error with which a run ended by itself.

@@ -45,6 +45,16 @@ fn a_refused_request_leaves_the_task_open_and_names_the_error() {
 }
 
 #[test]
+fn a_producer_that_logs_an_error_has_failed_although_it_exits_with_0() {
+    let lesson = lesson("record-too-large");
+    let mut walker = at_task(&lesson, "console-producer");
+    let produce = format!("kafka-console-producer.sh {SERVER} --topic reports");
+    assert_eq!(mistake(&mut walker, 0, &format!("echo small | {produce}")), Mistake::Succeeded);
+    assert_eq!(mistake(&mut walker, 0, &format!("{produce} < /dev/null")), Mistake::Succeeded);
+    assert_eq!(attempt(&mut walker, 0, &format!("cat report.txt | {produce}")), None);
+}
+
+#[test]
 fn input_follows_its_program_to_another_terminal() {
     let lesson = lesson("first-records");
     let mut walker = at_task(&lesson, "console-producer");
