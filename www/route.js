@@ -3,15 +3,15 @@
 {
   const root = document.documentElement;
   const LAB = /^#\/*(?:(?:lesson|tool|run)\/[^/]|sandbox\/*$)/;
-  const GLOSSARY = /^#\/glossary(?:\/([\w-]*))?$/;
+  const STATIC_PAGE = /^#\/(glossary|errors)(?:\/([\w-]*))?$/;
 
   /** @param {Event} [event] */
   const route = (event) => {
-    const glossary = GLOSSARY.exec(location.hash);
-    if (glossary) {
+    const [, page, anchor] = STATIC_PAGE.exec(location.hash) ?? [];
+    if (page) {
       event?.stopImmediatePropagation();
       root.dataset.view ??= 'none';
-      location.replace('./glossary.html' + (glossary[1] ? `#${glossary[1]}` : ''));
+      location.replace((page === 'errors' ? './errors.html' : './glossary.html') + (anchor ? `#${anchor}` : ''));
     } else if (LAB.test(location.hash)) {
       if (root.dataset.view === 'lab') return;
       root.dataset.view = 'lab';

@@ -31,6 +31,15 @@ test('without JavaScript, the front page leads to the text of each lesson and to
   assert.deepEqual(errors.filter((error) => !error.endsWith('.js')), []);
 });
 
+test('without JavaScript, the front page leads to the error index, and an error to its lesson', async (t) => {
+  const { page, url } = await openHome(t, { javaScriptEnabled: false });
+  await page.getByRole('link', { name: /^Error index/ }).click();
+  await page.getByRole('navigation', { name: 'Errors by area' }).getByRole('link', { name: 'RecordTooLargeException' }).click();
+  assert.match(await page.locator(':target').innerText(), /Cause[^]*Fix[^]*max\.message\.bytes/);
+  await page.locator(':target').getByRole('link', { name: /^Lesson: / }).click();
+  await page.waitForURL(`${url}lesson/record-too-large.html`);
+});
+
 test('the diagram is a real run that ends in the still frame, and stores nothing', async (t) => {
   const { page, errors } = await openHome(t);
   await demoIs(page, 'still');
@@ -86,15 +95,18 @@ test('#/glossary and its terms open the glossary page', async (t) => {
 
 test('a returning learner continues on their path', async (t) => {
   const cases = [
-    [{ last: 'acks', lessons: { ...done('first-records', 'keys'), acks: { reached: 1 } } }, 'acks', /^Basics: 2 of 15 lessons done/],
-    [{ last: 'acks', lessons: done('acks', 'groups') }, 'committed', /^Basics: 2 of 15/],
-    [{ last: 'heartbeats', lessons: done('segments', 'heartbeats') }, 'replay', /^Operator: 2 of 18/],
-    [{ last: null, lessons: done('immutable') }, 'segments', /^Operator: 0 of 18/],
+    [{ last: 'acks', lessons: { ...done('first-records', 'keys'), acks: { reached: 1 } } }, 'acks', /^Basics: 2 of \d+ lessons done/],
+    [{ last: 'acks', lessons: done('acks', 'groups') }, 'committed', /^Basics: 2 of /],
+    [{ last: 'heartbeats', lessons: done('segments', 'heartbeats') }, 'replay', /^Operator: 2 of /],
+    [{ last: null, lessons: done('immutable') }, 'segments', /^Operator: 0 of /],
   ];
   for (const [progress, next, summary] of cases) {
     const { page } = await openHome(t, { prepare: withProgress(progress) });
     assert.equal(await page.getByRole('link', { name: /^Continue: / }).getAttribute('href'), `#/lesson/${next}`);
-    assert.match(await page.locator('.home-resume').innerText(), summary);
+    const resume = await page.locator('.home-resume').innerText();
+    assert.match(resume, summary);
+    const path = page.locator('.home-path', { has: page.getByRole('heading', { name: resume.split(':')[0] }) });
+    assert.ok(resume.includes(` of ${await path.locator('li').count()} lessons done`), resume);
     const completed = Object.values(progress.lessons).filter((lesson) => lesson.done).length;
     assert.equal(await page.locator('#course').getByRole('link', { name: /Completed$/ }).count(), completed);
     await page.close();
@@ -131,6 +143,8 @@ for (const [name, options] of Object.entries(LOOKS)) {
     await check('static-lesson');
     await page.goto(`${url}glossary.html`);
     await check('glossary');
+    await page.goto(`${url}errors.html`);
+    await check('errors');
     assert.deepEqual(errors, []);
   });
 }

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { Search } from '../../www/search/rank.js';
 import { DIST, built, open, useSite } from './site.mjs';
-import { type } from './terminal.mjs';
+import { sees, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
 
@@ -37,6 +37,15 @@ const FIRST_LESSON = {
   'broker-dies': ['leader election'],
   'back-pressure': ['backpressure', 'buffer.memory'],
   kcat: ['kcat'],
+  'offsets-topic': [
+    'offsets.topic.replication.factor', 'KafkaJSProtocolError: The group coordinator is not available',
+    'TimeoutException: Call(callName=describeConsumerGroups(api=FIND_COORDINATOR), deadlineMs=1, tries=320) timed out',
+    "Number of alive brokers '1' does not meet the required replication factor '3' for the offsets topic",
+  ],
+  'record-too-large': ['max.request.size', 'message too large', 'max.message.bytes', 'Broker: Message size too large'],
+  'cluster-id': ['inconsistent cluster id', 'Invalid cluster.id in: /var/lib/kafka/data/meta.properties'],
+  'count-and-purge': ['purge a topic', 'how many messages are in a topic', 'count messages'],
+  'unknown-topic': ['Error while fetching metadata with correlation id 39 : {test=LEADER_NOT_AVAILABLE}'],
 };
 
 test('terms, settings and errors lead to the right lesson first', () => {
@@ -47,8 +56,9 @@ test('terms, settings and errors lead to the right lesson first', () => {
 
 test('every title, error and tool finds its own page first', () => {
   for (const { id, title } of index.lessons) assert.equal(first(title), `#/lesson/${id}`, title);
-  for (const { name, also = [], sample, lessons } of index.errors) {
-    for (const query of [name, ...also, `[2026-01-01 00:00:00,000] WARN ${sample}`]) assert.equal(first(query), `#/lesson/${lessons[0]}`, query);
+  for (const { name, also, sample, lessons, link } of index.errors) {
+    const route = lessons.length > 0 ? `#/lesson/${lessons[0]}` : `#/run/${link}`;
+    for (const query of [name, ...also, `[2026-01-01 00:00:00,000] WARN ${sample}`]) assert.equal(first(query), route, query);
   }
   for (const { name } of index.tools.filter((tool) => tool.name !== 'kcat')) assert.equal(first(`bin/${name}.sh --help`), `#/tool/${name}`);
 });
@@ -82,6 +92,17 @@ for (const path of ['', '#/sandbox', 'glossary.html', 'lesson/acks.html']) {
     await page.getByRole('heading', { name: /^Batching/ }).first().waitFor();
   });
 }
+
+test('a pasted error leads to its entry in the error index, and from there to a run that prints it', async (t) => {
+  const { page, url } = await open(t, { path: '', ready: false, reducedMotion: 'reduce' });
+  await page.getByRole('button', { name: /^Search/ }).click();
+  await page.getByRole('combobox').fill("ERROR org.apache.kafka.common.errors.TopicExistsException: Topic 'a' already exists.");
+  await page.getByRole('dialog').getByText('--if-not-exists').waitFor();
+  await page.getByRole('group', { name: 'Error index' }).getByRole('option').click();
+  await page.waitForURL(`${url}errors.html#topic-already-exists`);
+  await page.locator(':target').getByRole('link', { name: /^Open a run/ }).click();
+  await sees(page, 1, "TopicExistsException: Topic 'orders' already exists.");
+});
 
 test('in the lab, / is text in a terminal and the Search button opens search', async (t) => {
   const { page } = await open(t, { path: '#/sandbox' });

@@ -42,6 +42,12 @@ function highlighted(text, query, isExcerpt = false) {
 }
 
 /**
+ * A text in which each span between backticks is a `code` element.
+ * @param {string} text
+ */
+const withCode = (text) => text.split('`').map((part, index) => (index % 2 === 1 ? element('code', {}, part) : part));
+
+/**
  * The definition of a term or the explanation of an error.
  * @param {NonNullable<import('./rank.js').Results['answer']>} answer
  */
@@ -50,9 +56,9 @@ function answerNodes(answer) {
   if ('code' in answer && answer.code !== undefined) {
     title.append(element('small', {}, message(answer.retriable ? 'search-error-retriable' : 'search-error-code', { code: answer.code })));
   }
-  if ('sample' in answer) title.append(...(answer.also ?? []).map((form) => element('small', {}, form)));
-  const text = answer.says.split('`').map((part, index) => (index % 2 === 1 ? element('code', {}, part) : part));
-  return [title, element('p', {}, ...text)];
+  if ('sample' in answer) title.append(...answer.also.map((form) => element('small', {}, form)));
+  const fix = 'fix' in answer ? [element('p', {}, element('strong', {}, message('search-error-fix')), ' ', ...withCode(answer.fix))] : [];
+  return [title, element('p', {}, ...withCode(answer.says)), ...fix];
 }
 
 /**
@@ -60,10 +66,11 @@ function answerNodes(answer) {
  * @param {string} id
  * @param {string} query
  */
-function optionNode({ route, title, text, sample, lesson, foundIn }, id, query) {
+function optionNode({ route, title, label, text, sample, lesson, foundIn }, id, query) {
   // Beside a line of terminal output, only that line is about the query.
   const marked = sample ? '' : query;
-  const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, element('strong', {}, ...highlighted(title, marked)));
+  const heading = element('strong', {}, ...label ? [message(label)] : highlighted(title, marked));
+  const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, heading);
   if (lesson) option.append(element('small', {}, message('search-lesson-details', { chapter: lesson.chapter, minutes: lesson.minutes })));
   if (foundIn) option.append(element('small', {}, message('search-in-lesson', { title: foundIn.title })));
   if (text) option.append(element('span', {}, ...highlighted(text, marked, true)));

@@ -9,14 +9,16 @@ import { field, match, words } from './text.js';
  * @typedef {{ name: string, also: string[], says: string, lesson: string, anchor: string }} Term
  * @typedef {{ name: string, says: string }} Tool
  * @typedef {{ name: string, also: string[], says: string }} Metric
- * @typedef {{ name: string, also?: string[], code?: number, retriable?: boolean, says: string, lessons: string[],
- *   sample: string }} KnownError
+ * @typedef {{ name: string, also: string[], code?: number, retriable: boolean, says: string, fix: string, lessons: string[],
+ *   link?: string, sample: string, anchor: string }} KnownError
  */
 
 /**
  * @typedef {import('./text.js').Field} Field
- * @typedef {{ route: string, title: string, text?: string, sample?: string, lesson?: Lesson, foundIn?: Lesson }} Hit
- * @typedef {{ kind: 'reproductions' | 'related' | 'lessons' | 'terms' | 'settings' | 'tools' | 'metrics' | 'errors', hits: Hit[] }} Group
+ * @typedef {{ route: string, title: string, label?: string, text?: string, sample?: string, lesson?: Lesson,
+ *   foundIn?: Lesson }} Hit `label` is the ID of a message that is shown instead of the title.
+ * @typedef {{ kind: 'reproductions' | 'index' | 'related' | 'lessons' | 'terms' | 'settings' | 'tools' | 'metrics' | 'errors',
+ *   hits: Hit[] }} Group
  * @typedef {{ answer?: Term | KnownError, groups: Group[] }} Results
  */
 
@@ -109,13 +111,18 @@ export class Search {
    */
   #explain(error) {
     const reproductions = error.lessons.flatMap((id) => this.#lesson(id) ?? []).map((lesson) => lessonHit(lesson, ''));
+    if (error.link) reproductions.push({ route: `#/run/${error.link}`, title: error.name, label: 'search-run' });
     if (reproductions[0]) reproductions[0].sample = error.sample;
     // Related lessons cover the error itself or the settings that its explanation names.
     const topics = [...forms(error), ...error.says.match(/`.*?`/g) ?? []].map(field);
     const others = this.#lessons.filter(({ lesson }) => !error.lessons.includes(lesson.id));
     const related = best(others, ({ body }) => topics.reduce((sum, topic) => sum + match(body, topic), 0));
     const hits = related.slice(0, MAX_OTHERS).map(({ lesson }) => lessonHit(lesson, ''));
-    return { answer: error, groups: [{ kind: 'reproductions', hits: reproductions }, { kind: 'related', hits }] };
+    const entry = { route: `#/errors/${error.anchor}`, title: error.name, label: 'search-index-entry' };
+    return {
+      answer: error,
+      groups: [{ kind: 'reproductions', hits: reproductions }, { kind: 'index', hits: [entry] }, { kind: 'related', hits }],
+    };
   }
 
   /**
@@ -141,7 +148,7 @@ export class Search {
       { kind: 'lessons', hits: ranked.slice(0, MAX_LESSONS).map((lesson) => lessonHit(lesson, subject)) },
       { kind: 'settings', hits: matching(settings).map(({ name }) => referenceHit(name, this.#rankLessons(name)[0])) },
       { kind: 'terms', hits: matching(terms).map(({ name, anchor, says }) => ({ route: `#/glossary/${anchor}`, title: name, text: says })) },
-      { kind: 'errors', hits: matching(errors).map(({ name, says, lessons: [id] }) => referenceHit(name, this.#lesson(id), says)) },
+      { kind: 'errors', hits: matching(errors).map(({ name, anchor, says }) => ({ route: `#/errors/${anchor}`, title: name, text: says })) },
     ];
     // A metric's exact name shows its meaning first.
     const named = metrics.filter((metric) => forms(metric).includes(query.trim()));
@@ -212,7 +219,7 @@ function lessonHit(lesson, query) {
 }
 
 /**
- * A setting or an error, which leads to the lesson about it.
+ * A setting or a metric, which leads to the lesson about it.
  * @param {string} title
  * @param {Lesson | undefined} lesson
  * @param {string} [text]

@@ -36,7 +36,7 @@ const NATIVE_TESTS: &[Step] = &[
 /// The checks built into the `ottla` binary. They run beside [`NATIVE_TESTS`], many of which use only one core.
 const RUNS: &[Step] = &[
     Step { name: "transcripts", check: || ottla(&["transcript", "check", "tests/transcripts"]) },
-    Step { name: "lessons", check: || ottla(&["lesson", "check", "lessons"]) },
+    Step { name: "lessons", check: || ottla(&["lesson", "check", "--errors", "lessons/errors.toml", "lessons"]) },
     Step {
         name: "simulation",
         check: || {

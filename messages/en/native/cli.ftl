@@ -34,6 +34,7 @@ cli-replay-mutation = Inject a deliberate bug, as in `simulate`
 cli-replay-other-version = { $path }: this run was recorded by Ottla { $version }, so the replay may differ
 cli-replay-violation = after { $ms } ms: { $violation }
 cli-lesson-paths = Lesson files, or folders that contain them
+cli-lesson-errors = Also compare what the lessons print with this error index, such as lessons/errors.toml
 cli-lesson-none = no lesson files found
 cli-lesson-summary = { $passed } passed, { $failed } failed
 cli-page-missing =

@@ -2,6 +2,7 @@
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
   <url><loc>{{ site_url }}</loc></url>
   <url><loc>{{ site_url }}glossary.html</loc></url>
+  <url><loc>{{ site_url }}errors.html</loc></url>
   {% for lesson in lessons %}
   <url><loc>{{ site_url }}lesson/{{ lesson.id }}.html</loc></url>
   {% endfor %}

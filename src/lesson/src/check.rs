@@ -4,10 +4,11 @@
 //! lose, and each task must pass the generated attempts.
 
 use crate::{
-    Block, Lesson, Patience, Session, Step, Term, WaitsFor, attempts::check_attempts, glossary, lint::lint,
+    Block, ErrorIndex, Lesson, Patience, Session, Step, Term, WaitsFor, attempts::check_attempts, glossary, lint::lint,
     walk::Walker,
 };
 use ottla_lab::{Lab, protocol::LabInput};
+use ottla_view::TerminalStream;
 use std::collections::BTreeSet;
 
 /// Something that is wrong with a lesson.
@@ -66,6 +67,11 @@ pub fn check(lesson: &Lesson) -> Vec<Finding> {
 
 /// As [`check`], with these terms instead of the built-in glossary.
 pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
+    check_with_errors(lesson, glossary, None)
+}
+
+/// As [`check_with_glossary`], and compares what the lesson's tasks print with an error index.
+pub fn check_with_errors(lesson: &Lesson, glossary: &[Term], errors: Option<&ErrorIndex>) -> Vec<Finding> {
     let mut findings = lint(lesson, glossary);
     findings.extend(lesson.lab_config().refused_settings().map(Finding));
     let lab = match open(lesson) {
@@ -78,7 +84,7 @@ pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     findings.extend(start(lesson, &lab));
     let has_steps = lesson.steps().next().is_some();
     if has_steps {
-        findings.extend(walk(lesson, &lab));
+        findings.extend(walk(lesson, &lab, errors));
     } else {
         if let Err(missing) = play(lesson, lab.clone(), &lesson.solution) {
             findings.push(Finding(format!("its solution does not win: {missing}")));
@@ -98,15 +104,24 @@ pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     findings
 }
 
-fn walk(lesson: &Lesson, lab: &Lab) -> Vec<Finding> {
-    if let Err(blocked) = Walker::quick(lesson, lab.clone()).finish() {
+fn walk(lesson: &Lesson, lab: &Lab, errors: Option<&ErrorIndex>) -> Vec<Finding> {
+    let mut quick = Walker::quick(lesson, lab.clone());
+    if let Err(blocked) = quick.finish() {
         return vec![blocked.into()];
     }
+    let indexed = errors.map(|index| index.check(&lesson.id, &terminal_output(&mut quick.lab))).unwrap_or_default();
     let slow = Walker::slow(lesson, lab.clone()).finish().err();
     let slow =
         slow.map(|blocked| Finding(format!("with a minute of reading before each task: {}", Finding::from(blocked).0)));
     let attempts = if lesson.predates_checks() { Vec::new() } else { check_attempts(lesson, lab.clone()) };
-    slow.into_iter().chain(attempts).collect()
+    indexed.into_iter().chain(slow).chain(attempts).collect()
+}
+
+/// Everything that programs have printed, one terminal after the other.
+fn terminal_output(lab: &mut Lab) -> String {
+    let mut chunks = lab.take_chunks();
+    chunks.sort_by_key(|chunk| chunk.terminal);
+    chunks.into_iter().filter(|chunk| chunk.stream != TerminalStream::Typed).map(|chunk| chunk.text).collect()
 }
 
 /// Nothing is reached and nothing said before the learner does anything; three hints can be had of each goal.

@@ -1,32 +1,27 @@
-//! Tests that `lessons/errors.toml`, which search reads, matches what each lesson's solution prints.
+//! Compares `lessons/errors.toml`, the site's error index, with what a lesson prints.
 
-use crate::{Chapter, Lesson, check::open, course};
-use ottla_view::TerminalStream;
+use crate::Finding;
 use ottla_wire::ErrorCode;
 use serde::Deserialize;
 use std::{collections::BTreeSet, iter};
 
-/// Virtual time after each step of a solution.
-const STEP_MS: u64 = 4000;
-const MAX_SHOWN_LINES: usize = 8;
-/// Names that identify no particular error.
-const GENERIC_EXCEPTIONS: [&str; 2] = ["Exception", "RuntimeException"];
+/// Exceptions that only wrap another one or carry a message, so they identify no particular error.
+const GENERIC_EXCEPTIONS: [&str; 5] =
+    ["Exception", "ExecutionException", "IllegalArgumentException", "KafkaException", "RuntimeException"];
 
-#[derive(Deserialize)]
-struct ErrorsFile {
-    error: Vec<Entry>,
+/// The entries of `errors.toml`, with the keys that concern lessons. The page generator checks the other keys.
+#[derive(Clone, Debug, Deserialize)]
+pub struct ErrorIndex {
+    #[serde(rename = "error")]
+    entries: Vec<Entry>,
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, Debug, Deserialize)]
 struct Entry {
     name: String,
     #[serde(default)]
     also: Vec<String>,
-    code: Option<i16>,
     #[serde(default)]
-    retriable: bool,
-    says: String,
     lessons: Vec<String>,
     sample: String,
 }
@@ -42,8 +37,34 @@ impl Entry {
     }
 }
 
-fn entries() -> Vec<Entry> {
-    toml::from_str::<ErrorsFile>(include_str!("../../../lessons/errors.toml")).unwrap().error
+impl ErrorIndex {
+    /// Parses the text of `errors.toml`.
+    ///
+    /// # Errors
+    /// The text is not valid TOML, or an entry lacks a key.
+    pub fn parse(text: &str) -> Result<ErrorIndex, toml::de::Error> {
+        toml::from_str(&ottla_text::plain(text))
+    }
+
+    /// Checks that the `output` of the lesson `id` has every error that links to the lesson, and no error without an entry.
+    pub(crate) fn check(&self, id: &str, output: &str) -> Vec<Finding> {
+        let has_entry = |name: &&str| self.entries.iter().flat_map(Entry::forms).any(|form| form == *name);
+        let unlisted = error_names(output).into_iter().filter(|name| !has_entry(name));
+        let mut findings: Vec<String> =
+            unlisted.map(|name| format!("it prints {name}, which has no entry in the error index")).collect();
+        for entry @ Entry { name, lessons, sample, .. } in &self.entries {
+            match lessons.iter().position(|lesson| lesson == id) {
+                Some(_) if !entry.is_in(output) => {
+                    findings.push(format!("the error index lists it under {name:?}, which it does not print"));
+                }
+                Some(0) if !output.contains(sample) => {
+                    findings.push(format!("it does not print the error index's sample {sample:?}"));
+                }
+                _ => {}
+            }
+        }
+        findings.into_iter().map(Finding).collect()
+    }
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -57,57 +78,51 @@ fn error_names(text: &str) -> BTreeSet<&str> {
     words(text).filter(|word| is_exception(word) || codes.contains(word)).collect()
 }
 
-/// Everything that the terminals print while the lesson's solution runs.
-fn terminal_output(id: &str) -> String {
-    let lesson = Lesson::by_id(id).unwrap();
-    let mut lab = open(&lesson).unwrap();
-    let mut chunks = Vec::new();
-    for step in &lesson.solution {
-        step.take(&mut lab);
-        lab.run_for_ms(STEP_MS);
-        chunks.extend(lab.take_chunks());
-    }
-    chunks.sort_by_key(|chunk| chunk.terminal);
-    chunks.into_iter().filter(|chunk| chunk.stream != TerminalStream::Typed).map(|chunk| chunk.text).collect()
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-#[test]
-fn the_index_lists_exactly_the_errors_that_lessons_print() {
-    let entries = entries();
-    let mut problems = Vec::new();
-    for id in course().iter().flat_map(Chapter::ids) {
-        let output = terminal_output(id);
-        // Shown only if the test fails, as material for new entries.
-        let is_error = |line: &&str| ["WARN", "ERROR", "Error", "Exception"].iter().any(|word| line.contains(word));
-        for line in output.lines().filter(is_error).take(MAX_SHOWN_LINES) {
-            println!("{id}: {line}");
-        }
-        for name in error_names(&output) {
-            if !entries.iter().flat_map(Entry::forms).any(|form| form == name) {
-                problems.push(format!("{id} prints {name}, which has no entry"));
-            }
-        }
-        for entry @ Entry { name, lessons, sample, .. } in &entries {
-            match (entry.is_in(&output), lessons.iter().position(|lesson| lesson == id)) {
-                (true, None) => problems.push(format!("{name}: add {id}, which prints it")),
-                (false, Some(_)) => problems.push(format!("{name}: remove {id}, which does not print it")),
-                (true, Some(0)) if !output.contains(sample) => {
-                    problems.push(format!("{name}: {id} does not print the sample"))
-                }
-                _ => {}
-            }
-        }
-    }
-    assert!(problems.is_empty(), "lessons/errors.toml is out of date:\n{}", problems.join("\n"));
-}
+    const INDEX: &str = r#"
+        [[error]]
+        name = "NOT_ENOUGH_REPLICAS"
+        also = ["NotEnoughReplicasException"]
+        lessons = ["first", "second"]
+        sample = "Error: NOT_ENOUGH_REPLICAS"
+    "#;
 
-#[test]
-fn entries_are_complete_and_agree_with_kafkas_error_table() {
-    for entry @ Entry { name, lessons, .. } in &entries() {
-        assert!(!lessons.is_empty() && lessons.iter().all(|id| crate::lesson_text(id).is_some()), "{name}: lessons");
-        assert!(entry.says.ends_with('.') && entry.is_in(&entry.sample), "{name}: explanation or sample");
-        let code = ErrorCode::ALL.iter().find(|code| code.name() == name);
-        assert_eq!(entry.code, code.map(|code| code.code()), "{name}: code");
-        assert_eq!(entry.retriable, code.is_some_and(|code| code.is_retriable()), "{name}: retriable");
+    fn findings(id: &str, output: &str) -> Vec<String> {
+        ErrorIndex::parse(INDEX).unwrap().check(id, output).into_iter().map(|finding| finding.0).collect()
+    }
+
+    #[test]
+    fn a_listed_lesson_prints_the_error_and_the_first_prints_the_sample() {
+        assert!(findings("first", "retrying. Error: NOT_ENOUGH_REPLICAS").is_empty());
+        assert!(findings("second", "errors.NotEnoughReplicasException: rejected").is_empty());
+        assert!(findings("third", "").is_empty());
+        assert!(findings("first", "errors.NotEnoughReplicasException")[0].contains("sample"));
+        assert!(findings("second", "Created topic orders.")[0].contains("which it does not print"));
+    }
+
+    #[test]
+    fn every_printed_error_needs_an_entry() {
+        assert_eq!(findings("third", "ExecutionException: TopicExistsException, CORRUPT_MESSAGE, NONE").len(), 2);
+    }
+
+    #[test]
+    fn the_entries_agree_with_kafkas_error_table() {
+        let text = include_str!("../../../lessons/errors.toml");
+        let file: toml::Table = toml::from_str(text).unwrap();
+        for (entry, keys) in ErrorIndex::parse(text).unwrap().entries.iter().zip(file["error"].as_array().unwrap()) {
+            let name = &entry.name;
+            assert!(entry.is_in(&entry.sample), "{name}: the sample does not name the error");
+            let code = ErrorCode::ALL.iter().find(|code| code.name() == name);
+            let is_retriable = keys.get("retriable").and_then(toml::Value::as_bool).unwrap_or_default();
+            assert_eq!(
+                keys.get("code").and_then(toml::Value::as_integer),
+                code.map(|code| code.code().into()),
+                "{name}"
+            );
+            assert_eq!(is_retriable, code.is_some_and(|code| code.is_retriable()), "{name}: retriable");
+        }
     }
 }

@@ -6,7 +6,6 @@
 mod attempts;
 mod check;
 mod course;
-#[cfg(test)]
 mod error_index;
 mod facts;
 mod format;
@@ -23,8 +22,9 @@ mod step;
 mod task;
 mod walk;
 
-pub use check::{Finding, check, check_with_glossary};
+pub use check::{Finding, check, check_with_errors, check_with_glossary};
 pub use course::lesson_text;
+pub use error_index::ErrorIndex;
 pub use facts::Facts;
 pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, Wrong};
 pub use glossary::{Term, glossary, parse_glossary};

@@ -2,7 +2,7 @@
 //! fails, with a sentence.
 
 use crate::{files, messages::msg};
-use ottla_lesson::{Lesson, check_with_glossary, glossary, parse_glossary};
+use ottla_lesson::{ErrorIndex, Lesson, check_with_errors, glossary, parse_glossary};
 use std::{
     path::{Path, PathBuf},
     process::ExitCode,
@@ -12,6 +12,8 @@ use std::{
 pub struct Options {
     #[arg(value_name = "PATH", required = true, help = msg!(cli_lesson_paths))]
     paths: Vec<PathBuf>,
+    #[arg(long, value_name = "FILE", help = msg!(cli_lesson_errors))]
+    errors: Option<PathBuf>,
 }
 
 pub fn main(options: &Options) -> ExitCode {
@@ -26,8 +28,16 @@ pub fn main(options: &Options) -> ExitCode {
             return ExitCode::from(2);
         }
     };
+    let errors = match options.errors.as_deref().map(read_error_index).transpose() {
+        Ok(errors) => errors,
+        Err(error) => {
+            eprintln!("{error}");
+            return ExitCode::from(2);
+        }
+    };
     let mut failed = 0;
-    files::each(&lessons, files::processors(), findings, |path, findings| {
+    let check = |path: &Path| findings(path, errors.as_ref());
+    files::each(&lessons, files::processors(), check, |path, findings| {
         println!("{} {}", if findings.is_empty() { "ok  " } else { "FAIL" }, path.display());
         findings.iter().for_each(|finding| println!("       {finding}"));
         failed += usize::from(!findings.is_empty());
@@ -36,7 +46,12 @@ pub fn main(options: &Options) -> ExitCode {
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-fn findings(path: &Path) -> Vec<String> {
+fn read_error_index(path: &Path) -> Result<ErrorIndex, String> {
+    let text = files::read(path).map_err(|error| error.to_string())?;
+    ErrorIndex::parse(&text).map_err(|error| format!("{}: {error}", path.display()))
+}
+
+fn findings(path: &Path, errors: Option<&ErrorIndex>) -> Vec<String> {
     let text = match files::read(path) {
         Ok(text) => text,
         Err(error) => return vec![error.to_string()],
@@ -49,7 +64,7 @@ fn findings(path: &Path) -> Vec<String> {
         glossary()
     };
     match (Lesson::parse(&text), terms) {
-        (Ok(lesson), Ok(terms)) => check_with_glossary(&lesson, &terms).into_iter().map(|f| f.0).collect(),
+        (Ok(lesson), Ok(terms)) => check_with_errors(&lesson, &terms, errors).into_iter().map(|f| f.0).collect(),
         (Err(error), _) => vec![error.to_string()],
         (_, Err(reason)) => vec![reason],
     }

@@ -2,6 +2,7 @@
 
 use crate::{
     error::{Error, read},
+    error_index::{self, KnownError},
     html,
 };
 use ottla_prose::{Block, Prose, Reference};
@@ -19,8 +20,8 @@ pub struct Course {
     pub tools: Vec<Tool>,
     /// The entries of `metrics.toml`, which go into the search index unchanged.
     pub metrics: Vec<toml::Table>,
-    /// The entries of `errors.toml`, which go into the search index unchanged.
-    pub errors: Vec<toml::Table>,
+    /// The error index.
+    pub errors: Vec<KnownError>,
 }
 
 /// A lesson with its text.
@@ -67,16 +68,12 @@ struct GlossaryFile {
     term: Vec<Term>,
 }
 
-#[derive(Deserialize)]
-struct ErrorsFile {
-    error: Vec<toml::Table>,
-}
-
 impl Course {
     /// Reads the course from the `lessons` folder.
     pub fn load(folder: &Path) -> Result<Course, Error> {
         let ids = ottla_prose::course().iter().flat_map(|chapter| chapter.ids().map(|id| (id, chapter.name)));
         let lessons = ids.map(|(id, chapter)| Lesson::load(&folder.join(format!("{id}.md")), chapter));
+        let lessons: Vec<Lesson> = lessons.collect::<Result<_, _>>()?;
         let mut terms = read_toml::<GlossaryFile>(&folder.join("glossary.toml"))?.term;
         for term in &mut terms {
             term.anchor = html::anchor(&term.name);
@@ -84,11 +81,11 @@ impl Course {
         terms.sort_by(|a, b| a.anchor.cmp(&b.anchor));
         let tools: std::collections::BTreeMap<String, String> = read_toml(&folder.join("tools.toml"))?;
         Ok(Course {
-            lessons: lessons.collect::<Result<_, _>>()?,
+            errors: error_index::load(&folder.join("errors.toml"), &lessons)?,
+            lessons,
             metrics: read_toml::<MetricsFile>(&folder.join("metrics.toml"))?.metric,
             terms,
             tools: tools.into_iter().map(|(name, says)| Tool { name, says }).collect(),
-            errors: read_toml::<ErrorsFile>(&folder.join("errors.toml"))?.error,
         })
     }
 }
@@ -118,6 +115,7 @@ impl Term {
     }
 }
 
-fn read_toml<T: DeserializeOwned>(path: &Path) -> Result<T, Error> {
+/// Reads a TOML file.
+pub fn read_toml<T: DeserializeOwned>(path: &Path) -> Result<T, Error> {
     toml::from_str(&read(path)?).map_err(|error| Error::Malformed { path: path.to_owned(), reason: error.to_string() })
 }

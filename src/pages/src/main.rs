@@ -5,8 +5,10 @@
 
 mod course;
 mod error;
+mod error_index;
 mod html;
 mod render;
+mod run_link;
 mod search;
 
 use error::Error;

@@ -24,6 +24,7 @@ pub fn pages(root: &Path, course: &Course, site_url: Option<&str>) -> Result<BTr
     };
     render("index.html".to_owned(), "index.html", context! {})?;
     render("glossary.html".to_owned(), "glossary.html", context! { terms => course.terms })?;
+    render("errors.html".to_owned(), "errors.html", context! { errors => course.errors })?;
     for (index, lesson) in course.lessons.iter().enumerate() {
         let previous = index.checked_sub(1).and_then(|index| course.lessons.get(index));
         let values = context! { lesson, previous, next => course.lessons.get(index + 1) };
@@ -131,7 +132,7 @@ mod tests {
         assert!(!site(None).1.unwrap().contains_key("sitemap.xml"));
         let (course, pages) = site(Some("https://example.org/ottla"));
         let pages = pages.unwrap();
-        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), course.lessons.len() + 2);
+        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), course.lessons.len() + 3);
         let canonical = "<link rel=\"canonical\" href=\"https://example.org/ottla/lesson/acks.html\">";
         assert!(pages["lesson/acks.html"].contains(canonical));
         for url in ["example.org", "https://", "https://example.org/?a", "https://example.org/\"><b>"] {

@@ -30,7 +30,8 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("src/text", &[]),
     ("src/view", &[]),
     ("src/prose", &["text"]),
-    ("src/pages", &["prose"]),
+    // Only its tests use the lab, to open the links of the error index.
+    ("src/pages", &["prose", "lab"]),
     ("src/fact", &[]),
     ("src/world", &["text"]),
     ("src/zookeeper", &["text", "fact", "world"]),
