@@ -270,9 +270,10 @@ impl ServerNode {
     fn signal(&mut self, cx: &mut Context<'_>, signal: Signal) {
         if self.stop.replace(signal).is_none() {
             self.said.told_to_stop(cx, signal);
-            match self.broker {
-                Some(_) => self.said.stopping_broker(cx),
-                None => self.said.stopping_controller(cx),
+            if self.broker.is_some() || self.cluster_id_lookup.is_some() {
+                self.said.stopping_broker(cx);
+            } else {
+                self.said.stopping_controller(cx);
             }
         }
         match (&self.broker, &self.controller) {
