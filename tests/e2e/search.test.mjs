@@ -40,6 +40,7 @@ const FIRST_LESSON = {
   'offsets-topic': [
     'offsets.topic.replication.factor', 'KafkaJSProtocolError: The group coordinator is not available',
     'TimeoutException: Call(callName=describeConsumerGroups(api=FIND_COORDINATOR), deadlineMs=1, tries=320) timed out',
+    'TimeoutException: Timed out waiting for a node assignment. Call: describeConsumerGroups(api=FIND_COORDINATOR)',
     "Number of alive brokers '1' does not meet the required replication factor '3' for the offsets topic",
   ],
   'record-too-large': ['max.request.size', 'message too large', 'max.message.bytes', 'Broker: Message size too large'],
