@@ -163,6 +163,18 @@ impl Consuming {
         self.consumer.close(tool.cx);
     }
 
+    /// Applies `-o` to the partitions of each rebalance, in place of the committed offsets.
+    fn seek_assigned(&mut self, tool: &mut Tool<'_, '_>, options: &Options, partitions: &[TopicPartition]) {
+        match options.from {
+            From::Beginning if options.has_offset => self.consumer.seek_to_beginning(partitions),
+            From::End => self.consumer.seek_to_end(partitions),
+            // A partition that was revoked meanwhile has no position.
+            From::At(offset) => partitions.iter().for_each(|partition| _ = self.consumer.seek(partition, offset)),
+            _ => return,
+        }
+        self.consumer.poll(tool.cx);
+    }
+
     fn commit(&mut self, tool: &mut Tool<'_, '_>) {
         let offsets = std::mem::take(&mut self.uncommitted);
         if self.group.is_some() && !offsets.is_empty() {
@@ -208,6 +220,7 @@ impl Consuming {
                 _ if self.code.is_some() => {}
                 ConsumerEvent::Assigned { partitions } if self.group.is_some() => {
                     self.tell_group(tool, "assigned", &partitions);
+                    self.seek_assigned(tool, options, &partitions);
                 }
                 ConsumerEvent::Revoked { partitions } | ConsumerEvent::Lost { partitions } if self.group.is_some() => {
                     self.commit(tool);

@@ -60,6 +60,8 @@ pub struct Options {
     pub partition: Option<i32>,
     /// `-o`.
     pub from: From,
+    /// Whether `-o` was given. Without it, a group member resumes from its committed offsets.
+    pub has_offset: bool,
     /// `-o e@…`: ends at the first record at or after this time.
     pub until_ms: Option<i64>,
     /// `-c`.
@@ -430,6 +432,7 @@ impl Options {
             exits_at_end: args.has('e'),
             quiet: given.verbosity == 0,
             json: args.has('J'),
+            has_offset: args.has('o'),
             unbuffered: args.has('u'),
             format: args.value('f').map(str::to_owned),
             key_delimiter: bytes('K')?,
