@@ -29,7 +29,8 @@ const MOVED: &[(&str, &str, KafkaVersion)] = &[
 ];
 
 /// Classes of 2.8 that still run in 3.9, after a warning.
-const REDIRECTED: &[&str] = &["kafka.admin.FeatureCommand", "kafka.tools.ClusterTool", "kafka.tools.EndToEndLatency"];
+const REDIRECTED: &[&str] =
+    &["kafka.admin.FeatureCommand", "kafka.tools.ClusterTool", "kafka.tools.EndToEndLatency", "kafka.tools.JmxTool"];
 
 fn is_redirected(version: KafkaVersion, class: &str) -> bool {
     version == V3_9 && REDIRECTED.contains(&class)
@@ -106,6 +107,7 @@ mod tests {
             ("kafka.admin.AclCommand", [true, true, false]),
             ("org.apache.kafka.tools.AclCommand", [false, false, true]),
             ("kafka.tools.ClusterTool", [true, true, false]),
+            ("kafka.tools.JmxTool", [true, true, false]),
             ("org.apache.kafka.tools.ClusterTool", [false, true, true]),
             ("org.apache.kafka.tools.GroupsCommand", [false, false, true]),
             ("org.apache.kafka.tools.ProducerPerformance", [true, true, true]),
