@@ -96,7 +96,7 @@ fn a_bad_file_fails_the_start_and_loses_nothing() {
         ("num.partitions=many", "Invalid value many for configuration num.partitions: Not a number of type INT"),
         ("num.io.threads=0", "Value must be at least 1"),
         ("node.id=7", "Stored node id 1 doesn't match previous node id 7"),
-        ("listeners=9092", "Unable to parse 9092 to a broker endpoint"),
+        ("listeners=9092", "Unable to parse a listener name from 9092"),
         ("listeners=PLAINTEXT://:9093", "Address already in use"),
         ("log.dirs=/tmp/other", "must keep its ID, its role and its data directory /node-1"),
         ("authorizer.class.name=Mine", "[ottla] authorizer.class.name"),
