@@ -22,12 +22,12 @@ pub fn sandbox(new_cluster: &NewCluster, act: &Callback<Action>) -> Html {
                 { section(msg!(sandbox_why), msg!(sandbox_why_about)) }
                 { section(msg!(sandbox_what_if), msg!(sandbox_what_if_about)) }
                 <Button label={msg!(sandbox_what_if_open)} on={act.reform(|_| Action::Differ(Differ::Choose))} />
-                { section(msg!(files_title), msg!(sandbox_files_about)) }
-                <Button label={msg!(sandbox_files_open)} on={act.reform(|_| Action::Files(FileAction::Open))} />
                 { section(msg!(sandbox_start), msg!(sandbox_start_about)) }
                 { for words::SANDBOX_COMMANDS.iter().map(|(terminal, command)| html! {
                     <RunCommand terminal={*terminal} command={*command} />
                 }) }
+                { section(msg!(files_title), msg!(sandbox_files_about)) }
+                <Button label={msg!(sandbox_files_open)} on={act.reform(|_| Action::Files(FileAction::Open))} />
             </div>
             <NewClusterForm status={new_cluster.clone()} />
         </>
