@@ -2,8 +2,9 @@
 //! after the input is handled; only the host's own disk is written at once (its page cache).
 
 use crate::{
-    ConnectionId, Disk, Ends, Fd, FlushId, HostId, Ids, Note, Noted, OtherDisks, Pid, Process, ProcessInfo, Rng,
-    Signal, Sink, Stdio, TerminalId, Time,
+    ConnectionId, Disk, Ends, Fd, FlushId, HostId, Ids, Note, Noted, OtherDisks, Pid, Process, ProcessInfo, Resolver,
+    Rng, Signal, Sink, Stdio, TerminalId, Time,
+    containers::{Containers, NO_CONTAINERS},
 };
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -60,6 +61,10 @@ pub enum Output {
     GiveBack { terminal: TerminalId, data: Bytes },
     /// End.
     Exit { code: u8 },
+    /// Accept connections on one address from now on. An empty host means all interfaces.
+    Bind { host: String, port: u16 },
+    /// Move a process into a container's network.
+    EnterContainer { pid: Pid, name: String },
 }
 
 /// What a process needs to start.
@@ -92,6 +97,7 @@ pub struct Context<'a> {
     pub(crate) rng: &'a mut Rng,
     pub(crate) ids: &'a mut Ids,
     pub(crate) processes: &'a BTreeMap<Pid, ProcessInfo>,
+    pub(crate) containers: &'a Containers,
     pub(crate) stdio: &'a Stdio,
     pub(crate) outputs: &'a mut Vec<Output>,
 }
@@ -120,6 +126,7 @@ impl<'a> Context<'a> {
             rng,
             ids,
             processes,
+            containers: &NO_CONTAINERS,
             stdio: &NOWHERE,
             outputs,
         }
@@ -140,6 +147,7 @@ impl<'a> Context<'a> {
             rng: self.rng,
             ids: self.ids,
             processes: self.processes,
+            containers: self.containers,
             stdio: self.stdio,
             outputs: &mut outputs,
         });
@@ -216,6 +224,26 @@ impl<'a> Context<'a> {
     /// Takes connections on a port from now on.
     pub fn listen(&mut self, port: u16) {
         self.outputs.push(Output::Listen { port });
+    }
+
+    /// Accepts connections on `host:port` from now on. The host matters only in a container; an empty one means all interfaces.
+    pub fn bind(&mut self, host: &str, port: u16) {
+        self.outputs.push(Output::Bind { host: host.to_owned(), port });
+    }
+
+    /// Name resolution as this process sees it.
+    pub fn resolver(&self) -> Resolver<'a> {
+        self.containers.resolver(self.pid, self.host)
+    }
+
+    /// The names of the world's containers.
+    pub fn containers(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+        self.resolver().containers()
+    }
+
+    /// Moves a process and its future children into a container's network, as `docker exec` does. An unknown name is ignored.
+    pub fn enter_container(&mut self, pid: Pid, name: &str) {
+        self.outputs.push(Output::EnterContainer { pid, name: name.to_owned() });
     }
 
     /// Sends a frame.

@@ -4,6 +4,7 @@
 //! Serves every other crate of the engine. Invariant: a world is a value. Same seed and same inputs give the same run,
 //! natively and in wasm; cloning a world is a checkpoint. It knows nothing of Kafka.
 
+mod containers;
 mod context;
 mod digest;
 mod disk;
@@ -21,6 +22,7 @@ mod time;
 mod trace;
 mod world;
 
+pub use containers::Resolver;
 pub use context::{Context, Output, SpawnSpec};
 pub use digest::Digest;
 pub use disk::{Content, Disk, DiskChange, DiskError, EXTENT_BYTES, Extent};

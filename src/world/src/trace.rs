@@ -1,7 +1,7 @@
 //! What happened, for those who watch. Serves pictures, event logs, predicates and ledgers; invariant: watching changes
 //! nothing, and the trace is the same in each replay.
 
-use crate::{ConnectionId, ExitStatus, Fault, Fd, HostId, Note, Pid, Sink, Time};
+use crate::{ConnectError, ConnectionId, ExitStatus, Fault, Fd, HostId, Note, Pid, Sink, Time};
 use bytes::Bytes;
 use std::sync::Arc;
 
@@ -29,4 +29,6 @@ pub enum TraceEvent {
     Cut { at: Time, host: HostId, path: Arc<str>, data: Bytes },
     /// A fault was caused.
     Fault { at: Time, fault: Fault },
+    /// A process connects to `HOST:PORT`; `error` says why that will fail. Only worlds with containers report this.
+    Connecting { at: Time, pid: Pid, address: String, error: Option<ConnectError> },
 }

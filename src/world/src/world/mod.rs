@@ -12,6 +12,7 @@ mod others;
 mod output;
 mod outside;
 mod queue;
+mod routing;
 mod space;
 mod streams;
 mod table;
@@ -24,7 +25,7 @@ pub use streams::Terminal;
 
 use crate::{
     CaptureId, ConnectionId, Digest, Disk, FlushId, HostId, Ids, Input, Link, Pid, PipeId, Process, ProcessInfo, Rng,
-    Time, TraceEvent,
+    Time, TraceEvent, containers::Containers,
 };
 use event::Event;
 use network::Connection;
@@ -117,7 +118,8 @@ pub struct World {
     hosts: Vec<Host>,
     space: Option<Space>,
     ports: BTreeMap<u16, HostId>,
-    listeners: BTreeMap<u16, Pid>,
+    listeners: BTreeMap<(u16, HostId), routing::Listener>,
+    containers: Containers,
     links: BTreeMap<(HostId, HostId), Link>,
     connections: BTreeMap<ConnectionId, Connection>,
     slots: BTreeMap<Pid, Slot>,
@@ -155,6 +157,7 @@ impl World {
             space: None,
             ports: BTreeMap::new(),
             listeners: BTreeMap::new(),
+            containers: Containers::default(),
             links: BTreeMap::new(),
             connections: BTreeMap::new(),
             slots: BTreeMap::new(),

@@ -4,6 +4,7 @@
 //! does) and the sender is not told; a process that dies resets its connections; a host without power says nothing.
 
 use super::{World, event::Event};
+use crate::containers::Interface;
 use crate::link::{Passage, Retransmission};
 use crate::{ConnectError, ConnectionId, HostId, Input, Link, Pid, Rng, Time, TraceEvent};
 use bytes::Bytes;
@@ -54,6 +55,7 @@ impl End {
 #[derive(Clone, Debug)]
 pub(super) struct Connection {
     port: u16,
+    interface: Interface,
     client: End,
     server: End,
     open: bool,
@@ -89,17 +91,25 @@ impl World {
 
     pub(super) fn connect(&mut self, pid: Pid, id: ConnectionId, name: &str, port: u16) {
         let from = self.infos[&pid].host;
-        let known = matches!(name, "localhost" | "127.0.0.1" | "0.0.0.0") || self.hosts.iter().any(|h| h.name == name);
-        if !known {
-            let input = Input::ConnectFailed { connection: id, error: ConnectError::UnknownHost };
-            return self.schedule(self.now, Event::Input { pid, input });
+        self.trace_connecting(pid, name, port);
+        match self.route(pid, name, port) {
+            Ok(to) => self.open(pid, from, id, to, port),
+            Err(error) => {
+                let input = Input::ConnectFailed { connection: id, error };
+                self.schedule(self.now, Event::Input { pid, input });
+            }
         }
-        self.open(pid, from, id, port);
     }
 
-    /// Asks for a connection to a port of `localhost`, for a program on the host `from`.
-    pub(super) fn open(&mut self, pid: Pid, from: HostId, id: ConnectionId, port: u16) {
-        let to = self.ports.get(&port).copied().unwrap_or(from);
+    /// Asks for a connection to a port of the host `to`, for a program on the host `from`.
+    pub(super) fn open(
+        &mut self,
+        pid: Pid,
+        from: HostId,
+        id: ConnectionId,
+        (to, interface): (HostId, Interface),
+        port: u16,
+    ) {
         let end = |host, pid| End {
             host,
             pid,
@@ -109,7 +119,8 @@ impl World {
             waiting: VecDeque::new(),
             waited: 0,
         };
-        let connection = Connection { port, client: end(from, Some(pid)), server: end(to, None), open: false };
+        let connection =
+            Connection { port, interface, client: end(from, Some(pid)), server: end(to, None), open: false };
         self.connections.insert(id, connection);
         self.transmit(id, true, Segment::Syn);
     }
@@ -219,9 +230,8 @@ impl World {
     }
 
     fn accept(&mut self, id: ConnectionId) {
+        let listener = self.connections.get(&id).and_then(|c| self.listener(c.server.host, c.port, c.interface));
         let Some(connection) = self.connections.get_mut(&id) else { return };
-        let listener = self.listeners.get(&connection.port).copied();
-        let listener = listener.filter(|pid| self.infos.get(pid).is_some_and(|i| i.host == connection.server.host));
         let Some(server) = listener else {
             self.transmit(id, false, Segment::Reset);
             return;

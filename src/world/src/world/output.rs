@@ -17,9 +17,9 @@ impl World {
     fn apply_one(&mut self, pid: Pid, host: HostId, output: Output) {
         match output {
             Output::Connect { connection, host: name, port } => self.connect(pid, connection, &name, port),
-            Output::Listen { port } => {
-                self.listeners.insert(port, pid);
-            }
+            Output::Listen { port } => self.listen(pid, host, port),
+            Output::Bind { host: name, port } => self.bind(pid, host, &name, port),
+            Output::EnterContainer { pid, name } => self.enter_container(pid, &name),
             Output::Send { connection, frame } => self.send(pid, connection, Segment::Frame(frame)),
             Output::SendAfter { flush, connection, frame } => match self.flushes.get_mut(&flush) {
                 Some(pending) => pending.sends.push((connection, frame)),

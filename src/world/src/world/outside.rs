@@ -47,7 +47,7 @@ impl World {
     pub fn connect_outside(&mut self, from: HostId, port: u16) -> ConnectionId {
         let connection = self.ids.connection();
         self.outside.unread.insert(connection, 0);
-        self.open(OUTSIDE, from, connection, port);
+        self.open(OUTSIDE, from, connection, self.route_to_machine(from, port), port);
         connection
     }
 
@@ -79,6 +79,6 @@ impl World {
 
     /// Whether a process takes connections on a port.
     pub fn is_listening(&self, port: u16) -> bool {
-        self.listeners.contains_key(&port)
+        self.listeners.keys().any(|(other, _)| *other == port)
     }
 }

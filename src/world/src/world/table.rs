@@ -25,6 +25,9 @@ impl World {
         self.record(|| TraceEvent::Started { at, pid, host, name: name.clone(), command: command.clone() });
         let state = ProcessState::Running;
         self.infos.insert(pid, ProcessInfo { pid, parent, host, name, command, started: at, state });
+        if let Some(parent) = parent {
+            self.containers.inherit(parent, pid);
+        }
         self.open_streams(pid, &stdio, reads_stdin);
         let stdin = stdio.stdin.clone();
         let rng = Rng::stream(self.config.seed, "process", u64::from(pid.0) ^ self.config.start.as_micros());
@@ -96,6 +99,7 @@ impl World {
     pub fn run_remotely(&mut self, pid: Pid, host: HostId, output_host: HostId) {
         if let (Some(slot), Some(info)) = (self.slots.get_mut(&pid), self.infos.get_mut(&pid)) {
             (slot.host, slot.output_host, info.host) = (host, output_host, host);
+            self.containers.remove_process(pid);
         }
     }
 
@@ -166,6 +170,7 @@ impl World {
             rng: &mut slot.rng,
             ids: &mut self.ids,
             processes: &self.infos,
+            containers: &self.containers,
             stdio: &slot.stdio,
             outputs: &mut outputs,
         };
@@ -253,7 +258,8 @@ impl World {
     /// Takes a process out of the world without a word to anybody.
     pub(super) fn remove(&mut self, pid: Pid) -> Option<ProcessInfo> {
         let slot = self.slots.remove(&pid)?;
-        self.listeners.retain(|_, listener| *listener != pid);
+        self.stop_listening(pid);
+        self.containers.remove_process(pid);
         self.flushes.retain(|_, pending| pending.pid != pid);
         let unread = slot.backlog.into_iter().filter_map(|input| match input {
             Input::Stdin(data) => Some(data),

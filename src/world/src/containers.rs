@@ -1,0 +1,145 @@
+//! Containers on a bridge network, as Docker has them, and how names resolve inside and outside of them.
+//!
+//! A world without containers has one network, on which `localhost:PORT` reaches the host that the port is assigned to. With
+//! containers, an assigned port is a published port, `localhost` in a container is that container, and container names resolve
+//! only in containers. A container separates networks only: files, links and faults still belong to a process's host.
+
+use crate::{HostId, Pid};
+use std::{collections::BTreeMap, net::Ipv4Addr};
+
+/// The name by which containers reach the machine that runs them.
+const DOCKER_HOST: &str = "host.docker.internal";
+/// The address of that machine on the bridge network. The containers' addresses follow it.
+const GATEWAY: Ipv4Addr = Ipv4Addr::new(172, 18, 0, 1);
+
+#[derive(Clone, Debug)]
+pub(crate) struct Container {
+    name: String,
+    address: Ipv4Addr,
+    /// The host whose processes run in it. A container without one has only clients.
+    host: Option<HostId>,
+}
+
+/// The containers of a world.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Containers {
+    all: Vec<Container>,
+    /// Processes that entered a container, with its index.
+    entered: BTreeMap<Pid, usize>,
+}
+
+pub(crate) static NO_CONTAINERS: Containers = Containers { all: Vec::new(), entered: BTreeMap::new() };
+
+impl Containers {
+    pub(crate) fn add(&mut self, name: &str, host: Option<HostId>) {
+        let address = Ipv4Addr::from_bits(GATEWAY.to_bits() + 1 + self.all.len() as u32);
+        self.all.push(Container { name: name.to_owned(), address, host });
+    }
+
+    pub(crate) fn enter(&mut self, pid: Pid, name: &str) {
+        if let Some(index) = self.all.iter().position(|container| container.name == name) {
+            self.entered.insert(pid, index);
+        }
+    }
+
+    pub(crate) fn inherit(&mut self, parent: Pid, child: Pid) {
+        if let Some(&index) = self.entered.get(&parent) {
+            self.entered.insert(child, index);
+        }
+    }
+
+    pub(crate) fn remove_process(&mut self, pid: Pid) {
+        self.entered.remove(&pid);
+    }
+
+    /// The container that a host is.
+    pub(crate) fn on(&self, host: HostId) -> Option<&Container> {
+        self.all.iter().find(|container| container.host == Some(host))
+    }
+
+    pub(crate) fn resolver(&self, pid: Pid, host: HostId) -> Resolver<'_> {
+        let entered = self.entered.get(&pid).map(|index| &self.all[*index]);
+        Resolver { all: &self.all, own: entered.or_else(|| self.on(host)) }
+    }
+}
+
+/// What a name refers to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Target {
+    /// The machine outside the containers, with its assigned ports.
+    Machine,
+    /// The loopback interface of the process's own container.
+    Loopback(Option<HostId>),
+    /// A container's interface on the bridge network.
+    Bridge(Option<HostId>),
+}
+
+/// The interface that a connection arrives on, or that a listener is bound to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Interface {
+    Loopback,
+    Bridge,
+}
+
+/// Name resolution as one process sees it. The default is that of a world without containers.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Resolver<'a> {
+    all: &'a [Container],
+    own: Option<&'a Container>,
+}
+
+impl<'a> Resolver<'a> {
+    /// The names of all containers.
+    pub fn containers(self) -> impl Iterator<Item = &'a str> {
+        self.all.iter().map(|container| container.name.as_str())
+    }
+
+    /// Whether the world has containers.
+    pub fn has_containers(self) -> bool {
+        !self.all.is_empty()
+    }
+
+    /// The container that the process runs in.
+    pub fn container(self) -> Option<&'a str> {
+        self.own.map(|container| container.name.as_str())
+    }
+
+    /// The host name of the process: that of its container, or `localhost`.
+    pub fn hostname(self) -> &'a str {
+        self.container().unwrap_or("localhost")
+    }
+
+    /// The address of `localhost` or, in a container, of a name on the bridge network.
+    pub fn address(self, name: &str) -> Option<Ipv4Addr> {
+        match name {
+            "localhost" => Some(Ipv4Addr::LOCALHOST),
+            DOCKER_HOST => self.own.map(|_| GATEWAY),
+            _ => self.neighbour(name).map(|container| container.address),
+        }
+    }
+
+    pub(crate) fn target(self, name: &str) -> Option<Target> {
+        match name {
+            "localhost" | "127.0.0.1" | "0.0.0.0" => {
+                Some(self.own.map_or(Target::Machine, |own| Target::Loopback(own.host)))
+            }
+            DOCKER_HOST => self.own.map(|_| Target::Machine),
+            _ => self.neighbour(name).map(|container| Target::Bridge(container.host)),
+        }
+    }
+
+    /// The only interface on which a listener that is bound to `name` accepts connections, if it is restricted to one.
+    pub(crate) fn interface(self, name: &str) -> Option<Interface> {
+        self.own?;
+        match name {
+            "" | "0.0.0.0" | "::" => None,
+            "localhost" | "127.0.0.1" | "::1" => Some(Interface::Loopback),
+            _ => Some(Interface::Bridge),
+        }
+    }
+
+    fn neighbour(self, name: &str) -> Option<&'a Container> {
+        self.own?;
+        self.all.iter().find(|other| other.name.eq_ignore_ascii_case(name) || name.parse() == Ok(other.address))
+    }
+}

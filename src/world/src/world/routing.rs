@@ -1,0 +1,100 @@
+//! Finds the host and the listener that a connection reaches.
+
+use super::World;
+use crate::{
+    ConnectError, HostId, Pid, Resolver, TraceEvent,
+    containers::{Interface, Target},
+};
+
+/// A process that accepts connections on a port.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Listener {
+    pid: Pid,
+    /// `None` for all interfaces.
+    interface: Option<Interface>,
+}
+
+impl World {
+    /// Adds a container. The processes of `host` run in it, and the ports that are assigned to that host count as published.
+    pub fn add_container(&mut self, name: &str, host: Option<HostId>) {
+        self.containers.add(name, host);
+    }
+
+    /// Whether a host is a container.
+    pub fn is_container(&self, host: HostId) -> bool {
+        self.containers.on(host).is_some()
+    }
+
+    /// Name resolution as a running process sees it.
+    pub fn resolver(&self, pid: Pid) -> Resolver<'_> {
+        self.infos.get(&pid).map(|info| self.containers.resolver(pid, info.host)).unwrap_or_default()
+    }
+
+    /// The ports on which the processes of a host accept connections.
+    pub fn listening_ports(&self, host: HostId) -> impl Iterator<Item = u16> {
+        self.listeners.keys().filter(move |(_, on)| *on == host).map(|(port, _)| *port)
+    }
+
+    /// Reports the address that a process connects to, and whether a listener is there.
+    pub(super) fn trace_connecting(&mut self, pid: Pid, name: &str, port: u16) {
+        if !self.resolver(pid).has_containers() {
+            return;
+        }
+        let listener = |(host, interface)| self.listener(host, port, interface).ok_or(ConnectError::Refused);
+        let (at, error) = (self.now, self.route(pid, name, port).and_then(listener).err());
+        self.record(|| TraceEvent::Connecting { at, pid, address: format!("{name}:{port}"), error });
+    }
+
+    pub(super) fn enter_container(&mut self, pid: Pid, name: &str) {
+        if self.is_alive(pid) {
+            self.containers.enter(pid, name);
+        }
+    }
+
+    pub(super) fn listen(&mut self, pid: Pid, host: HostId, port: u16) {
+        self.listeners.insert((port, host), Listener { pid, interface: None });
+    }
+
+    /// Listens on one address. Outside containers this also assigns the port to the host, unless the port is in use.
+    pub(super) fn bind(&mut self, pid: Pid, host: HostId, name: &str, port: u16) {
+        let resolver = self.containers.resolver(pid, host);
+        let interface = resolver.interface(name);
+        if resolver.container().is_none() && !self.is_listening(port) {
+            self.ports.insert(port, host);
+        }
+        self.listeners.insert((port, host), Listener { pid, interface });
+    }
+
+    pub(super) fn stop_listening(&mut self, pid: Pid) {
+        self.listeners.retain(|_, listener| listener.pid != pid);
+    }
+
+    /// The process that accepts connections to a port of a host on this interface.
+    pub(super) fn listener(&self, host: HostId, port: u16, interface: Interface) -> Option<Pid> {
+        let listener = self.listeners.get(&(port, host))?;
+        listener.interface.is_none_or(|own| own == interface).then_some(listener.pid)
+    }
+
+    /// Where a connection to a port of the machine's `localhost` goes. Docker forwards a published port over the bridge.
+    pub(super) fn route_to_machine(&self, from: HostId, port: u16) -> (HostId, Interface) {
+        (self.ports.get(&port).copied().unwrap_or(from), Interface::Bridge)
+    }
+
+    /// Where a process's connection to `name:port` goes.
+    pub(super) fn route(&self, pid: Pid, name: &str, port: u16) -> Result<(HostId, Interface), ConnectError> {
+        let from = self.infos.get(&pid).ok_or(ConnectError::Refused)?.host;
+        let is_container = |host| self.is_container(host);
+        let is_plain_host = || self.hosts().any(|host| self.host_name(host) == name && !is_container(host));
+        let target = self.containers.resolver(pid, from).target(name);
+        match target.or_else(|| is_plain_host().then_some(Target::Machine)).ok_or(ConnectError::UnknownHost)? {
+            Target::Machine if is_container(from) && !self.ports.contains_key(&port) => Err(ConnectError::Refused),
+            Target::Machine => Ok(self.route_to_machine(from, port)),
+            Target::Loopback(own) => {
+                // Controllers and ZooKeeper have no containers: a server reaches them as if they ran in its own.
+                let sidecar = self.ports.get(&port).copied().filter(|host| is_container(from) && !is_container(*host));
+                Ok((sidecar.or(own).ok_or(ConnectError::Refused)?, Interface::Loopback))
+            }
+            Target::Bridge(host) => Ok((host.ok_or(ConnectError::Refused)?, Interface::Bridge)),
+        }
+    }
+}
