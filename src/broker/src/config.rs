@@ -13,7 +13,7 @@ pub struct BrokerConfig {
     pub version: KafkaVersion,
     /// `node.id`.
     pub node_id: i32,
-    /// The port of its one listener, `PLAINTEXT://localhost:PORT`.
+    /// The port of its listener, `PLAINTEXT://localhost:PORT`, unless `settings` has `listeners`.
     pub port: u16,
     /// The cluster's id, 22 characters.
     pub cluster_id: String,
@@ -83,12 +83,7 @@ impl BrokerConfig {
 
     /// The port that clients are told: that of the first of `advertised.listeners`, or its own.
     pub fn advertised_port(&self) -> u16 {
-        let advertised = self.settings.get("advertised.listeners").map_or("", String::as_str);
-        let controllers = self.settings.get("controller.listener.names").map_or("", String::as_str);
-        let is_own =
-            |one: &&str| one.split_once("://").is_some_and(|(name, _)| !controllers.split(',').any(|c| c == name));
-        let first = advertised.split(',').map(str::trim).find(is_own);
-        first.and_then(|one| one.rsplit_once(':')?.1.parse().ok()).unwrap_or(self.port)
+        self.advertised_listeners("").first().map_or(self.port, |endpoint| endpoint.port)
     }
 
     /// A whole number setting; Kafka's default if what is set is no such number, 0 if there is none.

@@ -28,10 +28,24 @@ pub(crate) struct Waiting {
     pub(crate) size_bytes: u64,
 }
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 struct Peer {
     queue: VecDeque<Bytes>,
     busy: Option<RequestId>,
+    /// The local port, unless it is the broker's main one.
+    other_port: Option<u16>,
+}
+
+/// State hashes are computed from this text, so it omits `other_port` for the main listener.
+impl std::fmt::Debug for Peer {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let mut fields = f.debug_struct("Peer");
+        fields.field("queue", &self.queue).field("busy", &self.busy);
+        if let Some(port) = &self.other_port {
+            fields.field("other_port", port);
+        }
+        fields.finish()
+    }
 }
 
 /// Frames that one connection may have waiting; who sends more is cut off.
@@ -70,9 +84,14 @@ impl Connections {
         }
     }
 
-    pub(crate) fn accepted(&mut self, connection: ConnectionId, now: Time) {
+    pub(crate) fn accepted(&mut self, connection: ConnectionId, other_port: Option<u16>, now: Time) {
         self.idle.touch(connection, now);
-        self.peers.insert(connection, Peer::default());
+        self.peers.insert(connection, Peer { other_port, ..Peer::default() });
+    }
+
+    /// The port that a pending request came in on; `None` for a request of the broker to itself.
+    pub(crate) fn local_port(&self, id: RequestId, main_port: u16) -> Option<u16> {
+        Some(self.peers.get(&self.connection_of(id)?)?.other_port.unwrap_or(main_port))
     }
 
     /// Does not listen to a connection, and has it closed at this time.

@@ -11,6 +11,7 @@ mod group;
 mod handlers;
 mod isr;
 mod lifecycle;
+mod listeners;
 mod log_manager;
 mod metrics;
 mod node;

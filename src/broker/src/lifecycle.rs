@@ -5,6 +5,7 @@ use crate::{
     BrokerConfig, BrokerStateName,
     uplink::{Purpose, Uplink},
 };
+use ottla_controller::record::Endpoint;
 use ottla_fact::{BrokerFact, Fact};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, Uuid,
@@ -131,13 +132,14 @@ impl Lifecycle {
     }
 
     /// Registers, or sends the next heartbeat, if it is due.
-    pub(crate) fn poll(&mut self, now: Time, config: &BrokerConfig, metadata_offset: i64, uplink: &mut Uplink) {
+    pub(crate) fn poll(&mut self, cx: &Context<'_>, config: &BrokerConfig, metadata_offset: i64, uplink: &mut Uplink) {
+        let now = cx.now();
         if self.next.is_none_or(|at| at > now) || uplink.has(&Purpose::Register) || uplink.has(&Purpose::Heartbeat) {
             return;
         }
         self.next = None;
         if self.epoch < 0 {
-            let request = self.registration(config);
+            let request = self.registration(config, cx.resolver().hostname());
             return uplink.call(now, Purpose::Register, 4, RequestKind::BrokerRegistration(request), self.timeout_ms);
         }
         let request = BrokerHeartbeatRequest::default()
@@ -149,11 +151,13 @@ impl Lifecycle {
         uplink.call(now, Purpose::Heartbeat, 1, RequestKind::BrokerHeartbeat(request), self.timeout_ms);
     }
 
-    fn registration(&self, config: &BrokerConfig) -> BrokerRegistrationRequest {
-        let listener = Listener::default()
-            .with_name(str_bytes("PLAINTEXT"))
-            .with_host(str_bytes("localhost"))
-            .with_port(config.advertised_port());
+    fn registration(&self, config: &BrokerConfig, hostname: &str) -> BrokerRegistrationRequest {
+        let listener = |endpoint: &Endpoint| {
+            Listener::default()
+                .with_name(str_bytes(&endpoint.name))
+                .with_host(str_bytes(&endpoint.host))
+                .with_port(endpoint.port)
+        };
         let feature = |(name, min, max): &(&str, i16, i16)| {
             Feature::default()
                 .with_name(str_bytes(name))
@@ -165,7 +169,7 @@ impl Lifecycle {
             .with_cluster_id(str_bytes(&config.cluster_id))
             .with_incarnation_id(self.incarnation_id)
             .with_rack(config.setting("broker.rack").map(str_bytes))
-            .with_listeners(vec![listener])
+            .with_listeners(config.advertised_listeners(hostname).iter().map(listener).collect())
             .with_features(FEATURES.iter().map(feature).collect())
             .with_log_dirs(vec![self.directory_id])
             .with_previous_broker_epoch(self.previous_epoch)

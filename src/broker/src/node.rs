@@ -316,7 +316,7 @@ impl Broker {
             return false;
         }
         match input {
-            Input::Accepted { connection, .. } => self.accept(cx, connection),
+            Input::Accepted { connection, port, .. } => self.accept(cx, connection, port),
             Input::Frame { connection, frame } => {
                 let fits = !self.connections.has(connection) || self.connections.push(connection, frame, cx.now());
                 if !fits {
@@ -432,9 +432,9 @@ impl Broker {
     fn round(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) {
         let now = cx.now();
         if let MetadataSource::Quorum(observer) = &self.observer {
-            self.lifecycle.poll(now, &self.config, observer.metadata_offset(), &mut self.uplink);
+            self.lifecycle.poll(cx, &self.config, observer.metadata_offset(), &mut self.uplink);
         }
-        for purpose in self.uplink.poll(cx, controller) {
+        for purpose in self.poll_uplink(cx, controller) {
             self.given_up(cx, purpose);
         }
         let mut expired = self.connections.unmute(now);
@@ -464,10 +464,16 @@ impl Broker {
         }
         self.fetch_from_leaders(cx);
         // Proposals made while working.
-        for purpose in self.uplink.poll(cx, controller) {
+        for purpose in self.poll_uplink(cx, controller) {
             self.given_up(cx, purpose);
         }
         self.tend_zookeeper(cx);
+    }
+
+    /// Sends what waits for the controller.
+    fn poll_uplink(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) -> Vec<Purpose> {
+        let (config, image) = (&self.config, &self.image);
+        self.uplink.poll(cx, controller, |controller| config.controller_host(image, controller))
     }
 
     /// Fetches from leaders, unless the controller has said that this is over.
@@ -478,7 +484,7 @@ impl Broker {
             Some(_) => -1,
             None => self.lifecycle.epoch,
         };
-        self.fetchers.poll(cx, (&self.replicas, &self.image), self.config.version, epoch);
+        self.fetchers.poll(cx, (&self.replicas, &self.image), &self.config, epoch);
     }
 
     /// Ends without a word to anybody.
@@ -527,7 +533,7 @@ impl Broker {
         if starts {
             self.serving = true;
             if self.observer.zookeeper().is_none() {
-                cx.listen(self.config.port);
+                self.bind_listeners(cx);
             }
             dynamic_absences(&self.image, self.config.node_id).for_each(|notice| cx.note(notice));
         }

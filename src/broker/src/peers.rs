@@ -114,7 +114,7 @@ impl<E> Peers<E> {
     }
 
     /// Connects and sends what waits; gives up what took too long.
-    pub(crate) fn poll(&mut self, cx: &mut Context<'_>, image: &MetadataImage) {
+    pub(crate) fn poll(&mut self, cx: &mut Context<'_>, image: &MetadataImage, listener: &str) {
         for (broker, peer) in &mut self.peers {
             let late = peer.queue.iter().chain(peer.in_flight.values()).any(|call| call.deadline <= cx.now());
             if let (true, Some(connection)) = (late, peer.connection) {
@@ -127,7 +127,7 @@ impl<E> Peers<E> {
                 continue;
             }
             if peer.connection.is_none() {
-                match image.broker(*broker).and_then(|broker| broker.address()) {
+                match image.address(*broker, listener) {
                     Some((host, port)) => peer.connection = Some(cx.connect(host, port)),
                     None => peer.lost(&mut self.answers),
                 }

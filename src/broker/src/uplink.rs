@@ -109,7 +109,12 @@ impl Uplink {
     }
 
     /// Follows the active controller, sends what waits; the purposes of calls that are given up.
-    pub(crate) fn poll(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) -> Vec<Purpose> {
+    pub(crate) fn poll(
+        &mut self,
+        cx: &mut Context<'_>,
+        controller: Option<ControllerAddress>,
+        host_of: impl FnOnce(i32) -> String,
+    ) -> Vec<Purpose> {
         let now = cx.now();
         if controller.is_some() && controller != self.target {
             self.target = controller;
@@ -128,7 +133,7 @@ impl Uplink {
         self.retry_at = None;
         let Some(target) = self.target else { return given_up };
         if self.connection.is_none() && !self.queue.is_empty() {
-            self.connection = Some(cx.connect("localhost", target.port));
+            self.connection = Some(cx.connect(&host_of(target.node_id), target.port));
         }
         if let (true, Some(connection)) = (self.open, self.connection) {
             while let Some(call) = self.queue.pop_front() {

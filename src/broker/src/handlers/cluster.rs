@@ -22,9 +22,10 @@ impl Broker {
         if let Some(refusal) = wrong_endpoint(Role::Broker, version, request) {
             return self.respond(cx, id, refusal.into());
         }
+        let listener = self.listener_of(id);
         let shown = self.image.brokers().values().filter(|b| !b.fenced || request.include_fenced_brokers);
         let row = |b: &ottla_controller::image::BrokerRegistration| {
-            let (host, port) = b.address()?;
+            let (host, port) = b.address_on(&listener)?;
             Some(
                 DescribeClusterBroker::default()
                     .with_broker_id(BrokerId(b.id))

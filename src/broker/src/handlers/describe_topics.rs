@@ -42,13 +42,14 @@ impl Broker {
         let most = self.config.int("max.request.partition.size.limit");
         let mut left = request.response_partition_limit.min(most).max(1) as usize;
         let mut response = DescribeTopicPartitionsResponse::default();
+        let listener = self.listener_of(id);
         for name in names {
             let first = if name == from { first } else { 0 };
             if left == 0 {
                 response.next_cursor = Some(cursor(&name, 0));
                 break;
             }
-            let (topic, next) = self.described_topic(&name, first, left);
+            let (topic, next) = self.described_topic(&name, first, left, &listener);
             left -= topic.partitions.len();
             response.topics.push(topic);
             if let Some(next) = next {
@@ -65,6 +66,7 @@ impl Broker {
         name: &str,
         first: i32,
         most: usize,
+        listener: &str,
     ) -> (DescribeTopicPartitionsResponseTopic, Option<i32>) {
         let row = DescribeTopicPartitionsResponseTopic::default()
             .with_name(Some(topic_name(name)))
@@ -76,13 +78,19 @@ impl Broker {
             return (row.with_error_code(error.code()), None);
         };
         let mut rest = topic.partitions.range(first..);
-        let rows = rest.by_ref().take(most).map(|(index, state)| self.described_partition(*index, state)).collect();
+        let rows =
+            rest.by_ref().take(most).map(|(index, state)| self.described_partition(*index, state, listener)).collect();
         let next = rest.next().map(|(index, _)| *index);
         (row.with_topic_id(topic.id).with_partitions(rows), next)
     }
 
-    fn described_partition(&self, index: i32, state: &PartitionState) -> DescribeTopicPartitionsResponsePartition {
-        let lives = state.has_leader() && self.image.is_alive(state.leader);
+    fn described_partition(
+        &self,
+        index: i32,
+        state: &PartitionState,
+        listener: &str,
+    ) -> DescribeTopicPartitionsResponsePartition {
+        let lives = state.has_leader() && self.is_reachable(state.leader, listener);
         let error = if lives { ErrorCode::None } else { ErrorCode::LeaderNotAvailable };
         DescribeTopicPartitionsResponsePartition::default()
             .with_error_code(error.code())
@@ -93,7 +101,7 @@ impl Broker {
             .with_isr_nodes(ids(&state.isr))
             .with_eligible_leader_replicas(Some(ids(&state.elr)))
             .with_last_known_elr(Some(ids(&state.last_known_elr)))
-            .with_offline_replicas(self.offline(state))
+            .with_offline_replicas(self.offline(state, listener))
     }
 }
 

@@ -130,12 +130,16 @@ impl Broker {
 
     fn find_coordinator(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, r: &FindCoordinatorRequest) {
         let keys = if version >= 4 { r.coordinator_keys.clone() } else { vec![r.key.clone()] };
+        let listener = self.listener_of(id);
         let mut rows = Vec::new();
         for key in keys {
             let row = Coordinator::default().with_key(key.clone());
-            rows.push(match self.coordinator(cx.now(), r.key_type, &key) {
-                Ok((node, host, port)) => {
-                    row.with_node_id(BrokerId(node)).with_host(str_bytes(&host)).with_port(i32::from(port))
+            let found = self.coordinator(cx.now(), r.key_type, &key).and_then(|node| {
+                Ok((node, self.image.address(node, &listener).ok_or(ErrorCode::CoordinatorNotAvailable)?))
+            });
+            rows.push(match found {
+                Ok((node, (host, port))) => {
+                    row.with_node_id(BrokerId(node)).with_host(str_bytes(host)).with_port(i32::from(port))
                 }
                 Err(error) => {
                     let is_known = (0..=SHARE_KEY_TYPE).contains(&r.key_type);
@@ -163,8 +167,8 @@ impl Broker {
         self.respond(cx, id, ResponseKind::FindCoordinator(response));
     }
 
-    /// The broker that coordinates a group (type 0), a transactional id (type 1) or a share partition (type 2), with its address.
-    pub(crate) fn coordinator(&mut self, now: Time, key_type: i8, key: &str) -> Result<(i32, String, u16), ErrorCode> {
+    /// The broker that coordinates a group (type 0), a transactional id (type 1) or a share partition (type 2).
+    pub(crate) fn coordinator(&mut self, now: Time, key_type: i8, key: &str) -> Result<i32, ErrorCode> {
         let (name, partition) = match key_type {
             0 => (OFFSETS_TOPIC, self.groups.partition_for(key)),
             1 => (TRANSACTION_TOPIC, self.transactions.coordinator.partition_for(key)),
@@ -178,8 +182,7 @@ impl Broker {
         let state = topic.partitions.get(&partition);
         let leader = state.filter(|s| s.has_leader()).map(|s| s.leader).ok_or(ErrorCode::CoordinatorNotAvailable)?;
         let broker = self.image.broker(leader).filter(|b| !b.fenced).ok_or(ErrorCode::CoordinatorNotAvailable)?;
-        let (host, port) = broker.address().ok_or(ErrorCode::CoordinatorNotAvailable)?;
-        Ok((leader, host.to_owned(), port))
+        Ok(broker.id)
     }
 
     /// Carries a decision out: records first, answers when they are committed.

@@ -31,6 +31,9 @@ pub(crate) fn is_valid_name(name: &str) -> bool {
     !name.is_empty() && name != "." && name != ".." && name.len() <= 249 && name.chars().all(fits)
 }
 
+/// The first version whose clients know the error `LISTENER_NOT_FOUND`.
+const LISTENER_NOT_FOUND: i16 = 6;
+
 /// The first version that can ask by id.
 const BY_ID: i16 = 12;
 
@@ -63,6 +66,14 @@ fn refused(version: i16, request: &MetadataRequest, error: ErrorCode) -> Respons
         .into()
 }
 
+/// Replaces `LISTENER_NOT_FOUND` with the error that older clients understand.
+fn hide_missing_listeners(topics: &mut [MetadataResponseTopic]) {
+    let partitions = topics.iter_mut().flat_map(|topic| &mut topic.partitions);
+    for partition in partitions.filter(|partition| partition.error_code == ErrorCode::ListenerNotFound.code()) {
+        partition.error_code = ErrorCode::LeaderNotAvailable.code();
+    }
+}
+
 /// The first version whose answer has an error of its own.
 const ERROR_CODE: i16 = 13;
 
@@ -78,8 +89,9 @@ const CREATE_TOPICS_VERSION: i16 = 7;
 
 impl Broker {
     pub(crate) fn metadata(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: &MetadataRequest) {
+        let listener = &self.listener_of(id);
         let broker = |b: &ottla_controller::image::BrokerRegistration| {
-            let (host, port) = b.address()?;
+            let (host, port) = b.address_on(listener)?;
             let row = MetadataResponseBroker::default().with_node_id(BrokerId(b.id)).with_host(str_bytes(host));
             Some(row.with_port(i32::from(port)).with_rack(b.rack.as_deref().map(str_bytes)))
         };
@@ -99,13 +111,20 @@ impl Broker {
         let creates = request.allow_auto_topic_creation && self.config.flag("auto.create.topics.enable");
         let mut missing = Vec::new();
         let mut topics: Vec<MetadataResponseTopic> = match &request.topics {
-            Some(wanted) if !everything => self.wanted_topics(wanted, &mut missing),
+            Some(wanted) if !everything => self.wanted_topics(wanted, listener, &mut missing),
             _ => {
                 // Java's hash table has its own order.
                 let names = unsized_hash_map_order(self.image.topic_ids().keys().map(String::as_str));
-                names.into_iter().filter_map(|name| self.image.topic(name)).map(|topic| self.topic_row(topic)).collect()
+                names
+                    .into_iter()
+                    .filter_map(|name| self.image.topic(name))
+                    .map(|topic| self.topic_row(topic, listener))
+                    .collect()
             }
         };
+        if version < LISTENER_NOT_FOUND {
+            hide_missing_listeners(&mut topics);
+        }
         if request.include_topic_authorized_operations {
             let known = topics.iter_mut().filter(|topic| topic.name.is_some());
             known.for_each(|topic| topic.topic_authorized_operations = allowed::ON_TOPIC);
@@ -154,7 +173,12 @@ impl Broker {
     }
 
     /// The topics that are asked for, each once: by their ids if there is any, else by their names, those that are there first.
-    fn wanted_topics(&self, wanted: &[MetadataRequestTopic], missing: &mut Vec<String>) -> Vec<MetadataResponseTopic> {
+    fn wanted_topics(
+        &self,
+        wanted: &[MetadataRequestTopic],
+        listener: &str,
+        missing: &mut Vec<String>,
+    ) -> Vec<MetadataResponseTopic> {
         let ids: IndexSet<Uuid> = wanted.iter().map(|topic| topic.topic_id).filter(|id| !id.is_nil()).collect();
         if !ids.is_empty() {
             let unknown = |id: &Uuid| {
@@ -165,27 +189,35 @@ impl Broker {
                     .with_topic_authorized_operations(NOT_ASKED_FOR)
             };
             let strangers = ids.iter().filter(|id| self.image.topic_by_id(**id).is_none()).map(unknown);
-            let known = ids.iter().filter_map(|id| self.image.topic_by_id(*id)).map(|topic| self.topic_row(topic));
+            let known =
+                ids.iter().filter_map(|id| self.image.topic_by_id(*id)).map(|topic| self.topic_row(topic, listener));
             return strangers.chain(known).collect();
         }
         let names: IndexSet<&TopicName> = wanted.iter().filter_map(|topic| topic.name.as_ref()).collect();
         let (known, strangers): (Vec<_>, Vec<_>) = names.into_iter().partition(|name| self.image.topic(name).is_some());
-        let known = known.into_iter().filter_map(|name| self.image.topic(name)).map(|topic| self.topic_row(topic));
+        let known =
+            known.into_iter().filter_map(|name| self.image.topic(name)).map(|topic| self.topic_row(topic, listener));
         known.chain(strangers.into_iter().map(|name| missing_row(name, missing))).collect()
     }
 
-    fn topic_row(&self, topic: &TopicImage) -> MetadataResponseTopic {
+    fn topic_row(&self, topic: &TopicImage, listener: &str) -> MetadataResponseTopic {
         MetadataResponseTopic::default()
             .with_name(Some(topic_name(&topic.name)))
             .with_topic_id(topic.id)
             .with_is_internal(is_internal(&topic.name))
             .with_topic_authorized_operations(NOT_ASKED_FOR)
-            .with_partitions(topic.partitions.iter().map(|(n, state)| self.partition_row(*n, state)).collect())
+            .with_partitions(
+                topic.partitions.iter().map(|(n, state)| self.partition_row(*n, state, listener)).collect(),
+            )
     }
 
-    fn partition_row(&self, index: i32, state: &PartitionState) -> MetadataResponsePartition {
-        let lives = state.has_leader() && self.image.is_alive(state.leader);
-        let error = if lives { ErrorCode::None } else { ErrorCode::LeaderNotAvailable };
+    fn partition_row(&self, index: i32, state: &PartitionState, listener: &str) -> MetadataResponsePartition {
+        let lives = state.has_leader() && self.is_reachable(state.leader, listener);
+        let error = match lives {
+            true => ErrorCode::None,
+            false if state.has_leader() && self.image.is_alive(state.leader) => ErrorCode::ListenerNotFound,
+            false => ErrorCode::LeaderNotAvailable,
+        };
         MetadataResponsePartition::default()
             .with_error_code(error.code())
             .with_partition_index(index)
@@ -193,11 +225,11 @@ impl Broker {
             .with_leader_epoch(state.leader_epoch)
             .with_replica_nodes(ids(&state.replicas))
             .with_isr_nodes(ids(&state.isr))
-            .with_offline_replicas(self.offline(state))
+            .with_offline_replicas(self.offline(state, listener))
     }
 
-    pub(super) fn offline(&self, state: &PartitionState) -> Vec<BrokerId> {
-        state.replicas.iter().filter(|id| !self.image.is_alive(**id)).map(|id| BrokerId(*id)).collect()
+    pub(super) fn offline(&self, state: &PartitionState, listener: &str) -> Vec<BrokerId> {
+        state.replicas.iter().filter(|id| !self.is_reachable(**id, listener)).map(|id| BrokerId(*id)).collect()
     }
 
     /// Asks the controller for a topic that somebody wants to use (`AutoTopicCreationManager`).

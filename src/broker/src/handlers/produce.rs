@@ -125,10 +125,10 @@ impl Broker {
                 leaders.insert(state.leader);
             }
         }
-        let node = |id: i32| {
-            let broker = self.image.broker(id).filter(|broker| !broker.fenced)?;
-            let (host, port) = broker.address()?;
-            let node = NodeEndpoint::default().with_node_id(BrokerId(id)).with_host(str_bytes(host));
+        let node = |leader: i32| {
+            let broker = self.image.broker(leader).filter(|broker| !broker.fenced)?;
+            let (host, port) = broker.address_on(&self.listener_of(id))?;
+            let node = NodeEndpoint::default().with_node_id(BrokerId(leader)).with_host(str_bytes(host));
             Some(node.with_port(i32::from(port)).with_rack(broker.rack.as_deref().map(str_bytes)))
         };
         response.node_endpoints = leaders.into_iter().filter_map(node).collect();

@@ -81,14 +81,14 @@ impl ClientQuotas {
 
 impl Broker {
     /// Takes up a connection. One too many is not listened to, does not count, and is closed after a while (KIP-612).
-    pub(crate) fn accept(&mut self, cx: &Context<'_>, connection: ConnectionId) {
+    pub(crate) fn accept(&mut self, cx: &Context<'_>, connection: ConnectionId, port: u16) {
         let now = cx.now();
         let mut charge = |amount| match self.image.quotas().is_empty() {
             true => 0,
             false => self.quotas.charge(&self.image, Quota::Connect, "", amount, now),
         };
         match charge(1.0) {
-            0 => self.connections.accepted(connection, now),
+            0 => self.connections.accepted(connection, (port != self.config.port).then_some(port), now),
             ms => {
                 charge(-1.0);
                 self.connections.keep_out(connection, now.plus_millis(ms));

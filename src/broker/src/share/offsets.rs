@@ -159,7 +159,7 @@ impl Broker {
 
     /// Sends questions about ends of partitions, and takes the answers.
     pub(super) fn tend_ends(&mut self, cx: &mut Context<'_>) {
-        self.shares.ends.poll(cx, &self.image);
+        self.shares.ends.poll(cx, &self.image, self.config.inter_broker_listener());
         while let Some(((number, places), answer)) = self.shares.ends.next_answer() {
             let ends = match &answer {
                 Some(ResponseKind::ListOffsets(response)) => self.read_ends(response),

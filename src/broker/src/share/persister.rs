@@ -157,7 +157,7 @@ impl Broker {
                 self.shares.persister.peers.call(now, node, calls, api.version(), request(api, &group, ops));
             }
         }
-        self.shares.persister.peers.poll(cx, &self.image);
+        self.shares.persister.peers.poll(cx, &self.image, self.config.inter_broker_listener());
     }
 
     fn take_state_answers(&mut self, now: Time) {
@@ -183,6 +183,6 @@ impl Broker {
 
     /// The broker whose share coordinator keeps a share partition's state.
     fn state_keeper(&mut self, now: Time, key: &ShareKey) -> Result<i32, ErrorCode> {
-        self.coordinator(now, SHARE_KEY_TYPE, &key.coordinator_key()).map(|(node, ..)| node)
+        self.coordinator(now, SHARE_KEY_TYPE, &key.coordinator_key())
     }
 }

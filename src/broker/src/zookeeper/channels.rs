@@ -8,7 +8,10 @@ use ottla_wire::{
     zk::{self, Request, Response},
 };
 use ottla_world::{ConnectionId, Context, Input, Time};
-use std::collections::{BTreeMap, VecDeque};
+use std::{
+    collections::{BTreeMap, VecDeque},
+    fmt,
+};
 
 /// Pause before a broker that did not answer is tried again, in milliseconds.
 const BACKOFF_MS: u64 = 100;
@@ -22,8 +25,9 @@ struct Call<E> {
     request: Request,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 struct Channel<E> {
+    host: String,
     port: u16,
     connection: Option<ConnectionId>,
     open: bool,
@@ -32,6 +36,19 @@ struct Channel<E> {
     asked: Option<Time>,
     not_before: Option<Time>,
     correlation_id: i32,
+}
+
+/// State hashes are computed from this text, so it omits the usual host.
+impl<E: fmt::Debug> fmt::Debug for Channel<E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Channel { host, port, connection, open, queue, asked, not_before, correlation_id } = self;
+        let mut fields = f.debug_struct("Channel");
+        if host != "localhost" {
+            fields.field("host", host);
+        }
+        fields.field("port", port).field("connection", connection).field("open", open).field("queue", queue);
+        fields.field("asked", asked).field("not_before", not_before).field("correlation_id", correlation_id).finish()
+    }
 }
 
 /// All channels, by broker.
@@ -47,9 +64,10 @@ impl<E> Channels<E> {
         Channels { version, client_id: me.to_string(), channels: BTreeMap::new() }
     }
 
-    /// Sends a request to the broker that listens on this port.
-    pub(super) fn call(&mut self, (broker, port): (i32, u16), errand: E, request: Request) {
+    /// Sends a request to the broker that listens at this address.
+    pub(super) fn call(&mut self, broker: i32, (host, port): (&str, u16), errand: E, request: Request) {
         let new = Channel {
+            host: String::new(),
             port,
             connection: None,
             open: false,
@@ -59,6 +77,7 @@ impl<E> Channels<E> {
             correlation_id: 0,
         };
         let channel = self.channels.entry(broker).or_insert(new);
+        host.clone_into(&mut channel.host);
         channel.port = port;
         channel.queue.push_back(Call { errand, request });
     }
@@ -108,7 +127,7 @@ impl<E> Channels<E> {
             }
             channel.asked = Some(now);
             match channel.connection {
-                None => channel.connection = Some(cx.connect("localhost", channel.port)),
+                None => channel.connection = Some(cx.connect(&channel.host, channel.port)),
                 Some(connection) => {
                     let Some(Call { request, .. }) = channel.queue.front() else { continue };
                     let version = zk::spoken(self.version, request.api_key()).unwrap_or_default();

@@ -303,7 +303,7 @@ impl Broker {
                     let (before, mut after) = (controller.image().clone(), controller.image().as_ref().clone());
                     after.replay(after.offset(), &gone[0]);
                     let told = orders(&before, &after, (self.config.node_id, office.epoch), &gone);
-                    tell(office, self.config.node_id, &after, told);
+                    tell(office, &self.config, &after, told);
                     office.doomed.insert(topic_id);
                     return true;
                 }
@@ -336,7 +336,7 @@ impl Broker {
         };
         let brokers: Vec<i32> = image.brokers().keys().copied().collect();
         let told = greetings(&image, (config.node_id, office.epoch), &brokers);
-        tell(office, config.node_id, &image, told);
+        tell(office, &self.config, &image, told);
         office.stage = Stage::Ready(Box::new(Controller::new(&config, Arc::new(image), cx.now())));
     }
 
@@ -429,7 +429,7 @@ impl Broker {
         if step.records.iter().any(renews) {
             office.doomed.clear();
         }
-        tell(office, self.config.node_id, &after, told);
+        tell(office, &self.config, &after, told);
         let again = office.mirror.written(step.paths.iter().map(String::as_str));
         self.beside().into_iter().for_each(|beside| beside.ask_all(&Errand::Mirrored, again.clone()));
         match step.reply {
@@ -608,17 +608,17 @@ impl BesideZooKeeper {
 }
 
 /// Puts requests on their way; who is not there hears nothing.
-fn tell(office: &mut Office, me: i32, image: &MetadataImage, orders: ottla_controller::control::Orders) {
+fn tell(office: &mut Office, config: &BrokerConfig, image: &MetadataImage, orders: ottla_controller::control::Orders) {
     for (broker, mut request) in orders {
         match &mut request {
             zk::Request::LeaderAndIsr(request) => request.topics.retain(|topic| !office.doomed.contains(&topic.id)),
             zk::Request::UpdateMetadata(request) => request.topics.retain(|topic| !office.doomed.contains(&topic.id)),
             _ => {}
         }
-        if broker == me {
+        if broker == config.node_id {
             office.own_orders.push(request);
-        } else if let Some((_, port)) = image.broker(broker).and_then(|broker| broker.address()) {
-            office.orders.call((broker, port), (), request);
+        } else if let Some(address) = image.address(broker, config.inter_broker_listener()) {
+            office.orders.call(broker, address, (), request);
         }
     }
 }

@@ -7,7 +7,6 @@ use crate::{BrokerConfig, node::Broker};
 use bytes::Bytes;
 use ottla_controller::{
     ControllerAddress,
-    record::Endpoint,
     znodes::{
         BROKER_IDS, BrokerNode, CLUSTER_ID, CONFIGURED, CONTROLLER, CONTROLLER_EPOCH, FEATURE, PERSISTENT,
         broker_of_controller, cluster_json, controller_json, feature_json,
@@ -32,12 +31,10 @@ impl BesideZooKeeper {
     }
 
     /// A node for this broker, which goes with its session.
-    pub(super) fn register(&mut self, config: &BrokerConfig, wall_ms: i64) {
-        let port = config.advertised_port();
-        let endpoint =
-            Endpoint { name: "PLAINTEXT".to_owned(), host: "localhost".to_owned(), port, security_protocol: 0 };
+    pub(super) fn register(&mut self, config: &BrokerConfig, cx: &Context<'_>) {
+        let endpoints = config.advertised_listeners(cx.resolver().hostname());
         let rack = config.setting("broker.rack").map(str::to_owned);
-        let data = BrokerNode { endpoints: vec![endpoint], rack }.to_json(wall_ms);
+        let data = BrokerNode { endpoints, rack }.to_json(cx.wall_ms());
         let path = format!("{BROKER_IDS}/{}", self.me);
         self.ask(Errand::Registered, Request::create(path, Some(data.into()), CreateMode::Ephemeral));
     }
@@ -46,9 +43,8 @@ impl BesideZooKeeper {
 impl Broker {
     /// Says that this broker is there, once it has a session.
     pub(crate) fn register_beside(&mut self, cx: &mut Context<'_>) {
-        let wall_ms = cx.wall_ms();
         if let Some(beside) = self.observer.zookeeper_mut() {
-            beside.register(&self.config, wall_ms);
+            beside.register(&self.config, cx);
         }
     }
 
@@ -137,7 +133,7 @@ impl Broker {
         }
         self.lifecycle.registered_beside(cx, stat.czxid);
         if is_first {
-            cx.listen(self.config.port);
+            self.bind_listeners(cx);
         }
         self.look_for_controller(cx);
         self.want_producer_ids(cx.now());
@@ -169,7 +165,7 @@ impl Broker {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let port = beside.controller_id.and_then(|id| match id == beside.me {
             true => Some(self.config.port),
-            false => self.image.broker(id)?.address().map(|address| address.1),
+            false => self.image.address(id, self.config.inter_broker_listener()).map(|address| address.1),
         });
         beside.controller = beside.controller_id.zip(port).map(|(node_id, port)| {
             let epoch = beside.controller_epoch;

@@ -88,7 +88,8 @@ impl Broker {
             Some(_) if beside.version != KafkaVersion::V2_8 => return Some(request),
             Some(controller) => {
                 let request = Request::AlterIsr(alter_isr(&self.image, &request));
-                beside.upward.channels.call((controller.node_id, controller.port), errand, request);
+                let host = self.config.controller_host(&self.image, controller.node_id);
+                beside.upward.channels.call(controller.node_id, (&host, controller.port), errand, request);
                 true
             }
         };
@@ -116,7 +117,8 @@ impl Broker {
                 self.wish(Asker::Own(Upwards::Stop), wish);
             } else if let Some(controller) = controller {
                 let request = Request::ControlledShutdown(ControlledShutdownRequest { broker_id, broker_epoch });
-                beside.upward.channels.call((controller.node_id, controller.port), Upwards::Stop, request);
+                let host = self.config.controller_host(&self.image, controller.node_id);
+                beside.upward.channels.call(controller.node_id, (&host, controller.port), Upwards::Stop, request);
             }
         }
         self.beside().into_iter().for_each(|beside| beside.upward.channels.poll(cx));

@@ -49,6 +49,12 @@ impl BrokerRegistration {
         self.endpoints.first().map(|endpoint| (endpoint.host.as_str(), endpoint.port))
     }
 
+    /// The host and port that it advertises for a listener.
+    pub fn address_on(&self, listener: &str) -> Option<(&str, u16)> {
+        let endpoint = self.endpoints.iter().find(|endpoint| endpoint.name.eq_ignore_ascii_case(listener))?;
+        Some((&endpoint.host, endpoint.port))
+    }
+
     pub(super) fn change(&mut self, change: &BrokerRegistrationChange) {
         if change.fenced != 0 {
             self.fenced = change.fenced > 0;

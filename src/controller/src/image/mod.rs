@@ -99,6 +99,11 @@ impl MetadataImage {
         self.broker(id).is_some_and(|broker| !broker.fenced)
     }
 
+    /// The host and port that a registered broker advertises for a listener.
+    pub fn address(&self, broker: i32, listener: &str) -> Option<(&str, u16)> {
+        self.broker(broker)?.address_on(listener)
+    }
+
     /// Whether a broker may lead and be in sync: unfenced and not shutting down (`ClusterControlManager.isActive`).
     pub fn is_active(&self, id: i32) -> bool {
         self.broker(id).is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)

@@ -187,7 +187,7 @@ impl Broker {
             }
         }
         if reader.follower.is_none() {
-            response.node_endpoints = self.new_leaders(&response);
+            response.node_endpoints = self.new_leaders(id, &response);
         }
         old_messages::fit_fetch(self.connections.version_of(id).unwrap_or(i16::MAX), &mut response);
         self.respond(cx, id, ResponseKind::Fetch(response));
@@ -204,12 +204,12 @@ impl Broker {
     }
 
     /// Where the leaders are that a consumer was sent to (KIP-951).
-    fn new_leaders(&self, response: &FetchResponse) -> Vec<NodeEndpoint> {
+    fn new_leaders(&self, request: RequestId, response: &FetchResponse) -> Vec<NodeEndpoint> {
         let rows = response.responses.iter().flat_map(|topic| &topic.partitions);
         let leaders: BTreeSet<i32> = rows.map(|row| row.current_leader.leader_id.0).filter(|id| *id >= 0).collect();
         let node = |id: i32| {
             let broker = self.image.broker(id).filter(|broker| !broker.fenced)?;
-            let (host, port) = broker.address()?;
+            let (host, port) = broker.address_on(&self.listener_of(request))?;
             let node = NodeEndpoint::default().with_node_id(BrokerId(id)).with_host(str_bytes(host));
             Some(node.with_port(i32::from(port)).with_rack(broker.rack.as_deref().map(str_bytes)))
         };

@@ -119,8 +119,8 @@ impl Broker {
         }
         let (member, epoch) = (request.member.clone(), request.epoch);
         let response = match request.kind {
-            Kind::Fetch { is_first } => self.fetch_answer(request, is_first),
-            Kind::Acknowledge => self.acknowledge_answer(request),
+            Kind::Fetch { is_first } => self.fetch_answer(id, request, is_first),
+            Kind::Acknowledge => self.acknowledge_answer(id, request),
         };
         self.respond(cx, id, response);
         if epoch == FINAL_EPOCH {
@@ -128,7 +128,7 @@ impl Broker {
         }
     }
 
-    fn fetch_answer(&mut self, request: ShareRequest, is_first: bool) -> ResponseKind {
+    fn fetch_answer(&mut self, id: RequestId, request: ShareRequest, is_first: bool) -> ResponseKind {
         let lock_ms = self.share_config(&request.member.group).rules().lock_ms;
         let mut places: BTreeSet<TopicIdPartition> = request.said.keys().copied().collect();
         let has_news = |found: &Found| is_first || found.refusal.is_some() || !found.acquired.is_empty();
@@ -170,11 +170,11 @@ impl Broker {
         let response = ShareFetchResponse::default()
             .with_acquisition_lock_timeout_ms(i32::try_from(lock_ms).unwrap_or(i32::MAX))
             .with_responses(topics.into_iter().map(topic).collect())
-            .with_node_endpoints(self.addresses(&leaders).map(node).collect());
+            .with_node_endpoints(self.addresses(id, &leaders).map(node).collect());
         ResponseKind::ShareFetch(response)
     }
 
-    fn acknowledge_answer(&self, request: ShareRequest) -> ResponseKind {
+    fn acknowledge_answer(&self, id: RequestId, request: ShareRequest) -> ResponseKind {
         let (mut topics, mut leaders) = (BTreeMap::<Uuid, Vec<_>>::new(), BTreeSet::new());
         for (place, said) in &request.said {
             let said = refused(said);
@@ -196,7 +196,7 @@ impl Broker {
         };
         let mut response = ShareAcknowledgeResponse::default()
             .with_responses(topics.into_iter().map(topic).collect())
-            .with_node_endpoints(self.addresses(&leaders).map(node).collect());
+            .with_node_endpoints(self.addresses(id, &leaders).map(node).collect());
         if request.version >= 2 {
             let lock_ms = self.share_config(&request.member.group).rules().lock_ms;
             let lock_ms = i64::try_from(lock_ms).unwrap_or(0);
@@ -213,9 +213,9 @@ impl Broker {
         self.image.partition_by_id(place.0, place.1).map(|state| (state.leader, state.leader_epoch))
     }
 
-    fn addresses(&self, brokers: &BTreeSet<i32>) -> impl Iterator<Item = (i32, String, u16)> {
-        brokers.iter().filter_map(|id| {
-            let (host, port) = self.image.broker(*id)?.address()?;
+    fn addresses(&self, request: RequestId, brokers: &BTreeSet<i32>) -> impl Iterator<Item = (i32, String, u16)> {
+        brokers.iter().filter_map(move |id| {
+            let (host, port) = self.image.address(*id, &self.listener_of(request))?;
             Some((*id, host.to_owned(), port))
         })
     }

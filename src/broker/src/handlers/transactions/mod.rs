@@ -125,7 +125,7 @@ impl Broker {
         while let Some((id, response)) = self.connections.next_own_answer() {
             self.transactions.peers.answered_itself(id, response);
         }
-        self.transactions.peers.poll(cx, &self.image);
+        self.transactions.peers.poll(cx, &self.image, self.config.inter_broker_listener());
         while let Some((errand, answer)) = self.transactions.peers.next_answer() {
             worked = true;
             match errand {

@@ -158,7 +158,7 @@ impl Broker {
             let body = question(verification);
             let transactional_id = verification.transactional_id.to_string();
             match self.coordinator(now, 1, &transactional_id) {
-                Ok((broker, ..)) => self.transactions.peers.call(now, broker, Errand::Verification(id), VERSION, body),
+                Ok(broker) => self.transactions.peers.call(now, broker, Errand::Verification(id), VERSION, body),
                 Err(error) => self.verdict(cx, id, |_| error),
             }
         }

@@ -119,8 +119,8 @@ pub(super) struct Conversation {
 
 impl Conversation {
     /// Asks for a connection. Nobody answers from a host without power, so this has to end as a fetch has to.
-    pub(super) fn connect(&mut self, cx: &mut Context<'_>, port: u16) {
-        self.connection = Some(cx.connect("localhost", port));
+    pub(super) fn connect(&mut self, cx: &mut Context<'_>, host: &str, port: u16) {
+        self.connection = Some(cx.connect(host, port));
         self.asked = Some(cx.now());
     }
 

@@ -103,7 +103,7 @@ impl Fetchers {
         &mut self,
         cx: &mut Context<'_>,
         (replicas, image): (&ReplicaManager, &MetadataImage),
-        kafka: KafkaVersion,
+        config: &crate::BrokerConfig,
         epoch: i64,
     ) {
         let now = cx.now();
@@ -113,7 +113,7 @@ impl Fetchers {
         for place in std::mem::take(&mut self.touched) {
             self.assign(replicas, place);
         }
-        let version = fetch_version(kafka);
+        let version = fetch_version(config.version);
         let sender = conversation::Sender { settings: &self.settings, client_id: &self.client_id, version, epoch };
         self.by_leader.retain(|leader, conversation| {
             conversation.not_before = conversation.not_before.filter(|at| *at > now);
@@ -129,10 +129,10 @@ impl Fetchers {
                 }
                 return conversation.asked.is_some();
             }
-            let address = image.broker(*leader).and_then(|broker| broker.address());
-            if let (Some((_, port)), None) = (address, conversation.not_before) {
+            let address = image.address(*leader, config.inter_broker_listener());
+            if let (Some((host, port)), None) = (address, conversation.not_before) {
                 if conversation.connection.is_none() {
-                    conversation.connect(cx, port);
+                    conversation.connect(cx, host, port);
                 }
                 conversation.send(cx, replicas, &sender);
             }

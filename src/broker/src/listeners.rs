@@ -1,0 +1,82 @@
+//! A broker's listeners: the addresses that it binds, those that it advertises, and the listener that a request came in on.
+
+use crate::{BrokerConfig, connections::RequestId, node::Broker};
+use ottla_controller::{MetadataImage, record::Endpoint};
+use ottla_world::Context;
+
+/// The name of the listener of a broker that sets no `listeners`.
+const DEFAULT_NAME: &str = "PLAINTEXT";
+
+/// Parses one entry such as `INTERNAL://kafka:19092`. The host may be empty, or an IPv6 address in brackets.
+fn parse(text: &str) -> Option<Endpoint> {
+    let (name, address) = text.trim().split_once("://")?;
+    let (host, port) = address.rsplit_once(':')?;
+    let host = host.trim_start_matches('[').trim_end_matches(']').to_owned();
+    Some(Endpoint { name: name.to_uppercase(), host, port: port.parse().ok()?, security_protocol: 0 })
+}
+
+impl BrokerConfig {
+    /// The entries of `listeners` that are not controller listeners. Without any, `PLAINTEXT` on [`BrokerConfig::port`].
+    pub fn listeners(&self) -> Vec<Endpoint> {
+        let default =
+            || Endpoint { name: DEFAULT_NAME.to_owned(), host: String::new(), port: self.port, security_protocol: 0 };
+        self.broker_endpoints("listeners").unwrap_or_else(|| vec![default()])
+    }
+
+    /// The endpoints that the broker registers: `advertised.listeners`, or else its listeners. An empty host means `hostname`.
+    pub fn advertised_listeners(&self, hostname: &str) -> Vec<Endpoint> {
+        let mut endpoints = self.broker_endpoints("advertised.listeners").unwrap_or_else(|| self.listeners());
+        for endpoint in endpoints.iter_mut().filter(|endpoint| endpoint.host.is_empty()) {
+            hostname.clone_into(&mut endpoint.host);
+        }
+        endpoints
+    }
+
+    /// The name of the listener on which the broker connects to other brokers, in the case in which it was configured.
+    pub fn inter_broker_listener(&self) -> &str {
+        let name = self.settings.get("inter.broker.listener.name").map(|name| name.trim());
+        name.filter(|name| !name.is_empty()).unwrap_or(DEFAULT_NAME)
+    }
+
+    /// The host at which the broker reaches a controller. With ZooKeeper the controller is a broker, possibly this one.
+    pub(crate) fn controller_host(&self, image: &MetadataImage, controller: i32) -> String {
+        let host = if !self.version.has_zookeeper() {
+            None
+        } else if controller == self.node_id {
+            self.listeners().into_iter().next().map(|listener| listener.host)
+        } else {
+            image.address(controller, self.inter_broker_listener()).map(|(host, _)| host.to_owned())
+        };
+        host.filter(|host| !host.is_empty()).unwrap_or_else(|| "localhost".to_owned())
+    }
+
+    fn broker_endpoints(&self, key: &str) -> Option<Vec<Endpoint>> {
+        let controllers = self.settings.get("controller.listener.names").map_or("", String::as_str);
+        let is_for_broker =
+            |endpoint: &Endpoint| !controllers.split(',').any(|name| name.trim().eq_ignore_ascii_case(&endpoint.name));
+        let endpoints: Vec<Endpoint> =
+            self.settings.get(key)?.split(',').filter_map(parse).filter(is_for_broker).collect();
+        (!endpoints.is_empty()).then_some(endpoints)
+    }
+}
+
+impl Broker {
+    /// Starts to accept connections on every listener.
+    pub(crate) fn bind_listeners(&self, cx: &mut Context<'_>) {
+        for listener in self.config.listeners() {
+            cx.bind(&listener.host, listener.port);
+        }
+    }
+
+    /// The name of the listener that a request came in on. The broker's requests to itself use the inter-broker listener.
+    pub(crate) fn listener_of(&self, id: RequestId) -> String {
+        let port = self.connections.local_port(id, self.config.port);
+        let listener = self.config.listeners().into_iter().find(|listener| Some(listener.port) == port);
+        listener.map_or_else(|| self.config.inter_broker_listener().to_owned(), |listener| listener.name)
+    }
+
+    /// Whether a broker is unfenced and advertises this listener.
+    pub(crate) fn is_reachable(&self, broker: i32, listener: &str) -> bool {
+        self.image.is_alive(broker) && self.image.address(broker, listener).is_some()
+    }
+}
