@@ -4,6 +4,7 @@
 use crate::network::{NetworkConfig, backoff::Backoff, bootstrap, metadata::Metadata};
 use crate::{JavaError, Level, LogLine, Node};
 use ottla_wire::config::{ConfigKind, ConfigValue, Validator, absence, config_key, parse_valid, validate, value_of};
+use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 /// Reads settings one after the other; the first bad one is the error. What is not given, and what a value has to satisfy, stands in the
@@ -195,27 +196,33 @@ impl CommonConfig {
     }
 
     /// The bootstrap servers; `failure` is the text of the outer exception.
-    pub(crate) fn bootstrap(&mut self, settings: &Settings<'_>, failure: &str) -> Result<Vec<Node>, JavaError> {
+    pub(crate) fn bootstrap(
+        &mut self,
+        settings: &Settings<'_>,
+        resolver: Resolver<'_>,
+        failure: &str,
+    ) -> Result<Vec<Node>, JavaError> {
         settings.check_classes(failure)?;
         let servers = settings.text("bootstrap.servers").unwrap_or_default();
-        self.resolved(bootstrap::parse(servers), failure)
+        self.resolved(bootstrap::parse(servers, resolver), failure)
     }
 
     /// The bootstrap servers or controllers of an admin client; true for controllers (`AdminBootstrapAddresses`, KIP-919).
     pub(crate) fn admin_bootstrap(
         &mut self,
         settings: &Settings<'_>,
+        resolver: Resolver<'_>,
         failure: &str,
     ) -> Result<(Vec<Node>, bool), JavaError> {
         settings.check_classes(failure)?;
         let text = |key| settings.text(key).map(str::trim).filter(|list| !list.is_empty());
         let (parsed, controllers) = match (text("bootstrap.servers"), text("bootstrap.controllers")) {
-            (None, Some(controllers)) => (bootstrap::parse(controllers), true),
+            (None, Some(controllers)) => (bootstrap::parse(controllers, resolver), true),
             (Some(_), Some(_)) => {
                 let text = "You cannot set both bootstrap.servers and bootstrap.controllers";
                 (Err(JavaError::config(text)), false)
             }
-            (Some(servers), None) => (bootstrap::parse(servers), false),
+            (Some(servers), None) => (bootstrap::parse(servers, resolver), false),
             (None, None) => {
                 let text = "You must set either bootstrap.servers or bootstrap.controllers";
                 (Err(JavaError::config(text)), false)

@@ -36,7 +36,7 @@ use crate::settings::{CommonConfig, Settings};
 use crate::{JavaError, LogLine, log::Log};
 use call::{Call, Operation};
 use ottla_wire::config::ConfigKind;
-use ottla_world::{Context, Input, Time};
+use ottla_world::{Context, Input, Resolver, Time};
 use refresh::Refresh;
 use std::collections::BTreeMap;
 
@@ -72,6 +72,14 @@ impl Admin {
     /// `ConfigException` for a bad value; `KafkaException: Failed to create new KafkaAdminClient` with a cause for
     /// bootstrap servers that cannot be resolved.
     pub fn new(config: &BTreeMap<String, String>) -> Result<Admin, JavaError> {
+        Admin::with_resolver(config, Resolver::default())
+    }
+
+    /// Like [`Admin::new`], for a process that may run in a container.
+    ///
+    /// # Errors
+    /// As [`Admin::new`].
+    pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Admin, JavaError> {
         let settings = Settings::new(ConfigKind::Admin, config);
         let mut common = CommonConfig::read(&settings)?;
         common.log.extend(settings.check()?);
@@ -84,7 +92,7 @@ impl Admin {
             let outer = JavaError::new("org.apache.kafka.common.KafkaException", failure);
             return Err(outer.caused_by(JavaError::config(text)));
         }
-        let (nodes, asks_controllers) = common.admin_bootstrap(&settings, failure)?;
+        let (nodes, asks_controllers) = common.admin_bootstrap(&settings, resolver, failure)?;
         let client_id = settings.text("client.id").filter(|id| !id.is_empty()).unwrap_or("adminclient-1");
         let log = Log::new(format!("[AdminClient clientId={client_id}] "));
         let network = NetworkClient::new(common.network(client_id, 1, false), common.metadata(nodes, true), log);

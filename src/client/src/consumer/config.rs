@@ -5,6 +5,7 @@ use crate::settings::{CommonConfig, Settings};
 use crate::{JavaError, Node, network::backoff::Backoff};
 use ottla_wire::config::ConfigKind;
 use ottla_wire::java::parse_duration_ms;
+use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 /// Where to begin without a position.
@@ -50,7 +51,10 @@ pub(crate) struct ConsumerConfig {
 
 impl ConsumerConfig {
     /// Reads and checks the settings, and what they share with other clients.
-    pub(crate) fn read(map: &BTreeMap<String, String>) -> Result<(ConsumerConfig, CommonConfig, Vec<Node>), JavaError> {
+    pub(crate) fn read(
+        map: &BTreeMap<String, String>,
+        resolver: Resolver<'_>,
+    ) -> Result<(ConsumerConfig, CommonConfig, Vec<Node>), JavaError> {
         let s = Settings::new(ConfigKind::Consumer, map);
         let group_id = s.text("group.id").map(str::to_owned);
         let group_instance_id = s.non_empty("group.instance.id")?.map(str::to_owned);
@@ -104,7 +108,7 @@ impl ConsumerConfig {
             return Err(failed(JavaError::new("java.lang.IllegalArgumentException", text)));
         }
         config.assignors = assignors(&s).map_err(failed)?;
-        let nodes = common.bootstrap(&s, "Failed to construct kafka consumer")?;
+        let nodes = common.bootstrap(&s, resolver, "Failed to construct kafka consumer")?;
         Ok((config, common, nodes))
     }
 
@@ -185,7 +189,7 @@ mod tests {
     use super::*;
 
     fn read(pairs: &[(&str, &str)]) -> Result<ConsumerConfig, JavaError> {
-        ConsumerConfig::read(&crate::testing::settings(pairs)).map(|(config, _, _)| config)
+        ConsumerConfig::read(&crate::testing::settings(pairs), Resolver::default()).map(|(config, _, _)| config)
     }
 
     #[test]

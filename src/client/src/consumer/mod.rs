@@ -40,7 +40,7 @@ use fetcher::FetchFrom;
 use membership::Membership;
 use ottla_wire::RequestKind;
 use ottla_world::{
-    Context, Input, Time,
+    Context, Input, Resolver, Time,
     mutation::{self, Mutation},
 };
 use regex::Regex;
@@ -112,7 +112,15 @@ impl Consumer {
     /// `ConfigException` for a bad value or combination; `KafkaException: Failed to construct kafka consumer` with a
     /// cause for bootstrap servers that cannot be resolved.
     pub fn new(config: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
-        let (config, common, nodes) = ConsumerConfig::read(config)?;
+        Consumer::with_resolver(config, Resolver::default())
+    }
+
+    /// Like [`Consumer::new`], for a process that may run in a container.
+    ///
+    /// # Errors
+    /// As [`Consumer::new`].
+    pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Consumer, JavaError> {
+        let (config, common, nodes) = ConsumerConfig::read(config, resolver)?;
         let mut network = common.network(&config.client_id, 100, true);
         network.telemetry = true;
         let metadata = common.metadata(nodes, config.allow_auto_create_topics);

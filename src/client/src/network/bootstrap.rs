@@ -1,7 +1,8 @@
 //! `bootstrap.servers`. Serves the clients' constructors; invariant: the checks and texts of Kafka's
-//! `ClientUtils.parseAndValidateAddresses`. Names are resolved by the virtual network's rule: everything is `localhost`.
+//! `ClientUtils.parseAndValidateAddresses`. Names are resolved by the virtual network's rules.
 
 use crate::{JavaError, Level, LogLine, Node};
+use ottla_world::Resolver;
 use std::net::IpAddr;
 
 const LOGGER: &str = "org.apache.kafka.clients.ClientUtils";
@@ -10,7 +11,7 @@ const LOGGER: &str = "org.apache.kafka.clients.ClientUtils";
 ///
 /// # Errors
 /// `ConfigException` for a bad address, or if none can be resolved; it carries the log lines.
-pub(crate) fn parse(servers: &str) -> Result<(Vec<Node>, Vec<LogLine>), JavaError> {
+pub(crate) fn parse(servers: &str, resolver: Resolver<'_>) -> Result<(Vec<Node>, Vec<LogLine>), JavaError> {
     let mut nodes = Vec::new();
     let mut log = Vec::new();
     let mut urls: Vec<&str> = Vec::new();
@@ -22,7 +23,7 @@ pub(crate) fn parse(servers: &str) -> Result<(Vec<Node>, Vec<LogLine>), JavaErro
         let fail = |what: &str| JavaError::config(format!("Invalid {what} in bootstrap.servers: {url}"));
         let (host, port) = split(url).ok_or_else(|| fail("url"))?;
         let port = port.parse::<u16>().map_err(|_| fail("port"))?;
-        if resolves(host) {
+        if resolves_with(resolver, host) {
             let id = -1 - i32::try_from(nodes.len()).unwrap_or(i32::MAX - 1);
             nodes.push(Node::new(id, host, port));
         } else {
@@ -65,9 +66,19 @@ pub fn resolves(host: &str) -> bool {
         || host.parse::<IpAddr>().is_ok()
 }
 
+/// Whether a name has an address for the process of this resolver. Brokers in containers have only their containers' names.
+fn resolves_with(resolver: Resolver<'_>, host: &str) -> bool {
+    let is_replaced = resolver.has_containers() && host.starts_with("broker-");
+    resolver.address(host).is_some() || (resolves(host) && !is_replaced)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn parse(servers: &str) -> Result<(Vec<Node>, Vec<LogLine>), JavaError> {
+        super::parse(servers, Resolver::default())
+    }
 
     #[test]
     fn good_and_bad_lists() {

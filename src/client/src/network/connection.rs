@@ -84,6 +84,11 @@ impl NodeConnection {
             .then(|| self.last_attempt.map_or(Time::ZERO, |at| at.plus_millis(self.backoff_ms)))
     }
 
+    /// Whether the attempt before this one failed too.
+    pub(crate) fn is_retrying(&self) -> bool {
+        self.failed_attempts > 0
+    }
+
     pub(crate) fn is_connecting(&self) -> bool {
         matches!(self.state, State::Connecting { .. } | State::CheckingVersions)
     }

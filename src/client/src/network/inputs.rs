@@ -1,8 +1,8 @@
 //! What reaches the connections from the world. Serves the network client; invariant: an input for a connection that is
 //! no longer known changes nothing.
 
-use super::{Completion, Features, InFlight, LOGGER, NetworkClient, Outcome, Purpose, State};
-use crate::Sensor;
+use super::{Completion, Features, InFlight, LOGGER, NetworkClient, NodeConnection, Outcome, Purpose, State};
+use crate::{Node, Sensor};
 use bytes::Bytes;
 use ottla_wire::java::hash_map_order;
 use ottla_wire::{
@@ -10,11 +10,24 @@ use ottla_wire::{
     messages::{ApiVersionsRequest, ApiVersionsResponse, MetadataResponse},
     str_bytes, throttle_time_ms,
 };
-use ottla_world::{ConnectionId, Context, Input};
-use std::collections::BTreeMap;
+use ottla_world::{ConnectError, ConnectionId, Context, Input};
+use std::{collections::BTreeMap, net::IpAddr};
 
 /// The newest version of the handshake known here.
 const API_VERSIONS_VERSION: i16 = 4;
+
+/// The warning for a failed attempt to connect.
+fn connect_failure(cx: &Context<'_>, state: &NodeConnection, error: ConnectError) -> String {
+    let Node { id, host, port, .. } = &state.node;
+    if error == ConnectError::UnknownHost && host.parse::<IpAddr>().is_err() {
+        // The JVM caches a failed lookup without the resolver's reason.
+        let reason = if state.is_retrying() { "" } else { ": Temporary failure in name resolution" };
+        return format!("Error connecting to node {}\njava.net.UnknownHostException: {host}{reason}", state.node);
+    }
+    let resolved = cx.resolver().address(host).filter(|_| host.parse::<IpAddr>().is_err());
+    let address = resolved.map_or_else(|| state.node.socket_address(), |ip| format!("{host}/{ip}:{port}"));
+    format!("Connection to node {id} ({address}) could not be established. Node may not be available.")
+}
 
 impl NetworkClient {
     /// Takes an input; true if it was for one of its connections.
@@ -31,15 +44,9 @@ impl NetworkClient {
         match input {
             Input::Connected { .. } => self.connected(cx, node),
             Input::Frame { frame, .. } => self.frame(cx, node, frame),
-            Input::ConnectFailed { .. } => {
+            Input::ConnectFailed { error, .. } => {
                 if let Some(state) = self.nodes.get(&node) {
-                    let address = state.node.socket_address();
-                    self.log.warn(
-                        LOGGER,
-                        format!(
-                            "Connection to node {node} ({address}) could not be established. Node may not be available."
-                        ),
-                    );
+                    self.log.warn(LOGGER, connect_failure(cx, state, *error));
                 }
                 self.lost(cx, node, *connection, false);
             }
@@ -128,6 +135,7 @@ impl NetworkClient {
             (Purpose::Metadata(pending), ResponseKind::Metadata(response)) => {
                 self.metadata_in_flight = false;
                 self.metadata_wanted_since = None;
+                self.warn_of_missing_listeners(&response);
                 self.warn_of_errors(request.correlation_id, &response);
                 let now = cx.now();
                 if response.brokers.is_empty() {
@@ -137,6 +145,22 @@ impl NetworkClient {
                 }
             }
             _ => self.drop_connection(cx, node, false),
+        }
+    }
+
+    fn warn_of_missing_listeners(&mut self, response: &MetadataResponse) {
+        let mut partitions = Vec::new();
+        for topic in &response.topics {
+            let name = topic.name.as_ref().map_or("", |name| name.as_str());
+            let failed = topic.partitions.iter().filter(|row| row.error_code == ErrorCode::ListenerNotFound.code());
+            partitions.extend(failed.map(|row| format!("{name}-{}", row.partition_index)));
+        }
+        let count = partitions.len();
+        if count > 0 {
+            let examples = partitions[..count.min(10)].join(", ");
+            let text =
+                format!("{count} partitions have leader brokers without a matching listener, including [{examples}]");
+            self.log.warn(LOGGER, text);
         }
     }
 

@@ -5,6 +5,7 @@ use crate::settings::{CommonConfig, Settings};
 use crate::{JavaError, Node, network::backoff::Backoff};
 use ottla_records::Compression;
 use ottla_wire::config::ConfigKind;
+use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 const PACKAGE: &str = "org.apache.kafka.clients.producer";
@@ -49,7 +50,10 @@ pub(crate) struct ProducerConfig {
 
 impl ProducerConfig {
     /// Reads and checks the settings, and what they share with other clients.
-    pub(crate) fn read(map: &BTreeMap<String, String>) -> Result<(ProducerConfig, CommonConfig, Vec<Node>), JavaError> {
+    pub(crate) fn read(
+        map: &BTreeMap<String, String>,
+        resolver: Resolver<'_>,
+    ) -> Result<(ProducerConfig, CommonConfig, Vec<Node>), JavaError> {
         let s = Settings::new(ConfigKind::Producer, map);
         if !s.has("bootstrap.servers") {
             let text = "Missing required configuration \"bootstrap.servers\" which has no default value.";
@@ -108,7 +112,7 @@ impl ProducerConfig {
             ignore_keys,
             adaptive,
         };
-        let nodes = common.bootstrap(&s, "Failed to construct kafka producer")?;
+        let nodes = common.bootstrap(&s, resolver, "Failed to construct kafka producer")?;
         Ok((config, common, nodes))
     }
 }
@@ -186,7 +190,7 @@ mod tests {
     fn read(pairs: &[(&str, &str)]) -> Result<ProducerConfig, JavaError> {
         let mut map: BTreeMap<String, String> = pairs.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())).collect();
         map.entry("bootstrap.servers".into()).or_insert("localhost:9092".into());
-        ProducerConfig::read(&map).map(|(config, _, _)| config)
+        ProducerConfig::read(&map, Resolver::default()).map(|(config, _, _)| config)
     }
 
     #[test]

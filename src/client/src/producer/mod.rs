@@ -26,7 +26,7 @@ use crate::{JavaError, LogLine, log::Log};
 use accumulator::Accumulator;
 use config::ProducerConfig;
 use identity::Identity;
-use ottla_world::{Context, Input, Time};
+use ottla_world::{Context, Input, Resolver, Time};
 use sender::{InFlightProduce, InitProducer};
 use sends::WaitingSend;
 use std::collections::{BTreeMap, VecDeque};
@@ -76,7 +76,15 @@ impl Producer {
     /// `ConfigException` for a bad value or combination; `KafkaException: Failed to construct kafka producer` with a
     /// cause for bootstrap servers that cannot be resolved.
     pub fn new(config: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
-        let (config, common, nodes) = ProducerConfig::read(config)?;
+        Producer::with_resolver(config, Resolver::default())
+    }
+
+    /// Like [`Producer::new`], for a process that may run in a container.
+    ///
+    /// # Errors
+    /// As [`Producer::new`].
+    pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Producer, JavaError> {
+        let (config, common, nodes) = ProducerConfig::read(config, resolver)?;
         let mut network = common.network(&config.client_id, config.max_in_flight, true);
         network.telemetry = true;
         let log = Log::new(format!("[Producer clientId={}] ", config.client_id));

@@ -3,6 +3,7 @@
 use crate::settings::{CommonConfig, Settings};
 use crate::{JavaError, Node, network::backoff::Backoff};
 use ottla_wire::config::ConfigKind;
+use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 const FAILURE: &str = "Failed to construct Kafka share consumer";
@@ -42,7 +43,10 @@ pub(super) struct ShareConfig {
 
 impl ShareConfig {
     /// Reads and checks the settings, and what they share with other clients.
-    pub(super) fn read(map: &BTreeMap<String, String>) -> Result<(ShareConfig, CommonConfig, Vec<Node>), JavaError> {
+    pub(super) fn read(
+        map: &BTreeMap<String, String>,
+        resolver: Resolver<'_>,
+    ) -> Result<(ShareConfig, CommonConfig, Vec<Node>), JavaError> {
         let s = Settings::new(ConfigKind::Consumer, map);
         let mut common = CommonConfig::read(&s)?;
         common.log.extend(s.check()?);
@@ -72,7 +76,7 @@ impl ShareConfig {
             request_timeout_ms: common.request_timeout_ms,
             allow_auto_create_topics: s.boolean("allow.auto.create.topics")?,
         };
-        let nodes = common.bootstrap(&s, FAILURE)?;
+        let nodes = common.bootstrap(&s, resolver, FAILURE)?;
         Ok((config, common, nodes))
     }
 }

@@ -21,7 +21,7 @@ use config::ShareConfig;
 use in_flight::InFlight;
 use membership::Membership;
 use ottla_wire::RequestKind;
-use ottla_world::{Context, Input, Time};
+use ottla_world::{Context, Input, Resolver, Time};
 use session::NodeSession;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -88,7 +88,18 @@ impl ShareConsumer {
     /// `ConfigException` for a bad value; `InvalidGroupIdException` without a group id; `KafkaException: Failed to construct Kafka share
     /// consumer` with a cause for bootstrap servers that cannot be resolved.
     pub fn new(config: &BTreeMap<String, String>) -> Result<ShareConsumer, JavaError> {
-        let (config, common, nodes) = ShareConfig::read(config)?;
+        ShareConsumer::with_resolver(config, Resolver::default())
+    }
+
+    /// Like [`ShareConsumer::new`], for a process that may run in a container.
+    ///
+    /// # Errors
+    /// As [`ShareConsumer::new`].
+    pub fn with_resolver(
+        config: &BTreeMap<String, String>,
+        resolver: Resolver<'_>,
+    ) -> Result<ShareConsumer, JavaError> {
+        let (config, common, nodes) = ShareConfig::read(config, resolver)?;
         let mut network = common.network(&config.client_id, 100, true);
         network.telemetry = true;
         let metadata = common.metadata(nodes, config.allow_auto_create_topics);

@@ -54,7 +54,7 @@ pub(crate) fn producer(tool: &mut Tool<'_, '_>, given: &BTreeMap<String, String>
         Some(name @ "UniformStickyPartitioner") => {
             (name, true, "and set partitioner.ignore.keys to 'true' to get the uniform sticky")
         }
-        _ => return Producer::new(&settings),
+        _ => return Producer::with_resolver(&settings, tool.cx.resolver()),
     };
     if tool.version() == KafkaVersion::V3_9 {
         let id = settings.get("client.id").map_or("producer-1", String::as_str);
@@ -65,7 +65,7 @@ pub(crate) fn producer(tool: &mut Tool<'_, '_>, given: &BTreeMap<String, String>
     }
     settings.remove(CLASS);
     settings.insert("partitioner.ignore.keys".to_owned(), ignores_keys.to_string());
-    Ok(Producer::new(&settings)?.with_older_partitioner())
+    Ok(Producer::with_resolver(&settings, tool.cx.resolver())?.with_older_partitioner())
 }
 
 const fn logger(kind: ConfigKind) -> &'static str {

@@ -53,7 +53,8 @@ impl AdminTool<'_, '_, '_> {
     /// What Kafka's `Admin.create` throws.
     pub fn open(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
         let config = crate::old::client_settings(self.tool, ConfigKind::Admin, config);
-        let admin = Admin::new(&config).inspect_err(|error| self.tool.log_of(error))?;
+        let admin =
+            Admin::with_resolver(&config, self.tool.cx.resolver()).inspect_err(|error| self.tool.log_of(error))?;
         *self.admin = Some(admin);
         Ok(())
     }

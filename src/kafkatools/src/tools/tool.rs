@@ -149,7 +149,7 @@ impl Tool<'_, '_> {
     /// # Errors
     /// As [`Consumer::new`].
     pub fn consumer(&mut self, given: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
-        Consumer::new(&old::client_settings(self, ConfigKind::Consumer, given))
+        Consumer::with_resolver(&old::client_settings(self, ConfigKind::Consumer, given), self.cx.resolver())
     }
 
     /// Which Kafka it came with.

@@ -84,11 +84,13 @@ impl<J: Job> App for Processor<J> {
         );
         chosen.insert("group.id".to_owned(), options.group.clone());
         chosen.insert("enable.auto.commit".to_owned(), auto);
-        let mut consumer = Consumer::new(&chosen).map_err(refused)?;
+        let mut consumer = Consumer::with_resolver(&chosen, tool.cx.resolver()).map_err(refused)?;
         consumer.subscribe(std::slice::from_ref(&options.topic)).map_err(refused)?;
         let producer = settings.of(ConfigKind::Producer, &[("client.id", J::ABOUT.name)]);
-        let dead_letters = (options.on_error == OnError::DeadLetter)
-            .then(|| Producer::new(&producer).map(|producer| DeadLetters::new(producer, options.dead_letters.clone())));
+        let dead_letters = (options.on_error == OnError::DeadLetter).then(|| {
+            Producer::with_resolver(&producer, tool.cx.resolver())
+                .map(|producer| DeadLetters::new(producer, options.dead_letters.clone()))
+        });
         tool.println(options.commit.describe(&options.group));
         Ok(Processor {
             job,

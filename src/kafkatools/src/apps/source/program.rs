@@ -81,7 +81,7 @@ impl<M: Maker> App for Source<M> {
         }
         Ok(Source {
             maker: M::read(parsed)?,
-            producer: Producer::new(&settings).map_err(refused)?,
+            producer: Producer::with_resolver(&settings, tool.cx.resolver()).map_err(refused)?,
             topic: text(parsed, "topic")?,
             count: parsed.has("count").then(|| number(parsed, "count", 0)).transpose()?,
             interval_us: 1_000_000u64.checked_div(rate).unwrap_or(0),

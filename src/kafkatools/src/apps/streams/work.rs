@@ -102,11 +102,15 @@ impl App for StreamProcessor {
             .filter(|(name, _)| *name == "bootstrap.servers")
             .map(|(n, v)| (n.clone(), v.clone()))
             .collect();
-        let admin = options.count_by_key.then(|| Admin::new(&servers)).transpose().map_err(refused)?;
+        let admin = options
+            .count_by_key
+            .then(|| Admin::with_resolver(&servers, tool.cx.resolver()))
+            .transpose()
+            .map_err(refused)?;
         tool.println(msg!(app_stream_started, id = options.id, from = options.from, to = options.to));
         Ok(StreamProcessor {
-            consumer: Consumer::new(&reads).map_err(refused)?,
-            producer: Producer::new(&writes).map_err(refused)?,
+            consumer: Consumer::with_resolver(&reads, tool.cx.resolver()).map_err(refused)?,
+            producer: Producer::with_resolver(&writes, tool.cx.resolver()).map_err(refused)?,
             options,
             settings,
             admin,
@@ -437,7 +441,7 @@ impl StreamProcessor {
         let isolation = if self.options.is_transactional() { "read_committed" } else { "read_uncommitted" };
         let mut settings = self.settings.of(ConfigKind::Consumer, &[("isolation.level", isolation)]);
         ["group.id", "group.instance.id", "enable.auto.commit"].iter().for_each(|name| _ = settings.remove(*name));
-        match Consumer::new(&settings) {
+        match Consumer::with_resolver(&settings, tool.cx.resolver()) {
             Ok(consumer) => {
                 self.restore = Some(Restore::begin(consumer, &self.options.changelog(), partitions));
                 self.restored(tool, &Input::Wake);

@@ -41,7 +41,7 @@ impl Source for Acknowledging {
             }
         };
         let Settings { parsed, consumer, acknowledge, timeout_ms, formatter } = settings;
-        match ShareConsumer::new(&consumer) {
+        match ShareConsumer::with_resolver(&consumer, tool.cx.resolver()) {
             Ok(mut consumer) => {
                 let topic = parsed.value("topic").ok().flatten().unwrap_or_default().to_owned();
                 consumer.subscribe(&[topic]);

@@ -133,18 +133,20 @@ impl Running {
             all
         };
         let group = format!("test-group-{}", tool.cx.wall_ms());
-        let consumer = Consumer::new(&with(&[
-            ("group.id", &group),
-            ("enable.auto.commit", "false"),
-            ("auto.offset.reset", "latest"),
-            ("fetch.max.wait.ms", "0"),
-        ]))?;
-        let producer = Producer::new(&with(&[
-            ("linger.ms", "0"),
-            ("max.block.ms", "9223372036854775807"),
-            ("acks", &options.acks),
-        ]))?;
-        let mut admin = Admin::new(&config)?;
+        let consumer = Consumer::with_resolver(
+            &with(&[
+                ("group.id", &group),
+                ("enable.auto.commit", "false"),
+                ("auto.offset.reset", "latest"),
+                ("fetch.max.wait.ms", "0"),
+            ]),
+            tool.cx.resolver(),
+        )?;
+        let producer = Producer::with_resolver(
+            &with(&[("linger.ms", "0"), ("max.block.ms", "9223372036854775807"), ("acks", &options.acks)]),
+            tool.cx.resolver(),
+        )?;
+        let mut admin = Admin::with_resolver(&config, tool.cx.resolver())?;
         admin.call(tool.cx, AdminRequest::ListTopics { list_internal: true });
         let (stage, random) = (Stage::Topic, Random::new(0));
         Ok(Running { options, admin, producer, consumer, stage, latencies_us: Vec::new(), random })

@@ -89,8 +89,8 @@ impl Consuming {
     ) -> Result<Consuming, JavaError> {
         let defaults =
             [("auto.offset.reset", "latest"), ("enable.auto.commit", "false"), ("isolation.level", "read_committed")];
-        let mut consumer =
-            Consumer::new(&options.settings.client(&options.servers.to_string(), &defaults))?.without_fetch_sessions();
+        let settings = options.settings.client(&options.servers.to_string(), &defaults);
+        let mut consumer = Consumer::with_resolver(&settings, tool.cx.resolver())?.without_fetch_sessions();
         let names: Vec<TopicPartition> = partitions.keys().cloned().collect();
         consumer.assign(&names);
         for (partition, (leader, bounds)) in partitions {
@@ -127,7 +127,7 @@ impl Consuming {
     ///
     /// # Errors
     /// What the client refuses.
-    pub fn group(options: &Options, group: &str) -> Result<Consuming, JavaError> {
+    pub fn group(tool: &Tool<'_, '_>, options: &Options, group: &str) -> Result<Consuming, JavaError> {
         let defaults = [
             ("auto.offset.reset", "latest"),
             ("enable.auto.commit", "false"),
@@ -136,7 +136,7 @@ impl Consuming {
         ];
         let mut settings = options.settings.client(&options.servers.to_string(), &defaults);
         settings.insert("group.id".to_owned(), group.to_owned());
-        let mut consumer = Consumer::new(&settings)?.without_fetch_sessions();
+        let mut consumer = Consumer::with_resolver(&settings, tool.cx.resolver())?.without_fetch_sessions();
         match options.operands.iter().any(|topic| topic.starts_with('^')) {
             true => consumer.subscribe_pattern(&pattern(&options.operands))?,
             false => consumer.subscribe(&options.operands)?,

@@ -6,6 +6,12 @@ use ottla_wire::{
     schema::quoted,
 };
 
+/// A partition's error. The real kcat requests version 4 of Metadata, which reports a missing listener as a missing leader.
+fn partition_error(code: i16) -> String {
+    use ottla_wire::ErrorCode::{LeaderNotAvailable, ListenerNotFound};
+    broker_error(if code == ListenerNotFound.code() { LeaderNotAvailable.code() } else { code })
+}
+
 /// Id and name of the server that answered. A bootstrap server is known as a broker if the cluster calls it by the same address.
 fn origin(answer: &Answer) -> (i32, String) {
     let mut brokers = answer.metadata.brokers.iter();
@@ -20,7 +26,7 @@ fn ids(ids: &[ottla_wire::BrokerId]) -> String {
 }
 
 fn partition_line(p: &MetadataResponsePartition) -> String {
-    let error = if p.error_code == 0 { String::new() } else { format!(", {}", broker_error(p.error_code)) };
+    let error = if p.error_code == 0 { String::new() } else { format!(", {}", partition_error(p.error_code)) };
     format!(
         "    partition {}, leader {}, replicas: {}, isrs: {}{error}",
         p.partition_index,
@@ -66,7 +72,7 @@ pub fn json(answer: &Answer, topic: Option<&str>) -> String {
     let partition = |p: &MetadataResponsePartition| {
         let error = match p.error_code {
             0 => String::new(),
-            code => format!(",\"error\":{}", quoted(&broker_error(code))),
+            code => format!(",\"error\":{}", quoted(&partition_error(code))),
         };
         format!(
             "{{\"partition\":{}{error},\"leader\":{},\"replicas\":[{}],\"isrs\":[{}]}}",

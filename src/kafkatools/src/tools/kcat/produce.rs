@@ -52,7 +52,7 @@ impl Producing {
         if transactional {
             settings.insert("enable.idempotence".to_owned(), "true".to_owned());
         }
-        let mut producer = Producer::new(&settings)?.with_older_transactions();
+        let mut producer = Producer::with_resolver(&settings, tool.cx.resolver())?.with_older_transactions();
         if transactional {
             tool.eprintln("% Using transactional producer");
             producer.init_transactions(tool.cx);

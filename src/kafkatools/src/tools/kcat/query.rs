@@ -38,8 +38,13 @@ impl Query {
     ///
     /// # Errors
     /// What the client refuses.
-    pub fn new(options: &Options, open: Vec<BTreeMap<TopicPartition, OffsetSpec>>) -> Result<Query, JavaError> {
-        let admin = Admin::new(&options.settings.client(&options.servers.to_string(), &[]))?;
+    pub fn new(
+        tool: &Tool<'_, '_>,
+        options: &Options,
+        open: Vec<BTreeMap<TopicPartition, OffsetSpec>>,
+    ) -> Result<Query, JavaError> {
+        let admin =
+            Admin::with_resolver(&options.settings.client(&options.servers.to_string(), &[]), tool.cx.resolver())?;
         Ok(Query { admin, open: open.into(), answers: Vec::new(), is_asking: false, read_committed: false })
     }
 
@@ -47,14 +52,14 @@ impl Query {
     ///
     /// # Errors
     /// What the client refuses.
-    pub fn bounds(options: &Options, partitions: &[TopicPartition]) -> Result<Query, JavaError> {
+    pub fn bounds(tool: &Tool<'_, '_>, options: &Options, partitions: &[TopicPartition]) -> Result<Query, JavaError> {
         let all = |spec: OffsetSpec| partitions.iter().map(|partition| (partition.clone(), spec)).collect();
         let mut open = vec![all(OffsetSpec::Earliest), all(OffsetSpec::Latest)];
         if let From::Time(ms) = options.from {
             open.push(all(OffsetSpec::Timestamp(ms)));
         }
         let read_committed = options.settings.reads_committed();
-        Query::new(options, open).map(|query| Query { read_committed, ..query })
+        Query::new(tool, options, open).map(|query| Query { read_committed, ..query })
     }
 
     /// Works on; the answers once all are there.

@@ -428,7 +428,8 @@ impl Kcat {
                     let text = format!("Subscribed topic not available: {missing}: {why}");
                     return self.fail(tool, &format!("Topic {missing} [0] error: {text}"));
                 }
-                Consuming::group(options, group).map(|consuming| self.phase = Phase::Consuming(Box::new(consuming)))
+                Consuming::group(tool, options, group)
+                    .map(|consuming| self.phase = Phase::Consuming(Box::new(consuming)))
             }
         };
         match begun {
@@ -451,7 +452,7 @@ impl Kcat {
         let wanted = options.queries.iter().map(|(place, time)| (place.clone(), spec(*time))).collect();
         let mut order: Vec<TopicPartition> = options.queries.iter().map(|(place, _)| place.clone()).collect();
         order.sort();
-        self.phase = Phase::Querying(Box::new(Query::new(options, vec![wanted])?), order);
+        self.phase = Phase::Querying(Box::new(Query::new(tool, options, vec![wanted])?), order);
         Ok(())
     }
 
@@ -483,7 +484,7 @@ impl Kcat {
         let leaders: BTreeMap<TopicPartition, i32> =
             partitions.into_iter().map(|(p, leader)| (TopicPartition::new(topic.as_str(), p), leader)).collect();
         let names: Vec<TopicPartition> = leaders.keys().cloned().collect();
-        self.phase = Phase::Locating(Box::new(Query::bounds(options, &names)?), leaders);
+        self.phase = Phase::Locating(Box::new(Query::bounds(tool, options, &names)?), leaders);
         Ok(())
     }
 
