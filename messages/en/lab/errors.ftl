@@ -2,6 +2,11 @@
 
 error-size = a lab must have 1 to 9 brokers and 1 to 5 controllers, not { $brokers } and { $controllers }
 error-port = the first broker's port must be from 1024 to 65000, not { $port }
+error-external-address = { $address } is not of the form HOST:PORT
+error-external-host = the external listener needs a host name or IPv4 address that clients can connect to, not "{ $host }"
+error-external-range = the external listener's first port must be from 1024 to 65000, not { $port }
+error-external-port = the external listener cannot use port { $port }, which belongs to a node of the cluster
+error-external-advertised = advertised.listeners cannot be combined with an external listener, which sets it
 error-broker-ids = there must be one unique ID from 100 to 999 for each broker
 error-service = unknown service "{ $service }"; the services are: { $known }
 error-link-too-long = the run is too long to share as a link

@@ -14,6 +14,7 @@ mod partitions;
 mod records;
 mod refused;
 mod remembered;
+mod routes;
 mod said;
 mod samples;
 mod sharing;
@@ -25,7 +26,7 @@ mod writers;
 
 use crate::{
     Cluster, Ledger,
-    protocol::{EventLine, LAPTOP, NodeState, OffsetsPast, WriterPast},
+    protocol::{ClientRoute, EventLine, LAPTOP, NodeState, OffsetsPast, WriterPast},
 };
 pub(crate) use causes::link;
 pub use dealings::{Creation, Dealings, Refusal, Waited};
@@ -160,6 +161,7 @@ pub struct Activity {
     node_faults: Vec<NodeFault>,
     dealings: Dealings,
     refusals: Refusals,
+    routes: routes::Routes,
     story: Story,
     sharing: Sharing,
     diagnostics: Said,
@@ -233,6 +235,11 @@ impl Activity {
     /// files needs them; use [`Activity::diagnostics`] instead.
     pub fn complaints(&self) -> &[Complaint] {
         self.complaints.lines()
+    }
+
+    /// The addresses that the latest clients of a Docker lab used, oldest first.
+    pub fn routes(&self) -> &[ClientRoute] {
+        self.routes.all()
     }
 
     /// What became of single records.
@@ -400,6 +407,9 @@ impl Activity {
                 self.dealings.forget(*pid);
             }
             TraceEvent::Printed { at, pid, data, .. } => self.complaints.printed(*at, *pid, data),
+            TraceEvent::Connecting { pid, address, error, .. } if ottla_shell::clients_of(world, *pid).is_some() => {
+                self.routes.connecting(world, *pid, address, *error);
+            }
             TraceEvent::Cut { at, host, path, data } => self.thrown_away.cut(*at, *host, path, data),
             TraceEvent::Fault { at, fault } => self.fault(*at, world, cluster, fault),
             _ => {}

@@ -108,6 +108,7 @@ impl Cluster {
         for (id, [_, others @ ..]) in config.zookeepers() {
             others.into_iter().for_each(|port| world.assign_port(port, nodes[&id].host));
         }
+        config.add_containers(world, |id| nodes[&id].host);
         let id = Rng::stream(config.seed, "cluster-id", 0).uuid_bytes();
         let cluster_id = ottla_wire::java::uuid_text(ottla_wire::Uuid::from_bytes(id));
         Cluster { config: config.clone(), cluster_id, laptop, nodes }
@@ -176,7 +177,7 @@ impl Cluster {
     /// What a node's `server.properties` says.
     pub(crate) fn settings(&self, id: i32) -> BTreeMap<String, String> {
         let plan = self.nodes.get(&id).and_then(|node| node.plan.as_ref().or(node.loaded.as_ref()));
-        plan.map_or_else(|| self.config.settings_for(id), |plan| plan.properties.clone())
+        plan.map_or_else(|| self.config.broker_settings(id), |plan| plan.properties.clone())
     }
 
     /// The cluster's id; of servers that a person starts, the one their directories were formatted with.
@@ -317,8 +318,11 @@ impl Cluster {
     /// Records that a built-in node starts with this plan.
     pub(crate) fn load(&mut self, world: &mut World, plan: &ServerPlan) {
         let Some(node) = self.nodes.get_mut(&plan.id) else { return };
-        plan.ports().for_each(|port| world.assign_port(port, node.host));
-        node.port = plan.main_port().map_or(node.port, |(_, port)| port);
+        // A container publishes the same port, whatever its broker listens on.
+        if !world.is_container(node.host) {
+            plan.ports().for_each(|port| world.assign_port(port, node.host));
+            node.port = plan.main_port().map_or(node.port, |(_, port)| port);
+        }
         (node.loaded, node.start_error, node.stopping) = (Some(Box::new(plan.clone())), None, false);
     }
 
@@ -355,7 +359,7 @@ impl Cluster {
         }
         let voters = self.config.voters().collect();
         let (cluster_id, log_dir) = (self.cluster_id.clone(), format!("node-{id}"));
-        let settings = self.config.settings_for(id);
+        let settings = self.config.broker_settings(id);
         match self.nodes[&id].kind {
             NodeKind::Broker => {
                 let port = self.nodes[&id].port;

@@ -38,6 +38,12 @@ pub struct LabConfig {
     /// Services that run beside the cluster from the start, as their command lines: `ledger serve`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub services: Vec<String>,
+    /// Whether each broker runs in a Docker container that publishes the broker's port. The terminals are outside the containers.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub docker: bool,
+    /// A second listener of every broker.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub external_listener: Option<crate::ExternalListener>,
 }
 
 /// ZooKeeper's port for clients, for followers and for votes; the second server has the next ones.
@@ -96,6 +102,8 @@ impl Default for LabConfig {
             start_ms: 1_767_225_600_000,
             settings: BTreeMap::new(),
             services: Vec::new(),
+            docker: false,
+            external_listener: None,
         }
     }
 }
@@ -123,6 +131,9 @@ pub enum LabError {
     /// A journal that this engine can't replay.
     #[error("{0}")]
     Journal(String),
+    /// The external listener is invalid, for this reason.
+    #[error("{0}")]
+    ExternalListener(String),
 }
 
 impl LabConfig {
@@ -135,7 +146,7 @@ impl LabConfig {
     /// Checks the bounds.
     ///
     /// # Errors
-    /// [`LabError::Size`], [`LabError::Port`], [`LabError::Ids`], [`LabError::Service`].
+    /// [`LabError::Size`], [`LabError::Port`], [`LabError::Ids`], [`LabError::Service`], [`LabError::ExternalListener`].
     pub fn check(&self) -> Result<(), LabError> {
         let fits = (1..=9).contains(&self.brokers) && (1..=5).contains(&self.controllers);
         if !fits && !self.is_bare() {
@@ -147,6 +158,7 @@ impl LabConfig {
         if !(1024..=65_000).contains(&self.base_port) {
             return Err(LabError::Port(self.base_port));
         }
+        self.check_external_listener()?;
         let ids: BTreeSet<i32> = self.ids.iter().copied().filter(|id| (100..1000).contains(id)).collect();
         let as_many = ids.len() == self.ids.len() && ids.len() == self.brokers as usize;
         if self.ids.is_empty() || as_many { Ok(()) } else { Err(LabError::Ids) }

@@ -4,7 +4,7 @@
 
 use crate::{Lab, programs::terminal_of, protocol::LabInput, xray::Xray};
 use ottla_shell::{
-    Shell,
+    Shell, WRAPPERS,
     files::{Files, resolve},
 };
 use ottla_world::{ExitStatus, Pid, Time, TraceEvent, World};
@@ -107,6 +107,12 @@ impl History {
     pub(crate) fn observe(&mut self, world: &World, shells: &[Pid], xray: &Xray, event: &TraceEvent) {
         match event {
             TraceEvent::Started { at, pid, command, .. } if !shells.is_empty() => {
+                // A wrapper such as `docker exec` is replaced by the command that it runs.
+                if let Some(run) = self.running.get(pid).copied().and_then(|id| self.run_mut(id))
+                    && run.command.split(' ').next().is_some_and(|program| WRAPPERS.contains(&program))
+                {
+                    run.command.clone_from(command);
+                }
                 // A subshell only starts programs, and a launcher script keeps its process when it becomes the server.
                 if world.process::<Shell>(*pid).is_some() || self.running.contains_key(pid) {
                     return;

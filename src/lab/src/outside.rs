@@ -14,8 +14,12 @@ const LARGEST_ZOOKEEPER_REQUEST: i32 = 0xfffff;
 impl Lab {
     /// The nodes that take connections now, with their ports.
     pub fn listening_nodes(&self) -> impl Iterator<Item = (i32, u16)> {
-        let listening = |port| self.world.is_listening(port);
-        self.cluster.nodes.iter().filter(move |(_, node)| listening(node.port)).map(|(id, node)| (*id, node.port))
+        self.cluster.nodes.iter().flat_map(|(id, node)| {
+            // A broker with a host of its own may have several listeners.
+            let has_all = node.kind == NodeKind::Broker && node.host != self.cluster.laptop();
+            let ports = self.world.listening_ports(node.host).filter(move |port| has_all || *port == node.port);
+            ports.map(move |port| (*id, port))
+        })
     }
 
     /// Whether the node at a port is a ZooKeeper server, which takes words in plain text beside frames.

@@ -22,6 +22,8 @@ mod faults;
 mod groups;
 #[path = "ledger.rs"]
 mod ledger;
+#[path = "listeners.rs"]
+mod listeners;
 #[path = "metrics.rs"]
 mod metrics;
 #[path = "pictures.rs"]

@@ -9,7 +9,7 @@ pub mod shell;
 #[cfg(test)]
 mod tests;
 
-pub use ottla_bash::{ErrorMessage, JqPredicate, lang};
+pub use ottla_bash::{ErrorMessage, JqPredicate, WRAPPERS, lang};
 pub use ottla_command::{calendar, files};
 pub use ottla_kafkatools::{
     Book, Cause, Clients, Diagnostic, Diagnostics, Document, Documents, Entry, Index, LedgerServer, SERVICES,

@@ -84,6 +84,9 @@ pub struct LabView {
     /// The search index outside Kafka, if one runs.
     #[serde(default)]
     pub search: Option<SearchCard>,
+    /// The containers and the clients' addresses, in a Docker lab.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub network: Option<crate::NetworkView>,
 }
 
 /// A broker.

@@ -68,7 +68,7 @@ pub use pages::flags_of;
 use pages::page_of;
 pub use printf::{echo, printf, quoted};
 pub use regex::{Dialect, Flags, Regex};
-pub(crate) use wrappers::WRAPPERS;
+pub use wrappers::WRAPPERS;
 
 use crate::{messages::msg, shell::script_process};
 use ottla_command::{

@@ -1,6 +1,7 @@
 //! `docker exec`, `docker compose exec`, `kubectl exec` and `sudo`, which tutorials put in front of Kafka's commands.
 //!
 //! Each skips its own options and runs the inner command. At a terminal, it says so in one note.
+//! In a lab with containers there is no note: the command runs on the named container's network.
 
 use super::{
     args::{self, Args},
@@ -43,7 +44,7 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
         return Err(refuse(io, msg!(unsupported_docker)));
     };
     let args = args::before_command("docker", words).map_err(|message| fail(io, &message))?;
-    let [_container, command @ ..] = args.operands.as_slice() else {
+    let [container, command @ ..] = args.operands.as_slice() else {
         return Err(refuse(io, msg!(wrapper_docker_usage)));
     };
     let command = command.strip_prefix(&["--".to_owned()]).unwrap_or(command);
@@ -55,7 +56,7 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
         inner.cwd = normalize("", directory);
         inner.env.variables.insert("PWD".to_owned(), format!("/{}", inner.cwd));
     }
-    let (inner, stdio) = run_in_container(io, inner)?;
+    let (inner, stdio) = run_in_container(io, container, inner)?;
     if args.has('d') {
         inner.spawn(io.cx, Stdio::null());
         return Err(0);
@@ -74,9 +75,10 @@ pub fn kubectl(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     }
     let args = args::parse("kubectl", &call.args).map_err(|message| fail(io, &message))?;
     // The operands are `exec`, the pod and the command.
+    let pod = args.operands.get(1).map_or("", String::as_str);
     let inner = inner_call(call, args.operands.get(2..).unwrap_or_default());
     let inner = inner.ok_or_else(|| refuse(io, msg!(wrapper_kubectl_usage)))?;
-    run_in_container(io, inner)
+    run_in_container(io, pod, inner)
 }
 
 /// `sudo`.
@@ -99,11 +101,19 @@ fn inner_call(call: &Invocation, command: &[String]) -> Option<Invocation> {
     Some(Invocation { name: name.clone(), args: args.to_vec(), ..call.clone() })
 }
 
-fn run_in_container(io: &mut Io<'_, '_>, inner: Invocation) -> Prepared {
+fn run_in_container(io: &mut Io<'_, '_>, container: &str, inner: Invocation) -> Prepared {
+    let has_containers = io.cx.resolver().has_containers();
+    if has_containers && io.cx.containers().all(|name| name != container) {
+        return Err(refuse(io, &format!("Error response from daemon: No such container: {container}")));
+    }
     if inner.spec(io.cx, Stdio::null()).is_none() {
         let reason = format!("exec: \"{}\": executable file not found in $PATH", inner.name);
         refuse(io, &format!("OCI runtime exec failed: exec failed: unable to start container process: {reason}"));
         return Err(127);
+    }
+    if has_containers {
+        io.cx.enter_container(io.cx.pid(), container);
+        return Ok((inner, io.cx.stdio().clone()));
     }
     Ok(run(io, inner, msg!(wrapper_container_note)))
 }

@@ -245,6 +245,7 @@ impl Activity {
         self.transaction_answered((at, client), &response);
         match response {
             ResponseKind::Metadata(metadata) => {
+                self.routes.metadata(client, &metadata.brokers);
                 for topic in metadata.topics {
                     if let Some(name) = topic.name {
                         if topic.error_code == ErrorCode::UnknownTopicOrPartition.code() {

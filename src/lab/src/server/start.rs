@@ -156,7 +156,11 @@ fn check_room(cluster: &Cluster, world: &World, host: HostId, plan: &ServerPlan)
         let ports = others.flat_map(|node| [node.port_as(NodeKind::Broker), node.port_as(NodeKind::Controller)]);
         ports.flatten().any(|other| other == port)
     };
-    match plan.ports().find(|port| world.is_listening(*port) || elsewhere(*port)) {
+    let listeners = plan.properties.get("listeners").map_or("", String::as_str).split(',');
+    let mut ports =
+        plan.ports().chain(listeners.filter_map(|listener| listener.rsplit_once(':')?.1.trim().parse().ok()));
+    // Each container has its own ports.
+    match ports.find(|port| !world.is_container(host) && (world.is_listening(*port) || elsewhere(*port))) {
         None => Ok(()),
         Some(port) => broken(format!(
             "Socket server failed to bind to {}: Address already in use.\nCaused by: java.net.BindException: Address already \

@@ -7,6 +7,7 @@ mod clients;
 mod detail;
 mod groups;
 mod log;
+mod networks;
 mod replica;
 mod search;
 mod shares;
@@ -67,6 +68,7 @@ impl Lab {
             ledger: self.ledger_row(&views, image.as_deref()),
             book: book::card(self),
             search: search::card(self),
+            network: networks::view(self),
         }
     }
 
