@@ -75,6 +75,8 @@ cli-serve-input =
 cli-serve-controllers = The number of controllers, 1 to 5, or of ZooKeeper servers before Kafka 4.3
 cli-serve-controllers-default = 3, or 1 ZooKeeper server
 cli-serve-base-port = The first broker's port
+cli-serve-external-listener = Add the listener EXTERNAL on loopback, advertised as HOST:PORT by the first broker and on the following ports by the others
+cli-serve-external-listener-default = none
 cli-serve-data = Store the cluster's data in this directory, and resume from it if it exists
 cli-serve-config = A broker property, as in `server.properties`; may be repeated
 cli-serve-verbose = Print the cluster's event log
@@ -88,7 +90,7 @@ cli-serve-other-size-zookeeper = it contains a cluster of { $brokers } brokers a
 cli-serve-other-size = it contains a cluster of { $brokers } brokers and { $controllers } controllers, which cannot be resized
 cli-serve-bad-property = { $text } is not of the form KEY=VALUE
 cli-serve-unknown-property = Kafka has no setting { $key }
-cli-serve-managed-property = [ottla] { $key }: ottla serve manages this setting. Use --brokers, --controllers, --base-port or --data instead.
+cli-serve-managed-property = [ottla] { $key }: ottla serve manages this setting. Use --brokers, --controllers, --base-port, --external-listener or --data instead.
 cli-data-foreign = { $directory } is not empty and is not an Ottla data directory (it has no { $file }); use a new or empty directory
 cli-data-damaged = { $file } is damaged: { $reason }
 cli-data-other-version = { $file } was written by another version of Ottla; open it with that version: { $reason }

@@ -168,6 +168,20 @@ fn zookeeper_is_asked_in_plain_text_and_keeps_its_cluster() {
 }
 
 #[test]
+fn each_listener_answers_with_its_own_advertised_address() {
+    let external = free_port();
+    let mut server = Server::start_as(&["--external-listener", &format!("kafka.example:{external}")], None);
+    let main = server.port;
+    for (port, host) in [(main, "localhost"), (external, "kafka.example")] {
+        server.port = port;
+        let ResponseKind::Metadata(found) = server.ask(4, MetadataRequest::default()) else { panic!("another answer") };
+        let addresses: Vec<_> = found.brokers.iter().map(|broker| (broker.host.as_str(), broker.port)).collect();
+        assert_eq!(addresses, [(host, i32::from(port))]);
+    }
+    assert!(server.stop());
+}
+
+#[test]
 fn strange_directories_are_refused_and_left_alone() {
     let folder = Folder::new("strange");
     let refusal = |args: &[&str]| {

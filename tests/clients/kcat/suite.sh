@@ -10,6 +10,15 @@ check() { # NAME FOUND WANTED
 
 check metadata "$(quiet -L | grep -c '^  broker [123] at')" 3
 
+# Through the second listener kcat gets that listener's addresses, and uses them to produce and to consume in a group.
+second_listener() {
+  local server=$EXTERNAL_ADDRESS
+  quiet -L | grep -o '^  broker 1 at [^ ]*'
+  echo outside | produce kcat-external
+  quiet -G kcat-external -q -c 1 -X auto.offset.reset=earliest kcat-external
+}
+check "second listener" "$(second_listener)" "  broker 1 at $EXTERNAL_ADDRESS"$'\n'outside
+
 for codec in none gzip snappy lz4 zstd; do echo "$codec" | produce kcat-codecs -z $codec; done
 check codecs "$(from_start kcat-codecs | tr '\n' ' ')" "none gzip snappy lz4 zstd "
 

@@ -141,7 +141,7 @@ fn verdicts(client: &Client, number: u16) -> Result<Verdicts> {
     let mut server = Server::start(&target_dir().join("debug/ottla"), client.kafka, 21_092 + 200 * number, 3, &[])?;
     let mut command = Command::new("timeout");
     command.arg(LIMIT_S).args((client.command)()).arg(server.address()).arg(server.zookeeper());
-    command.env("PATH", path_with_tools()?);
+    command.env("PATH", path_with_tools()?).env("EXTERNAL_ADDRESS", server.external_address());
     let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
     let mut verdicts = Verdicts::new();
     for line in BufReader::new(child.stdout.take().expect("it is piped")).lines() {

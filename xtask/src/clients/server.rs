@@ -24,6 +24,7 @@ impl Server {
         command.args(["serve", "--controllers", "1", "--base-port", &port.to_string()]);
         command.args(["--version", kafka, "--brokers", &brokers.to_string()]);
         command.args(["--config", &format!("default.replication.factor={brokers}")]);
+        command.args(["--external-listener", &external_address(port)]);
         for setting in settings {
             command.args(["--config", setting]);
         }
@@ -41,6 +42,11 @@ impl Server {
         format!("localhost:{}", self.port)
     }
 
+    /// The address that the first broker advertises for its second listener.
+    pub fn external_address(&self) -> String {
+        external_address(self.port)
+    }
+
     /// The ZooKeeper server, of a version that has one.
     pub fn zookeeper(&self) -> String {
         format!("localhost:{}", self.port + 110)
@@ -54,6 +60,10 @@ impl Server {
         let stdin = self.child.stdin.as_mut().expect("it is piped");
         Ok(writeln!(stdin, "{words}")?)
     }
+}
+
+fn external_address(base_port: u16) -> String {
+    format!("127.0.0.1:{}", base_port + 50)
 }
 
 impl Drop for Server {

@@ -1,7 +1,7 @@
 //! The command line of `ottla serve`. Serves its start; invariant: what is wrong is said with what is allowed.
 
 use crate::messages::msg;
-use ottla_lab::LabConfig;
+use ottla_lab::{ExternalListener, LabConfig};
 use ottla_wire::{
     KafkaVersion,
     config::{ConfigKind, absence_in, config_key, config_key_in, validate},
@@ -23,6 +23,8 @@ pub struct Options {
     pub controllers: Option<u32>,
     #[arg(long, value_name = "PORT", help = kept(msg!(cli_serve_base_port), LabConfig::default().base_port))]
     pub base_port: Option<u16>,
+    #[arg(long, value_name = "HOST:PORT", help = kept(msg!(cli_serve_external_listener), msg!(cli_serve_external_listener_default)))]
+    pub external_listener: Option<ExternalListener>,
     #[arg(long, value_name = "DIR", help = msg!(cli_serve_data))]
     pub data: Option<PathBuf>,
     #[arg(long = "config", value_name = "KEY=VALUE", value_parser = setting, help = msg!(cli_serve_config))]
@@ -72,6 +74,7 @@ impl Options {
         config.brokers = self.brokers.unwrap_or(config.brokers);
         config.controllers = self.controllers.unwrap_or(config.controllers);
         config.base_port = self.base_port.unwrap_or(config.base_port);
+        config.external_listener = self.external_listener.clone().or(config.external_listener);
         self.settings.iter().try_for_each(|(key, value)| check(config.version, key, value))?;
         config.settings.extend(self.settings.iter().cloned());
         config.check().map_err(|e| e.to_string())?;
@@ -137,6 +140,31 @@ mod tests {
             let error = parse(args).unwrap_err();
             assert!(error.contains(word), "{error}");
         }
+    }
+
+    #[test]
+    fn the_external_listener_is_checked_and_saved() {
+        let config = |args: &[&str]| parse(args).and_then(|options| options.fresh(7, 0));
+        let saved = config(&["--external-listener", "host.docker.internal:29092"]).unwrap();
+        assert_eq!(
+            Options::default().again(saved).unwrap().broker_settings(2)["advertised.listeners"],
+            "PLAINTEXT://localhost:9093,EXTERNAL://host.docker.internal:29093"
+        );
+        for (address, word) in [
+            ("29092", "HOST:PORT"),
+            ("kafka:99999", "HOST:PORT"),
+            (":29092", "host name"),
+            ("0.0.0.0:29092", "host name"),
+            ("OUT://kafka:29092", "host name"),
+            ("kafka:80", "1024"),
+            ("kafka:9090", "9092"),
+            ("kafka:9194", "9194"),
+        ] {
+            let error = config(&["--external-listener", address]).unwrap_err();
+            assert!(error.contains(word), "{address}: {error}");
+        }
+        let both = ["--external-listener", "kafka:29092", "--config", "advertised.listeners=PLAINTEXT://a:1"];
+        assert!(config(&both).unwrap_err().contains("advertised.listeners"));
     }
 
     #[test]
