@@ -127,3 +127,14 @@ goal-records-logged = { $wanted ->
    *[other] { $count } of { $wanted } records in the log.
 }
 goal-not-in-isr = Broker { $broker } is not in the ISR of { $topic }.
+
+## Docker networks
+
+goal-on-host = on the host
+goal-in-container = in the container { $container }
+goal-advertised-untried = No client { $place } has failed to reach an advertised address yet.
+goal-client-not-served = No client { $place } has produced or consumed a record of { $topic } yet.
+goal-not-advertised = No running broker advertises { $address }. A broker reads its listeners only when it starts.
+goal-holds-advertised-unreachable = A client { $place } could not reach an advertised address.
+goal-holds-client-served = A client { $place } has produced or consumed a record of { $topic }.
+goal-holds-advertises = A broker advertises { $address }.

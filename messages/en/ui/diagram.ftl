@@ -296,3 +296,24 @@ details-visibility = Visible to consumers
 details-visible = Yes, it is below the high watermark
 details-not-visible = No, it is not below the high watermark
 details-timestamp = Timestamp
+
+## The networks of a Docker lab
+
+diagram-network-host = Your machine
+diagram-network-host-about = Published ports are on localhost. Container names do not resolve.
+diagram-network-docker = Docker network
+diagram-network-docker-about = Container names resolve. localhost is the container itself.
+diagram-network-no-client = No client has run here yet.
+diagram-network-in-container = in container { $name }
+diagram-network-bootstrap = Bootstrap address
+diagram-network-advertised = Advertised address
+diagram-network-untried = not tried
+diagram-network-reached = ✓ reachable
+diagram-network-refused = ✕ connection refused
+diagram-network-unknown-host = ✕ unknown host
+diagram-network-container = Container { $name }
+diagram-network-published = publishes port { $port }
+diagram-network-not-listening = The broker is not running.
+diagram-network-listener = Listener
+diagram-network-binds = Binds
+diagram-network-advertises = Advertises

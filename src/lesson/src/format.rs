@@ -49,6 +49,9 @@ pub struct LessonLab {
     pub version: KafkaVersion,
     /// The seed.
     pub seed: u64,
+    /// Whether the brokers run in Docker containers.
+    #[serde(default)]
+    pub docker: bool,
     /// Settings of every node.
     #[serde(default)]
     pub settings: std::collections::BTreeMap<String, String>,
@@ -247,6 +250,7 @@ impl Lesson {
             controllers: self.lab.controllers,
             version: self.lab.version,
             seed: self.lab.seed,
+            docker: self.lab.docker,
             settings: self.lab.settings.clone(),
             services: self.lab.services.clone(),
             ..LabConfig::default()

@@ -46,6 +46,8 @@ pub enum Show {
     Writer,
     /// The effects of programs outside Kafka, such as the ledger.
     Outside,
+    /// The networks and listeners of a Docker lab, with the addresses that clients used.
+    Networks,
 }
 
 /// What is marked in the picture besides what always is.
@@ -80,6 +82,9 @@ pub const PLACES: &[(&str, &str)] = &[
     ("writer", "TERMINAL or NAME"),
     ("reader", "TERMINAL or NAME"),
     ("group", "NAME"),
+    ("listeners", "BROKER"),
+    ("bootstrap", "host or CONTAINER"),
+    ("advertised", "host or CONTAINER"),
     ("mark", "WORD"),
 ];
 

@@ -15,6 +15,7 @@ mod keys;
 mod logs;
 mod membership;
 mod names;
+mod networks;
 mod operations;
 mod pipelines;
 mod placement;
@@ -119,6 +120,8 @@ concerns! {
     Election: elections::ElectionPredicate,
     /// Bootstrap addresses.
     Address: addresses::AddressPredicate,
+    /// Listeners and Docker networks.
+    Network: networks::NetworkPredicate,
     /// Replica placement.
     Placement: placement::PlacementPredicate,
     /// Group membership.

@@ -108,6 +108,9 @@ impl ProgramRequirement {
 
     /// The first difference that matters between a run's arguments and the task's.
     pub(super) fn compare(&self, lab: &Lab, run: &ProgramRun, typed: &Arguments) -> Option<Mistake> {
+        if let Some(mistake) = self.compare_container(lab, run) {
+            return Some(mistake);
+        }
         let wanted = Arguments::parse(&self.call.expand(|name| lab.shell_variable(run.terminal, name)));
         for (argument, unexpanded) in wanted.all.iter().zip(&self.wanted.all) {
             let (own, is_shown) = (typed.get(&argument.name), self.shown.contains(unexpanded));
@@ -135,6 +138,16 @@ impl ProgramRequirement {
                 || ["--help", "--version", "--dry-run"].contains(&&*extra.name)
         };
         self.extra(typed).find(matters).map(|extra| Mistake::ExtraArgument(extra.written.clone()))
+    }
+
+    /// In a Docker lab, a client must run on the network that the task names.
+    fn compare_container(&self, lab: &Lab, run: &ProgramRun) -> Option<Mistake> {
+        let route = lab.activity().routes().iter().rev().find(|route| route.pid == run.pid.0)?;
+        match (&self.call.container, &route.container) {
+            (wanted, actual) if wanted == actual => None,
+            (Some(wanted), _) => Some(Mistake::MissingArgument(format!("docker exec {wanted}"))),
+            (None, actual) => actual.as_ref().map(|actual| Mistake::ExtraArgument(format!("docker exec {actual}"))),
+        }
     }
 
     /// Whether `own` is a list of bootstrap servers where the task wants one: any second address will do.

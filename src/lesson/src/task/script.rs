@@ -15,6 +15,8 @@ pub(super) struct Call {
     pub(super) is_in_loop: bool,
     /// The file that its output is redirected to.
     pub(super) writes: Option<String>,
+    /// The container that `docker exec` runs it in.
+    pub(super) container: Option<String>,
 }
 
 impl Call {
@@ -30,6 +32,17 @@ impl Call {
 
     pub(super) fn program(&self) -> String {
         ottla_prose::tool(&self.text()).to_owned()
+    }
+
+    /// Turns `docker exec [-it] CONTAINER COMMAND` into the inner command.
+    fn unwrap_docker_exec(&mut self) {
+        let words: Vec<String> = self.words.iter().map(|word| expand(word, &|_| None)).collect();
+        let [program, command, rest @ ..] = words.as_slice() else { return };
+        let options = rest.iter().take_while(|word| word.starts_with('-')).count();
+        if let ("docker", "exec", [container, _, ..]) = (program.as_str(), command.as_str(), &rest[options..]) {
+            self.container = Some(container.clone());
+            self.words.drain(..options + 3);
+        }
     }
 }
 
@@ -66,6 +79,7 @@ fn collect_command(command: &Command, around: &Call, calls: &mut Vec<Call>) {
     match command {
         Command::Simple(simple) if !simple.words.is_empty() => {
             let mut call = Call { words: simple.words.clone(), ..around.clone() };
+            call.unwrap_docker_exec();
             for redirect in &simple.redirects {
                 match (&redirect.fd, &redirect.kind) {
                     (Descriptor::Number(1), RedirectKind::Write(file) | RedirectKind::Append(file)) => {

@@ -7,7 +7,7 @@ use crate::{
 };
 use ottla_view::{
     BookCard, BrokerCard, ClientCard, ControllerCard, EndedClient, Flight, GroupRow, LabView, LedgerRow, LinkRow,
-    SearchCard, Seen, TopicRow, WriterPast, ZnodeRow,
+    NetworkView, SearchCard, Seen, TopicRow, WriterPast, ZnodeRow,
 };
 
 /// The parts of a view.
@@ -41,6 +41,8 @@ pub struct Picture {
     pub book: Shared<Option<BookCard>>,
     /// The search index outside Kafka.
     pub search: Shared<Option<SearchCard>>,
+    /// The networks of a Docker lab.
+    pub network: Shared<Option<NetworkView>>,
     /// Client programs that have ended.
     pub ended: Shared<Vec<EndedClient>>,
     /// Colours and letters.
@@ -64,6 +66,7 @@ impl Picture {
         self.ledger = view.ledger;
         self.book.renew(view.book);
         self.search.renew(view.search);
+        self.network.renew(view.network);
         self.ended.renew(view.ended);
         if let Some(marks) = self.marks.meet(self) {
             self.marks = Shared::new(marks);

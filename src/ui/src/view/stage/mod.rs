@@ -11,6 +11,7 @@ mod kit;
 mod lag;
 mod lanes;
 mod legend;
+mod networks;
 mod places;
 mod program;
 mod quorum;
@@ -137,5 +138,6 @@ fn draw(s: &Scenery<'_>) -> Html {
         Show::Transactions => chain::transactions(s),
         Show::Outside => chain::outside(s),
         Show::Writer => writer::draw(s),
+        Show::Networks => networks::draw(s),
     }
 }
