@@ -52,7 +52,7 @@ const withCode = (text) => text.split('`').map((part, index) => (index % 2 === 1
  * @param {NonNullable<import('./rank.js').Results['answer']>} answer
  */
 function answerNodes(answer) {
-  const title = element('p', {}, element('sample' in answer ? 'code' : 'strong', {}, answer.name));
+  const title = element('p', {}, element('sample' in answer ? 'code' : 'strong', {}, ('sample' in answer && answer.title) || answer.name));
   if ('code' in answer && answer.code !== undefined) {
     title.append(element('small', {}, message(answer.retriable ? 'search-error-retriable' : 'search-error-code', { code: answer.code })));
   }

@@ -9,8 +9,8 @@ import { field, match, words } from './text.js';
  * @typedef {{ name: string, also: string[], says: string, lesson: string, anchor: string }} Term
  * @typedef {{ name: string, says: string }} Tool
  * @typedef {{ name: string, also: string[], says: string }} Metric
- * @typedef {{ name: string, also: string[], code?: number, retriable: boolean, says: string, fix: string, lessons: string[],
- *   link?: string, sample: string, anchor: string }} KnownError
+ * @typedef {{ name: string, title: string | null, also: string[], code?: number, retriable: boolean, says: string, fix: string,
+ *   lessons: string[], link?: string, sample: string, anchor: string }} KnownError
  */
 
 /**
@@ -148,7 +148,7 @@ export class Search {
       { kind: 'lessons', hits: ranked.slice(0, MAX_LESSONS).map((lesson) => lessonHit(lesson, subject)) },
       { kind: 'settings', hits: matching(settings).map(({ name }) => referenceHit(name, this.#rankLessons(name)[0])) },
       { kind: 'terms', hits: matching(terms).map(({ name, anchor, says }) => ({ route: `#/glossary/${anchor}`, title: name, text: says })) },
-      { kind: 'errors', hits: matching(errors).map(({ name, anchor, says }) => ({ route: `#/errors/${anchor}`, title: name, text: says })) },
+      { kind: 'errors', hits: matching(errors).map(({ name, title, anchor, says }) => ({ route: `#/errors/${anchor}`, title: title ?? name, text: says })) },
     ];
     // A metric's exact name shows its meaning first.
     const named = metrics.filter((metric) => forms(metric).includes(query.trim()));

@@ -26,6 +26,7 @@ pub enum Area {
 #[serde(deny_unknown_fields)]
 pub struct KnownError {
     pub name: String,
+    pub title: Option<String>,
     #[serde(default)]
     pub also: Vec<String>,
     pub area: Area,
