@@ -1,0 +1,165 @@
+// `ottla serve --console`, while the real kcat produces. It needs target/debug/ottla, and no built site.
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFile, readdir } from 'node:fs/promises';
+import { request } from 'node:http';
+import { createInterface } from 'node:readline';
+import { after, before, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { produce } from '../../www/console/commands.js';
+import { parseCatalogue } from '../../www/console/messages.js';
+import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
+import { launch, violations } from './site.mjs';
+
+const root = new URL('../../', import.meta.url);
+const OTTLA = process.env.OTTLA ?? fileURLToPath(new URL('target/debug/ottla', root));
+const SERVER = 'localhost:23092';
+const HOSTILE = `<img src=x onerror=alert(1)> '"; $(echo no) \`echo no\` !! \\n %s {a,b} * \u202e`;
+
+let ottla, url, browser, liveProducer, ticker;
+
+const post = async (path, body) => (await fetch(`${url}api/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) })).json();
+const query = async (name, args = {}) => (await post('query', { [name]: args })).ok;
+
+/** Runs a line in the server's terminal, and returns its output. */
+async function run(line) {
+  const { next: since } = await post('terminal', { since: 0 });
+  let answer = await post('terminal', { since, input: { line } });
+  for (; answer.running; answer = await post('terminal', { since })) await sleep(50);
+  return answer.chunks.filter(({ stream }) => stream !== 'typed').map(({ text }) => text).join('');
+}
+
+const createTopic = (name, partitions = 1) => `kafka-topics.sh --bootstrap-server ${SERVER} --create --topic ${name} --partitions ${partitions}`;
+
+async function openConsole(t, { hash = '', ...options } = {}) {
+  const context = await browser.newContext({ viewport: INPUTS.mouse.viewport, hasTouch: true, ...options });
+  const page = await context.newPage();
+  const errors = [];
+  page.on('pageerror', (error) => errors.push(String(error)));
+  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  t.after(async () => {
+    await context.close();
+    assert.deepEqual(errors, []);
+  });
+  page.setDefaultTimeout(60_000);
+  await page.goto(url + hash);
+  return page;
+}
+
+before(async () => {
+  const options = ['--brokers', '1', '--controllers', '1', '--base-port', SERVER.split(':')[1], '--console', '--console-port', '0'];
+  ottla = spawn(OTTLA, ['serve', ...options], { stdio: ['pipe', 'pipe', 'inherit'] });
+  await once(ottla, 'spawn');
+  for await (const line of createInterface(ottla.stdout)) {
+    url ??= /^console: (.*)/.exec(line)?.[1];
+    if (line === 'ready') break;
+  }
+  ottla.stdout.resume();
+  browser = await launch();
+  await run([createTopic('large', 3), createTopic('live'), createTopic('odd')].join('; '));
+  await promisify(execFile)('bash', ['-c', `${LINES} | kcat -P -b ${SERVER} -t large -K :`]);
+  await run(Object.keys(INPUTS).map((group) => catchUp(SERVER, group)).join('; '));
+  liveProducer = spawn('kcat', ['-P', '-b', SERVER, '-t', 'live'], { stdio: ['pipe', 'inherit', 'inherit'] });
+  // kcat reads its input in blocks of 1 KiB.
+  ticker = setInterval(() => liveProducer.stdin.write(`tick ${'.'.repeat(250)}\n`.repeat(4)), 200);
+});
+
+after(async () => {
+  clearInterval(ticker);
+  liveProducer?.kill('SIGKILL');
+  await browser?.close();
+  ottla?.kill('SIGKILL');
+});
+
+for (const [name, { viewport }] of Object.entries(INPUTS)) {
+  test(`create, produce, search and reset: ${name}`, async (t) => doFourTasks(await openConsole(t, { viewport }), name));
+}
+
+test('the live view follows a real producer, and the views are accessible', async (t) => {
+  const page = await openConsole(t, { hash: '#/topic/live', bypassCSP: true });
+  await field(page, 'Live').check();
+  await shows(page, /^Live: \d\d shown/);
+  await consoleOf(page).getByRole('row').nth(1).click();
+  await shows(page, 'CreateTime');
+  assert.deepEqual(await violations(page), []);
+  for (const [name, text] of [['Produce', 'Preview'], [/^Overview/, 'KRaft quorum'], ['Quotas', 'No quotas']]) {
+    await button(page, name).click();
+    await shows(page, text);
+    assert.deepEqual(await violations(page), [], text);
+  }
+});
+
+test('the produce command sends exactly the given bytes', async () => {
+  const cluster = await query('cluster');
+  const messages = [
+    { key: HOSTILE, value: HOSTILE },
+    { key: '-k:|', value: '-n' },
+    { key: '', value: '' },
+    { key: ':|\t\x1f', value: 'a\nb\r\n\x1e\x1b[31m\x001\\0\u0085\n', headers: [['-h', `=${HOSTILE}\n`]] },
+    { key: 'gone', value: null, partition: '0' },
+    { key: 'k{n}', value: `'{n}{n}`, count: 2 },
+  ].map((message) => ({ headers: [], partition: '', count: 1, ...message }));
+  await run(messages.map((message) => produce(cluster, 'odd', message).join(' ')).join('; '));
+  const expected = [...messages.slice(0, -1), { key: 'k1', value: `'11`, headers: [] }, { key: 'k2', value: `'22`, headers: [] }];
+  for (const [offset, { key, value, headers }] of expected.entries()) {
+    const stored = await query('message', { topic: 'odd', partition: 0, offset });
+    const text = (data) => data && Buffer.from(data.base64, 'base64').toString();
+    assert.deepEqual([text(stored.key), text(stored.value), stored.headers], [key || null, value, headers]);
+  }
+});
+
+test('HTML, control characters and a 1 MB value stay text', async (t) => {
+  const page = await openConsole(t);
+  await openTopic(page, 'odd');
+  await button(page, 'Produce').click();
+  await field(page, 'Key').fill('<b>big</b>');
+  await field(page, 'Value').fill(`<script>alert(1)</script>\x07${'x'.repeat(1_000_000)}`);
+  await runButton(page).click();
+  await shows(page, /^Finished in Terminal/);
+  await button(page, 'Messages').click();
+  await consoleOf(page).getByRole('row', { name: '<b>big</b>' }).click();
+  await consoleOf(page).getByRole('article').getByText('<script>alert(1)</script>␇xxx').waitFor();
+  await shows(page, '976.6 KiB');
+  await field(page, 'Key').fill(HOSTILE);
+  await shows(page, '1 found');
+  await runButton(page).click();
+  await page.getByRole('log').getByText('"offset":0').waitFor();
+  assert.equal(await page.locator('main :is(img, script)').count(), 0);
+});
+
+test('deleting a topic needs its name, and deletes no other topic', async (t) => {
+  await run(`${createTopic('a.b')}; ${createTopic('a-b')}`);
+  const page = await openConsole(t, { hash: '#/topic/a.b' });
+  await button(page, 'Delete…').click();
+  await shows(page, 'This cannot be undone.');
+  assert.equal(await runButton(page).isDisabled(), true);
+  await page.keyboard.type('a.b\n');
+  await consoleOf(page).getByRole('heading', { name: 'Topics' }).waitFor();
+  assert.deepEqual((await query('cluster')).topics.map(({ name }) => name).filter((name) => /^a.b$/.test(name)), ['a-b']);
+});
+
+test('other origins and host names are refused, and commands see only the simulated machine', async () => {
+  const status = async (headers) => {
+    const sent = request(`${url}api/query`, { method: 'POST', headers: { 'Content-Type': 'application/json', ...headers } });
+    const [response] = await once(sent.end('{"cluster":{}}'), 'response');
+    return response.resume().statusCode;
+  };
+  assert.equal(await status({}), 200);
+  assert.equal(await status({ Origin: 'http://example.test' }), 403);
+  assert.equal(await status({ Host: 'example.test' }), 403);
+  assert.equal(await status({ 'Content-Type': 'text/plain' }), 415);
+  assert.match(await run(`cat ${fileURLToPath(import.meta.url)}`), /No such file or directory/);
+});
+
+test('the catalogue has every message that the scripts name', async () => {
+  const catalogue = parseCatalogue(await readFile(new URL('messages/en/console/console.ftl', root), 'utf8'));
+  for (const file of await readdir(new URL('www/console/', root))) {
+    const source = await readFile(new URL(`www/console/${file}`, root), 'utf8');
+    const plain = [...source.matchAll(/\bt\('([\w-]+)'/g)].map(([, id]) => id);
+    const withText = [...source.matchAll(/\b(?:notice|alert)\('\w+', '([\w-]+)'/g)].flatMap(([, id]) => [id, `${id}-text`]);
+    assert.deepEqual([...plain, ...withText].filter((id) => !catalogue.has(id)), [], file);
+  }
+});
