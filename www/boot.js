@@ -26,10 +26,20 @@ async function boot() {
     ottlaEngineChunk: async () => ({ chunk: await loadChunk() }),
     ottlaEngineFailed: (/** @type {string} */ reason) => showFailure('engine', reason),
     ottlaReload: reloadWithUpdate,
+    ottlaLoadConsole: loadConsole,
   });
   await showHome(async () => [{ chunk: await chunk }, { engine: await engine, suffix }]);
   await start(await page);
   dispatchEvent(new Event('ottla-started'));
+}
+
+/** @type {Promise<void> | undefined} */
+let consoleDefined;
+
+/** Downloads the console when it is first opened. */
+function loadConsole() {
+  consoleDefined ??= import('./console/embedded.js').then(({ defineConsole }) => defineConsole());
+  return consoleDefined;
 }
 
 /** Registers the service worker. Called after the large files have arrived, so that it does not download them a second time. */

@@ -2,7 +2,7 @@
 // visitor of a lesson's address never sees the front page. The lab's own routes are in `src/ui/src/model/route.rs`.
 {
   const root = document.documentElement;
-  const LAB = /^#\/*(?:(?:lesson|tool|run)\/[^/]|sandbox\/*$)/;
+  const LAB = /^#\/*(?:(?:lesson|tool|run)\/[^/]|(?:sandbox|console)\/*$)/;
   const STATIC_PAGE = /^#\/(glossary|errors)(?:\/([\w-]*))?$/;
 
   /** @param {Event} [event] */

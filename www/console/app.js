@@ -129,6 +129,7 @@ class Console {
       if (run !== this.#run) return;
       this.#page ??= this.#createPage(cluster);
       this.#page.cluster = cluster;
+      this.#page.moment = this.#backend.moment?.() ?? '';
       this.#bar.follow(cluster.last_command);
       if (this.#view) await this.#update();
       else this.open(this.#route);
@@ -144,7 +145,7 @@ class Console {
   #createPage(cluster) {
     const bar = this.#bar;
     return {
-      cluster, canRewind: this.#backend.canRewind, memory: {}, query: this.#query,
+      cluster, canRewind: this.#backend.canRewind, moment: '', memory: {}, query: this.#query,
       go: (...route) => {
         this.open(route);
         this.#backend.onNavigate?.(route);

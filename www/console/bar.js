@@ -62,14 +62,17 @@ export class CommandBar {
     this.#own = { command: [] };
     this.#proposed = this.#previewed = undefined;
     if (this.#pending) this.#pending.onSuccess = undefined;
-    else this.#status.textContent = '';
+    this.#clearOutcome();
     this.#editor.hidden = true;
     this.#render();
   }
 
   /** @param {Action} action */
   show(action) {
-    if (!this.#proposed && action.command.join(' ') !== this.#own.command.join(' ')) this.#editor.hidden = true;
+    if (!this.#proposed && action.command.join(' ') !== this.#own.command.join(' ')) {
+      this.#editor.hidden = true;
+      if (action.label) this.#clearOutcome();
+    }
     this.#own = action;
     this.#render();
   }
@@ -80,6 +83,7 @@ export class CommandBar {
     this.#proposed = action;
     this.#previewed = undefined;
     this.#confirm.value = '';
+    this.#clearOutcome();
     this.#editor.hidden = true;
     this.#render();
     (action.confirm ? this.#confirm : this.#run).focus();
@@ -122,7 +126,10 @@ export class CommandBar {
     this.#proposed = undefined;
     this.#setStatus(t('command-sent'), false);
     this.#render();
-    this.#backend.run(text).catch((error) => this.#setStatus(error.message, true));
+    this.#backend.run(text).catch((error) => {
+      this.#pending = undefined;
+      this.#setStatus(error.message, true);
+    });
   }
 
   /**
@@ -154,6 +161,10 @@ export class CommandBar {
   #setStatus(text, isFailure) {
     patch(this.#status, text);
     this.#status.classList.toggle('bad', isFailure);
+  }
+
+  #clearOutcome() {
+    if (!this.#pending) this.#setStatus('', false);
   }
 
   async #copy() {

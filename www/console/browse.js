@@ -87,6 +87,8 @@ class MessageBrowser {
   #selected;
   /** Offsets that were appended after the list was loaded. */
   #arrived = 0;
+  #moment = '';
+  #isClosed = false;
   #page;
   #topic;
   #filters;
@@ -114,9 +116,13 @@ class MessageBrowser {
 
   async update() {
     const partitions = await this.#page.query('topic', { name: this.#topic });
+    if (this.#isClosed) return;
     this.#filters.setPartitions(partitions.length);
     const scan = this.#scan;
-    if (scan && !scan.isLoading && (scan.selection.from !== 'live' || scan.error)) {
+    if (this.#moment !== this.#page.moment) {
+      this.#reload(true);
+      if (this.#selected) this.#showDetails(undefined);
+    } else if (scan && !scan.isLoading && (scan.selection.from !== 'live' || scan.error)) {
       this.#arrived = scan.growth(partitions);
       const isCheap = scan.rows.length < AUTO_RELOAD_ROWS && (!hasFilter(scan.selection.filter) || scan.total < MAX_ROWS);
       if (this.#arrived < 0 || (this.#arrived > 0 && isCheap && !scan.error)) this.#reload(true);
@@ -133,6 +139,7 @@ class MessageBrowser {
   }
 
   close() {
+    this.#isClosed = true;
     this.#scan?.close();
     this.#scan = undefined;
     this.#table.close();
@@ -143,6 +150,7 @@ class MessageBrowser {
     const selection = this.#filters.read();
     this.#scan?.close();
     this.#arrived = 0;
+    this.#moment = this.#page.moment;
     if (!keepsPosition) this.#table.scrollToTop();
     this.#scan = Number.isNaN(selection.position) ? undefined : new Scan(this.#page, this.#topic, selection, (count) => this.#render(count));
     if (this.#scan) this.#showCommand(this.#scan);
@@ -151,14 +159,20 @@ class MessageBrowser {
 
   /** @param {Row | undefined} row */
   #select(row) {
+    const details = this.#showDetails(row);
+    // On a phone, the details replace the list.
+    (details && this.#table.node.offsetParent === null ? details : this.#table.node).focus();
+  }
+
+  /** @param {Row | undefined} row */
+  #showDetails(row) {
     const details = row && recordDetails(this.#page, this.#topic, row, () => this.#select(undefined));
     this.#selected = row && details && { row, update: details.update };
     this.#details.hidden = !details;
     this.#details.parentElement?.classList.toggle('is-open', Boolean(details));
     this.#details.replaceChildren(...(details ? [details.node] : []));
     this.#render(0);
-    // On a phone, the details replace the list.
-    (details && this.#table.node.offsetParent === null ? details.node : this.#table.node).focus();
+    return details?.node;
   }
 
   /** @param {Scan} scan */

@@ -12,7 +12,7 @@ export const number = (value) => (Math.abs(value) < 1 ? SMALL_NUMBERS : NUMBERS)
 /** @param {number} size */
 export function bytes(size) {
   const power = Math.min(3, Math.floor(Math.log2(Math.max(1, size)) / 10));
-  return `${number(size / 1024 ** power)} ${['B', 'KiB', 'MiB', 'GiB'][power]}`;
+  return `${number(size / 1024 ** power)}\u00a0${['B', 'KiB', 'MiB', 'GiB'][power]}`;
 }
 
 /**

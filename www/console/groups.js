@@ -98,9 +98,9 @@ function membersTable({ members }) {
  * @returns {View}
  */
 export function groupView(page, id = '', tab = 'offsets') {
-  const [summary, actions, body] = [h('p', { class: 'muted' }), h('span', { class: 'tab-actions' }), h('div', { class: 'tab-body' })];
+  const [summary, actions, body] = [h('p', { class: 'muted' }), h('span', { class: 'title-actions' }), h('div', { class: 'tab-body' })];
   const table = h('div', { class: 'scrolls', tabindex: 0, role: 'group', 'aria-label': t('tab-offsets') });
-  const nav = h('div', { class: 'tabs' }, tabs(page, ['group', id], tab, ['offsets', 'members', 'reset'].map((each) => [each, t(`tab-${each}`)])), actions);
+  const nav = h('div', { class: 'tabs' }, tabs(page, ['group', id], tab, ['offsets', 'members', 'reset'].map((each) => [each, t(`tab-${each}`)])));
   /** @type {View | undefined} */
   let reset;
   const update = async () => {
@@ -123,5 +123,5 @@ export function groupView(page, id = '', tab = 'offsets') {
       patch(table, tab === 'members' ? membersTable(details) : offsetsTable(page, group, details));
     }
   };
-  return { nodes: [h('header', { class: 'title' }, h('h2', {}, name(id)), summary), nav, body], update, close: () => reset?.close?.() };
+  return { nodes: [h('header', { class: 'title' }, h('h2', {}, name(id)), summary, actions), nav, body], update, close: () => reset?.close?.() };
 }

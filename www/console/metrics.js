@@ -89,7 +89,7 @@ function sections(page, metrics, range) {
 export function metricsView(page) {
   const search = input({ type: 'search', placeholder: t('search-metrics'), 'aria-label': t('search-metrics') });
   const period = segments(t('metrics-period'), [[String(PLOT_US), t('period-minute')], [String(10 * PLOT_US), t('period-ten-minutes')], ['Infinity', t('all')]]);
-  const [buttons, legend, body] = [h('span', { class: 'tab-actions' }), h('p', { class: 'metrics-legend' }), h('div', { class: 'scrolls' })];
+  const [buttons, legend, body] = [h('span', { class: 'title-actions' }), h('p', { class: 'metrics-legend' }), h('div', { class: 'scrolls' })];
   /** @param {number | undefined} us */
   const setBaseline = (us) => {
     page.memory.baselineUs = us;

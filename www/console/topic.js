@@ -41,8 +41,8 @@ function deletion(page, { name, messages, messages_per_second: rate }) {
  */
 export function topicView(page, name = '', asked = 'messages') {
   const tab = Object.hasOwn(TABS, asked) ? asked : 'messages';
-  const [summary, actions, body] = [h('p', { class: 'muted' }), h('span', { class: 'tab-actions' }), h('div', { class: 'tab-body' })];
-  const nav = h('div', { class: 'tabs' }, tabs(page, ['topic', name], tab, Object.keys(TABS).map((each) => [each, t(`tab-${each}`)])), actions);
+  const [summary, actions, body] = [h('p', { class: 'muted' }), h('span', { class: 'title-actions' }), h('div', { class: 'tab-body' })];
+  const nav = h('div', { class: 'tabs' }, tabs(page, ['topic', name], tab, Object.keys(TABS).map((each) => [each, t(`tab-${each}`)])));
   /** @type {View | undefined} */
   let view;
   const update = () => {
@@ -64,7 +64,7 @@ export function topicView(page, name = '', asked = 'messages') {
     }
     return view.update();
   };
-  const nodes = [h('header', { class: 'title' }, h('h2', {}, name), summary), nav, body];
+  const nodes = [h('header', { class: 'title' }, h('h2', {}, name), summary, actions), nav, body];
   return { nodes, update, onKey: (key) => Boolean(view?.onKey?.(key)), close: () => view?.close?.() };
 }
 

@@ -65,6 +65,7 @@
  * @property {boolean} canRewind Whether the timeline can undo a command.
  * @property {() => boolean} hasShortcuts Whether single keys are shortcuts.
  * @property {(route: string[]) => void} [onNavigate]
+ * @property {() => string} [moment] Changes when another run, or another point of the timeline, is shown.
  */
 
 /**
@@ -92,6 +93,7 @@
  * @typedef {object} Page
  * @property {Cluster} cluster The latest state.
  * @property {boolean} canRewind
+ * @property {string} moment See `Backend`.
  * @property {<K extends keyof Queries>(name: K, args: Queries[K][0]) => Promise<Queries[K][1]>} query
  * @property {(...route: string[]) => void} go
  * @property {() => void} refresh Updates the view now.

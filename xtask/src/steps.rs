@@ -146,6 +146,9 @@ pub fn wasm(options: &[&str]) -> Result<()> {
 pub fn end_to_end(profile: Profile, files: &[String]) -> Result<()> {
     install_browsers(Suite::Ci)?;
     site::build(profile)?;
+    if files.is_empty() || files.iter().any(|file| file.contains("console-serve")) {
+        run("ottla binary", &mut cargo(&["build", "--locked", "--package", "ottla-native", "--bin", "ottla"]))?;
+    }
     run_end_to_end(profile, Suite::Ci, files)
 }
 
@@ -231,6 +234,9 @@ pub fn page_bench(profile: Profile, name: &str) -> Result<()> {
     let dist = site::build(profile)?;
     let mut node = Command::new("node");
     node.args(["--test", "--test-reporter=spec", &format!("{name}.bench.mjs")]);
+    if profile == Profile::Release {
+        node.env("RELEASE", "yes");
+    }
     run("page benchmark", node.env("DIST", dist).current_dir(setup::end_to_end_dir()))
 }
 

@@ -88,6 +88,10 @@ fn every_version_answers_and_nothing_changes() {
             assert_eq!(chosen, row["partition"]);
         }
         assert_eq!(query(&lab, &json!({ "offsets": { "topic": "t", "timestamp": 0 } })), json!([0, 0, 0]));
+        let metrics = query(&lab, &json!({ "metrics": {} }));
+        let mut all = metrics["metrics"].as_array().unwrap().iter();
+        let under_replicated = all.find(|metric| metric["name"] == "UnderReplicatedPartitions").unwrap();
+        assert_eq!(under_replicated["series"].as_array().unwrap().len(), 2, "{version}");
 
         lab.run_for_ms(1000);
         untouched.run_for_ms(1000);

@@ -40,6 +40,8 @@ pub enum Show {
     Lag,
     /// The controllers and their votes, or ZooKeeper's znodes.
     Quorum,
+    /// The console instead of the diagram.
+    Console,
     /// An input topic, a transactional program and its output topic.
     Transactions,
     /// A producer's buffer.

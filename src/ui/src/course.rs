@@ -119,6 +119,7 @@ pub fn lesson_of(route: &Route, last: Option<&str>) -> (Option<String>, Option<S
     let first = || ids.first().map(|id| (*id).to_owned());
     match route {
         Route::Sandbox => (None, None),
+        Route::Console => (last.filter(|last| ids.contains(last)).map(str::to_owned), None),
         Route::Lesson(id) if ids.contains(&id.as_str()) => (Some(id.clone()), None),
         Route::Lesson(id) => (first(), Some(id.clone())),
         Route::Start | Route::Tool(_) | Route::Run(_) => {

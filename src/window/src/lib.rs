@@ -6,6 +6,8 @@
 #[cfg(target_arch = "wasm32")]
 pub mod client;
 mod compat;
+#[cfg(target_arch = "wasm32")]
+mod console;
 pub mod failures;
 pub mod framed;
 pub mod last_run;

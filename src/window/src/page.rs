@@ -12,13 +12,16 @@ use ottla_ui::{
 };
 use ottla_view::{
     LabInput,
-    messages::{ClockRequest, InputRequest, LessonUpdate, Request, SessionRequest, SessionUpdate, Update},
+    messages::{
+        ClockRequest, InputRequest, InspectUpdate, LessonUpdate, Request, SessionRequest, SessionUpdate, Update,
+    },
 };
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use crate::{
     client::{Client, Death},
+    console,
     failures::Failures,
     framed,
     last_run::LastRun,
@@ -83,6 +86,7 @@ pub fn start() {
     let page = Page::start(root, asked);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
     sight::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
+    console::relay_queries(|query| send(&query.into()));
     newer::watch(|| tell(WindowEvent::Newer));
 }
 
@@ -203,6 +207,7 @@ fn heard(message: Update) {
         window.run.borrow_mut().record(&message);
     });
     match &message {
+        Update::Inspect(InspectUpdate::Console { id, response }) => return console::answer(*id, response.as_deref()),
         Update::Session(SessionUpdate::Ready) if WINDOW.with(|window| window.given_up.get()) => {}
         Update::Session(SessionUpdate::Ready) => mark("running"),
         Update::Session(SessionUpdate::StorageLost) => lost(),

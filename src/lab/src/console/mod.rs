@@ -8,6 +8,7 @@ mod cursor;
 mod filter;
 mod groups;
 mod messages;
+mod metrics;
 mod topics;
 
 use crate::{Lab, messages::msg};
@@ -36,6 +37,8 @@ enum Query {
     Messages(messages::Scan),
     /// One whole record.
     Message { topic: String, partition: i32, offset: i64 },
+    /// All metrics with their history, and the recent faults.
+    Metrics {},
 }
 
 /// Why a query has no result.
@@ -85,6 +88,7 @@ fn answer(lab: &Lab, request: &str) -> Result<String, QueryError> {
         Query::BrokerConfig { id } => ok(config::of_broker(lab, id)?),
         Query::Messages(scan) => ok(messages::scan(lab, &scan)?),
         Query::Message { topic, partition, offset } => ok(messages::read(lab, &topic, partition, offset)?),
+        Query::Metrics {} => ok(metrics::describe(lab)),
     })
 }
 

@@ -14,6 +14,8 @@ pub enum Route {
     Tool(String),
     /// Somebody's run, which is in the address.
     Run(String),
+    /// The console of the lab that is open, or was open last.
+    Console,
 }
 
 impl Route {
@@ -25,6 +27,7 @@ impl Route {
             Some(("tool", name)) if is_id(name) => Self::Tool(name.to_owned()),
             Some(("run", run)) if !run.is_empty() => Self::Run(run.to_owned()),
             None if path == "sandbox" => Self::Sandbox,
+            None if path == "console" => Self::Console,
             _ => Self::Start,
         }
     }
@@ -63,6 +66,7 @@ mod tests {
             ("#/lesson/<b>", Route::Start),
             ("#/sandbox", Route::Sandbox),
             ("#/sandbox/", Route::Sandbox),
+            ("#/console", Route::Console),
             ("#/lesson/broker-dies", Route::Lesson("broker-dies".into())),
         ];
         for (hash, route) in table {

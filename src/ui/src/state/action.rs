@@ -188,6 +188,8 @@ pub enum Action {
         /// The line.
         line: String,
     },
+    /// Opens, closes or uses the console.
+    Console(super::console::ConsoleAction),
     /// Asks for a hint.
     Hint(String),
     /// Letters are the page's shortcuts from now on, or go to the terminal again.

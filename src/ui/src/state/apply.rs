@@ -44,6 +44,7 @@ impl State {
             Action::Engine(message) => vec![engine(message)],
             Action::Lab(input) => vec![lab(input)],
             Action::Shortcut(_) => Vec::new(),
+            Action::Console(action) => self.console_action(action),
             Action::Edited { pid, text } => {
                 self.editing.retain(|editing| editing.pid != pid);
                 vec![lab(LabInput::Edited { pid, text })]
@@ -318,7 +319,7 @@ impl State {
             InspectUpdate::Script { terminal, text } if terminal == self.script.terminal => {
                 self.script = Shared::new(Script { terminal, text: Some(text) });
             }
-            InspectUpdate::Script { .. } => {}
+            InspectUpdate::Script { .. } | InspectUpdate::Console { .. } => {}
             InspectUpdate::Journal(text) => {
                 let name = format!("ottla-{}.json", self.lesson.as_deref().unwrap_or("sandbox"));
                 return vec![Effect::Download { name, text }];
@@ -435,6 +436,9 @@ impl State {
     }
 
     fn route(&mut self, route: &Route) -> Vec<Effect> {
+        if *route == Route::Console {
+            return self.open_console();
+        }
         if let Route::Run(link) = route {
             return self.open_link(link);
         }
@@ -443,6 +447,7 @@ impl State {
             return vec![engine(SessionRequest::Manual(name.clone()))];
         }
         (self.dialog, self.awaits_manual) = (None, false);
+        self.console.forget_choice();
         let (lesson, unknown) = course::lesson_of(route, self.progress.last.as_deref());
         if let Some(id) = unknown {
             self.notices.tell(Told::NoLesson(id));

@@ -3,6 +3,7 @@
 
 pub mod action;
 mod apply;
+pub mod console;
 pub mod files;
 mod fork;
 pub mod guess;
@@ -173,6 +174,8 @@ pub struct State {
     pub notices: Notices,
     /// The labs that are kept, as last listed.
     pub labs: Shared<Vec<KeptLab>>,
+    /// Whether the console is open.
+    console: console::ConsoleState,
     /// Panes.
     pub layout: Layout,
     /// What a person has chosen.
@@ -251,6 +254,7 @@ impl State {
             said: Vec::new(),
             notices: Notices::default(),
             labs: Shared::default(),
+            console: console::ConsoleState::default(),
             layout: kept.layout,
             settings: kept.settings,
             progress: Shared::new(kept.progress),

@@ -10,6 +10,7 @@ impl State {
     /// Another run of the same lab replaces the open one.
     pub(super) fn clear_run_state(&mut self) {
         self.inspected = None;
+        self.console.run_replaced();
         (self.looked, self.script, self.sharing) = Default::default();
         self.dialog.take_if(|dialog| matches!(dialog, Dialog::Xray | Dialog::Script | Dialog::Share));
         self.asked = None;

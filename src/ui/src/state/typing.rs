@@ -101,7 +101,7 @@ impl State {
     }
 
     /// Opens terminals up to this one, as far as there is room.
-    fn open_terminals(&mut self, last: usize) -> Vec<Effect> {
+    pub(super) fn open_terminals(&mut self, last: usize) -> Vec<Effect> {
         let mut effects = Vec::new();
         while self.terminals.all.len() <= last && self.terminals.has_room() {
             // Without a lab it is opened with the lab.
@@ -127,6 +127,6 @@ pub(super) fn lab(input: LabInput) -> Effect {
     Effect::Host(WindowRequest::Engine(InputRequest::Apply(input).into()))
 }
 
-fn typed(terminal: usize, keys: Vec<Keys>) -> Vec<Effect> {
+pub(super) fn typed(terminal: usize, keys: Vec<Keys>) -> Vec<Effect> {
     keys.into_iter().map(|keys| lab(keys.input(terminal))).collect()
 }

@@ -68,7 +68,7 @@ impl Component for App {
         if let Some(id) = unknown {
             state.apply(Action::Route(Route::Lesson(id)));
         }
-        if matches!(route, Route::Tool(_) | Route::Run(_)) {
+        if matches!(route, Route::Tool(_) | Route::Run(_) | Route::Console) {
             for effect in state.apply(Action::Route(route)) {
                 if let Effect::Host(request) = effect {
                     cx.props().host.emit(request);

@@ -3,6 +3,7 @@
 mod app;
 mod bar;
 mod cluster;
+mod console;
 mod files;
 mod guess;
 mod keys;

@@ -31,6 +31,13 @@ pub enum InspectRequest {
     },
     /// Asks for the run as a file.
     DownloadJournal,
+    /// A query of the console.
+    Console {
+        /// Matches the response to the query.
+        id: u32,
+        /// JSON that only the console and the lab read.
+        query: String,
+    },
 }
 
 /// The result of an [`InspectRequest`].
@@ -57,4 +64,11 @@ pub enum InspectUpdate {
     },
     /// The run as text.
     Journal(String),
+    /// The response to a query of the console.
+    Console {
+        /// The query's id.
+        id: u32,
+        /// JSON, or `None` while no lab is open.
+        response: Option<String>,
+    },
 }

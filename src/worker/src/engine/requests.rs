@@ -90,6 +90,9 @@ impl Engine {
             &InspectRequest::Script { terminal } => {
                 vec![InspectUpdate::Script { terminal, text: self.lab.script(terminal) }.into()]
             }
+            InspectRequest::Console { id, query } => {
+                vec![InspectUpdate::Console { id: *id, response: Some(self.lab.console_query(query)) }.into()]
+            }
             InspectRequest::DownloadJournal => vec![InspectUpdate::Journal(self.newest().journal().to_text()).into()],
         }
     }

@@ -15,7 +15,8 @@ use crate::{
 };
 use gloo_timers::callback::Interval;
 use ottla_view::messages::{
-    ClockRequest, FilesUpdate, LessonRequest, Notice, Request, SessionRequest, SessionUpdate, Update,
+    ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, Request, SessionRequest,
+    SessionUpdate, Update,
 };
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, UnwrapThrowExt};
@@ -94,6 +95,12 @@ fn take(host: &Shared, message: Request) {
         }
         Request::Lesson(LessonRequest::GoBackTo { step }) if is_step_start_lost(host, Some(step)) => {
             handle_session(host, SessionRequest::Reset)
+        }
+        // The console polls, so its queries must not trigger a save as other requests do.
+        Request::Inspect(InspectRequest::Console { id, .. }) => {
+            let mut host = host.borrow_mut();
+            let answer = host.engine.as_mut().map(|engine| engine.handle_request(&message));
+            host.post_all(&answer.unwrap_or_else(|| vec![InspectUpdate::Console { id, response: None }.into()]));
         }
         other => {
             let mut host_now = host.borrow_mut();

@@ -25,6 +25,7 @@ pub use self::{
 };
 use self::{clients::clients, flights::Flights, groups::groups, outside::outside, tables::Tables};
 use super::{
+    console::ConsoleHost,
     kit::{Button, use_act},
     panes::PaneFrame,
     stage::{Details, Stage},
@@ -34,7 +35,7 @@ use crate::{
     messages::msg,
     model::density::{Density, shown},
     shared::Shared,
-    state::{Clock, Inspected, action::Action, layout::Pane, picture::Picture},
+    state::{Clock, Inspected, action::Action, console::ConsoleAction, layout::Pane, picture::Picture},
     text::{cluster as words, faults as fault_words},
 };
 use ottla_prose::{Place, Scene};
@@ -68,6 +69,9 @@ pub struct ClusterPaneProps {
     pub open_lane: Option<String>,
     /// Kafka's own topics are shown.
     pub internal: bool,
+    /// Set while the console is open; see [`crate::state::State::console_moment`].
+    #[prop_or_default]
+    pub console: Option<String>,
     /// The pane fills the screen.
     pub full: bool,
 }
@@ -75,34 +79,43 @@ pub struct ClusterPaneProps {
 /// As fast as real time, in thousandths of it.
 const REAL_TIME: u32 = 1000;
 
+/// The buttons that choose between the diagram, the console, the details and the tables.
+fn view_switch(props: &ClusterPaneProps, act: &Callback<Action>) -> Html {
+    let is_console = props.console.is_some();
+    let (has_tables, has_everything) = (props.tables, props.everything);
+    let switch_to = |tables: bool, everything: bool| {
+        let act = act.clone();
+        Callback::from(move |_: MouseEvent| {
+            let actions = [
+                is_console.then_some(Action::Console(ConsoleAction::Show(false))),
+                (tables != has_tables).then_some(Action::Tables),
+                (everything != has_everything).then_some(Action::Everything),
+            ];
+            actions.into_iter().flatten().for_each(|action| act.emit(action));
+        })
+    };
+    let (is_tables, is_everything) = (has_tables && !is_console, has_everything && !has_tables && !is_console);
+    let to_console = act.reform(|_: MouseEvent| Action::Console(ConsoleAction::Show(true)));
+    html! {
+        <div class="view-switch" role="group" aria-label={msg!(diagram_views)}>
+            <Button label={msg!(diagram_view)} pressed={!is_console && !is_tables && !is_everything} on={switch_to(false, false)} />
+            <Button label={msg!(console_view)} pressed={is_console} on={to_console} />
+            <Button label={words::EVERYTHING} pressed={is_everything} on={switch_to(false, !is_everything)} />
+            <Button label={words::TABLE} key_name="t" pressed={is_tables} on={switch_to(!is_tables, has_everything)} />
+        </div>
+    }
+}
+
 /// The cluster's pane.
 #[component]
 pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
     let act = use_act();
     let ledger = &props.picture.ledger;
     let on_stage = !props.tables && !props.everything;
-    let to_diagram = {
-        let (act, tables, everything) = (act.clone(), props.tables, props.everything);
-        Callback::from(move |_: MouseEvent| {
-            let switches = [tables.then_some(Action::Tables), everything.then_some(Action::Everything)];
-            switches.into_iter().flatten().for_each(|action| act.emit(action));
-        })
-    };
-    let to_everything = {
-        let (act, tables, everything) = (act.clone(), props.tables, props.everything);
-        Callback::from(move |_: MouseEvent| {
-            let switches = [tables.then_some(Action::Tables), (!tables || !everything).then_some(Action::Everything)];
-            switches.into_iter().flatten().for_each(|action| act.emit(action));
-        })
-    };
     let head = html! {
         <div class="cluster-head">
-            <div class="view-switch" role="group" aria-label={msg!(diagram_views)}>
-                <Button label={msg!(diagram_view)} pressed={on_stage} on={to_diagram} />
-                <Button label={words::EVERYTHING} pressed={props.everything && !props.tables} on={to_everything} />
-                <Button label={words::TABLE} key_name="t" pressed={props.tables} on={act.reform(|_| Action::Tables)} />
-            </div>
-            if !on_stage {
+            { view_switch(props, &act) }
+            if !on_stage && props.console.is_none() {
                 <span class={classes!("ledger", (ledger.lost > 0).then_some("is-bad"))} title={words::LEDGER}>{ words::ledger(ledger) }</span>
                 if props.mends {
                     <Button label={fault_words::HEAL_ALL} disabled={!is_broken(&props.picture)} on={act.reform(|_| Action::Lab(LabInput::HealAll))} />
@@ -113,7 +126,9 @@ pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
     };
     html! {
         <PaneFrame pane={Pane::Cluster} full={props.full} {head}>
-            if on_stage && !props.picture.is_empty() {
+            if let Some(moment) = &props.console {
+                <ConsoleHost moment={moment.clone()} />
+            } else if on_stage && !props.picture.is_empty() {
                 <div class="stage-and-details">
                     <Stage picture={props.picture.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} mends={props.mends} open={props.open_lane.clone()}
                         travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />

@@ -52,7 +52,7 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
             } else {
                 <ClusterPane picture={state.picture.clone()} events={state.told()} clock={state.clock} tables={layout.tables} everything={layout.everything}
                     scene={state.steps.scene(state.step()).cloned()} {hidden} {mentioned} mends={state.mends_everything()} inspected={state.inspected.clone()} open_lane={state.open_lane.clone()}
-                    internal={layout.internal} full={layout.full == Some(Pane::Cluster)} />
+                    console={state.console_moment()} internal={layout.internal} full={layout.full == Some(Pane::Cluster)} />
             }
             { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), act) }
             { terminals_pane(&TerminalsPane {

@@ -122,10 +122,10 @@ fn draw(s: &Scenery<'_>) -> Html {
     let is_crowd = lanes > MOST_LANES || topics.iter().any(|topic| topic.partitions.len() > crowd::MOST_LANES);
     match s.scene.show {
         Show::Copies | Show::Files | Show::History | Show::Lag | Show::Writer if topics.is_empty() => lanes::draw(s),
-        Show::Lanes if is_crowd => {
+        Show::Lanes | Show::Console if is_crowd => {
             html! { <div class="parts is-crowd">{ for topics.into_iter().map(|topic: &TopicRow| crowd::board(s, topic)) }</div> }
         }
-        Show::Lanes => lanes::draw(s),
+        Show::Lanes | Show::Console => lanes::draw(s),
         Show::Copies => copies::draw(s),
         Show::Homes => places::homes(s),
         Show::Files => places::files(s),

@@ -1,0 +1,97 @@
+//! Whether the console is open, and which terminal runs its commands.
+
+use super::{
+    Effect, State,
+    action::Action,
+    layout::Pane,
+    terminal::{Keys, elsewhere},
+    typing::typed,
+};
+use ottla_prose::Show;
+
+/// A longer command, such as one with a large record, is not saved in the terminal's history.
+const MAX_HISTORY_BYTES: usize = 4096;
+
+/// What the user does with the console.
+#[derive(Debug, PartialEq, Eq)]
+pub enum ConsoleAction {
+    /// Opens or closes it.
+    Show(bool),
+    /// Runs a command in an idle terminal.
+    Run(String),
+}
+
+/// The page's part of the console's state.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ConsoleState {
+    choice: Option<Choice>,
+    /// Counts the runs that the page has shown.
+    run: u32,
+}
+
+/// The user's choice, which holds until the next step.
+#[derive(Clone, Copy, Debug)]
+struct Choice {
+    is_open: bool,
+    /// `None` if it was made before the lesson's progress was known.
+    step: Option<usize>,
+}
+
+impl ConsoleState {
+    pub(super) fn forget_choice(&mut self) {
+        self.choice = None;
+    }
+
+    pub(super) fn run_replaced(&mut self) {
+        self.run = self.run.wrapping_add(1);
+    }
+}
+
+impl State {
+    /// `None` while the console is closed. Otherwise a text that changes with the run, and with the time that is shown in the past.
+    pub fn console_moment(&self) -> Option<String> {
+        let choice = self
+            .console
+            .choice
+            .filter(|choice| self.line.visit.is_some() || choice.step.is_none_or(|step| step == self.step()));
+        let is_scene = || self.steps.scene(self.step()).is_some_and(|scene| scene.show == Show::Console);
+        let is_open = choice.map_or_else(is_scene, |choice| choice.is_open);
+        is_open.then(|| format!("{} {}", self.console.run, self.line.visit.map_or(0, |_| self.picture.now_us)))
+    }
+
+    /// Opens the console for the address `#/console`.
+    pub(super) fn open_console(&mut self) -> Vec<Effect> {
+        self.console.choice = Some(Choice { is_open: true, step: None });
+        self.dialog = None;
+        self.apply(Action::Show(Pane::Cluster))
+    }
+
+    pub(super) fn console_action(&mut self, action: ConsoleAction) -> Vec<Effect> {
+        match action {
+            ConsoleAction::Show(is_open) => {
+                self.console.choice = Some(Choice { is_open, step: Some(self.step()) });
+                Vec::new()
+            }
+            ConsoleAction::Run(command) => self.run_from_console(command),
+        }
+    }
+
+    /// Unlike a lesson's command, this leaves the focus and the panes as they are.
+    fn run_from_console(&mut self, command: String) -> Vec<Effect> {
+        let current = self.terminals.current;
+        let is_idle = self.terminals.all.get(current).is_some_and(|terminal| terminal.queue.is_idle());
+        let Some(terminal) = is_idle.then_some(current).or_else(|| elsewhere(&self.terminals.all, current)) else {
+            // All terminals are busy. The current one offers to stop its program.
+            return self.apply(Action::Run { terminal: current, command });
+        };
+        let mut effects = self.open_terminals(terminal);
+        self.terminals.current = terminal;
+        self.touch(&Action::Typed { terminal });
+        for line in command.lines() {
+            let is_saved = line.len() <= MAX_HISTORY_BYTES && self.terminals.history.make_mut().add(line);
+            effects.extend(is_saved.then_some(Effect::KeepHistory));
+            effects.extend(typed(terminal, self.terminals.at(terminal).queue.say(Keys::Line(line.to_owned()))));
+        }
+        effects
+    }
+}

@@ -1,0 +1,67 @@
+// The console in the lab. `console-serve.test.mjs` has the tests that do not depend on the backend.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
+import { open, useSite, violations } from './site.mjs';
+import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
+
+useSite();
+
+const viewSwitch = (page, name) => page.getByRole('group', { name: 'Cluster view' }).getByRole('button', { name });
+
+test('create, produce, search and reset: by mouse, by keyboard and on a phone', async (t) => {
+  const { page, errors } = await open(t, { path: '#/console', hasTouch: true });
+  await shows(page, 'The cluster is healthy');
+  const groups = Object.keys(INPUTS).map((group) => catchUp('localhost:9092', group));
+  await type(page, 1, [`kafka-topics.sh ${SERVER} --create --topic large --partitions 3 --replication-factor 1`,
+    `${LINES} | kcat -P -b localhost:9092 -t large -K :`, ...groups, 'echo ready-$?'].join('; '));
+  await page.getByRole('log').getByText('ready-0').waitFor({ timeout: 300_000 });
+  for (const [name, { viewport }] of Object.entries(INPUTS)) {
+    await page.setViewportSize(viewport);
+    await doFourTasks(page, name);
+  }
+  assert.deepEqual(errors, []);
+});
+
+test('it is loaded on first use, follows a rewind, and marks faults in the metrics', async (t) => {
+  const requested = [];
+  const { page, errors } = await open(t, { path: '#/sandbox', prepare: async (page) => page.on('request', (request) => requested.push(request.url())) });
+  await hasBrokers(page);
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders --replication-factor 3`);
+  await sees(page, 1, 'Created topic orders.');
+  assert.deepEqual(requested.filter((url) => url.includes('/console/')), []);
+
+  await viewSwitch(page, 'Console').click();
+  await openTopic(page, 'orders');
+  await button(page, 'Delete…').click();
+  await shows(page, 'orders and its 0 messages will be deleted');
+  await runButton(page).click();
+  await shows(page, 'No topics');
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await consoleOf(page).getByRole('row', { name: 'orders' }).waitFor();
+
+  await button(page, 'Metrics').click();
+  await field(page, 'Search metrics').fill('underreplicated');
+  await button(page, 'Set baseline').click();
+  await shows(page, 'Changed (0)');
+  await type(page, 1, 'fault stop 3');
+  await shows(page, 'Changed (1)');
+  await consoleOf(page).locator('.metric .is-fault').first().waitFor({ state: 'attached' });
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(errors, []);
+});
+
+test('a click counts for a lesson\'s goal', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/consoles' });
+  await button(page, 'Topics').click();
+  await button(page, 'Create topic').click();
+  await field(page, 'Name').fill('refunds');
+  await runButton(page).click();
+  await page.getByRole('button', { name: /^Next: Produce a message/ }).click();
+  await button(page, 'Produce').click();
+  await field(page, 'Key').fill('ada');
+  await field(page, 'Value').fill('{"amount": 20}');
+  await runButton(page).click();
+  await page.getByRole('button', { name: /^Next: Make a prediction/ }).waitFor();
+  assert.deepEqual(errors, []);
+});
