@@ -24,15 +24,15 @@ function format({ unit }, value) {
 }
 
 /**
- * A series' value at the baseline, if it has changed since.
+ * A series' value at the baseline, if it has changed since. A process that has stopped does not count, or it would change every metric.
  * @param {Series} series
  * @param {number | undefined} baselineUs
  */
 function changeSince({ points, value }, baselineUs) {
-  if (baselineUs === undefined) return undefined;
+  if (baselineUs === undefined || value === null) return undefined;
   const was = points.filter(([us]) => us <= baselineUs).at(-1)?.[1] ?? null;
-  const hasChanged = was === null || value === null ? was !== value : Math.abs(value - was) > CHANGE_THRESHOLD * Math.abs(was) + 1e-3;
-  return hasChanged ? { was, rise: (value ?? 0) - (was ?? 0) } : undefined;
+  const rise = value - (was ?? 0);
+  return Math.abs(rise) > CHANGE_THRESHOLD * Math.abs(was ?? 0) + 1e-3 ? { was, rise } : undefined;
 }
 
 /** @param {Series} series */
