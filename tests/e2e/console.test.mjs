@@ -47,8 +47,9 @@ test('it is loaded on first use, follows a rewind, and marks faults in the metri
   await type(page, 1, 'fault stop 3');
   await shows(page, 'Changed (1)');
   await consoleOf(page).locator('.metric .is-fault').first().waitFor({ state: 'attached' });
-  assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
+  // Last, because axe-core copies the styles of a shadow root into inline ones, which the page's policy refuses.
+  assert.deepEqual(await violations(page), []);
 });
 
 test('a click counts for a lesson\'s goal', async (t) => {
