@@ -284,6 +284,8 @@ impl Cluster {
         let Some(node) = self.nodes.get_mut(&id) else { return };
         let log = Sink::File(if node.kind == NodeKind::ZooKeeper { ZOOKEEPER_LOG } else { DAEMON_LOG }.to_owned());
         let stdio = if has_log { Stdio { stdout: log.clone(), stderr: log, ..Stdio::null() } } else { Stdio::null() };
+        // The error is reported at once, so the node must not look as if it were starting.
+        let delay_us = if node.start_error.is_some() { 0 } else { delay_us };
         world.grant_room(node.host);
         let pid = world.spawn(SpawnSpec { process, host: node.host, stdio, command, reads_stdin: false, delay_us });
         world.run_remotely(pid, node.host, self.laptop);

@@ -137,6 +137,14 @@ fn a_saved_lab_with_an_unrelated_file_of_that_name_still_opens() {
 }
 
 #[test]
+fn a_broker_can_be_started_right_after_a_failed_start() {
+    let mut lab = lab(KafkaVersion::V4_3);
+    ok(&mut lab, "echo num.partitions=0 >> config/server.properties; fault stop 1; sleep 8");
+    ok(&mut lab, "! fault start 1 && sed -i '$d' config/server.properties && fault start 1 && sleep 8");
+    assert_has_records(&mut lab);
+}
+
+#[test]
 fn unchanged_files_are_not_stored() {
     let mut lab = lab(KafkaVersion::V4_3);
     assert_eq!(ok(&mut lab, "ls; ls config"), "controller-11.properties\nserver-2.properties\nserver.properties\n");
