@@ -2,7 +2,7 @@
 
 metric-under-replicated-partitions = Partitions led by this broker that have fewer in-sync replicas than their replication factor.
 metric-under-min-isr-partition-count = Partitions led by this broker whose ISR is smaller than min.insync.replicas. They reject writes with acks=all.
-metric-at-min-isr-partition-count = Partitions led by this broker whose ISR has exactly min.insync.replicas members, so they cannot lose another.
+metric-at-min-isr-partition-count = Partitions led by this broker whose ISR has exactly min.insync.replicas members. If one more drops out, writes with acks=all fail.
 metric-offline-partitions-count = Partitions without a leader. They can be neither written nor read.
 metric-active-controller-count = 1 on the active controller and 0 on the others. The sum over the cluster must be 1.
 metric-active-broker-count = Brokers that are registered and not fenced.
@@ -16,7 +16,7 @@ metric-isr-expands-per-sec = How often this leader added a follower that had cau
 metric-partition-count = Replicas on this broker, both leaders and followers.
 metric-leader-count = Partitions whose leader is this broker. The number should be similar on all brokers.
 metric-reassigning-partitions = Partitions led by this broker that are being reassigned.
-metric-max-lag = The most records by which a follower on this broker was behind its leader at its last fetch.
+metric-max-lag = The largest lag of any follower on this broker at its last fetch, in records.
 metric-broker-state = The state of the broker: 1 is starting, 2 is recovering, 3 is running and 6 is a controlled shutdown.
 metric-messages-in-per-sec = Records that this broker appended as leader.
 metric-bytes-in-per-sec = Bytes that this broker appended as leader, after compression. Replication is not included.
@@ -31,7 +31,7 @@ metric-log-start-offset = The first offset in a replica's log.
 metric-log-end-offset = The offset that the next record in a replica's log will get.
 metric-record-send-rate = Records that the producer sends per second, including retries.
 metric-record-retry-rate = Records per second that the producer sends again after a retriable error.
-metric-record-error-rate = Records per second that failed for good, and were reported to the application as errors.
+metric-record-error-rate = Records per second that failed permanently and were reported to the application as errors.
 metric-request-latency-avg = The average time from sending a produce request to its response, in milliseconds.
 metric-batch-size-avg = The average size of a batch in bytes, after compression.
 metric-compression-rate-avg = The average compressed size of a batch divided by its uncompressed size. Lower is better.
