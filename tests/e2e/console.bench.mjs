@@ -39,7 +39,7 @@ const searchTime = (page, key) => field(page, 'Key').evaluate(async (input, key)
       observer.disconnect();
       resolve(performance.now() - start);
     });
-    observer.observe(status, { subtree: true, characterData: true, childList: true });
+    observer.observe(status, { attributes: true });
   });
   input.value = key;
   input.dispatchEvent(new Event('input', { bubbles: true }));
