@@ -1,7 +1,7 @@
-//! The window's side of the message pump: one dedicated module worker.
+//! The window's connection to the engine, which runs in a dedicated module worker.
 //!
-//! Serves the page. Invariants: nothing is posted before the worker is ready (what is sent earlier waits here, in order);
-//! a worker that died is said to be dead once, and one that was dropped never.
+//! Messages sent before the worker is ready are queued and then posted in order. A crash is reported once, and never
+//! after the client has been dropped.
 
 use std::{cell::RefCell, marker::PhantomData, rc::Rc};
 
@@ -16,27 +16,27 @@ use ottla_view::envelope::{FromWorker, decode, encode};
 
 use crate::messages::msg;
 
-/// The browser's event and the words of a panic travel apart: so long one waits for the other, in milliseconds.
+/// How long the `error` event waits for the panic message, which arrives separately, in milliseconds.
 const WORDS_MS: u32 = 100;
 
-/// What has been sent and not been posted yet; `None`: the worker is ready.
+/// Messages queued until the worker is ready; `None` once it is.
 type Waiting = Rc<RefCell<Option<Vec<String>>>>;
 
-/// Why a worker is of no use any more.
+/// Why a worker can no longer be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Death {
-    /// It failed with these words; `None`: without any, as a program does that gets no memory.
+    /// It crashed with this message. `None` if there was no message, as when it runs out of memory.
     Failed(Option<String>),
-    /// What came for it is of another build than the page.
+    /// It loaded files from a different build than the page.
     OtherBuild,
 }
 
 type OnDeath = Box<dyn FnOnce(Death)>;
 
-/// Told of a death once.
+/// Reports a worker's crash at most once.
 struct Mourner {
     on_death: RefCell<Option<OnDeath>>,
-    /// The first words are the cause; a worker that has panicked may go on to stumble over what it left.
+    /// The first panic message. Later panics are usually consequences of the first.
     words: RefCell<Option<String>>,
 }
 
@@ -49,7 +49,7 @@ impl Mourner {
     }
 }
 
-/// A running worker. Dropping it ends the worker.
+/// A running worker. Dropping it terminates the worker.
 pub struct Client<In> {
     worker: Worker,
     waiting: Waiting,
@@ -60,11 +60,11 @@ pub struct Client<In> {
 }
 
 impl<In: Serialize> Client<In> {
-    /// Starts the worker at `url` (relative to the page) under a name. `on_message` gets what it posts; `on_death` gets to know when it
-    /// is of no use any more: drop it and start another.
+    /// Starts a named worker from `url`, which is relative to the page. `on_message` receives its messages. `on_death`
+    /// is called when it becomes unusable; the caller should then drop it and start another.
     ///
     /// # Errors
-    /// The browser has no module workers, or forbids this one.
+    /// Fails if the browser does not support module workers or blocks this one.
     pub fn spawn<Out: DeserializeOwned + 'static>(
         url: &str,
         name: &str,
@@ -84,7 +84,8 @@ impl<In: Serialize> Client<In> {
         Ok(Self { worker, waiting, mourner, messages: PhantomData, _on_message: on_message, _on_error: on_error })
     }
 
-    /// Hands over what the worker starts with, as soon as it is there; a worker that gets nothing is of no use.
+    /// Posts the promise's value, which the worker needs to start, once it resolves. A rejection is reported as a
+    /// crash.
     pub fn hand(&self, start: Promise) {
         let (worker, mourner) = (self.worker.clone(), self.mourner.clone());
         spawn_local(async move {
@@ -98,14 +99,14 @@ impl<In: Serialize> Client<In> {
         });
     }
 
-    /// Hands a file over. The person chose it in the page, so the worker is ready by then.
+    /// Posts a file without queueing. The user chose it in the page, so the worker is already ready.
     pub fn send_file(&self, file: &web_sys::File) {
         if let Err(error) = self.worker.post_message(file) {
             web_sys::console::error_1(&error);
         }
     }
 
-    /// Sends a message; it is posted as soon as the worker is ready.
+    /// Sends a message, or queues it until the worker is ready.
     pub fn send(&self, message: &In) {
         let text = encode(message);
         match self.waiting.borrow_mut().as_mut() {
@@ -152,7 +153,7 @@ fn message_handler<Out: DeserializeOwned + 'static>(
 
 fn error_handler(mourner: Rc<Mourner>) -> Closure<dyn FnMut(ErrorEvent)> {
     Closure::new(move |event: ErrorEvent| {
-        event.prevent_default(); // it is told here, not twice
+        event.prevent_default(); // avoid reporting the error twice
         let (mourner, said) = (mourner.clone(), words_of(&event));
         Timeout::new(WORDS_MS, move || {
             let words = mourner.words.borrow_mut().take();
@@ -162,21 +163,21 @@ fn error_handler(mourner: Rc<Mourner>) -> Closure<dyn FnMut(ErrorEvent)> {
     })
 }
 
-/// The file in a message, if it is one: files travel as themselves, beside the texts.
+/// Extracts a file's name and contents from a message. Files are posted as blobs rather than as JSON.
 fn file_in(data: &JsValue) -> Option<(String, web_sys::Blob)> {
     let parts = data.dyn_ref::<js_sys::Array>()?;
     Some((parts.get(0).as_string()?, parts.get(1).dyn_into().ok()?))
 }
 
 fn post(worker: &Worker, text: &str) {
-    // A string can always be cloned: posting one does not fail.
+    // Posting a string cannot fail, because strings can always be cloned.
     if let Err(error) = worker.post_message(&text.into()) {
         web_sys::console::error_1(&error);
     }
 }
 
-/// A script that cannot be loaded gives an event without a message; one that has no more memory, or was ended without a panic, only
-/// says that it was where it should not be.
+/// The message for an `error` event. A script that fails to load has no message of its own. Running out of memory or
+/// aborting without a panic only reports `unreachable`, which gives `None`.
 fn words_of(event: &ErrorEvent) -> Option<String> {
     let message = js_sys::Reflect::get(event, &"message".into()).ok().and_then(|message| message.as_string());
     let Some(message) = message.filter(|text| !text.is_empty()) else { return Some(msg!(crash_not_loaded).into()) };

@@ -1,28 +1,28 @@
-//! When an engine that died is started again, and when it is given up. Serves the page; invariant: pure: times are given in.
+//! Decides whether to restart a crashed engine. The caller supplies the time.
 
 use std::collections::VecDeque;
 
-/// So many deaths are too many: within [`WITHIN_MS`], or in a row without a lab that was opened.
+/// The number of crashes at which restarting stops: within [`WITHIN_MS`], or in a row without opening a lab.
 const MOST: usize = 3;
-/// In milliseconds.
+/// The period over which crashes are counted, in milliseconds.
 const WITHIN_MS: f64 = 60_000.0;
 
-/// The engine's deaths in this window.
+/// The engine's crash history in this window.
 #[derive(Debug, Default)]
 pub struct Failures {
-    /// When, in milliseconds of the window's clock; the last ones.
+    /// The times of recent crashes, in milliseconds on the window's clock.
     times_ms: VecDeque<f64>,
-    /// Since a lab was last opened.
+    /// The number of crashes since a lab was last opened.
     unopened: usize,
 }
 
 impl Failures {
-    /// An engine opened its lab.
+    /// Records that an engine opened its lab.
     pub fn opened(&mut self) {
         self.unopened = 0;
     }
 
-    /// An engine died; whether another one is to open the lab.
+    /// Records a crash and returns whether a new engine should reopen the lab.
     pub fn died(&mut self, now_ms: f64) -> bool {
         self.unopened += 1;
         self.times_ms.push_back(now_ms);
@@ -35,7 +35,7 @@ impl Failures {
 mod tests {
     use super::*;
 
-    /// What is decided at each death: seconds, and whether the engine had opened a lab before.
+    /// The restart decision after each crash, given its time in seconds and whether the engine had opened a lab.
     fn decided(deaths: &[(f64, bool)]) -> Vec<bool> {
         let mut failures = Failures::default();
         let decide = |(seconds, opened): &(f64, bool)| {

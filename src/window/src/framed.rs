@@ -1,17 +1,19 @@
-//! What a page that shows this one in a frame hears of it: `www/lab.js` makes events of it. Invariant: goals, their texts and how many are
-//! reached, which any page may know; nothing that was typed, and nothing that was seen.
+//! Messages to a page that embeds this one in an iframe. `www/lab.js` turns them into events.
+//!
+//! Any site can receive them, so they contain only the goals, their text and whether they are met. They never contain
+//! input or output.
 
 use ottla_view::messages::GoalRow;
 use serde_json::{Value, json};
 
-/// The message for a lesson's goals as they stand.
+/// The message that reports the current state of a lesson's goals.
 pub fn goals(lesson: Option<&str>, goals: &[GoalRow]) -> Value {
     let rows: Vec<Value> =
         goals.iter().map(|GoalRow { id, text, done, .. }| json!({ "id": id, "text": text, "done": done })).collect();
     json!({ "ottla": "goals", "lesson": lesson, "done": goals.iter().filter(|goal| goal.done).count(), "goals": rows })
 }
 
-/// Says it to the page around this one, if there is one.
+/// Posts a message to the embedding page, if there is one.
 #[cfg(target_arch = "wasm32")]
 pub fn tell(message: &Value) {
     let Some(window) = web_sys::window() else { return };
@@ -19,7 +21,7 @@ pub fn tell(message: &Value) {
     // The default serializer would produce `Map`s, and `undefined` for `null`.
     let message = serde::Serialize::serialize(message, &serde_wasm_bindgen::Serializer::json_compatible());
     if let (Some(around), Ok(message)) = (around, message) {
-        // Whoever frames the page may know this: `*` is any site.
+        // The message is not sensitive, so any origin may receive it.
         drop(around.post_message(&message, "*"));
     }
 }

@@ -1,5 +1,6 @@
-//! The run of the engine as far as it told, for a report if it dies. Serves the page; invariant: an input stands here before the engine
-//! does it, so that the one it died of is there as well.
+//! A copy of the engine's journal, for crash reports.
+//!
+//! The engine reports each input before applying it, so the copy includes the input that caused the crash.
 
 use ottla_view::{
     LabInput,
@@ -9,24 +10,25 @@ use ottla_view::{
 use ottla_world::{JournalEntry, Time};
 use serde::de::IgnoredAny;
 
-/// How far the file goes beyond what was last seen, at least, in microseconds: a step may have gone on so long.
+/// The minimum time by which the journal extends past the last view, in microseconds. A single step can advance this
+/// far.
 const BEYOND_US: u64 = 600_000_000;
-/// Real time between two pictures at most, in milliseconds, with some for a busy machine.
+/// The maximum real time between two views, in milliseconds, with a margin for a busy machine.
 const UNSEEN_MS: u64 = 5_000;
 
-/// What a run started from, and what was done to it.
+/// A run's configuration and inputs.
 #[derive(Debug, Default)]
 pub struct LastRun {
     /// The journal's header and its entries.
     lines: Vec<String>,
-    /// Virtual time when it was last told, in microseconds.
+    /// The last reported virtual time, in microseconds.
     now_us: u64,
-    /// Virtual seconds a real second, in thousandths.
+    /// The playback speed, in thousandths of real time.
     speed: u32,
 }
 
 impl LastRun {
-    /// Takes note of what the engine says.
+    /// Updates the copy from an engine message.
     pub fn record(&mut self, message: &Update) {
         match message {
             Update::Session(SessionUpdate::Opened { .. })
@@ -40,7 +42,7 @@ impl LastRun {
         }
     }
 
-    /// The run as a journal that goes on to where the engine died with these last words; `None` if it told of no run.
+    /// The run as a journal that ends with the given crash message, or `None` if the engine reported no run.
     pub fn file(&self, last_words: &str) -> Option<String> {
         let last = self.lines.last()?;
         let last_us = decode::<JournalEntry<IgnoredAny>>(last).map_or(0, |entry| entry.at.as_micros());

@@ -1,7 +1,7 @@
-//! The page's program in the window: the components, and the engine's worker that serves them.
+//! The program in the browser window. It starts the UI and the engine's worker, and is itself started by `www/boot.js`.
 //!
-//! Serves `www/boot.js`, which starts it. Invariant: no engine runs here, and none is needed to read a lesson or to type. What needs a
-//! browser exists in the wasm build only; the rest is tested natively.
+//! The engine never runs here, and reading a lesson or typing does not need it. Modules that require a browser are
+//! compiled only for wasm; the rest are tested natively.
 
 #[cfg(target_arch = "wasm32")]
 pub mod client;

@@ -1,4 +1,4 @@
-//! The window's wasm module: its `init()` runs `main`.
+//! The entry point of the window's wasm module. The module's `init()` calls `main`.
 
 fn main() {
     #[cfg(target_arch = "wasm32")]

@@ -1,7 +1,7 @@
-//! The window's half: the components, the engine's worker, and the lock that says which tab owns the kept lab.
+//! Connects the UI, the engine's worker and the lock that decides which tab owns the saved lab.
 //!
-//! Serves `src/main.rs`. Invariants: there is at most one worker, and it was told whether it owns the storage before anything
-//! else; a worker that died is replaced at once, unless it keeps dying: then one that opens no lab takes its place.
+//! There is at most one worker, and it learns whether it owns the storage before it opens a lab. A crashed worker is
+//! replaced immediately. After repeated crashes, the replacement does not open a lab.
 
 use std::cell::{Cell, RefCell};
 
@@ -30,12 +30,12 @@ use crate::{
     tab_lock::{self, Claim, TabLock},
 };
 
-/// The lock's name: all tabs of the site share it.
+/// The name of the lock that all tabs of the site share.
 const LOCK: &str = "ottla-lab";
 
 #[wasm_bindgen]
 extern "C" {
-    /// The engine's module for a worker; `www/boot.js` has it.
+    /// The engine's wasm module, provided by `www/boot.js`.
     #[wasm_bindgen(js_name = ottlaEngine)]
     fn engine_module() -> Promise;
     /// The engine's lazy chunk, once it has been downloaded. The promise never rejects.
@@ -47,29 +47,29 @@ extern "C" {
     /// Reloads the page, with the waiting update if there is one.
     #[wasm_bindgen(js_name = ottlaReload)]
     fn reload();
-    /// The text of a lesson.
+    /// Fetches the text of a lesson.
     #[wasm_bindgen(js_name = ottlaText)]
     fn lesson_text(lesson: &str) -> Promise;
-    /// The address of the worker's script, by `www/boot.js`, too.
+    /// The URL of the worker's script, provided by `www/boot.js`.
     #[wasm_bindgen(js_name = ottlaWorker)]
     fn worker_address() -> String;
 }
 
-/// What lives as long as the window.
+/// State that lives as long as the window.
 #[derive(Default)]
 struct Window {
     page: RefCell<Option<Page>>,
     engine: RefCell<Option<Client<Request>>>,
     lock: RefCell<Option<TabLock>>,
-    /// The lesson that is open; a new worker opens it again.
+    /// The open lesson, which a replacement worker reopens.
     lesson: RefCell<Option<String>>,
     failures: RefCell<Failures>,
     run: RefCell<LastRun>,
-    /// No lab is to be opened unless a person asks for it: engines kept dying.
+    /// The engine crashed repeatedly, so no lab is opened until the user asks for one.
     given_up: Cell<bool>,
-    /// The present worker has said something.
+    /// The current worker has sent at least one message.
     heard: Cell<bool>,
-    /// The site has another build by now: only a page that is loaded again can start an engine.
+    /// The site has been updated, so the page must reload before it can start an engine.
     outdated: Cell<bool>,
     persistence_requested: Cell<bool>,
 }
@@ -78,7 +78,7 @@ thread_local! {
     static WINDOW: Window = Window::default();
 }
 
-/// Starts the engine's worker and puts the page in place of what the HTML showed.
+/// Starts the engine's worker and mounts the UI in place of the static HTML.
 pub fn start() {
     let root = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
     let Some(root) = root else { return };
@@ -90,7 +90,7 @@ pub fn start() {
     newer::watch(|| tell(WindowEvent::Newer));
 }
 
-/// The page asks for something.
+/// Handles a request from the UI.
 fn asked(request: WindowRequest) {
     match request {
         WindowRequest::Open { lesson } => {
@@ -110,7 +110,7 @@ fn asked(request: WindowRequest) {
                 protect_storage();
             }
             match message {
-                // The worker that lists labs was not told whether it may open one.
+                // A worker that only lists labs does not yet know whether it owns the storage.
                 Request::Session(SessionRequest::OpenLesson { .. }) if WINDOW.with(|window| window.given_up.get()) => {
                     open(false)
                 }
@@ -127,13 +127,14 @@ fn asked(request: WindowRequest) {
         WindowRequest::Restart if WINDOW.with(|window| window.outdated.get()) => reload(),
         WindowRequest::Restart => renew(),
         WindowRequest::Renew => {
-            send(&ClockRequest::Hidden(true).into()); // it writes down all it has
+            send(&ClockRequest::Hidden(true).into()); // makes the engine save everything
             spawn_local(newer::switch());
         }
     }
 }
 
-/// Asks for the kept lab and opens it, or a lab in memory. Taken over, it is opened by a new worker: the old one's lab is another.
+/// Requests the storage lock, then opens the saved lab, or an in-memory lab if the lock is taken. A takeover starts a
+/// new worker, because the current one runs a different lab.
 async fn claim(take_over: bool) {
     let lock = match tab_lock::claim(&ottla_ui::storage_name(LOCK), take_over, lost).await {
         Claim::Granted(lock) => Some(lock),
@@ -156,7 +157,7 @@ fn protect_storage() {
     }
 }
 
-/// Another tab took the kept lab: from now on this one writes nothing, and what runs here goes on in memory.
+/// Handles another tab taking the lock. This tab stops saving, and its lab continues in memory.
 fn lost() {
     if WINDOW.with(|window| window.lock.borrow_mut().take()).is_some() {
         send(&SessionRequest::Release.into());
@@ -164,13 +165,13 @@ fn lost() {
     }
 }
 
-/// A new worker opens the lesson.
+/// Starts a new worker and opens the lesson in it.
 fn renew() {
     spawn_engine();
     open(false);
 }
 
-/// The first message to a worker that is to open a lab: as it was kept, or afresh.
+/// Tells the worker to open the saved lab, or a new one if `afresh` is set.
 fn open(afresh: bool) {
     let (lesson, owns_storage) = WINDOW.with(|window| {
         window.given_up.set(false);
@@ -179,14 +180,14 @@ fn open(afresh: bool) {
     send(&SessionRequest::Open { lesson, owns_storage, afresh }.into());
 }
 
-/// Starts a worker; one that ran before ends.
+/// Starts a worker, terminating the previous one.
 fn spawn_engine() {
-    // The old one goes first: two engines never write to one storage.
+    // Terminate the old worker first, so that two engines never write to the same storage.
     WINDOW.with(|window| {
         window.engine.borrow_mut().take();
         window.heard.set(false);
     });
-    // The death is dealt with in a task of its own: the worker's handlers must not be dropped while one of them runs.
+    // Handle a crash in a separate task: the worker's handlers must not be dropped while one of them is running.
     let spawned = Client::spawn(&worker_address(), "engine", heard, |death| spawn_local(async move { died(death) }));
     match spawned {
         Ok(client) => {
@@ -224,7 +225,7 @@ fn heard(message: Update) {
             });
             mark("running");
             if sight::is_hidden() {
-                send(&ClockRequest::Hidden(true).into()); // a new lab knows nothing of the tab
+                send(&ClockRequest::Hidden(true).into()); // a new lab does not know that the tab is hidden
             }
         }
         _ => {}
@@ -232,7 +233,7 @@ fn heard(message: Update) {
     tell(WindowEvent::Engine(Box::new(message)));
 }
 
-/// Another worker takes the place of one that died. When engines keep dying it opens no lab: it only lists, saves and deletes them.
+/// Replaces a crashed worker. After repeated crashes, the replacement only lists, downloads and deletes labs.
 fn died(death: Death) {
     mark("stopped");
     let words = match death {
@@ -259,7 +260,7 @@ fn died(death: Death) {
         WINDOW.with(|window| window.engine.borrow_mut().take());
         show_start_failure(&words);
     }
-    // Now there is a worker again that hears what the page asks for.
+    // Notify the UI last, so that the new worker receives any requests it makes in response.
     tell(WindowEvent::Died { words, restarting, run });
 }
 
@@ -287,10 +288,10 @@ fn root() -> Option<web_sys::Element> {
     web_sys::window()?.document()?.document_element()
 }
 
-/// Styles and tests read the engine's state from the page's root.
+/// Sets `data-engine` on the root element, for styles and tests.
 fn mark(state: &str) {
     if let Some(root) = root() {
-        // An attribute of this name can always be set.
+        // The attribute name is valid, so this cannot fail.
         drop(root.set_attribute("data-engine", state));
     }
 }

@@ -10,7 +10,7 @@ pub async fn ask() -> bool {
     let navigator: JsValue = window.navigator().into();
     let promised = match call(&navigator, "storage", "persist") {
         Some(answer) => JsFuture::from(answer).await.is_ok_and(|granted| granted.is_truthy()),
-        None => false, // over plain http nobody can be asked
+        None => false, // the API is unavailable over plain HTTP
     };
     let vendor = Reflect::get(&navigator, &"vendor".into()).ok().and_then(|vendor| vendor.as_string());
     !promised && vendor.is_some_and(|vendor| vendor.starts_with("Apple"))

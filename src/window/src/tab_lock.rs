@@ -1,7 +1,8 @@
-//! One tab owns the lab: a named lock of the browser (Web Locks), held until it is dropped, taken over, or the tab ends.
+//! Elects the tab that owns the saved lab, using a Web Lock that is held until it is dropped or stolen, or the tab
+//! closes.
 //!
-//! Serves the page and the worker. Browsers have no such locks on pages that came over plain http: there tabs ask each other.
-//! Invariant: it only says who should write; that nobody else does is the storage's business.
+//! Web Locks are unavailable over plain HTTP, so tabs there negotiate over a `BroadcastChannel`. The lock is advisory:
+//! the storage layer itself rejects writes from other tabs.
 
 use std::{
     cell::{Cell, RefCell},
@@ -14,37 +15,37 @@ use wasm_bindgen::{JsCast, prelude::*};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{BroadcastChannel, MessageEvent};
 
-/// How long a tab has to answer another, in milliseconds. One that sleeps loses the lab, not what it kept.
+/// How long to wait for another tab to reply, in milliseconds. A suspended tab loses ownership, but not its saved data.
 const ANSWER_MS: u32 = 300;
 
-/// What came of asking for a lock.
+/// The result of requesting a lock.
 #[derive(Debug)]
 pub enum Claim {
-    /// It is ours as long as the value lives.
+    /// This tab holds the lock for as long as the value lives.
     Granted(TabLock),
     /// Another tab holds it.
     Taken,
 }
 
-/// A lock that is held; dropping it lets it go.
+/// A held lock. Dropping it releases the lock.
 #[derive(Debug)]
 pub struct TabLock {
-    /// Ends the promise for which the browser holds the lock; `None` in a browser without locks.
+    /// Resolves the promise that holds the Web Lock; `None` without Web Locks.
     release: Option<Function>,
-    /// Where other tabs are answered, in a browser without locks.
+    /// Replies to other tabs when Web Locks are unavailable.
     _answers: Option<Answers>,
 }
 
 impl Drop for TabLock {
     fn drop(&mut self) {
         if let Some(release) = &self.release {
-            // The promise's own function does not throw.
+            // A promise's `resolve` function does not throw.
             drop(release.call0(&JsValue::NULL));
         }
     }
 }
 
-/// A tab that tells others that it has the lock.
+/// The channel on which the owning tab replies to other tabs.
 #[derive(Debug)]
 struct Answers {
     channel: BroadcastChannel,
@@ -58,12 +59,12 @@ impl Drop for Answers {
     }
 }
 
-/// What tabs say to each other.
+/// The messages that tabs exchange.
 const ASK: &str = "whose?";
 const MINE: &str = "mine";
 const TAKE: &str = "I take it";
 
-/// Asks the other tabs. In a browser without even that, everything is granted.
+/// Negotiates the lock over a `BroadcastChannel`. If that is unavailable too, the lock is always granted.
 async fn claim_by_word(name: &str, take_over: bool, on_lost: impl FnOnce() + 'static) -> Claim {
     let Ok(channel) = BroadcastChannel::new(name) else {
         return Claim::Granted(TabLock { release: None, _answers: None });
@@ -90,7 +91,7 @@ async fn claim_by_word(name: &str, take_over: bool, on_lost: impl FnOnce() + 'st
             Some(ASK) => drop(answering.post_message(&MINE.into())),
             Some(TAKE) => {
                 if let Some(on_lost) = on_lost.take() {
-                    // Later: losing the lock drops this very handler.
+                    // Deferred, because losing the lock drops this handler.
                     spawn_local(async move { on_lost() });
                 }
             }
@@ -101,8 +102,8 @@ async fn claim_by_word(name: &str, take_over: bool, on_lost: impl FnOnce() + 'st
     Claim::Granted(TabLock { release: None, _answers: Some(Answers { channel, _on_message: on_message }) })
 }
 
-/// Asks for the lock `name`. With `take_over` it is taken from the tab that holds it. `on_lost` is called when another tab
-/// takes it from this one.
+/// Requests the lock `name`, stealing it from its holder if `take_over` is set. `on_lost` is called when another tab
+/// steals it from this one.
 pub async fn claim(name: &str, take_over: bool, on_lost: impl FnOnce() + 'static) -> Claim {
     let Some((locks, request)) = lock_manager() else {
         return claim_by_word(name, take_over, on_lost).await;
@@ -129,7 +130,7 @@ pub async fn claim(name: &str, take_over: bool, on_lost: impl FnOnce() + 'static
         return Claim::Granted(TabLock { release: None, _answers: None });
     };
     spawn_local(async move {
-        // It ends well when the lock is let go, and with an error when it is taken over or could not be asked for.
+        // The promise resolves when the lock is released, and rejects when it is stolen or the request fails.
         if JsFuture::from(held.unchecked_into::<Promise>()).await.is_err() {
             drop(answer.call1(&JsValue::NULL, &true.into()));
             on_lost();
@@ -143,7 +144,7 @@ pub async fn claim(name: &str, take_over: bool, on_lost: impl FnOnce() + 'static
     }
 }
 
-/// `navigator.locks` and its `request`, in the window and in a worker.
+/// `navigator.locks` and its `request` method, in a window or a worker.
 fn lock_manager() -> Option<(JsValue, Function)> {
     let get = |of: &JsValue, name: &str| Reflect::get(of, &name.into()).ok().filter(|value| value.is_object());
     let navigator = get(&js_sys::global(), "navigator")?;
