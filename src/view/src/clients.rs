@@ -1,18 +1,18 @@
-//! What the picture shows of client programs. Serves page and lessons; invariant: plain data.
+//! Views of client programs, for the diagram and for lessons.
 
 use serde::{Deserialize, Serialize};
 
-/// What kind of client a program is.
+/// The kind of a client program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ClientKind {
-    /// It writes records.
+    /// Produces records.
     Producer,
-    /// It reads records.
+    /// Consumes records.
     Consumer,
-    /// It reads records and writes others.
+    /// Consumes records and produces others.
     Processor,
-    /// It asks or changes the cluster.
+    /// Inspects or administers the cluster.
     Admin,
 }
 
@@ -23,126 +23,126 @@ pub struct ClientCard {
     pub pid: u32,
     /// Its command line.
     pub command: String,
-    /// What kind.
+    /// Its kind.
     pub kind: ClientKind,
-    /// The terminal it runs in, from 0.
+    /// The zero-based index of its terminal.
     pub terminal: Option<u32>,
-    /// Its group, for a consumer with one.
+    /// Its consumer group, if any.
     pub group: Option<String>,
-    /// Brokers it has connections to.
+    /// The brokers it is connected to.
     pub connected_to: Vec<i32>,
-    /// Partitions it reads.
+    /// Its position in each partition that it consumes.
     pub positions: Vec<PositionRow>,
-    /// It is a member of its group.
+    /// Its group membership, if any.
     #[serde(default)]
     pub member: Option<MemberRow>,
-    /// It is a producer that can be looked into.
+    /// Its producer's internal state, if available.
     #[serde(default)]
     pub producer: Option<ProducerRow>,
-    /// Records written and acknowledged, or read.
+    /// The number of records produced and acknowledged, or consumed.
     pub records: u64,
-    /// The topics it writes to, by name.
+    /// The names of the topics it produces to.
     #[serde(default)]
     pub writes: Vec<String>,
-    /// The topics it reads or is about to read, by name.
+    /// The names of the topics it consumes or is about to consume.
     #[serde(default)]
     pub reads: Vec<String>,
-    /// It reads what committed transactions wrote, and nothing of open ones (`isolation.level`).
+    /// Whether it uses `isolation.level=read_committed`.
     #[serde(default)]
     pub reads_committed: bool,
-    /// Brokers refuse what it writes, with this error's Kafka name.
+    /// The name of the Kafka error with which brokers are rejecting its records.
     #[serde(default)]
     pub refused: Option<String>,
 }
 
-/// A client program that has ended.
+/// A client program that has exited.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EndedClient {
     /// Its process id.
     pub pid: u32,
     /// Its command line.
     pub command: String,
-    /// The terminal it ran in, from 0.
+    /// The zero-based index of its terminal.
     pub terminal: Option<u32>,
-    /// It ended by itself while brokers refused what it wrote, with this error's Kafka name.
+    /// The name of the Kafka error, if it exited on its own while brokers were rejecting its records.
     #[serde(default)]
     pub refused: Option<String>,
-    /// The topics in which it was refused.
+    /// The topics for which its records were rejected.
     #[serde(default)]
     pub wrote: Vec<String>,
 }
 
-/// What a producer holds.
+/// A producer's internal state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProducerRow {
     /// `acks`; -1 for all.
     pub acks: i16,
     /// `linger.ms`.
     pub linger_ms: u64,
-    /// Brokers can tell its retries from new batches.
+    /// Whether idempotence is enabled, so that brokers can detect retried batches.
     pub is_idempotent: bool,
-    /// Producer id and epoch, once it has them.
+    /// The producer id and epoch, once assigned.
     pub producer: Option<(i64, i16)>,
-    /// Its `transactional.id`, and the state in Kafka's word.
+    /// Its `transactional.id` and Kafka's name for the transaction state.
     pub transaction: Option<(String, String)>,
     /// `buffer.memory`.
     pub buffer_bytes: u64,
-    /// What of it is free.
+    /// The unused part of `buffer.memory`.
     pub free_bytes: u64,
-    /// Sends that wait for metadata or memory.
+    /// The number of sends blocked on metadata or buffer memory.
     pub blocked: u64,
-    /// The partitions it writes to.
+    /// The partitions it produces to.
     pub partitions: Vec<WritingRow>,
 }
 
-/// A partition that a producer writes to.
+/// A producer's state for one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WritingRow {
     /// The partition, as `orders-0`.
     pub partition: String,
-    /// How full each batch is that waits, in the order in which they leave; the first ones.
+    /// How full each of the first queued batches is, in send order.
     pub filled_percent: Vec<u8>,
-    /// Records that wait in batches.
+    /// The number of records in queued batches.
     pub waiting: u64,
-    /// Records that were sent and not answered.
+    /// The number of records sent and awaiting a response.
     pub in_flight: u64,
-    /// How often the first batch was sent without success.
+    /// The number of failed attempts to send the first batch.
     pub attempts: u64,
 }
 
-/// How a producer fared over time: moments in microseconds of virtual time, and the values from then on.
+/// A producer's metrics over time. Each point is a virtual time in microseconds and the value from then on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WriterPast {
     /// Its process id.
     pub pid: u32,
-    /// What it is called in a plot.
+    /// Its label in a plot.
     pub name: String,
-    /// Requests with records a second.
+    /// Produce requests per second.
     pub requests: Vec<(u64, Option<i64>)>,
-    /// Bytes of records a second.
+    /// Record bytes per second.
     pub bytes: Vec<(u64, Option<i64>)>,
-    /// From send to answer on average, in milliseconds.
+    /// The average time from send to response, in milliseconds.
     pub latency_ms: Vec<(u64, Option<i64>)>,
 }
 
-/// Where a consumer is in a partition.
+/// A consumer's position in a partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PositionRow {
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// The offset of the next record that its application gets; `None` before that is known.
+    /// The offset of the next record that the application will receive; `None` until known.
     pub position: Option<i64>,
-    /// What its group has committed.
+    /// The group's committed offset.
     #[serde(default)]
     pub committed: Option<i64>,
-    /// What consumers may read ends here.
+    /// The end of the range that consumers can read.
     #[serde(default)]
     pub end: Option<i64>,
 }
 
-/// A consumer as a member of its group.
+/// A consumer's group membership.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MemberRow {
     /// Its generation or member epoch; -1 before it has one.
@@ -151,19 +151,19 @@ pub struct MemberRow {
     pub instance: Option<String>,
     /// When its last heartbeat reached the coordinator, in microseconds of virtual time.
     pub heartbeat_us: Option<u64>,
-    /// After how much silence it is given up, in milliseconds; 0 if the coordinator decides.
+    /// The session timeout in milliseconds; 0 if the coordinator sets it.
     pub session_timeout_ms: u64,
-    /// When its application last asked for records, in microseconds of virtual time.
+    /// When the application last polled, in microseconds of virtual time.
     pub polled_us: Option<u64>,
-    /// After how long without that it leaves, in milliseconds.
+    /// Its `max.poll.interval.ms`.
     pub max_poll_interval_ms: u64,
 }
 
-/// A line of a plot: a value over virtual time.
+/// One series in a plot: a value over virtual time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Series {
-    /// What it is of, such as `orders-0`.
+    /// Its label, such as `orders-0`.
     pub name: String,
-    /// When, in microseconds of virtual time, and the value from then on; `None` where there is none. Oldest first.
+    /// Virtual times in microseconds, oldest first, each with the value from then on. `None` is a gap.
     pub points: Vec<(u64, Option<i64>)>,
 }

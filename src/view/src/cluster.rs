@@ -1,87 +1,86 @@
-//! What the picture shows of the cluster: nodes, their disks, links. Serves page and lessons; invariant: plain data, the last that the
-//! engine said.
+//! Views of the cluster's nodes, disks and links, for the diagram and for lessons.
 
 use crate::{BookCard, ClientCard, EndedClient, GroupRow, Happened, LedgerRow, SearchCard, WriterPast};
 use serde::{Deserialize, Serialize};
 
-/// How a node is.
+/// The state of a node's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeState {
-    /// Its process runs.
+    /// The process is running.
     Running,
-    /// SIGSTOP.
+    /// The process was suspended with SIGSTOP.
     Paused,
-    /// SIGTERM was sent, it is not yet gone.
+    /// The process received SIGTERM and has not exited yet.
     Stopping,
-    /// Its process is gone.
+    /// The process has exited.
     Down,
     /// Its host has no power.
     NoPower,
 }
 
-/// What is wrong with a node's host, apart from its process.
+/// Disk and clock faults on a node's host.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HostFaults {
-    /// Flushes take so many milliseconds longer.
+    /// Extra flush latency, in milliseconds.
     pub disk_extra_ms: u64,
-    /// Nothing more fits on the disk.
+    /// The disk is full.
     pub disk_full: bool,
-    /// The disk refuses every write.
+    /// Every write to the disk fails.
     pub disk_failing: bool,
-    /// The wall clock is off by so many milliseconds, ahead or behind.
+    /// The wall clock's skew in milliseconds; negative if it is behind.
     pub clock_skew_ms: i64,
 }
 
-/// The most replicas that are pictured with their last records. Of more than that nobody reads each record, and to look for
-/// them would cost the page its calm.
+/// The maximum number of replicas shown with their latest records. More would be unreadable, and collecting them would
+/// slow the page down.
 pub const MOST_STRIPS: usize = 40;
 
-/// The most records that are shown of a replica.
+/// The maximum number of records shown per replica.
 pub const MOST_CELLS: usize = 32;
 
-/// How many replicas topics have, Kafka's own left out.
+/// Counts the replicas of all non-internal topics.
 pub fn replicas(topics: &[TopicRow]) -> usize {
     let partitions = topics.iter().filter(|topic| !topic.internal).flat_map(|topic| &topic.partitions);
     partitions.map(|partition| partition.replicas.len()).sum()
 }
 
-/// Everything the picture shows.
+/// A snapshot of everything that the diagram shows.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LabView {
     /// Virtual time, in microseconds.
     pub now_us: u64,
-    /// The wall clock of the run, in milliseconds since 1970.
+    /// The simulated wall clock, in milliseconds since the Unix epoch.
     pub wall_ms: i64,
     /// Brokers, by id.
     pub brokers: Vec<BrokerCard>,
-    /// Controllers, by id, or the ZooKeeper servers in their place.
+    /// Controllers, or ZooKeeper servers in ZooKeeper mode, by id.
     pub controllers: Vec<ControllerCard>,
-    /// What a cluster with ZooKeeper knows of its brokers by it; `None` without ZooKeeper.
+    /// The znodes that describe the brokers; `None` in KRaft mode.
     #[serde(default)]
     pub znodes: Option<Vec<ZnodeRow>>,
-    /// Topics as the cluster's metadata has them, by name.
+    /// The topics in the cluster metadata, by name.
     pub topics: Vec<TopicRow>,
     /// Running client programs, oldest first.
     pub clients: Vec<ClientCard>,
-    /// Client programs that have ended, oldest first; the last ones.
+    /// The most recently exited client programs, oldest first.
     #[serde(default)]
     pub ended: Vec<EndedClient>,
     /// Consumer groups, by id.
     pub groups: Vec<GroupRow>,
-    /// Producers over time, those that have ended too.
+    /// Metrics over time for each producer, including those that have exited.
     #[serde(default)]
     pub writers: Vec<WriterPast>,
-    /// Frames under way, for the marks on links.
+    /// Frames in flight, drawn as markers on the links.
     pub flights: Vec<Flight>,
     /// Cut, slow or lossy links.
     pub links: Vec<LinkRow>,
-    /// What was promised, what is there.
+    /// The delivery ledger.
     pub ledger: LedgerRow,
-    /// The ledger outside Kafka, if one runs.
+    /// The external accounting service, if it is running.
     #[serde(default)]
     pub book: Option<BookCard>,
-    /// The search index outside Kafka, if one runs.
+    /// The external search service, if it is running.
     #[serde(default)]
     pub search: Option<SearchCard>,
     /// The containers and the clients' addresses, in a Docker lab.
@@ -96,16 +95,16 @@ pub struct BrokerCard {
     pub id: i32,
     /// Its port on `localhost`.
     pub port: u16,
-    /// Its process id, while it has one.
+    /// Its process id, if it has a process.
     pub pid: Option<u32>,
-    /// How it is.
+    /// The state of its process.
     pub state: NodeState,
-    /// What is wrong with its host.
+    /// The faults on its host.
     #[serde(default)]
     pub faults: HostFaults,
-    /// Whether the controller lets it serve: registered and not fenced.
+    /// Whether it is registered with the controller and not fenced.
     pub unfenced: bool,
-    /// The partitions on its disk.
+    /// The replicas on its disk.
     pub replicas: Vec<ReplicaStrip>,
 }
 
@@ -116,90 +115,92 @@ pub struct ReplicaStrip {
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// Whether this broker believes itself to be the leader.
+    /// Whether this broker considers itself the leader.
     pub is_leader: bool,
-    /// Whether this replica is in the ISR, as the cluster's metadata has it.
+    /// Whether this replica is in the ISR, according to the cluster metadata.
     pub in_sync: bool,
-    /// The leader epoch this broker knows.
+    /// The latest leader epoch known to this broker.
     pub leader_epoch: i32,
     /// First offset in the log.
     pub log_start_offset: i64,
-    /// What consumers may read up to.
+    /// The offset up to which consumers can read.
     pub high_watermark: i64,
     /// The next offset to be written.
     pub log_end_offset: i64,
-    /// The last records, oldest first; fewer than the log holds when it is long.
+    /// The latest records, oldest first. A long log is shown only in part.
     pub cells: Vec<RecordCell>,
     /// How many records precede `cells`. In a long log this is the number of offsets, some of which compaction may have removed.
     #[serde(default)]
     pub earlier_records: u64,
-    /// It left the ISR and may lead all the same (KIP-966), as the cluster's metadata has it.
+    /// Whether it is an eligible leader replica (KIP-966): outside the ISR, but still electable according to the
+    /// cluster metadata.
     #[serde(default)]
     pub eligible: bool,
-    /// From this offset on its records are not the leader's, as far as the last records of both tell.
+    /// The first offset at which it diverges from the leader, judging by the latest records of both.
     #[serde(default)]
     pub diverges_at: Option<i64>,
-    /// Its last segments, oldest first; the last one is active.
+    /// Its latest segments, oldest first. The last one is the active segment.
     #[serde(default)]
     pub segments: Vec<SegmentBar>,
-    /// Segments before those.
+    /// The number of segments before those.
     #[serde(default)]
     pub older_segments: u64,
-    /// Read from the disk of a broker that is not running, or has not loaded it yet.
+    /// Whether it was read directly from disk, because the broker is down or has not loaded the log yet.
     #[serde(default)]
     pub at_rest: bool,
-    /// What consumers may read up to that want committed data only, where a transaction holds them back.
+    /// The last stable offset, if an open transaction is holding back `read_committed` consumers.
     #[serde(default)]
     pub last_stable_offset: Option<i64>,
-    /// Offsets of the markers that end transactions among the last records, and whether they say committed.
+    /// The transaction markers among the latest records: each one's offset, and whether it is a commit.
     #[serde(default)]
     pub markers: Vec<(i64, bool)>,
-    /// Records that this broker threw away a moment ago because they were not the leader's.
+    /// Records that this broker recently truncated because they diverged from the leader's log.
     #[serde(default)]
     pub thrown_away: Vec<RecordCell>,
 }
 
-/// What became of the transaction that a record was written in.
+/// The outcome of the transaction that a record belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fate {
-    /// It is not decided yet.
+    /// The transaction is still open.
     Open,
-    /// Its marker says committed.
+    /// The transaction was committed.
     Committed,
-    /// Its marker says aborted.
+    /// The transaction was aborted.
     Aborted,
 }
 
-/// A segment of a log: a file on the broker's disk.
+/// A log segment: one file on the broker's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SegmentBar {
-    /// The offset it is named by.
+    /// Its base offset, which is also its file name.
     pub base_offset: i64,
-    /// Bytes of its records.
+    /// The size of its records, in bytes.
     pub size_bytes: u64,
 }
 
-/// A record in a strip.
+/// A record in a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordCell {
     /// Its offset.
     pub offset: i64,
     /// The leader epoch it was written under.
     pub leader_epoch: i32,
-    /// Its key as text, if it has one; cut to 40 characters.
+    /// Its key as text, if any, truncated to 40 characters.
     pub key: Option<String>,
-    /// Its value as text, if it has one; cut to 40 characters.
+    /// Its value as text, if any, truncated to 40 characters.
     pub value: Option<String>,
-    /// The fate of its transaction, if it was written in one.
+    /// The outcome of its transaction, if it is transactional.
     #[serde(default)]
     pub fate: Option<Fate>,
-    /// Its timestamp, in milliseconds since 1970.
+    /// Its timestamp, in milliseconds since the Unix epoch.
     #[serde(default)]
     pub timestamp_ms: i64,
-    /// The process that wrote it, if that is known.
+    /// The process id of its producer, if known.
     #[serde(default)]
     pub writer: Option<u32>,
-    /// Its writer was told that it is written. If the writer is not known, nor is this: the record may be older than the run.
+    /// Whether its producer received an acknowledgement. Meaningless if the producer is unknown, as for a record that
+    /// predates the run.
     #[serde(default)]
     pub confirmed: bool,
 }
@@ -211,50 +212,50 @@ pub struct ControllerCard {
     pub id: i32,
     /// Its port on `localhost`.
     pub port: u16,
-    /// Its process id, while it has one.
+    /// Its process id, if it has a process.
     pub pid: Option<u32>,
-    /// How it is.
+    /// The state of its process.
     pub state: NodeState,
-    /// What is wrong with its host.
+    /// The faults on its host.
     #[serde(default)]
     pub faults: HostFaults,
-    /// Its Raft role: `Leader`, `Follower`, `Candidate`, `Prospective`, `Unattached`, `Resigned`; empty while down. Of a ZooKeeper server what it
-    /// calls itself: `standalone`, `leader`, `follower`, `looking`.
+    /// Its Raft role: `Leader`, `Follower`, `Candidate`, `Prospective`, `Unattached` or `Resigned`; empty while it is
+    /// down. For a ZooKeeper server, its mode: `standalone`, `leader`, `follower` or `looking`.
     pub role: String,
     /// Its epoch.
     pub epoch: i32,
-    /// The end of its metadata log, or the transactions of its ZooKeeper epoch.
+    /// The end offset of its metadata log. For a ZooKeeper server, the number of transactions in its epoch.
     pub log_end_offset: i64,
-    /// How far the metadata log is committed, as it knows.
+    /// Its view of the metadata log's high watermark.
     pub high_watermark: i64,
-    /// Whom it voted for in this epoch.
+    /// The node it voted for in this epoch.
     #[serde(default)]
     pub voted_for: Option<i32>,
-    /// How far the others are with the metadata log; the active controller knows.
+    /// The other nodes' progress in replicating the metadata log. Only the active controller tracks this.
     #[serde(default)]
     pub followers: Vec<QuorumRow>,
 }
 
-/// An entry in ZooKeeper.
+/// A znode in ZooKeeper.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ZnodeRow {
     /// Its path.
     pub path: String,
-    /// The broker that it speaks of, or a number.
+    /// The id of the broker it refers to, or another number that it stores.
     pub value: i32,
-    /// It ends with a session whose client is silent, in so many seconds.
+    /// The seconds until it expires, if it is ephemeral and its session's heartbeats have stopped.
     #[serde(default)]
     pub ends_s: Option<u32>,
 }
 
-/// A copy of the metadata log, as the active controller knows it.
+/// A replica of the metadata log, as tracked by the active controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuorumRow {
     /// Node id.
     pub id: i32,
-    /// A controller, which votes; a broker only follows.
+    /// Whether it is a voter (a controller) rather than an observer (a broker).
     pub votes: bool,
-    /// The end of its copy; -1 before its first fetch.
+    /// Its log end offset; -1 before its first fetch.
     pub log_end_offset: i64,
 }
 
@@ -263,7 +264,7 @@ pub struct QuorumRow {
 pub struct TopicRow {
     /// Its name.
     pub name: String,
-    /// Kafka's own topic, such as `__consumer_offsets`.
+    /// Whether it is an internal topic, such as `__consumer_offsets`.
     pub internal: bool,
     /// Its partitions, in order.
     pub partitions: Vec<PartitionRow>,
@@ -286,61 +287,62 @@ pub struct PartitionRow {
     pub elr: Vec<i32>,
 }
 
-/// Stands where a node could, for a program of the laptop: nodes have numbers from 0 on. Between hosts, as for links, 0 is the laptop, where
-/// a server of that number runs, too.
+/// The pseudo node id of programs on the laptop. Real node ids start at 0.
+///
+/// Where an id names a host, as it does for links, the laptop is 0 instead. A server with id 0 also runs there.
 pub const LAPTOP: i32 = -1;
 
-/// A frame on its way.
+/// A frame in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Flight {
     /// The sending node, or [`LAPTOP`].
     pub from: i32,
     /// The receiving node, or [`LAPTOP`].
     pub to: i32,
-    /// What it is: `Produce`, `Fetch`, …
+    /// The API name, such as `Produce` or `Fetch`.
     pub api: String,
-    /// Whether it is an answer.
+    /// Whether it is a response.
     pub is_response: bool,
-    /// When it left, in microseconds.
+    /// When it was sent, in microseconds.
     pub sent_us: u64,
     /// When it arrives, in microseconds.
     pub arrives_us: u64,
 }
 
-/// A link that is not as it should be.
+/// A link with a fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LinkRow {
-    /// From this node; 0 is the laptop.
+    /// The sending node; 0 is the laptop.
     pub from: i32,
-    /// To this node; 0 is the laptop.
+    /// The receiving node; 0 is the laptop.
     pub to: i32,
-    /// Nothing gets through.
+    /// Whether the link is cut.
     pub cut: bool,
-    /// Every frame takes so many milliseconds longer.
+    /// Extra latency per frame, in milliseconds.
     pub extra_ms: u64,
-    /// Of a hundred segments so many are lost.
+    /// The percentage of TCP segments lost.
     #[serde(default)]
     pub lossy_percent: u8,
 }
 
-/// A line of the event log.
+/// An entry in the event log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EventLine {
-    /// Its number in the event log, from 0.
+    /// Its zero-based index in the event log.
     #[serde(default)]
     pub id: u64,
-    /// When, in microseconds.
+    /// When it happened, in microseconds.
     pub at_us: u64,
-    /// Which node, if it was one, or [`LAPTOP`].
+    /// The node involved, if any, or [`LAPTOP`].
     pub node: Option<i32>,
-    /// What happened, in the words of Kafka's people.
+    /// A description in Kafka's terminology.
     pub text: String,
-    /// What happened, as data.
+    /// The event as structured data.
     #[serde(default)]
     pub what: Happened,
-    /// The number of the line that tells why, if one does.
+    /// The id of the entry that caused this one, if any.
     #[serde(default)]
     pub because: Option<u64>,
-    /// Worth stopping at ([`Happened::is_interesting`]).
+    /// Whether skipping ahead stops at this event; see [`Happened::is_interesting`].
     pub interesting: bool,
 }

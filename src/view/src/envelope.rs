@@ -1,36 +1,36 @@
-//! What travels between window and worker: JSON text in an envelope.
+//! The envelope around messages between window and worker.
 //!
-//! Serves both programs of the page. JSON, since JavaScript's numbers do not hold every `u64`. The worker says
-//! `Ready` before anything else: what is posted to it earlier is lost.
+//! Messages are JSON text, because JavaScript numbers cannot represent every `u64`. The worker sends `Ready` first;
+//! messages posted to it before that are lost.
 
 use crate::lean;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-/// What the worker posts.
+/// A message posted by the worker.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FromWorker<T> {
-    /// Messages posted from now on are heard.
+    /// The worker is ready to receive messages.
     Ready,
-    /// A message of the engine.
+    /// A message from the engine.
     Message(T),
-    /// The worker panics with these words, and ends: the browser tells the window that it ended, not why.
+    /// The worker is panicking with this message. The browser only tells the window that the worker failed, not why.
     Panicked(String),
-    /// The files that came for the worker are of another build than the page (`www/worker.js` says so).
+    /// The worker loaded files from a different build than the page. Sent by `www/worker.js`.
     OtherBuild,
 }
 
-/// The text of a message.
+/// Serializes a message as JSON.
 ///
 /// # Panics
-/// The type is not plain data (a map whose keys are no strings).
+/// Panics if the type cannot be represented in JSON, such as a map with non-string keys.
 pub fn encode<T: Serialize>(message: &T) -> String {
     serde_json::to_string(message).expect("messages are plain data")
 }
 
-/// The message in a text.
+/// Deserializes a message from JSON.
 ///
 /// # Errors
-/// The text is none: window and worker come from different builds.
+/// Fails if the text is not a valid message, which means that window and worker are from different builds.
 pub fn decode<T: DeserializeOwned>(text: &str) -> Result<T, serde_json::Error> {
     lean::from_str(text)
 }

@@ -1,127 +1,127 @@
-//! What the picture shows of groups: members, offsets, who had what when. Serves page and lessons; invariant: plain data.
+//! Views of groups: their members, offsets and assignment history.
 
 use serde::{Deserialize, Serialize};
 
-/// Where records of a share group stand.
+/// The delivery state of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SharedState {
-    /// The next member that asks gets them.
+    /// The record can be delivered to the next member that fetches.
     Available,
-    /// A member has them.
+    /// A member holds the record's acquisition lock.
     Acquired,
-    /// A member has worked on them.
+    /// A member has processed the record.
     Acknowledged,
-    /// Nobody gets them any more.
+    /// The record will not be delivered again.
     Archived,
 }
 
-/// Neighbouring records of a share group that have the same fate.
+/// A range of consecutive records with the same state in a share group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SharedRun {
-    /// Offset of the first of them.
+    /// The first offset in the range.
     pub first: i64,
-    /// Offset of the last of them.
+    /// The last offset in the range.
     pub last: i64,
-    /// Where they stand.
+    /// Their delivery state.
     pub state: SharedState,
-    /// How often they were handed out.
+    /// Their delivery count.
     pub deliveries: i16,
-    /// Who has them, by client id.
+    /// The client id of the member that has acquired them.
     pub member: Option<String>,
 }
 
-/// What a member of a share group said became of a record.
+/// How a share group member acknowledged a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SharedVerdict {
-    /// It is done with.
+    /// The record was processed successfully.
     Accepted,
-    /// It gave the record back.
+    /// The record was released for redelivery.
     Released,
-    /// Nobody shall have it.
+    /// The record was rejected and will not be redelivered.
     Rejected,
 }
 
-/// Who had a record of a share group last.
+/// The most recent delivery of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DealtRow {
-    /// The record.
+    /// The record's offset.
     pub offset: i64,
     /// The member's process id.
     pub pid: u32,
-    /// What it said became of it, if it has said so.
+    /// The member's acknowledgement, if it has sent one.
     pub verdict: Option<SharedVerdict>,
 }
 
-/// A partition as a share group reads it.
+/// A share group's state for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SharedPartition {
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// The first record that is not done with.
+    /// The offset of the first record that is neither acknowledged nor archived.
     pub start_offset: i64,
-    /// The first record that nobody got yet.
+    /// The offset of the first record that has never been delivered.
     pub next_offset: i64,
-    /// The records between the two.
+    /// The records between those two offsets.
     pub runs: Vec<SharedRun>,
-    /// Who had the newest records last, done with or not.
+    /// The most recent delivery of each of the newest records, whatever its state.
     #[serde(default)]
     pub dealt: Vec<DealtRow>,
 }
 
-/// The state of a group whose coordinator is gone, and whose next one has not loaded it yet.
+/// The state of a group whose coordinator is down and whose new coordinator has not loaded it yet.
 pub const UNAVAILABLE: &str = "Unavailable";
 
-/// A group. While it is [`UNAVAILABLE`] everything else stands here as its last coordinator knew it.
+/// A group. While it is [`UNAVAILABLE`], the other fields hold the last coordinator's view.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupRow {
     /// Its id.
     pub id: String,
-    /// Whose protocol its members speak: `classic`, `consumer`, `share`.
+    /// Its protocol: `classic`, `consumer` or `share`.
     pub kind: String,
-    /// `Empty` and `Stable`; of classic groups `PreparingRebalance` and `CompletingRebalance`, of the others `Assigning` and
-    /// `Reconciling`. Of all kinds [`UNAVAILABLE`].
+    /// Its state. Any group can be `Empty`, `Stable` or [`UNAVAILABLE`]. Classic groups can also be
+    /// `PreparingRebalance` or `CompletingRebalance`, and the others `Assigning` or `Reconciling`.
     pub state: String,
     /// Its generation, or the group epoch.
     pub generation: i32,
-    /// The group epoch that the coordinator's assignment was made for; classic groups have none.
+    /// The group epoch of the target assignment. Classic groups have none.
     pub assignment_epoch: Option<i32>,
-    /// The broker that coordinates it, or did last.
+    /// Its current or most recent coordinator.
     pub coordinator: i32,
     /// Its members, by member id.
     pub members: Vec<GroupMemberRow>,
     /// Committed offsets: topic, partition, next offset to read.
     pub committed: Vec<(String, i32, i64)>,
-    /// How it came to its offsets, by partition.
+    /// The history of its offsets, by partition.
     #[serde(default)]
     pub past: Vec<OffsetsPast>,
-    /// Who had which partition when; the newest stretches of time.
+    /// The recent history of its partition assignments.
     #[serde(default)]
     pub holds: Vec<HoldRow>,
-    /// Its newest generations.
+    /// Its most recent generations.
     #[serde(default)]
     pub generations: Vec<GenerationRow>,
-    /// Of a share group: the partitions whose leaders serve it.
+    /// For a share group, the partitions whose leaders are serving it.
     #[serde(default)]
     pub shared: Vec<SharedPartition>,
 }
 
-/// A member as the coordinator knows it. Partitions are text such as `orders-0`.
+/// The coordinator's view of a member. Partitions are written like `orders-0`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupMemberRow {
     /// Its `client.id`.
     pub client: String,
     /// Its member epoch; members of classic groups have none.
     pub epoch: Option<i32>,
-    /// What it has, and has not given back yet.
+    /// The partitions it owns, including those it has yet to revoke.
     pub assigned: Vec<String>,
-    /// What it has still to get.
+    /// The partitions it has yet to receive.
     pub awaited: Vec<String>,
 }
 
-/// A stretch of time during which one member had a partition.
+/// A period during which one member owned a partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldRow {
     /// The topic.
@@ -130,11 +130,11 @@ pub struct HoldRow {
     pub partition: i32,
     /// The member's process id.
     pub pid: u32,
-    /// Since when, in microseconds of virtual time.
+    /// The start of the period, in microseconds of virtual time.
     pub from_us: u64,
-    /// Until when; `None` if it has it now.
+    /// The end of the period; `None` if the member still owns the partition.
     pub to_us: Option<u64>,
-    /// The first record that it asked for; `None` before that.
+    /// The offset of the member's first fetch; `None` until then.
     #[serde(default)]
     pub began: Option<i64>,
 }
@@ -142,11 +142,11 @@ pub struct HoldRow {
 /// A group's generation (or group epoch).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GenerationRow {
-    /// When the first member heard of it, in microseconds of virtual time.
+    /// When the first member learned of it, in microseconds of virtual time.
     pub at_us: u64,
     /// Its number.
     pub number: i32,
-    /// How partitions are assigned, such as `range`; empty if the coordinator assigns.
+    /// The assignment strategy, such as `range`; empty for server-side assignment.
     pub assignor: String,
 }
 
@@ -157,17 +157,17 @@ pub struct OffsetsPast {
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// When, in microseconds of virtual time, and the offsets from then on; oldest first.
+    /// Virtual times in microseconds, oldest first, each with the offsets from then on.
     pub points: Vec<(u64, OffsetsAt)>,
 }
 
 /// A group's offsets in a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OffsetsAt {
-    /// What consumers may read ends here.
+    /// The end of the range that consumers can read.
     pub end: i64,
-    /// The next offset that its member asks for.
+    /// The next offset that the assigned member will fetch.
     pub position: Option<i64>,
-    /// The next offset to read, as committed.
+    /// The committed offset.
     pub committed: Option<i64>,
 }

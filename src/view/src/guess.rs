@@ -1,11 +1,12 @@
-//! What a question about what comes next is about, read off a picture. Serves the engine, which looks ahead, and the page, which waits for the answer; invariant:
-//! both read the same.
+//! Evaluates a prediction question against a view of the lab.
+//!
+//! The engine uses this to look ahead and the page to detect the outcome, so the two always agree.
 
 use crate::{
     BrokerCard, ControllerCard, GroupRow, Guess, LabView, NodeState, PartitionRow, Question, ReplicaStrip, TopicRow,
 };
 
-/// A picture, in whatever lists it is kept.
+/// Access to a view of the lab, independent of how its lists are stored.
 pub trait Seen {
     /// See [`LabView::brokers`].
     fn brokers(&self) -> impl Iterator<Item = &BrokerCard>;
@@ -16,7 +17,7 @@ pub trait Seen {
     /// See [`LabView::topics`].
     fn topics(&self) -> &[TopicRow];
 
-    /// The leader's copy of a partition.
+    /// The leader replica of a partition.
     fn led(&self, topic: &str, row: &PartitionRow) -> Option<&ReplicaStrip> {
         let leader = self.brokers().find(|broker| Some(broker.id) == row.leader)?;
         leader.replicas.iter().find(|strip| strip.topic == topic && strip.partition == row.partition)
@@ -42,13 +43,13 @@ impl Seen for LabView {
 }
 
 impl Question {
-    /// The partition that it is about.
+    /// The partition that the question is about.
     pub fn row<'s>(&self, seen: &'s impl Seen) -> Option<&'s PartitionRow> {
         let topic = seen.topics().iter().find(|topic| topic.name == self.topic)?;
         topic.partitions.iter().find(|row| row.partition == self.partition)
     }
 
-    /// How it is what is asked about; `None` is nobody.
+    /// The current value of what the question asks about; `None` if there is none, such as no leader.
     pub fn value(&self, seen: &impl Seen) -> Option<i64> {
         match self.asks {
             Guess::Controller => {

@@ -1,251 +1,253 @@
-//! What happened in a run, as data. Serves whoever shows or explains it: event log, ledger, lessons, the line of time; invariant: nobody
-//! has to read a sentence to know what happened. Where and when stand in the [`EventLine`](crate::EventLine).
+//! The events of a run as structured data, for the event log, ledger, lessons and timeline.
+//!
+//! No code needs to parse an event's text. Its time and node are in the [`EventLine`](crate::EventLine).
 
 use serde::{Deserialize, Serialize};
 
-/// Something that happened.
+/// An event in a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum Happened {
-    /// What only its text says.
+    /// An event described only by its text.
     #[default]
     Other,
     /// A node's process was started.
     Started,
-    /// A node's process ended, with this exit code; none if its host lost power.
+    /// A node's process exited with this code, or without one if its host lost power.
     Ended { code: Option<u8> },
-    /// Somebody caused a fault, or mended one.
+    /// A fault was injected or healed.
     Fault(Fault),
-    /// The broker began to lead a partition.
+    /// The broker became the leader of a partition.
     Leads { topic: String, partition: i32, epoch: i32 },
-    /// The leader goes on with these in-sync replicas.
+    /// The leader started using this ISR.
     InSync { topic: String, partition: i32, isr: Vec<i32> },
-    /// A follower did not have all there was for longer than it may: it does not count as in sync any more.
+    /// A follower lagged for longer than allowed and is no longer in sync.
     FollowerLate { topic: String, partition: i32, follower: i32, behind_ms: u64, allowed_ms: u64 },
-    /// The broker refused to write with `acks=all`: fewer replicas are in sync than it needs.
+    /// The broker rejected an `acks=all` write because the ISR is smaller than `min.insync.replicas`.
     TooFewInSync { topic: String, partition: i32, isr: Vec<i32>, needed: u32 },
-    /// A producer was refused, with this error's Kafka name.
+    /// A producer's write was rejected with this Kafka error.
     WriteRefused { topic: String, pid: u32, error: String },
-    /// The broker cut off the end of its log: the leader has not got it, or has something else there.
+    /// The broker truncated its log, because the leader lacks those records or has different ones.
     Truncated { topic: String, partition: i32, from: i64, to: i64 },
-    /// The broker let old segments go.
+    /// The broker deleted old segments.
     SegmentsDeleted { topic: String, partition: i32, segments: u32, log_start_offset: i64 },
-    /// The broker kept the newest record of each key.
+    /// The broker compacted a log, retaining the latest record for each key.
     Compacted { topic: String, partition: i32, end_offset: i64 },
-    /// The broker has read the state of groups, transactions or share partitions from one of Kafka's own partitions.
+    /// The broker loaded group, transaction or share state from a partition of an internal topic.
     Loaded { topic: String, partition: i32 },
     /// The broker registered.
     Registered,
-    /// The broker does not serve clients.
+    /// The broker was fenced and does not serve clients.
     Fenced,
-    /// The broker serves clients.
+    /// The broker was unfenced and serves clients.
     Unfenced,
-    /// The server can't go on: its disk failed, or it was refused what it needs.
+    /// The server hit a fatal error: its disk failed, or an essential request was rejected.
     Failed,
-    /// The controller decides from now on.
+    /// The controller became the active controller.
     ControllerActive { epoch: i32 },
-    /// The controller does not decide any more.
+    /// The controller is no longer active.
     ControllerInactive,
-    /// The controller has this part in the quorum now.
+    /// The controller's role in the quorum changed.
     Quorum { role: QuorumRole, epoch: i32, leader: Option<i32> },
-    /// The active controller waited in vain for a broker's heartbeat.
+    /// A broker's session expired, because the active controller received no heartbeat in time.
     SessionOver { broker: i32, allowed_ms: u64 },
     /// The active controller changed the metadata.
     Decided { reason: Reason, changes: Vec<Change> },
-    /// A group has a new generation: partitions are shared out anew.
+    /// A group rebalanced and has a new generation.
     Rebalanced { group: String, generation: i32 },
-    /// A group saved how far it has read; told once a second at most.
+    /// A group committed offsets. Reported at most once per second.
     Committed { group: String },
-    /// A member did not do in time what it had to, and is put out of its group.
+    /// A member missed a deadline and was removed from its group.
     MemberLate { group: String, member: String, missed: Missed, allowed_ms: u64 },
-    /// A program did something, or waited for it in vain. The event log has no such lines: this is told to whoever asks why. What the text
-    /// and the number are stands at the deed.
+    /// A client event: process id, kind, text and number. The kind determines what the last two mean. These events
+    /// appear only in cause chains, not in the event log.
     Program(u32, Deed, String, i64),
 }
 
-/// What a program did, was told, or did not get.
+/// The kind of a client event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Deed {
-    /// It was started.
+    /// The client started.
     Started,
-    /// It ended, with this exit code.
+    /// The client exited with this code.
     Ended,
-    /// It stands still since then: somebody stopped it (Ctrl-Z).
+    /// The client was suspended with Ctrl-Z.
     Stopped,
-    /// The broker told it that records of this partition are written, with these `acks`.
+    /// The broker acknowledged records in this partition, with this `acks` setting.
     Told,
-    /// It sent records of this partition again, for it had no answer.
+    /// The client retried records for this partition after getting no response.
     SentAgain,
-    /// It asked this node for something, and got no answer.
+    /// The client sent a request to this node and got no response.
     Unheard,
-    /// It asked for records, and for so many milliseconds not again.
+    /// The client polled, and then did not poll again for this many milliseconds.
     Polled,
-    /// It began to read this partition, at this offset.
+    /// The client started consuming this partition at this offset.
     Began,
-    /// So many records a second come in, in this topic.
+    /// This topic receives this many records per second.
     Written,
-    /// Its group takes so many records a second.
+    /// The client's group consumes this many records per second.
     Takes,
-    /// It began with this `transactional.id`, which another program had.
+    /// The client took over this `transactional.id` from another producer.
     TookOver,
-    /// It was told that there is no such topic.
+    /// The client was told that the topic does not exist.
     NoTopic,
 }
 
-/// What was done to a node, a link or a program.
+/// A fault injected into or healed on a node, link or program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fault {
-    /// The node; of a link, a disk or a clock the host, and 0 is the laptop. Of a link the end that sends.
+    /// The node. For a link, disk or clock this is the host, and 0 is the laptop. For a link it is the sending end.
     pub node: i32,
-    /// The process, if it is a program of the laptop.
+    /// The process id, if the target is a program on the laptop.
     #[serde(default)]
     pub pid: Option<u32>,
-    /// What was done.
+    /// The kind of fault.
     pub what: FaultKind,
 }
 
-/// What can be done to a node, a link or a program.
+/// The kinds of fault and recovery for nodes, links and programs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum FaultKind {
-    /// Ended at once.
+    /// The process was killed.
     Killed,
-    /// Asked to end.
+    /// The process was asked to shut down.
     ToldToStop,
-    /// It stands still.
+    /// The process was suspended.
     Paused,
-    /// It goes on.
+    /// The process was resumed.
     Resumed,
-    /// It got another signal.
+    /// The process received another signal.
     Signalled(u8),
-    /// Its host has no power.
+    /// The host lost power.
     PowerLost,
-    /// Its host has power again.
+    /// The host's power was restored.
     PowerBack,
-    /// Nothing arrives at the other end.
+    /// The link was cut.
     LinkCut { to: i32 },
-    /// All arrives as it did.
+    /// The link was healed.
     LinkHealed { to: i32 },
-    /// What is sent takes longer.
+    /// The link's latency was increased.
     LinkSlowed { to: i32, ms: u64 },
-    /// So many of 100 segments are lost.
+    /// The link loses this percentage of TCP segments.
     LinkLoses { to: i32, percent: u8 },
-    /// The next segments are lost.
+    /// The link loses the next few TCP segments.
     LinkLosesNext { to: i32, segments: u32 },
-    /// Its disk is full.
+    /// The disk is full.
     DiskFull,
-    /// Its disk refuses everything.
+    /// Every disk operation fails.
     DiskFails,
-    /// Its disk is well again.
+    /// The disk was healed.
     DiskWell,
-    /// Its disk takes longer.
+    /// The disk's latency was increased.
     DiskSlowed { ms: u64 },
-    /// Its clock is wrong by so much.
+    /// The clock is skewed by this many milliseconds.
     ClockOff { ms: i64 },
 }
 
 impl FaultKind {
-    /// Whether it was done to a link.
+    /// Whether the fault applies to a link.
     pub fn is_of_link(self) -> bool {
         use FaultKind::{LinkCut, LinkHealed, LinkLoses, LinkLosesNext, LinkSlowed};
         matches!(self, LinkCut { .. } | LinkHealed { .. } | LinkSlowed { .. } | LinkLoses { .. } | LinkLosesNext { .. })
     }
 }
 
-/// A controller's part in the quorum.
+/// A controller's role in the quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QuorumRole {
-    /// It knows no leader, or asks whether it could win.
+    /// It knows no leader, or is holding a pre-vote.
     Looking,
-    /// It asks for votes.
+    /// It is requesting votes.
     Candidate,
     /// It was elected.
     Leader,
-    /// It follows.
+    /// It follows the leader.
     Follower,
-    /// It led, and gave up.
+    /// It has resigned as leader.
     Resigned,
 }
 
-/// Why the metadata were changed.
+/// The reason for a metadata change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
-    /// The controllers' own work.
+    /// The controllers' own housekeeping.
     Own,
-    /// A client asked for it.
+    /// A client requested it.
     Client,
-    /// A broker came, was ready, or wanted to stop.
+    /// A broker registered, became ready or requested a controlled shutdown.
     Broker,
-    /// A partition's leader proposed other in-sync replicas.
+    /// A partition's leader proposed a new ISR.
     Leader,
-    /// A broker was not heard for too long.
+    /// A broker's session expired.
     SessionOver,
-    /// Leaders are to be the preferred ones.
+    /// A preferred leader election.
     Balance,
-    /// Nobody in sync was left, and others may lead.
+    /// An unclean leader election, because no in-sync replica was left.
     Unclean,
 }
 
-/// A change of the metadata.
+/// A metadata change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Change {
-    /// A broker is known.
+    /// A broker registered.
     BrokerRegistered(i32),
-    /// A broker is not known any more.
+    /// A broker was unregistered.
     BrokerGone(i32),
-    /// A broker does not serve clients.
+    /// A broker was fenced.
     BrokerFenced(i32),
-    /// A broker serves clients.
+    /// A broker was unfenced.
     BrokerUnfenced(i32),
-    /// A broker wants to stop.
+    /// A broker began a controlled shutdown.
     BrokerStopping(i32),
-    /// There is a new topic.
+    /// A topic was created.
     TopicCreated(String),
-    /// A topic is no more.
+    /// A topic was deleted.
     TopicDeleted(String),
-    /// Of a partition.
+    /// A partition changed.
     Partition(PartitionChange),
 }
 
-/// A change of a partition.
+/// A change to a partition's leader or ISR.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionChange {
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// Who led before.
+    /// The previous leader.
     pub leader_before: Option<i32>,
-    /// Who leads.
+    /// The new leader.
     pub leader: Option<i32>,
     /// The leader epoch.
     pub epoch: i32,
-    /// Who was in sync before.
+    /// The previous ISR.
     pub isr_before: Vec<i32>,
-    /// Who is in sync.
+    /// The new ISR.
     pub isr: Vec<i32>,
 }
 
-/// What a member of a group has to do in time.
+/// A deadline that a group member missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Missed {
-    /// To send a heartbeat (`session.timeout.ms`).
+    /// Sending a heartbeat (`session.timeout.ms`).
     Heartbeat,
-    /// To ask for the next records (`max.poll.interval.ms`).
+    /// Polling (`max.poll.interval.ms`).
     Poll,
-    /// To take part in a rebalance.
+    /// Rejoining during a rebalance.
     Rebalance,
 }
 
 impl Happened {
-    /// Whether it is worth stopping at: an election, a change of who is in sync, a rebalance, a fault, something lost or refused.
+    /// Whether skipping ahead should stop at this event: an election, ISR change, rebalance, fault, data loss or
+    /// rejected write.
     pub fn is_interesting(&self) -> bool {
         match self {
             Happened::Other

@@ -1,98 +1,99 @@
-//! What a person does to a lab. Serves page, lessons and journals; invariant: plain data with its own shape, no engine type: it
-//! stands in journals, whose form is frozen.
+//! The inputs that can be applied to a lab.
+//!
+//! These types are stored in journals, so their serialized form is frozen and they contain no engine types.
 
 use crate::{FileContent, Load};
 use serde::{Deserialize, Serialize};
 
-/// Something a person does to a lab. Stands in the journal.
+/// An input to a lab, as recorded in the journal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum LabInput {
-    /// Opens one more terminal.
+    /// Opens another terminal.
     OpenTerminal,
-    /// Types a line and Enter.
+    /// Types a line and presses Enter.
     Type {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
         /// The line.
         text: String,
     },
     /// Ctrl-C.
     Interrupt {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
     },
     /// Ctrl-Z.
     Suspend {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
     },
     /// Ctrl-D.
     EndOfInput {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
     },
-    /// A file that was being edited: its new text, or none if it stays as it is.
+    /// Closes the editor, saving or discarding the changes.
     Edited {
         /// The editor's process id.
         pid: u32,
-        /// The text.
+        /// The file's new contents; `None` leaves it unchanged.
         text: Option<String>,
     },
-    /// Does something to a node.
+    /// Applies an action to a node.
     Node {
         /// The node's id.
         node: i32,
-        /// What.
+        /// The action.
         action: NodeAction,
     },
-    /// Does something to the links between two nodes (or a node and the laptop, id 0), in one direction.
+    /// Applies an action to one direction of the link between two nodes, or between a node and the laptop.
     Link {
-        /// From this node; 0 is the laptop.
+        /// The sending node; 0 is the laptop.
         from: i32,
-        /// To this node; 0 is the laptop.
+        /// The receiving node; 0 is the laptop.
         to: i32,
-        /// What.
+        /// The action.
         action: LinkAction,
     },
-    /// Runs a script in a shell of its own, its output kept apart: how transcripts and lesson checks run commands.
+    /// Runs a script in its own shell and captures its output. Transcripts and lesson checks run commands this way.
     Run {
         /// The script, as for `bash -c`.
         script: String,
-        /// Standard input; closed at once if absent.
+        /// Standard input. If absent, it is closed immediately.
         stdin: Option<String>,
     },
-    /// Ends a client process.
+    /// Kills a client process.
     KillClient {
         /// Its process id.
         pid: u32,
     },
-    /// The machine that runs the lab slept, or its clock was set: all wall clocks jump by so much, and nobody has waited.
+    /// The real machine slept or its clock was set. All wall clocks jump, but no virtual time passes.
     Slept {
-        /// Milliseconds; less than zero if the clock was set back.
+        /// The jump in milliseconds; negative if the clock was set back.
         ms: i64,
     },
-    /// Ends every fault that is in effect: links, disks and clocks are well, paused nodes go on, nodes that are down start.
+    /// Heals all faults: restores links, disks and clocks, resumes paused nodes and starts nodes that are down.
     HealAll,
-    /// Starts a program of the simulator's on the laptop.
+    /// Starts one of the simulator's workloads on the laptop.
     Load(Load),
-    /// From now on all random streams are those of another seed: runs with one past get different futures.
+    /// Reseeds all random streams, so that runs with the same history can diverge.
     Reseed {
         /// The seed.
         seed: u64,
     },
-    /// All nodes lost power and started from what had reached their disks, as after a reload of the page.
+    /// All nodes lost power and restarted from their disks, as can happen after a page reload.
     Reopened {
-        /// A digest of that: a run that comes to something else here went another way.
+        /// A digest of the disks. A replay that computes a different one has diverged.
         disks: u64,
     },
-    /// Every machine brings to its disk what stands in its page cache, as `sync` does.
+    /// Flushes every host's page cache to disk, like `sync`.
     Sync,
-    /// Nothing: marks how far the run went.
+    /// Marks how far the run got. It has no effect.
     Mark,
-    /// Nothing: the engine that ran this ended on the way here, with these last words.
+    /// Records that the engine crashed before reaching this time. It has no effect.
     Died {
-        /// The words.
+        /// The crash message.
         words: String,
     },
     /// Writes a file on the terminals' machine, replacing any file at that path.
@@ -104,7 +105,7 @@ pub enum LabInput {
     },
 }
 
-/// What can be done to a node.
+/// An action on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeAction {
@@ -116,34 +117,34 @@ pub enum NodeAction {
     Pause,
     /// SIGCONT.
     Resume,
-    /// Starts it (again), with power if it had none.
+    /// Starts or restarts the node, restoring power if necessary.
     Start,
     /// The host loses power.
     PowerCut,
-    /// Flushes on its host's disk take so many milliseconds longer; 0 ends it.
+    /// Adds this many milliseconds to each flush on the host's disk; 0 removes the delay.
     SlowDisk(u64),
-    /// Not one byte more fits on its host's disk.
+    /// Fills the host's disk.
     FullDisk,
-    /// Its host's disk refuses every write and every flush.
+    /// Makes every write and flush on the host's disk fail.
     FailDisk,
-    /// Its host's disk is well again: not full, not failing, not slow.
+    /// Heals a full, failing or slow disk.
     HealDisk,
-    /// Its host's wall clock is off by so many milliseconds, ahead or behind; 0 ends it.
+    /// Skews the host's wall clock by this many milliseconds, in either direction; 0 removes the skew.
     SkewClock(i64),
 }
 
-/// What can be done to a link.
+/// An action on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LinkAction {
-    /// Nothing gets through.
+    /// Blocks all traffic.
     Cut,
-    /// Everything gets through again, at normal speed.
+    /// Restores normal delivery and latency.
     Heal,
-    /// Every frame takes longer, by so many milliseconds; 0 ends it.
+    /// Delays every frame by this many milliseconds; 0 removes the delay.
     Slow(u64),
-    /// Of a hundred segments so many are lost, and sent again by TCP after a while; 0 ends it.
+    /// Drops this percentage of segments, which TCP later retransmits; 0 stops the loss.
     Lossy(u8),
-    /// The next so many segments are lost once each.
+    /// Drops each of this many upcoming segments once.
     LoseNext(u32),
 }

@@ -1,8 +1,11 @@
-//! Plain data out of JSON, by little code. Serves whoever reads messages in the page; invariant: a struct is an object there, whatever the order of its fields.
+//! JSON deserialization with a small code size.
 //!
-//! For each struct and each field `serde` brings two readers: one for objects, which has to know names, doubles and gaps, and one for lists. The first
-//! is a fifth of the window's program. What passes through [`Lean`] is read by the second: [`Fields`] finds for each field its value.
-//! So an `Option` that may be left out needs `#[serde(default)]`, as any other field does.
+//! `serde` derives two visitor methods for each struct: one for maps, which handles field names, duplicates and missing
+//! fields, and one for sequences. The map methods would be a fifth of the window's binary. [`Lean`] uses only the
+//! sequence methods, with [`Fields`] supplying the values in declaration order.
+//!
+//! Structs must still be JSON objects, with fields in any order. An `Option` field that may be omitted needs
+//! `#[serde(default)]`, like any other field.
 
 use serde::{
     Deserialize,
@@ -11,10 +14,10 @@ use serde::{
 use serde_json::{de::StrRead, value::RawValue};
 use std::fmt;
 
-/// What a text holds.
+/// Deserializes a value from JSON.
 ///
 /// # Errors
-/// The text is no such value.
+/// Fails if the text is not valid JSON for `T`.
 pub fn from_str<'a, T: Deserialize<'a>>(text: &'a str) -> Result<T, serde_json::Error> {
     let mut reader = serde_json::Deserializer::from_str(text);
     let value = T::deserialize(Lean(&mut reader))?;
@@ -22,31 +25,31 @@ pub fn from_str<'a, T: Deserialize<'a>>(text: &'a str) -> Result<T, serde_json::
     Ok(value)
 }
 
-/// A part of `serde`'s machinery, all of whose structs are objects.
+/// Wraps a `serde` deserializer, visitor or accessor so that nested structs are read through their sequence visitors.
 struct Lean<T>(T);
 
-/// A struct that waits for its fields, of which these are the names.
+/// A struct's visitor and its field names.
 struct Struct<V> {
     names: &'static [&'static str],
     visitor: V,
 }
 
-/// The fields of an object, in the order of their names.
+/// Presents an object's entries as a sequence, in the order of the struct's fields.
 struct Fields<'de, A> {
     names: std::slice::Iter<'static, &'static str>,
     entries: A,
-    /// What came before its turn.
+    /// Entries that appeared before their field's turn.
     early: Vec<(String, &'de RawValue)>,
 }
 
-/// Where a field's value is.
+/// Where a field's value was found.
 enum Found<'de> {
     Next,
     Early(&'de RawValue),
     Nowhere,
 }
 
-/// A name that is wanted; gives the one that is there, if it is another.
+/// Matches a key against the expected field name. Yields the key if it differs.
 struct Is(&'static str);
 
 macro_rules! pass_on {

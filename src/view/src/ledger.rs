@@ -1,28 +1,28 @@
-//! What was promised and what became of it, in numbers and sentences. Serves page and lessons; invariant: plain data.
+//! Views of the delivery ledger, which tracks what happened to acknowledged records.
 
 use serde::{Deserialize, Serialize};
 
-/// The guarantees in numbers; what the words mean stands at [`crate::Ledger`]'s module.
+/// A summary of the delivery ledger. The terms are defined in the ledger module of `ottla_lab`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LedgerRow {
-    /// Records a producer was told are written.
+    /// The number of records acknowledged to producers.
     pub acknowledged: u64,
-    /// Of these, records that are in no leader's log any more.
+    /// The number of acknowledged records that are no longer in any leader's log.
     pub lost: u64,
-    /// Records handed to consumers.
+    /// The number of records delivered to consumers.
     pub read: u64,
-    /// Records behind what their producer sent later.
+    /// The number of records stored after ones that their producer sent later.
     pub out_of_order: u64,
-    /// Records in a log once more than they were sent.
+    /// The number of records stored more often than they were sent.
     pub duplicated: u64,
-    /// By topic and partition.
+    /// The counts for each partition, by topic and partition.
     pub partitions: Vec<LedgerPartitionRow>,
-    /// What went wrong, oldest first; only the newest if there is much.
+    /// The anomalies, oldest first. If there are many, only the newest are included.
     pub entries: Vec<LedgerEntryRow>,
 }
 
-/// A partition's line of the ledger; all numbers are records.
+/// The ledger's record counts for one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LedgerPartitionRow {
     /// The topic.
@@ -33,64 +33,64 @@ pub struct LedgerPartitionRow {
     pub by_leader: u64,
     /// Acknowledged with `acks=all`.
     pub by_all: u64,
-    /// Sent with `acks=0`: nobody promised anything.
+    /// Sent with `acks=0`, so never acknowledged.
     pub unconfirmed: u64,
     /// Acknowledged, and on `min.insync.replicas` replicas.
     pub durable: u64,
     /// Acknowledged, and below the high watermark.
     pub readable: u64,
-    /// Acknowledged, and gone.
+    /// Acknowledged, then lost.
     pub lost: u64,
-    /// Behind what their producer sent later.
+    /// Stored after records that their producer sent later.
     pub out_of_order: u64,
-    /// In the log once more than they were sent.
+    /// Stored more often than they were sent.
     pub duplicated: u64,
-    /// Whether it has a leader now: without one nothing is readable.
+    /// Whether the partition has a leader. Without one, nothing is readable.
     pub has_leader: bool,
 }
 
-/// What can go wrong with promised records.
+/// The kind of a delivery anomaly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LedgerEntryKind {
-    /// They are gone.
+    /// The records were lost.
     Lost,
-    /// They stand behind what was sent later.
+    /// The records are stored after ones that were sent later.
     OutOfOrder,
-    /// They stand in the log once more than they were sent.
+    /// The records are stored more often than they were sent.
     Duplicated,
 }
 
-/// Records of a partition that something went wrong with.
+/// A delivery anomaly that affects records in one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LedgerEntryRow {
-    /// What.
+    /// The kind of anomaly.
     pub kind: LedgerEntryKind,
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// Offset of the first of them.
+    /// The offset of the first affected record.
     pub first_offset: i64,
-    /// How many.
+    /// The number of affected records.
     pub records: u64,
-    /// Why, in a sentence.
+    /// A sentence that explains the cause.
     pub reason: String,
-    /// A later leader had them again.
+    /// Whether a later leader turned out to have the records.
     pub found_again: bool,
-    /// What happened, in order.
+    /// The events that led to it, in order.
     pub events: Vec<LedgerEventRow>,
 }
 
-/// Something that happened to records of the ledger.
+/// An event in the history of a ledger entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LedgerEventRow {
-    /// When, in microseconds.
+    /// When it happened, in microseconds.
     pub at_us: u64,
-    /// Which node, if it was one, or [`crate::LAPTOP`].
+    /// The node involved, if any, or [`crate::LAPTOP`].
     pub node: Option<i32>,
     /// What happened.
     pub text: String,
-    /// The id of the line in the event log, if it stands there.
+    /// The id of its entry in the event log, if it has one.
     pub line: Option<u64>,
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A learner's progress at the moment that is shown.
+/// A learner's progress at the displayed time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LessonStatus {
@@ -32,7 +32,7 @@ pub struct TaskStatus {
     pub number: u32,
     /// For a line of input: the terminal in which its program runs.
     pub terminal: Option<u32>,
-    /// An attempt is under way.
+    /// An attempt is in progress.
     pub is_running: bool,
     /// What went wrong in the last attempt.
     pub mistake: Option<Mistake>,
@@ -68,7 +68,7 @@ pub enum Mistake {
     MissingArgument(String),
     /// The command lacks an argument that the learner has to find.
     Incomplete,
-    /// This argument has another value than the task asks for.
+    /// This argument's value is not the one that the task asks for.
     WrongArgument(String),
     /// This argument changes what the command does.
     ExtraArgument(String),
@@ -78,7 +78,7 @@ pub enum Mistake {
     WrongKey(String),
     /// The lesson depends on the exact text of this record.
     WrongRecord,
-    /// Another fault was injected than the task asks for.
+    /// The injected fault is not the one that the task asks for.
     WrongFault,
     /// The process did not get the signal that the task asks for.
     WrongSignal,

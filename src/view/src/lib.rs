@@ -1,7 +1,7 @@
-//! What a window and a lab say to each other: inputs and questions one way, pictures and text the other.
+//! The messages between window and worker, and read-only views of a lab.
 //!
-//! Serves the page's two programs, lessons, journals and whoever looks at a lab. Invariant: plain data with its own shape, no type of the
-//! engine: a window is built without one, and what is stored can stay frozen.
+//! Everything here is plain data with no engine types, so that the window can be built without the engine and stored
+//! formats can stay frozen.
 
 mod clients;
 mod cluster;

@@ -1,74 +1,74 @@
-//! Programs of the simulator's that load a cluster, as a journal names them. Serves the simulator; invariant: plain data in a frozen
-//! form.
+//! The simulator's workloads. They are stored in journals, so their serialized form is frozen.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A program to start. Stands in the journal.
+/// A workload to start, as recorded in the journal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Load {
-    /// Writes records whose values are `name:0`, `name:1`, … at an even pace until a moment, then waits for its answers.
+    /// Produces the values `name:0`, `name:1`, … at a fixed rate until a deadline, then waits for the outstanding
+    /// responses.
     Produce {
         /// Its name, which is also its `client.id`.
         name: String,
-        /// Settings of the producer.
+        /// The producer configuration.
         settings: BTreeMap<String, String>,
-        /// Where to.
+        /// The topic to produce to.
         topic: String,
-        /// How many different keys; 0 for records without a key.
+        /// The number of distinct keys; 0 for records without a key.
         keys: u64,
-        /// Time between two records, in microseconds.
+        /// The interval between records, in microseconds.
         interval_us: u64,
-        /// Virtual time at which it sends no more, in microseconds.
+        /// The virtual time at which it stops sending, in microseconds.
         until_us: u64,
     },
-    /// Reads a topic from its beginning: all of it, or with `group.id` as a member of the group.
+    /// Consumes a topic from the beginning: all partitions, or as a group member if `group.id` is set.
     Consume {
         /// Its name, which is also its `client.id`.
         name: String,
-        /// Settings of the consumer.
+        /// The consumer configuration.
         settings: BTreeMap<String, String>,
-        /// What to read.
+        /// The topic to consume.
         topic: String,
-        /// How many partitions to read without a group.
+        /// The number of partitions to consume without a group.
         partitions: i32,
-        /// How long it works on what a poll gave it before it polls again, in microseconds.
+        /// The processing time between polls, in microseconds.
         #[serde(default)]
         work_us: u64,
-        /// Virtual time from which on it only reads, in microseconds.
+        /// The virtual time after which it only consumes, in microseconds.
         #[serde(default)]
         until_us: u64,
     },
-    /// Writes transactions of records whose values are `name:0`, `name:1`, … at an even pace until a moment.
+    /// Produces the values `name:0`, `name:1`, … in transactions, at a fixed rate until a deadline.
     Transact {
         /// Its name, which is also its `client.id`.
         name: String,
-        /// Settings of the producer, with `transactional.id`.
+        /// The producer configuration, including `transactional.id`.
         settings: BTreeMap<String, String>,
-        /// Where to.
+        /// The topic to produce to.
         topic: String,
-        /// Time between two records, in microseconds.
+        /// The interval between records, in microseconds.
         interval_us: u64,
-        /// Virtual time at which it begins no more transaction, in microseconds.
+        /// The virtual time after which it begins no new transaction, in microseconds.
         until_us: u64,
-        /// Records of a transaction.
+        /// The number of records per transaction.
         size: u64,
-        /// Each so-many-th transaction is aborted; 0 for none.
+        /// Aborts every nth transaction; 0 aborts none.
         abort_every: u64,
     },
-    /// Copies a topic to another one: for each record one with the value `partition@offset`, in the transaction that commits its
-    /// offset.
+    /// Produces a record with the value `partition@offset` for each record consumed, in the same transaction that
+    /// commits its offset.
     Copy {
         /// Its name, which is also the `client.id` of both clients.
         name: String,
-        /// Settings of the consumer, with `group.id`.
+        /// The consumer configuration, including `group.id`.
         reading: BTreeMap<String, String>,
-        /// Settings of the producer, with `transactional.id`.
+        /// The producer configuration, including `transactional.id`.
         writing: BTreeMap<String, String>,
-        /// What to read.
+        /// The input topic.
         from: String,
-        /// Where to write.
+        /// The output topic.
         to: String,
     },
 }

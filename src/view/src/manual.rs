@@ -1,30 +1,30 @@
-//! The page about a tool, as the window shows it. Serves the reference; invariant: plain data that says what `man` says.
+//! A tool's manual page for the in-app reference. It has the same content as `man`.
 
 use serde::{Deserialize, Serialize};
 
-/// The page about a tool.
+/// A tool's manual page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ManualPage {
     /// Its name, without `.sh`.
     pub name: String,
-    /// A sentence or two.
+    /// A summary of one or two sentences.
     pub about: String,
-    /// How it is called.
+    /// Its usage lines.
     pub synopsis: Vec<String>,
-    /// Its own options, then those of each command.
+    /// Its global options, followed by those of each subcommand.
     pub sections: Vec<ManualSection>,
-    /// Command lines that run.
+    /// Runnable examples.
     pub examples: Vec<ManualExample>,
-    /// Tools that belong near it.
+    /// Related tools.
     pub see: Vec<String>,
 }
 
-/// Options that stand together.
+/// A group of options.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ManualSection {
-    /// The command they belong to; empty for the tool's own.
+    /// The subcommand they belong to; empty for global options.
     pub command: String,
-    /// What the command does.
+    /// What the subcommand does.
     pub about: String,
     /// The options.
     pub options: Vec<ManualOption>,
@@ -33,21 +33,21 @@ pub struct ManualSection {
 /// One option.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ManualOption {
-    /// How it is written: `--id, -i <Integer>`.
+    /// Its syntax, such as `--id, -i <Integer>`.
     pub written: String,
-    /// What it is for.
+    /// Its description.
     pub description: String,
-    /// The value without the option; empty for none.
+    /// Its default value; empty if it has none.
     pub default: String,
-    /// Whether nothing goes without it.
+    /// Whether it is required.
     pub required: bool,
 }
 
-/// A command line that runs, and what it does.
+/// A runnable example.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ManualExample {
     /// What it does.
     pub does: String,
-    /// The line.
+    /// The command line.
     pub line: String,
 }

@@ -1,11 +1,13 @@
-//! Whether a line is meant for a shell. Serves whoever types for a person; invariant: what no shell can run is for the program that runs.
+//! Distinguishes shell commands from input for the foreground program. A line that no shell could run counts as input.
 
-/// Words that begin a command without being one.
+/// Shell keywords that can start a command.
 const BEGINNINGS: &[&str] =
     &["!", "(", "((", "[[", "case", "for", "function", "if", "select", "time", "until", "while", "{"];
 
-/// Whether a line begins with a command (`is_known` knows their names, without folder and `.sh`), a word of the shell's language, or an
-/// assignment. `one euro` and `alice:hello` do not: they are records for a producer.
+/// Whether a line starts with a known command, a shell keyword or an assignment. `is_known` recognizes command names
+/// without their directory or `.sh`.
+///
+/// For example, `one euro` and `alice:hello` are not commands but records for a producer.
 pub fn is_command(line: &str, is_known: impl Fn(&str) -> bool) -> bool {
     let line = line.trim_start();
     let word = line.split(|c: char| c.is_whitespace() || ";|&<>".contains(c)).next().unwrap_or_default();

@@ -1,5 +1,5 @@
-//! What travels between the window and the engine's worker. Serves both; invariant: the window never holds
-//! engine state, only the last views it was sent.
+//! The messages between the window and the engine's worker. The window holds no engine state, only the latest views it
+//! received.
 
 mod cluster;
 mod files;
@@ -25,7 +25,7 @@ pub use terminal::{InputRequest, OtherLeader, TerminalUpdate};
 use group::grouped;
 
 grouped! {
-    /// From the window to the worker.
+    /// A message from the window to the worker.
     pub enum Request {
         /// Opening and storing labs.
         Session(SessionRequest),
@@ -45,7 +45,7 @@ grouped! {
 }
 
 grouped! {
-    /// From the worker to the window.
+    /// A message from the worker to the window.
     pub enum Update {
         /// Opening and storing labs.
         Session(SessionUpdate),

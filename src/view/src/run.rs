@@ -1,218 +1,220 @@
-//! A run as a line of time: what was done and what happened, where one stands on it, and the runs that left it. Serves the page; invariant: plain data,
-//! a time for each moment, and no sentence out of which something must be read.
+//! Views of a run's timeline: its inputs and events, the displayed time, and the runs that branch from it.
+//!
+//! Every entry has a time and structured data, so no text needs to be parsed.
 
 use crate::{EventLine, LabInput};
 use serde::{Deserialize, Serialize};
 
-/// Something on the line of time.
+/// An entry on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Moment {
-    /// When, in microseconds of virtual time.
+    /// When it happened, in microseconds of virtual time.
     pub at_us: u64,
-    /// What.
+    /// What happened.
     pub what: Told,
 }
 
-/// What a moment tells.
+/// The content of a timeline entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Told {
-    /// A person did this; it can be taken back.
+    /// A user input, which can be undone.
     Did {
-        /// What was done.
+        /// The input.
         input: LabInput,
-        /// A program got the line, and no shell.
+        /// Whether the line went to a running program rather than to the shell.
         reads: bool,
     },
-    /// The cluster has something to tell that is worth stopping at.
+    /// A notable cluster event.
     Happened(Box<EventLine>),
-    /// A program complained: the first line of it.
+    /// A program logged a warning or an error.
     Complained {
-        /// In which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
-        /// The line.
+        /// The first line of the message.
         text: String,
     },
-    /// Confirmed records are lost.
+    /// Acknowledged records were lost.
     Lost {
         /// Their topic.
         topic: String,
         /// Their partition.
         partition: i32,
-        /// How many.
+        /// The number of records.
         records: u64,
     },
 }
 
-/// The lab is looked at as it was.
+/// The state of a rewound lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Visit {
-    /// The newest moment of the run, in microseconds: there it goes on.
+    /// The run's present time, in microseconds.
     pub now_us: u64,
-    /// Something was taken back: what comes next on the line is that.
+    /// Whether the lab was rewound by an undo. If so, the next timeline entry is the undone input.
     pub undone: bool,
 }
 
 /// Another run of the same lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OtherRun {
-    /// Its number.
+    /// Its id.
     pub id: u32,
-    /// Where it parts from the run that goes on, in microseconds.
+    /// When it branches from the current run, in microseconds.
     pub from_us: u64,
-    /// Its newest moment.
+    /// Its latest time, in microseconds.
     pub to_us: u64,
-    /// The first deed in which it differs from the run that goes on.
+    /// The first input in which it differs from the current run.
     pub did: Option<LabInput>,
     /// How it differs.
     #[serde(default)]
     pub unlike: Unlike,
-    /// Records its writers were told are written, and how many of these are lost.
+    /// The number of records acknowledged to its producers.
     pub acknowledged: u64,
-    /// See there.
+    /// The number of acknowledged records that were lost.
     pub lost: u64,
-    /// What happened since it parted.
+    /// Its timeline since it branched.
     pub moments: Vec<Moment>,
 }
 
-/// How another run differs from the one that goes on.
+/// How another run differs from the current one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Unlike {
-    /// It has a deed of its own, if there is any difference.
+    /// It has a different input, if it differs at all.
     #[default]
     Did,
-    /// It lacks the deed.
+    /// It omits the input.
     Without,
-    /// It has the deed so many milliseconds later; less than zero is earlier.
+    /// It applies the input this many milliseconds later, or earlier if negative.
     Moved(i64),
     /// It has this setting, as `key=value`.
     Setting(String),
-    /// It has the default of this setting.
+    /// It uses this setting's default value.
     Default(String),
-    /// It has another seed.
+    /// It uses a different seed.
     Chance,
 }
 
-/// What is different when a run is played once more.
+/// The change that a what-if run makes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Variation {
-    /// Something else is done in the place of a deed, or nothing.
+    /// Replaces or removes one input.
     Deed {
-        /// When it was done, in microseconds.
+        /// The input's time, in microseconds.
         at_us: u64,
-        /// What was done.
+        /// The original input.
         did: LabInput,
-        /// What is done instead.
+        /// The replacement; `None` removes the input.
         instead: Option<LabInput>,
     },
-    /// Several deeds change together, as the members of a group have to: when each was done, what was done, and what is done instead.
+    /// Replaces several inputs together, as the members of a group require. Each item is the time, the original and the
+    /// replacement.
     Deeds(Vec<(u64, LabInput, LabInput)>),
-    /// The same is done earlier or later.
+    /// Moves an input earlier or later.
     Moved {
-        /// When it was done, in microseconds.
+        /// The input's time, in microseconds.
         at_us: u64,
-        /// What was done.
+        /// The original input.
         did: LabInput,
-        /// By so many milliseconds; less than zero is earlier.
+        /// The shift in milliseconds; negative is earlier.
         by_ms: i64,
     },
-    /// All nodes have another value of a setting, and so have the topics that were given one of their own.
+    /// Changes a setting on all nodes, and on the topics that override it.
     Setting {
         /// Its name, such as `min.insync.replicas`.
         key: String,
         /// The value.
         value: String,
     },
-    /// Everything that is chance comes out otherwise.
+    /// Uses a different random seed.
     Chance {
         /// The seed.
         seed: u64,
     },
 }
 
-/// Two runs side by side.
+/// A side-by-side comparison of two runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Comparison {
-    /// The one beside the run that goes on.
+    /// The id of the run shown beside the current one.
     pub run: u32,
-    /// When the two first cost something else, in microseconds.
+    /// When their outcomes first differ, in microseconds.
     pub differs_us: Option<u64>,
-    /// What the run that goes on costs.
+    /// The current run's outcome.
     pub this: Bill,
-    /// What the other one costs.
+    /// The other run's outcome.
     pub other: Bill,
 }
 
-/// What a run costs its writers and readers, to its end.
+/// The outcome of a whole run for its producers and consumers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bill {
-    /// Records that writers were told are written.
+    /// The number of records acknowledged to producers.
     pub acknowledged: u64,
-    /// Of these, records that are lost.
+    /// The number of acknowledged records that were lost.
     pub lost: u64,
-    /// Records that stand in a log once more than they were sent.
+    /// The number of records stored more often than they were sent.
     pub duplicated: u64,
-    /// Records that stand behind what their writer sent later.
+    /// The number of records stored after ones that their producer sent later.
     pub out_of_order: u64,
-    /// Records that brokers refused, and did not take at a later attempt.
+    /// The number of records that brokers rejected and did not accept on a retry.
     pub refused: u64,
-    /// Records that a reader fetched after another one of its group had.
+    /// The number of records that a consumer fetched after another member of its group had.
     pub fetched_again: u64,
-    /// How often a reader gave up a partition, or lost it.
+    /// The number of times a consumer's partition was revoked or lost.
     pub revoked: u64,
-    /// The longest time that a writer waited for an answer, in milliseconds.
+    /// The longest time a producer waited for a response, in milliseconds.
     pub waited_ms: u64,
 }
 
-/// A question about what will happen if nobody does anything.
+/// A prediction question about what happens next without further input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// What it asks.
+    /// The kind of question.
     pub asks: Guess,
-    /// The topic that it is about; empty if it is about none.
+    /// The topic it is about; empty if none.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// How it is.
+    /// The current value.
     pub old: Option<i64>,
-    /// How it could be; `None` is nobody.
+    /// The possible answers. `None` is the answer "no node".
     pub answers: Vec<Option<i64>>,
-    /// The place of the right answer.
+    /// The index of the correct answer.
     pub right: u32,
-    /// When it is seen, in microseconds.
+    /// When the outcome becomes visible, in microseconds.
     pub then_us: u64,
-    /// Whose place somebody else takes, if it is about readers.
+    /// The consumer being replaced, if the question is about consumers.
     #[serde(default)]
     pub reader: Option<LastReader>,
 }
 
-/// Who has read a partition for its group, and is gone or about to be.
+/// The group member that last consumed a partition, and has left or is about to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastReader {
     /// The group.
     pub group: String,
-    /// Since when it had the partition, in microseconds.
+    /// When it was assigned the partition, in microseconds.
     pub since_us: u64,
-    /// The first record that it did not get.
+    /// The offset of the first record it did not receive.
     pub read_to: i64,
-    /// What the group had committed when the question was asked.
+    /// The group's committed offset when the question was asked.
     pub committed: Option<i64>,
 }
 
-/// What is asked.
+/// The kind of a prediction question.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Guess {
-    /// Who leads a partition next? Its leader does not run.
+    /// Which broker becomes leader of a partition whose leader is not running?
     #[default]
     Leader,
-    /// Which controller leads next?
+    /// Which controller becomes active next?
     Controller,
-    /// Up to which offset can readers read next? Some records are held back.
+    /// Where does the high watermark move next? Some records are still above it.
     Readable,
-    /// From which offset on does a partition's next reader read? The last one got more than its group has committed.
+    /// At which offset does a partition's next consumer start? The previous one read past the committed offset.
     Again,
 }
 

@@ -1,45 +1,44 @@
-//! What pictures show of services outside Kafka: a ledger, a search index. Serves page and lessons, as the rest of the protocol does;
-//! invariant: plain data with its own shape.
+//! Views of the services outside Kafka: an accounting ledger and a search index.
 
 use serde::{Deserialize, Serialize};
 
-/// A ledger outside Kafka, in which applications book effects.
+/// An external accounting service, in which applications record their side effects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookCard {
     /// Its process id.
     pub pid: u32,
     /// Its port on `localhost`.
     pub port: u16,
-    /// The last entries, oldest first.
+    /// The latest entries, oldest first.
     pub entries: Vec<BookRow>,
-    /// How many entries there are.
+    /// The total number of entries.
     pub entry_count: u64,
-    /// How many different orders are booked.
+    /// The number of distinct orders booked.
     pub orders: u64,
-    /// Orders that are booked more than once.
+    /// The number of orders booked more than once.
     pub repeated: u64,
-    /// Bookings of an order that was booked already, without effect.
+    /// The number of duplicate bookings that were ignored.
     pub ignored: u64,
 }
 
-/// An entry of that ledger.
+/// An entry in the accounting service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookRow {
     /// Its number, from 1.
     pub number: u64,
     /// The order's id.
     pub order: String,
-    /// Who pays.
+    /// The paying customer.
     pub customer: String,
-    /// How much.
+    /// The amount.
     pub amount: i64,
     /// The record it was booked for, as `orders-0@3`.
     pub record: String,
-    /// Which booking of this order it is: 2 for the first that is one too many.
+    /// Which booking of this order it is; 2 is the first duplicate.
     pub time: u32,
 }
 
-/// A search index outside Kafka.
+/// An external search service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchCard {
     /// Its process id.
@@ -55,11 +54,11 @@ pub struct SearchCard {
 pub struct IndexRow {
     /// Its name.
     pub name: String,
-    /// How many documents it holds.
+    /// The number of documents.
     pub documents: u64,
-    /// Documents that are there already under another id.
+    /// The number of documents that duplicate one stored under another id.
     pub repeated: u64,
-    /// The documents written last, newest first.
+    /// The most recently written documents, newest first.
     pub newest: Vec<DocumentRow>,
 }
 
@@ -68,10 +67,10 @@ pub struct IndexRow {
 pub struct DocumentRow {
     /// Its id.
     pub id: String,
-    /// The document as text; cut when it is long.
+    /// The document as text, truncated if long.
     pub text: String,
-    /// How often it was written under this id.
+    /// The number of times it was written under this id.
     pub version: u64,
-    /// Under how many ids it is there.
+    /// The number of ids under which it is stored.
     pub times: u32,
 }

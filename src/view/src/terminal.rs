@@ -1,49 +1,48 @@
-//! What goes to and fro between the engine and somebody at a terminal: text, files to edit, words to complete. Serves the page; invariant: plain data, as all
-//! that travels.
+//! Terminal data exchanged with the engine: output, files to edit and tab completions.
 
 use serde::{Deserialize, Serialize};
 
-/// A file that somebody wants to edit.
+/// A file open in the editor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Editing {
-    /// The editor's process id: it waits for `LabInput::Edited`.
+    /// The process id of the editor, which is waiting for `LabInput::Edited`.
     pub pid: u32,
-    /// The file, as it was typed.
+    /// The file's path, as typed.
     pub file: String,
-    /// What is in it.
+    /// The file's contents.
     pub text: String,
 }
 
-/// What runs in a terminal's foreground.
+/// A terminal's foreground command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Running {
-    /// The command, as it was typed; its first line.
+    /// The first line of the command, as typed.
     pub command: String,
-    /// It reads what is typed now; otherwise that waits for the next command.
+    /// Whether it reads standard input. If not, typed text waits for the next command.
     pub reads: bool,
 }
 
-/// What Tab offers in a terminal.
+/// The tab completions for a terminal's line.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offers {
-    /// Which terminal, from 0.
+    /// The zero-based terminal index.
     pub terminal: u32,
     /// The line up to the cursor, as it was when Tab was pressed.
     pub before: String,
-    /// Where the word begins that can be completed, in bytes.
+    /// The byte offset of the word being completed.
     pub from: u32,
-    /// What may stand there instead; what can't go on has a blank at its end.
+    /// The candidates. A complete word ends with a space.
     pub words: Vec<String>,
 }
 
-/// What a terminal shows, as it comes.
+/// A chunk of terminal output.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TerminalChunk {
-    /// Which terminal, from 0.
+    /// The zero-based terminal index.
     pub terminal: u32,
-    /// Where it comes from.
+    /// The stream it belongs to.
     pub stream: TerminalStream,
-    /// The text; may hold several lines or a piece of one. `\x0c` clears the screen.
+    /// The text, which may be several lines or part of one. `\x0c` clears the screen.
     pub text: String,
     /// The number of a typed line.
     #[serde(default)]
@@ -72,11 +71,11 @@ impl Severity {
     }
 }
 
-/// Where a terminal's text comes from.
+/// The source of a terminal's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TerminalStream {
-    /// What the person typed.
+    /// Input typed by the user.
     Typed,
     /// Standard output.
     Stdout,

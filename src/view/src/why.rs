@@ -1,56 +1,57 @@
-//! Why something went wrong: what is asked, and the causes, backwards. Serves whoever explains a run; invariant: a cause is a fact with its moment, its
-//! words are made where it is shown, and what is not certain is no cause.
+//! Queries about why something went wrong, and the chains of causes that answer them.
+//!
+//! A cause is a timestamped event, which is put into words where it is shown. Uncertain causes are left out.
 
 use crate::{EventLine, LedgerEntryKind};
 use serde::{Deserialize, Serialize};
 
-/// What somebody asks about. Partitions are text such as `orders-0`, programs their process ids.
+/// A problem to explain. Partitions are written like `orders-0`, and clients are identified by process id.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Trouble {
-    /// The ledger has an entry of this kind: its partition and first offset.
+    /// A ledger entry: its kind, partition and first offset.
     Records(LedgerEntryKind, String, i64),
-    /// A program has printed this warning or error.
+    /// A program printed this warning or error.
     Complaint(String),
-    /// A reader gets nothing.
+    /// A consumer receives no records.
     Idle(u32),
-    /// A writer waits for answers.
+    /// A producer is waiting for responses.
     Waits(u32),
-    /// A writer was refused.
+    /// A producer's records were rejected.
     Refused(u32),
-    /// A reader was put out of its group.
+    /// A consumer was removed from its group.
     PutOut(u32),
-    /// A group is behind.
+    /// A group is lagging.
     Behind(String),
-    /// A group shared out its partitions anew.
+    /// A group rebalanced.
     SharedOut(String),
-    /// A group read records a second time.
+    /// A group consumed records twice.
     ReadAgain(String),
-    /// A copy of a partition is out of sync: the partition and the broker.
+    /// This partition's replica on this broker is out of sync.
     OutOfSync(String, i32),
-    /// Nobody leads a partition.
+    /// A partition has no leader.
     Leaderless(String),
-    /// A node does not run.
+    /// A node is down.
     Down(i32),
-    /// The controllers can't decide anything.
+    /// The controller quorum cannot make progress.
     Undecided,
 }
 
-/// Something that had to happen for a trouble to come about.
+/// An event that led to a problem.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cause {
-    /// What, when and where; a line of the event log, or like one.
+    /// The event: an entry from the event log, or one in the same form.
     pub event: EventLine,
-    /// The place in the picture that it is about, such as `broker:1`, if there is one.
+    /// The related element of the diagram, such as `broker:1`, if any.
     pub place: Option<String>,
 }
 
-/// The causes of a trouble.
+/// The causes of a problem.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Why {
-    /// Newest first; it began with the last one.
+    /// The causes, newest first. The last is the root cause.
     pub chain: Vec<Cause>,
-    /// What would have helped, if that is certain: a setting with another value, as a second run offers it, such as `acks=all`.
+    /// A setting that is certain to have prevented the problem, in the form a what-if run takes, such as `acks=all`.
     pub instead: Option<String>,
 }
 

@@ -1,71 +1,71 @@
-//! What travels of an X-ray between engine and page. Serves `protocol`; invariant: plain data with its own shape.
+//! Views of command traces (X-ray): the requests that a command sent and the changes that it caused.
 
 use serde::{Deserialize, Serialize};
 
-/// A line of a terminal that can be looked through.
+/// A typed line that has a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommandMark {
-    /// Which terminal, from 0.
+    /// The zero-based terminal index.
     pub terminal: u32,
-    /// The number of the typed line with which the command begins.
+    /// The number of the typed line that starts the command.
     pub line: u64,
 }
 
-/// What a command did.
+/// A command's trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct XrayView {
-    /// The number of the typed line with which it begins.
+    /// The number of the typed line that starts the command.
     pub line: u64,
-    /// Which terminal, from 0.
+    /// The zero-based terminal index.
     pub terminal: u32,
     /// The command as typed.
     pub text: String,
-    /// When it began, in microseconds of virtual time.
+    /// When it started, in microseconds of virtual time.
     pub at_us: u64,
-    /// When the prompt was back.
+    /// When the prompt returned.
     pub ended_us: Option<u64>,
-    /// What its programs asked and were answered, in the order of the questions.
+    /// Its programs' requests and responses, in request order.
     pub exchanges: Vec<ExchangeRow>,
-    /// Exchanges that are not kept; they lie before the last ones of the list.
+    /// The number of omitted exchanges. They precede the last ones in the list.
     pub left_out: u32,
-    /// What else there is about the frames is not kept: newer commands took the room.
+    /// Whether the frames' details were evicted to make room for newer commands.
     pub forgotten: bool,
-    /// How the cluster differs between its beginning and its end (or now).
+    /// The changes to the cluster between the command's start and its end, or now if it is still running.
     pub changes: Vec<ChangeRow>,
-    /// What changed after its end, until somebody typed the next command.
+    /// The changes between its end and the next command.
     pub later: Vec<ChangeRow>,
-    /// The same with another tool: the tool's name and the command.
+    /// The equivalent in another tool: that tool's name and the command.
     pub other_tool: Option<(String, String)>,
 }
 
-/// A request and its answer.
+/// A request and its response.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExchangeRow {
     /// Its number within the command, from 0.
     pub number: u32,
-    /// When the request left, in microseconds of virtual time.
+    /// When the request was sent, in microseconds of virtual time.
     pub at_us: u64,
-    /// The node that was asked.
+    /// The node it was sent to.
     pub node: i32,
     /// The API's name, such as `Metadata`.
     pub api: String,
-    /// The version spoken.
+    /// The API version.
     pub version: i16,
     /// The request's size in bytes.
     pub request_bytes: u32,
-    /// When the answer was there, and its size.
+    /// The response's arrival time and size.
     pub answer: Option<(u64, u32)>,
-    /// The errors in the answer, by their names.
+    /// The names of the errors in the response.
     pub errors: Vec<String>,
 }
 
-/// What a difference is about.
+/// The subject of a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Changed {
-    /// A broker: whether it is fenced.
+    /// Whether a broker is fenced.
     Broker,
-    /// A topic: its number of partitions.
+    /// A topic's partition count.
     Topic,
     /// A partition's replicas.
     Replicas,
@@ -73,71 +73,71 @@ pub enum Changed {
     Leader,
     /// A partition's in-sync replicas.
     Isr,
-    /// A setting of a topic, a broker or a group.
+    /// A topic, broker or group configuration.
     Config,
     /// A feature's level.
     Feature,
-    /// A group: its state and how many members it has.
+    /// A group's state and member count.
     Group,
-    /// A group's committed offset of a partition.
+    /// A group's committed offset for a partition.
     Committed,
-    /// Where a partition's log begins.
+    /// A partition's log start offset.
     LogStart,
-    /// Where a partition's log ends.
+    /// A partition's log end offset.
     LogEnd,
 }
 
-/// A difference between two readings of the cluster.
+/// A difference between two snapshots of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeRow {
-    /// What it is about.
+    /// What changed.
     pub what: Changed,
-    /// Which one, such as `orders-0`.
+    /// The name of what changed, such as `orders-0`.
     pub name: String,
-    /// As it was; `None` if it was not there.
+    /// The old value; `None` if it did not exist.
     pub before: Option<String>,
-    /// As it is; `None` if it is gone.
+    /// The new value; `None` if it was removed.
     pub after: Option<String>,
 }
 
-/// A request and its answer, opened.
+/// A decoded request and its response.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenedExchange {
-    /// The command's line.
+    /// The number of the typed line that starts the command.
     pub line: u64,
     /// Its number within the command.
     pub number: u32,
     /// The request.
     pub request: OpenedFrame,
-    /// The answer, if there is one.
+    /// The response, if any.
     pub answer: Option<OpenedFrame>,
 }
 
-/// A frame, field by field.
+/// A decoded frame.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenedFrame {
     /// Its size in bytes.
     pub size: u32,
-    /// Its first bytes as hexadecimal digits, two a byte.
+    /// Its first bytes in hexadecimal, two digits per byte.
     pub hex: String,
     /// Its fields.
     pub fields: Vec<FieldRow>,
-    /// Why there is not more.
+    /// Why decoding is incomplete, if it is.
     pub problem: Option<String>,
 }
 
 /// A field of a frame.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FieldRow {
-    /// Its name in Kafka's protocol guide; an item's number.
+    /// Its name in Kafka's protocol guide, or its index in an array.
     pub name: String,
-    /// What it says; empty if `fields` say it.
+    /// Its value; empty if it has nested `fields`.
     pub value: String,
-    /// Its first byte.
+    /// The offset of its first byte.
     pub start: u32,
-    /// The byte behind its last.
+    /// The offset just past its last byte.
     pub end: u32,
-    /// What it consists of.
+    /// Its nested fields.
     #[serde(default)]
     pub fields: Vec<FieldRow>,
 }

@@ -7,18 +7,18 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ClockRequest {
-    /// Let time run.
+    /// Resumes virtual time.
     Play,
-    /// Let time stand.
+    /// Pauses virtual time.
     Pause,
-    /// Virtual seconds a real second, in thousandths: 1000 is real time.
+    /// Sets the playback speed in thousandths: 1000 is real time.
     Speed(u32),
-    /// Let one event happen, or (while paused) go to the next interesting event.
+    /// Advances by one event or, while paused, to the next notable event.
     Step {
-        /// To the next interesting event rather than the next event of any kind.
+        /// Whether to skip to the next notable event rather than the next event of any kind.
         interesting: bool,
     },
-    /// The tab went out of sight (true; also when the page is left) or is seen again. Time rests while it is out of sight, and
+    /// The tab was hidden or navigated away from (`true`), or is visible again. While it is hidden, time is paused and
     /// nothing is drawn.
     Hidden(bool),
 }
@@ -27,28 +27,28 @@ pub enum ClockRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ClusterUpdate {
-    /// The picture.
+    /// A new view of the lab.
     View(Box<LabView>),
-    /// Time runs (or stands) at this speed, in thousandths of real time.
+    /// The playback state.
     Clock {
-        /// Whether time runs.
+        /// Whether playback is on.
         playing: bool,
-        /// Virtual seconds a real second, in thousandths.
+        /// The playback speed, in thousandths of real time.
         speed: u32,
-        /// It is told to run, and waits for whoever reads the lesson.
+        /// Set if playback is on but paused automatically for the learner.
         #[serde(default)]
         waits: Option<WaitsFor>,
     },
-    /// New lines of the event log.
+    /// New entries in the event log.
     Events(Vec<EventLine>),
 }
 
-/// For what a lesson's time waits.
+/// What an automatically paused lesson is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum WaitsFor {
-    /// The answer to a question of the lesson, counted from 0.
+    /// The answer to the question with this zero-based index.
     Answer(u32),
-    /// Whatever the learner does next.
+    /// The learner's next action.
     Step,
 }

@@ -9,39 +9,39 @@ use serde::{Deserialize, Serialize};
 pub enum HistoryRequest {
     /// Looks at the lab as it was at this time, in microseconds; time stands there. From the newest moment on it is [`HistoryRequest::Now`].
     Visit {
-        /// The time.
+        /// The virtual time, in microseconds.
         at_us: u64,
     },
-    /// Back to the newest moment, as it was left.
+    /// Returns to the present, as it was before rewinding.
     Now,
-    /// Goes to just before the last thing that a person did, seen from the moment that is looked at.
+    /// Rewinds to just before the last user input that precedes the displayed time.
     Undo,
-    /// What is done next begins a run of its own; the one that went on is kept among the others, as it is.
+    /// Makes the next input start a new run. The current run is preserved as one of the other runs.
     Part,
-    /// Goes on with another run of this lab; the one that went on is kept among the others.
+    /// Switches to another run of this lab. The current run is preserved as one of the other runs.
     GoOnWith {
-        /// Its number.
+        /// The run's id.
         run: u32,
     },
-    /// Plays the run that goes on once more with one thing changed: one more of the other runs, at the end of their list.
+    /// Replays the current run with one change, and appends this what-if run to the other runs.
     Differently(Box<Variation>),
-    /// Shows another run beside the one that goes on, both at the same time of their own; `None`: no more.
+    /// Shows another run beside the current one, at the same virtual time.
     Compare {
-        /// Its number.
+        /// The run's id; `None` ends the comparison.
         run: Option<u32>,
     },
-    /// Forgets another run of this lab.
+    /// Deletes one of the lab's other runs.
     Drop {
-        /// Its number.
+        /// The run's id.
         run: u32,
     },
-    /// Asks for a question about what comes next.
+    /// Requests a prediction question about what happens next.
     Guess,
-    /// Asks for the run as the end of an address, with the moment that is looked at.
+    /// Requests a URL fragment that encodes the run and the displayed time.
     Share {
-        /// What whoever opens it reads first.
+        /// A message for the recipient.
         says: String,
-        /// The lesson stands beside it.
+        /// Whether to show the lesson beside the run.
         with_lesson: bool,
     },
 }
@@ -59,56 +59,58 @@ pub enum HistoryUpdate {
         /// When they last typed something or caused a fault.
         last_input_us: u64,
     },
-    /// The lab is shown as it was at another moment of its run, and time stands; its terminals start empty, and their text follows.
+    /// The lab was rewound and is paused. Its terminals are cleared, and their contents follow.
     Visiting {
-        /// How many terminals there are.
+        /// The number of terminals.
         terminals: u32,
-        /// The moment, in microseconds.
+        /// The displayed time, in microseconds.
         at_us: u64,
-        /// Where the run goes on.
+        /// The run's present time, and whether an input was undone.
         visit: Visit,
     },
-    /// The lab is at the newest moment of its run again. Its terminals are as they were left when the visit began.
+    /// The lab is back at the present. Its terminals are as they were before rewinding.
     BackNow,
-    /// Something was done in the past, and a run of its own begins with it. Terminals and picture stay: what they show is its newest moment.
+    /// An input in the past started a new run. The terminals and the diagram are unchanged, and now show that run's
+    /// present.
     Begun,
-    /// Another run of the lab goes on, at its newest moment; its terminals start empty, and their text follows.
+    /// Another run became current, at its present time. The terminals are cleared, and their contents follow.
     GoesOnWith {
-        /// How many terminals there are.
+        /// The number of terminals.
         terminals: u32,
     },
-    /// What is new on the line of time. Some of it may lie between moments that the page has.
+    /// New timeline entries. Some may fall between entries that the page already has.
     Line {
-        /// It is all there is: what the page has is of another run.
+        /// Whether these replace the page's entries, which belong to another run.
         anew: bool,
-        /// The moments.
+        /// The entries.
         moments: Vec<Moment>,
     },
     /// The other runs of this lab.
     OtherRuns(Vec<OtherRun>),
-    /// Two runs are shown side by side, or are no more. Time can be watched, visited and stepped through as in the past; both pictures follow.
+    /// A side-by-side comparison started, or ended (`None`). Playing, rewinding and stepping work as they do in the
+    /// past, and update both views.
     Compared(Option<Comparison>),
-    /// The other one of two runs, at the time of the picture before.
+    /// The compared run's view, at the same time as the preceding view.
     Beside(Box<LabView>),
-    /// A question about what comes next, if something is worth one.
+    /// A prediction question, if there is anything worth asking.
     Question(Option<Box<Question>>),
-    /// The run as the end of an address.
+    /// The run encoded as a URL fragment.
     Link(Result<String, NoLink>),
-    /// A run from an address was opened.
+    /// A shared run was opened from a link.
     Linked {
-        /// What its sender says.
+        /// The sender's message.
         says: String,
-        /// The lesson that stands beside it, by its id.
+        /// The id of the lesson to show beside it.
         lesson: Option<String>,
     },
 }
 
-/// Why a run is no link.
+/// Why a run cannot be shared as a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NoLink {
-    /// Too much was done in it: it is a file.
+    /// The run has too many inputs and must be shared as a file.
     TooLong,
-    /// It went on from disks that were kept.
+    /// The run started from saved disks.
     FromDisks,
 }

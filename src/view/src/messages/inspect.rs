@@ -7,29 +7,29 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum InspectRequest {
-    /// The page shows the records of these partitions, such as `orders-7`: pictures of this lab have them from now on, however many others
-    /// there are. At most twelve; each list takes the place of the last one.
+    /// Names the partitions whose records the page shows, such as `orders-7`. Views always include their records,
+    /// however many partitions exist. At most twelve; each list replaces the previous one.
     Look(Vec<String>),
-    /// Asks what a command did.
+    /// Requests a command's trace.
     Xray {
-        /// The number of the typed line with which it begins.
+        /// The number of the typed line that starts the command.
         line: u64,
     },
-    /// Asks for one of its requests and the answer, field by field.
+    /// Requests the decoded fields of one request and response in a command's trace.
     XrayExchange {
-        /// The command's line.
+        /// The number of the typed line that starts the command.
         line: u64,
         /// The request's number within the command.
         number: u32,
     },
-    /// Asks why something went wrong.
+    /// Requests the causes of a problem.
     Why(Trouble),
-    /// Asks for what was typed as a bash script.
+    /// Requests the typed commands as a bash script.
     Script {
-        /// In which terminal, from 0; `None`: in all of them.
+        /// The zero-based terminal index; `None` for all terminals.
         terminal: Option<u32>,
     },
-    /// Asks for the run as a file.
+    /// Requests the run's journal as a file.
     DownloadJournal,
     /// A query of the console.
     Console {
@@ -44,25 +44,25 @@ pub enum InspectRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum InspectUpdate {
-    /// What a command did; `None` if that is not kept.
+    /// A command's trace.
     Xray {
-        /// Its line.
+        /// The number of the typed line that starts the command.
         line: u64,
-        /// What it did.
+        /// The trace; `None` if it is no longer available.
         view: Option<Box<XrayView>>,
     },
-    /// A request and its answer, field by field.
+    /// The decoded fields of a request and its response.
     XrayExchange(Box<OpenedExchange>),
-    /// Why that went wrong which was asked about last; `None` if that is not known.
+    /// The causes of the most recently queried problem; `None` if they are unknown.
     Why(Option<Box<Why>>),
-    /// What was typed as a bash script.
+    /// The typed commands as a bash script.
     Script {
-        /// Of which terminal; `None`: of all.
+        /// The terminal; `None` for all terminals.
         terminal: Option<u32>,
         /// The script.
         text: String,
     },
-    /// The run as text.
+    /// The run's complete journal.
     Journal(String),
     /// The response to a query of the console.
     Console {

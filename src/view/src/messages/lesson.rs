@@ -7,21 +7,21 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LessonRequest {
-    /// The learner commits to an answer.
+    /// Submits the learner's answer to a prediction.
     Predict {
-        /// Which question, from 0.
+        /// The zero-based question index.
         question: u32,
         /// The answer.
         answer: String,
     },
     /// The learner has opened a step of the lesson.
     Begin {
-        /// Which, from 0.
+        /// The zero-based step index.
         step: u32,
     },
-    /// Goes back to where the open step began: the lab, its programs and its terminals.
+    /// Restores the lab, its programs and its terminals to the start of the open step.
     TryAgain,
-    /// Goes back to where an earlier step of the lesson began.
+    /// Goes back to the start of an earlier step of the lesson.
     GoBackTo {
         /// The step, from 0.
         step: u32,
@@ -33,7 +33,7 @@ pub enum LessonRequest {
         /// The completed tasks.
         tasks: Vec<u32>,
     },
-    /// Asks for one more hint for a goal.
+    /// Requests the next hint for a goal.
     Hint {
         /// The goal's id.
         goal: String,
@@ -44,34 +44,34 @@ pub enum LessonRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LessonUpdate {
-    /// The goals of the lesson as they stand.
+    /// The current state of the lesson's goals.
     Goals(Vec<GoalRow>),
     /// The learner's progress in the lesson, whenever it changes.
     Progress(Box<LessonStatus>),
-    /// The lab is as it was when the open step began; its terminals start empty, and their text follows.
+    /// The lab was restored to the start of the open step. Its terminals are cleared, and their contents follow.
     Again {
-        /// How many terminals there are.
+        /// The number of terminals.
         terminals: u32,
     },
-    /// The steps of the lesson whose moment has passed, from 0, and why.
+    /// The steps that can no longer be completed: each one's zero-based index and the reason.
     Missed(Vec<(u32, String)>),
-    /// A foreseen mistake's own words.
+    /// The lesson's feedback for an anticipated mistake.
     Say(String),
 }
 
-/// A line of the checklist.
+/// A goal in a lesson's checklist.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalRow {
     /// The goal's id.
     pub id: String,
-    /// Its sentence.
+    /// Its description.
     pub text: String,
-    /// Whether it was reached.
+    /// Whether it has been met.
     pub done: bool,
-    /// What is still missing, while it is not.
+    /// What is still missing, if it has not been met.
     pub missing: String,
-    /// The hints asked for so far.
+    /// The hints revealed so far.
     pub hints: Vec<String>,
-    /// How many more there are.
+    /// The number of remaining hints.
     pub more_hints: u32,
 }

@@ -6,27 +6,27 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Notice {
-    /// Nothing is kept: the browser refused storage, for this reason.
+    /// Nothing is saved, because browser storage is unavailable for this reason.
     MemoryOnly(String),
-    /// The browser's storage is full; what is new is not kept.
+    /// Browser storage is full, so changes are not being saved.
     StorageFull,
-    /// What is new is kept again.
+    /// Changes are being saved again.
     KeepsAgain,
-    /// The kept lab could not be read, for this reason, and was set aside; a fresh one runs.
+    /// The saved lab could not be read, for this reason. It was set aside and a new lab was started.
     DamagedLab(String),
-    /// A file that was to be opened holds no lab, for this reason.
+    /// The chosen file is not a valid lab, for this reason.
     DamagedFile(String),
-    /// Another tab owns the kept lab; this one has a lab of its own.
+    /// Another tab owns the saved lab, so this tab has a separate one.
     SecondTab,
-    /// A recorded run plays; it is not kept.
+    /// A recorded run is being replayed. It is not saved.
     RecordedRun,
-    /// The recorded run was made by this other version, so that it may go another way.
+    /// The run was recorded by this other version, so the replay may diverge.
     OtherVersion(String),
-    /// The recorded run does not come out here as it did.
+    /// The replay has diverged from the recorded run.
     Astray,
-    /// A file that was to be played again is no run, for this reason.
+    /// The chosen file is not a valid journal, for this reason.
     DamagedRun(String),
-    /// The lab can't be taken to a real cluster, for this reason.
+    /// The lab cannot be exported to a real cluster, for this reason.
     NotExported(String),
     /// The stored run could not resume, so the cluster restarted from its stored disks, as after a power cut.
     Recovered {

@@ -8,44 +8,44 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SessionRequest {
-    /// The first message: which lesson to open (`None`: the sandbox), and whether this tab may use the kept lab.
+    /// Opens a lesson or the sandbox. This must be sent before any other message that needs a lab.
     Open {
-        /// The lesson's id.
+        /// The lesson's id; `None` is the sandbox.
         lesson: Option<String>,
-        /// This tab owns the storage; otherwise the lab lives in memory.
+        /// Whether this tab owns the storage. If not, the lab exists only in memory.
         owns_storage: bool,
-        /// Not as it was kept: a fresh lab takes the place of the kept one.
+        /// Whether to replace the saved lab with a new one.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         afresh: bool,
     },
-    /// Opens another lesson in a fresh lab, or the sandbox.
+    /// Switches to another lesson or to the sandbox.
     OpenLesson {
         /// The lesson's id; `None` is the sandbox.
         lesson: Option<String>,
     },
-    /// Throws the lab away and starts the lesson (or sandbox) afresh.
+    /// Discards the lab and restarts the lesson or sandbox.
     Reset,
-    /// Throws the sandbox away and makes another cluster in its place.
+    /// Replaces the sandbox with a new cluster.
     Make(ClusterSpec),
     /// Asks whether a cluster can be created. It needs no open lab, and leaves an open one alone.
     CheckCluster(ClusterSpec),
-    /// Plays a run of a file again, from its beginning, in a lab of its own.
+    /// Replays a journal file from the beginning in a separate lab.
     OpenRun(String),
-    /// Opens such a run, in a lab of its own.
+    /// Opens a shared run in a separate lab.
     OpenLink(String),
-    /// Asks for the lab as a folder for a real cluster, in one file.
+    /// Requests an archive for recreating the lab on a real cluster.
     Export,
     /// Asks for one of the lab's files as a download, by its path from the root.
     DownloadFile(String),
-    /// Another tab keeps the lab from now on: this one's goes on in memory.
+    /// Another tab now owns the storage, so this lab continues in memory.
     Release,
-    /// Something about the labs that are kept. It needs no open lab.
+    /// Manages the saved labs. This needs no open lab.
     Labs(LabsRequest),
-    /// Asks for the page about a tool. It needs no open lab.
+    /// Requests a tool's manual page. This needs no open lab.
     Manual(String),
     /// The previous engine crashed: the next lab opens from its stored disks, because a replay might crash again.
     AfterCrash,
-    /// Makes the engine panic: for tests of what follows.
+    /// Makes the engine panic, to test crash handling.
     Panic,
 }
 
@@ -53,55 +53,55 @@ pub enum SessionRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SessionUpdate {
-    /// Messages are heard from now on.
+    /// The engine is ready to receive messages.
     Ready,
-    /// The lab was made; its terminals start empty.
+    /// A lab was opened. Its terminals start empty.
     Opened {
         /// The lesson's id; `None` is the sandbox.
         lesson: Option<String>,
-        /// Its records were found on kept disks.
+        /// Whether its records were restored from saved disks.
         restored: bool,
-        /// How many terminals there are.
+        /// The number of terminals.
         terminals: u32,
     },
-    /// A lab is being opened that belongs to this lesson (`None`: the sandbox), whatever the page shows.
+    /// The lab being opened belongs to this lesson (`None` for the sandbox), whichever one the page is showing.
     GoesTo {
-        /// The lesson's id.
+        /// The lesson's id; `None` is the sandbox.
         lesson: Option<String>,
     },
     /// New lines of the run's journal; after [`SessionUpdate::Opened`] it begins with its header. An input is told before it is done.
     Run(Vec<String>),
-    /// The labs that are kept.
+    /// The saved labs.
     Labs(Vec<KeptLab>),
-    /// What can be typed, said once before any lab is opened.
+    /// The available commands, sent once before any lab is opened.
     Commands(Vec<CommandName>),
-    /// The page about a tool, if there is one of that name.
+    /// A tool's manual page, if it has one.
     Manual(Option<Box<ManualPage>>),
-    /// Another tab has become the one that keeps labs.
+    /// Another tab now owns the storage.
     StorageLost,
-    /// Something a person should know.
+    /// A notice for the user.
     Notice(Notice),
     /// The answer to [`SessionRequest::CheckCluster`]: one message per problem.
     ClusterChecked(Vec<String>),
 }
 
-/// What can be done with the labs that are kept. Each request is answered with the list as it is then.
+/// An operation on the saved labs. The engine responds to each with the updated list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LabsRequest {
-    /// Which are there?
+    /// Lists the saved labs.
     List,
-    /// Offers one as a file.
+    /// Downloads a lab as a file.
     Download {
         /// Its key.
         key: String,
     },
-    /// Deletes one.
+    /// Deletes a lab.
     Delete {
         /// Its key.
         key: String,
     },
-    /// Opens one that was set aside, in its lesson; the lab that stands there is set aside.
+    /// Opens a lab that was set aside, in its lesson. That lesson's current lab is set aside instead.
     TryAgain {
         /// Its key.
         key: String,
@@ -111,26 +111,26 @@ pub enum LabsRequest {
 /// The name of a command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommandName {
-    /// As it is typed, without `.sh`.
+    /// The name as typed, without `.sh`.
     pub name: String,
-    /// There is a page about it.
+    /// Whether it has a manual page.
     pub has_manual: bool,
 }
 
-/// A lab that is kept.
+/// A saved lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptLab {
     /// Its key, for requests.
     pub key: String,
     /// The id of its lesson, or `sandbox`.
     pub lab: String,
-    /// It is the one that runs.
+    /// Whether it is the running lab.
     pub running: bool,
-    /// Why its lesson does not open it, if it does not.
+    /// Why it was set aside, if it was. Its lesson then does not open it.
     pub aside: Option<String>,
-    /// When it was written, in milliseconds since 1970; 0 where that is not known.
+    /// When it was saved, in milliseconds since the Unix epoch; 0 if unknown.
     pub saved_ms: i64,
-    /// Bytes in its files; 0 where that is not known.
+    /// The total size of its files in bytes; 0 if unknown.
     pub bytes: u64,
 }
 
@@ -139,12 +139,12 @@ pub struct KeptLab {
 pub struct ClusterSpec {
     /// How many brokers, 1 to 9.
     pub brokers: u32,
-    /// How many controllers, 1 to 5, or ZooKeeper servers.
+    /// The number of controllers or ZooKeeper servers, from 1 to 5.
     pub controllers: u32,
-    /// The version of Kafka, such as `2.8`; the newest one if it is empty.
+    /// The Kafka version, such as `2.8`; empty for the latest.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub version: String,
-    /// The seed of everything that is chance in it.
+    /// The random seed.
     pub seed: u64,
     /// Settings for every node, as the text of a properties file.
     #[serde(default, skip_serializing_if = "String::is_empty")]

@@ -10,9 +10,9 @@ pub enum InputRequest {
     /// Something a person does to the lab.
     #[serde(rename = "input")]
     Apply(LabInput),
-    /// Tab was pressed: what fits?
+    /// Requests tab completions.
     Complete {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
         /// The line up to the cursor.
         before: String,
@@ -23,33 +23,33 @@ pub enum InputRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TerminalUpdate {
-    /// The lab goes on: what its terminals showed when it was left, and what is different.
+    /// A lab was restored: its terminals' previous output, and what has changed since.
     Past {
-        /// The text.
+        /// The terminals' previous output.
         terminals: Vec<TerminalChunk>,
-        /// Partitions that have another leader than then.
+        /// The partitions whose leader has changed.
         others: Vec<OtherLeader>,
     },
     /// Text for terminals.
     #[serde(rename = "terminal")]
     Output(Vec<TerminalChunk>),
-    /// What runs in each terminal, whenever that changes; `None` where a shell awaits a command.
+    /// Each terminal's foreground command, sent whenever it changes; `None` for a shell at its prompt.
     Running(Vec<Option<Running>>),
-    /// Typed lines that can be looked through.
+    /// The typed lines that have a trace.
     Marks(Vec<CommandMark>),
-    /// What Tab offers.
+    /// Tab completions.
     Offers(Offers),
-    /// A file is to be edited.
+    /// Opens a file in the editor.
     Edit(Editing),
 }
 
-/// A partition that is led by another broker than before.
+/// A partition whose leader has changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OtherLeader {
     /// The partition, as `orders-0`.
     pub partition: String,
-    /// The broker that led it.
+    /// The previous leader.
     pub before: i32,
-    /// The one that does now, if one does.
+    /// The current leader, if any.
     pub now: Option<i32>,
 }
