@@ -1,5 +1,7 @@
-//! Reads the lessons while the page is built: the window knows their names, and gets each text, as the page shows it, when the lesson is
-//! opened. `OTTLA_TEXTS` names the folder in which the site finds the texts and `lessons.js`, the list of them.
+//! Compiles the UI's message catalogue and the lessons.
+//!
+//! Lesson titles are compiled in. Each lesson's text is written as JSON and fetched when the lesson opens.
+//! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`.
 
 use ottla_prose::{Chapter, Definitions, Prose, course};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
@@ -12,7 +14,7 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-env-changed=OTTLA_TEXTS");
     println!("cargo::rustc-env=OTTLA_TEXTS={}", site.display());
-    // Lessons that are gone leave no text.
+    // Remove stale files, such as those of deleted lessons.
     drop(fs::remove_dir_all(&site));
     fs::create_dir_all(site.join("lessons")).expect("the site's folder can be written to");
     let (mut table, mut list) = (String::from("&[\n"), String::from("export const LESSONS = {\n"));

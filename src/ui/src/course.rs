@@ -10,7 +10,7 @@ pub struct Stored {
     pub id: &'static str,
     /// Its title.
     pub title: &'static str,
-    /// How long it takes, in minutes.
+    /// Its estimated duration, in minutes.
     pub minutes: u32,
 }
 
@@ -29,12 +29,12 @@ pub struct Chapter {
 }
 
 impl Stored {
-    /// The lesson of an id.
+    /// Looks up a lesson by id.
     pub fn by_id(id: &str) -> Option<&'static Stored> {
         LESSONS.iter().find(|lesson| lesson.id == id)
     }
 
-    /// Its text as the site has it.
+    /// The lesson's JSON, as served by the site.
     #[cfg(test)]
     pub fn text(&self) -> String {
         std::fs::read_to_string(format!("{}/lessons/{}.json", env!("OTTLA_TEXTS"), self.id)).unwrap()
@@ -52,7 +52,7 @@ pub fn ids() -> Vec<&'static str> {
     course().iter().flat_map(ottla_prose::Chapter::ids).collect()
 }
 
-/// The title of a lesson; the sandbox has a name, too, and what is neither keeps its own.
+/// The title of a lesson or of the sandbox. An unknown id is returned unchanged.
 pub fn title(id: &str) -> String {
     let found = Stored::by_id(id).map(|lesson| lesson.title);
     found.unwrap_or(if id == SANDBOX { crate::text::SANDBOX } else { id }).to_owned()
@@ -113,7 +113,8 @@ pub fn next_on_path(id: &str, progress: &Progress) -> Option<NextLesson> {
     Some(NextLesson { lesson, path: on_path.and(path) })
 }
 
-/// The lesson that an address asks for (`None`: the sandbox), and the id in it if no lesson has that.
+/// Resolves a route to the lesson to open (`None` for the sandbox). Also returns the requested id if no such lesson
+/// exists.
 pub fn lesson_of(route: &Route, last: Option<&str>) -> (Option<String>, Option<String>) {
     let ids = ids();
     let first = || ids.first().map(|id| (*id).to_owned());

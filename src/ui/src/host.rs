@@ -1,46 +1,47 @@
-//! What travels between the page's components and the window that hosts them. Serves the root package; invariant: the
-//! components touch no worker and no lock themselves, so that they can be shown without either.
+//! The messages between the UI and the window program that hosts it.
+//!
+//! Components never access the worker or the tab lock directly, so they can be rendered without either.
 
 #[allow(deprecated)]
 pub use crate::compat::{HostEvent, HostRequest};
 use crate::protocol::{Request, Update};
 
-/// From the window to the components.
+/// An event from the host to the UI.
 #[derive(Clone, Debug, PartialEq)]
 pub enum WindowEvent {
-    /// The engine said something.
+    /// A message from the engine.
     Engine(Box<Update>),
-    /// The engine died; these are its last words.
+    /// The engine crashed.
     Died {
-        /// The words.
+        /// The crash message.
         words: String,
-        /// Another one was started in its place; otherwise none opens a lab before it is asked to.
+        /// Whether a new engine is reopening the lab. If not, no lab opens until the user asks.
         restarting: bool,
-        /// What led to it, as a journal, if it had opened a lab.
+        /// The journal up to the crash, if a lab was open.
         run: Option<String>,
     },
-    /// A lesson's text, as JSON; nothing if it can't be had.
+    /// The result of fetching a lesson's text.
     Text {
         /// The lesson's id.
         lesson: String,
-        /// The text.
+        /// The text as JSON; `None` if the fetch failed.
         text: Option<String>,
     },
-    /// The browser deletes what the page keeps after seven days without a visit.
+    /// The browser will delete the site's data after seven days without a visit.
     ForgetsSoon,
-    /// The site has a newer build, which is ready.
+    /// A newer build of the site is ready.
     Newer,
-    /// Whether this tab owns the kept lab.
+    /// Reports which tab owns the saved lab.
     Storage {
-        /// It does.
+        /// Whether this tab owns it.
         owned: bool,
     },
 }
 
-/// From the components to the window.
+/// A request from the UI to the host.
 #[derive(Clone, Debug, PartialEq)]
 pub enum WindowRequest {
-    /// Opens a lesson (`None`: the sandbox) as soon as it is known whether this tab owns the kept lab. The first request.
+    /// Opens a lesson (`None` for the sandbox) once ownership of the saved lab is known. This is the first request.
     Open {
         /// The lesson's id.
         lesson: Option<String>,
@@ -50,14 +51,14 @@ pub enum WindowRequest {
         /// The lesson's id.
         lesson: String,
     },
-    /// Passes a message on.
+    /// Forwards a message to the engine.
     Engine(Request),
-    /// Opens the lab in a file.
+    /// Opens a lab from a file.
     OpenFile(web_sys::File),
-    /// Takes the kept lab from the tab that owns it and opens it here.
+    /// Takes over the saved lab from another tab and opens it here.
     TakeOver,
-    /// Starts the engine again after it was given up.
+    /// Restarts the engine after automatic restarts have stopped.
     Restart,
-    /// Reloads the page with the newer build, once the lab is kept.
+    /// Saves the lab and reloads the page with the newer build.
     Renew,
 }

@@ -1,5 +1,7 @@
-//! The page's components. Serves the root package, which mounts them in a window and joins them to the engine's worker;
-//! invariant: no engine runs here, only the last views are shown.
+//! The user interface: Yew components, their state and view models.
+//!
+//! The window program mounts the UI and connects it to the engine's worker. The UI only displays the latest views it
+//! has received.
 
 mod compat;
 mod course;
@@ -21,20 +23,20 @@ use state::action::Action;
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
 
-/// The page, mounted. It stays as long as the document.
+/// The mounted UI. It lives as long as the document.
 #[derive(Debug)]
 pub struct Page {
     app: AppHandle<view::App>,
 }
 
 impl Page {
-    /// Puts the page into an element, in place of what stands there; `host` gets its requests.
+    /// Mounts the UI in an element, replacing its contents. `host` receives the UI's requests.
     pub fn start(root: Element, host: impl Fn(WindowRequest) + 'static) -> Self {
         let props = view::AppProps { host: Callback::from(host) };
         Self { app: Renderer::<view::App>::with_root_and_props(root, props).render() }
     }
 
-    /// Tells the page something.
+    /// Delivers an event to the UI.
     pub fn notify(&self, event: WindowEvent) {
         self.app.send_message(Action::Host(event));
     }

@@ -1,5 +1,6 @@
-//! A value that components share and compare by address. Serves every property that is large; invariant: two handles are
-//! equal exactly if nobody has changed the value between them, so a component is drawn again only if its part changed.
+//! A reference-counted value that is compared by pointer, for large component properties.
+//!
+//! A handle changes only when its value does, so a component re-renders only when its own data has changed.
 
 use std::{ops::Deref, rc::Rc};
 
@@ -8,21 +9,21 @@ use std::{ops::Deref, rc::Rc};
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
-    /// Shares a value.
+    /// Wraps a value.
     pub fn new(value: T) -> Self {
         Self(Rc::new(value))
     }
 }
 
 impl<T: Clone> Shared<T> {
-    /// The value, for changing; a copy of it if others hold it too.
+    /// Returns a mutable reference, cloning the value first if it is shared.
     pub fn make_mut(&mut self) -> &mut T {
         Rc::make_mut(&mut self.0)
     }
 }
 
 impl<T: PartialEq> Shared<T> {
-    /// Takes a new value; the handle stays the same if the value does.
+    /// Replaces the value. The handle is unchanged if the new value is equal.
     pub fn renew(&mut self, value: T) {
         if *self.0 != value {
             self.0 = Rc::new(value);
@@ -30,7 +31,7 @@ impl<T: PartialEq> Shared<T> {
     }
 }
 
-/// Takes new values for a list of handles; those whose value is found again keep their handle.
+/// Replaces a list of values, reusing each handle whose value at the same index is unchanged.
 pub fn renew_all<T: PartialEq>(old: &mut Vec<Shared<T>>, new: Vec<T>) {
     let renewed = new.into_iter().enumerate().map(|(index, value)| match old.get(index) {
         Some(kept) if **kept == value => kept.clone(),

@@ -1,47 +1,47 @@
-//! What the browser keeps between visits, besides the lab: layout, settings, progress, lines typed. Serves the root component;
-//! invariant: what can't be read counts as not kept.
+//! Saves the layout, settings, progress and command history in `localStorage`. An unreadable value is treated as
+//! missing.
 
 use crate::state::{Kept, progress::Progress, settings::Theme};
 use ottla_view::envelope::decode;
 use serde::{Serialize, de::DeserializeOwned};
 use web_sys::Storage;
 
-/// The names under which things are kept. The theme's is known to `www/boot.js` too.
+/// The storage key for the theme. `www/boot.js` reads it too.
 pub const THEME: &str = "ottla-theme";
-/// The layout.
+/// The storage key for the layout.
 pub const LAYOUT: &str = "ottla-layout";
-/// The settings.
+/// The storage key for the settings.
 pub const SETTINGS: &str = "ottla-settings";
-/// The progress.
+/// The storage key for course progress.
 pub const PROGRESS: &str = "ottla-progress";
-/// The lines typed.
+/// The storage key for the command history.
 pub const HISTORY: &str = "ottla-history";
 
-/// What an earlier visit left.
+/// Loads the state saved by earlier visits.
 pub fn kept() -> Kept {
     let mut kept =
         Kept { layout: read(LAYOUT), settings: read(SETTINGS), progress: read(PROGRESS), history: read(HISTORY) };
-    // A page that frames this one says in the address which theme goes with it; `www/boot.js` goes by the same.
+    // An embedding page can choose the theme in the URL. `www/boot.js` follows the same rule.
     let theme =
         super::asked("theme").or_else(|| storage().and_then(|storage| storage.get_item(&storage_name(THEME)).ok()?));
     kept.settings.theme = Theme::of(theme.as_deref());
     kept
 }
 
-/// The progress as it is kept, by this tab or another.
+/// Loads the saved progress, which another tab may have updated.
 pub fn progress() -> Progress {
     read(PROGRESS)
 }
 
-/// Keeps a value.
+/// Saves a value.
 pub fn write(name: &str, value: &impl Serialize) {
     if let (Some(storage), Ok(text)) = (storage(), serde_json::to_string(value)) {
-        // Storage that is full keeps what it has.
+        // If storage is full, the old value remains.
         drop(storage.set_item(&storage_name(name), &text));
     }
 }
 
-/// Keeps the theme.
+/// Saves the theme.
 pub fn write_theme(theme: Theme) {
     if let Some(storage) = storage() {
         let kept = match theme.word() {

@@ -1,9 +1,9 @@
-//! Listeners on the window. Serves the root component; invariant: a listener ends with its value.
+//! DOM event listeners that are removed on drop.
 
 use wasm_bindgen::{JsCast, closure::Closure, convert::FromWasmAbi};
 use web_sys::EventTarget;
 
-/// A listener, as long as the value lives.
+/// An event listener. Dropping it removes the listener.
 #[derive(Debug)]
 pub struct Listener<E: 'static> {
     target: EventTarget,
@@ -12,10 +12,10 @@ pub struct Listener<E: 'static> {
 }
 
 impl<E: FromWasmAbi + 'static> Listener<E> {
-    /// Calls `heard` with each event `name` of the target.
+    /// Calls `heard` for each `name` event on the target.
     pub fn new(target: EventTarget, name: &'static str, heard: impl FnMut(E) + 'static) -> Self {
         let closure = Closure::<dyn FnMut(E)>::new(heard);
-        // A listener can always be added.
+        // Adding a listener cannot fail.
         drop(target.add_event_listener_with_callback(name, closure.as_ref().unchecked_ref()));
         Self { target, name, closure }
     }

@@ -1,5 +1,4 @@
-//! What the page asks of the browser. Serves the root component and a few others; invariant: a browser that refuses something
-//! loses that thing, never the page.
+//! Wrappers around browser APIs. An unavailable API disables only the feature that needs it.
 
 pub mod keep;
 pub mod listen;
@@ -15,7 +14,7 @@ use web_sys::{
     ScrollIntoViewOptions, ScrollLogicalPosition, Url, Window,
 };
 
-/// How long a file that is offered can be read, in milliseconds.
+/// How long a download's object URL stays valid, in milliseconds.
 const ADDRESS_MS: u32 = 600_000;
 
 /// The window.
@@ -28,18 +27,18 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// The element of an id.
+/// Looks up an element by id.
 pub fn element(id: &str) -> Option<HtmlElement> {
     document()?.get_element_by_id(id)?.dyn_into().ok()
 }
 
-/// Elements within another one that a selector finds.
+/// The descendants of an element that match a selector.
 pub fn all(within: &Element, selector: &str) -> Vec<Element> {
     let Ok(found) = within.query_selector_all(selector) else { return Vec::new() };
     (0..found.length()).filter_map(|at| found.get(at)?.dyn_into().ok()).collect()
 }
 
-/// Presses the first button in sight that a selector finds.
+/// Clicks the first visible button that matches a selector.
 pub fn press(selector: &str) {
     let whole = document().and_then(|document| document.document_element());
     let buttons = whole.map(|whole| all(&whole, selector)).unwrap_or_default();
@@ -49,44 +48,45 @@ pub fn press(selector: &str) {
     }
 }
 
-/// Gives the focus to the element of an id.
+/// Focuses the element with this id.
 pub fn focus(id: &str) {
     if let Some(element) = element(id) {
         drop(element.focus());
     }
 }
 
-/// Scrolls as far as it takes to see an element.
+/// Scrolls an element into view by the smallest distance.
 pub fn show(element: &Element) {
     let nearest = ScrollIntoViewOptions::new();
     nearest.set_block(ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&nearest);
 }
 
-/// The part of the address from `#` on.
+/// The URL's fragment, including `#`.
 pub fn hash() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-/// The address of a place in this page, which stands behind `#`.
+/// This page's URL with the given fragment.
 pub fn address(hash: &str) -> String {
     let page = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     format!("{}{hash}", page.split('#').next().unwrap_or_default())
 }
 
-/// What the address asks for under a name, as in `?theme=dark`.
+/// The value of a query parameter, as in `?theme=dark`.
 pub fn asked(name: &str) -> Option<String> {
     let query = window()?.location().search().ok()?;
     let pair = |part: &str| part.split_once('=').filter(|(key, _)| *key == name).map(|(_, value)| value.to_owned());
     query.trim_start_matches('?').split('&').find_map(pair)
 }
 
-/// Whether the page stands in another one.
+/// Whether the page is embedded in an iframe.
 pub fn is_framed() -> bool {
     window().is_some_and(|window| matches!(window.parent(), Ok(Some(parent)) if !js_sys::Object::is(&parent, &window)))
 }
 
-/// Goes to an address within the page. In a frame the step would stand in the history of the page around it, so there it leaves none.
+/// Navigates to a fragment. In an iframe this replaces the history entry, to avoid adding to the embedding page's
+/// history.
 pub fn go(hash: &str) {
     if let Some(window) = window() {
         let location = window.location();
@@ -94,23 +94,23 @@ pub fn go(hash: &str) {
     }
 }
 
-/// Loads the page again.
+/// Reloads the page.
 pub fn load_again() {
     drop(window().map(|window| window.location().reload()));
 }
 
-/// Whether the person asked for less motion.
+/// Whether the user prefers reduced motion.
 pub fn reduced_motion() -> bool {
     let query = window().and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
     query.is_some_and(|query| query.matches())
 }
 
-/// Whether the page is drawn for paper, and when that changes.
+/// The media query that matches while the page is being printed.
 pub fn print_query() -> Option<web_sys::MediaQueryList> {
     window()?.match_media("print").ok()?
 }
 
-/// Whether the page has one column, as its styles say.
+/// Whether the page uses the single-column layout. The breakpoint matches the stylesheet's.
 pub fn is_narrow() -> bool {
     let query = window().and_then(|window| window.match_media("(max-width: 1099.98px)").ok()?);
     query.is_some_and(|query| query.matches())
@@ -122,9 +122,9 @@ pub fn has_selection() -> bool {
     selection.is_some_and(|selection| !selection.is_collapsed())
 }
 
-/// Puts text into the clipboard; whether it is there then.
+/// Copies text to the clipboard and returns whether it succeeded.
 pub async fn copy(text: &str) -> bool {
-    // Pages that came over plain http have no clipboard; the old way works there.
+    // The Clipboard API is unavailable over plain HTTP, where `execCommand` still works.
     let clipboard = window().and_then(|window| js_sys::Reflect::get(&window.navigator(), &"clipboard".into()).ok());
     let clipboard = clipboard.and_then(|clipboard| clipboard.dyn_into::<web_sys::Clipboard>().ok());
     match clipboard {
@@ -133,14 +133,14 @@ pub async fn copy(text: &str) -> bool {
     }
 }
 
-/// Selects the text in an input out of sight and has the browser copy it.
+/// Copies text by selecting it in a hidden `textarea` and calling `execCommand`.
 fn copy_by_selection(text: &str) -> Option<bool> {
     let document: HtmlDocument = document()?.dyn_into().ok()?;
     let focused = document.active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok());
     let input: HtmlTextAreaElement = document.create_element("textarea").ok()?.dyn_into().ok()?;
     input.set_value(text);
     input.set_class_name("sr");
-    // An open window lets nothing outside of it be selected.
+    // Nothing outside a modal dialog can be selected.
     let place = focused.as_ref().and_then(|element| element.closest("dialog").ok()?);
     place.or_else(|| document.body().map(Into::into))?.append_child(&input).ok()?;
     input.select();
@@ -152,7 +152,7 @@ fn copy_by_selection(text: &str) -> Option<bool> {
     Some(copied)
 }
 
-/// Sets (or removes) an attribute of the page's root.
+/// Sets or removes an attribute on the root element.
 pub fn mark_root(name: &str, value: Option<&str>) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
         let set = match value {
@@ -163,14 +163,14 @@ pub fn mark_root(name: &str, value: Option<&str>) {
     }
 }
 
-/// Names the page in the browser's tabs and history.
+/// Sets the document title.
 pub fn set_title(title: &str) {
     if let Some(document) = document() {
         document.set_title(title);
     }
 }
 
-/// Offers text as a file.
+/// Downloads text as a file with the MIME type `application/json`.
 pub fn download(name: &str, text: &str) {
     let options = BlobPropertyBag::new();
     options.set_type("application/json");
@@ -179,7 +179,7 @@ pub fn download(name: &str, text: &str) {
     }
 }
 
-/// Offers a file.
+/// Downloads a blob as a file.
 pub fn offer_file(name: &str, blob: &Blob) {
     drop(try_offer(name, blob));
 }
@@ -191,12 +191,12 @@ fn try_offer(name: &str, blob: &Blob) -> Result<(), JsValue> {
     anchor.set_href(&url);
     anchor.set_download(name);
     anchor.click();
-    // The browser reads the file after the click, and first asks the person where to: nobody knows how long that takes.
+    // The browser may show a save dialog before it reads the blob, which can take a long time.
     Timeout::new(ADDRESS_MS, move || drop(Url::revoke_object_url(&url))).forget();
     Ok(())
 }
 
-/// Whether letters mean something to what has the focus.
+/// Whether the focused element accepts text input.
 pub fn is_typing() -> bool {
     let Some(document) = document() else { return false };
     let takes_letters = |element: web_sys::Element| match element.tag_name().as_str() {
@@ -207,38 +207,38 @@ pub fn is_typing() -> bool {
     document.active_element().is_some_and(takes_letters)
 }
 
-/// Whether a window lies over the page.
+/// Whether a dialog is open.
 pub fn has_dialog() -> bool {
     document().is_some_and(|document| matches!(document.query_selector("dialog[open]"), Ok(Some(_))))
 }
 
-/// Whether an element has a place on the screen.
+/// Whether an element is rendered.
 pub fn is_seen(element: &HtmlElement) -> bool {
     element.is_connected() && element.offset_parent().is_some()
 }
 
-/// The terminal that the focused part of a lesson is about, from 0.
+/// The zero-based index of the terminal that the focused part of the lesson refers to.
 pub fn terminal_meant() -> Option<usize> {
     let about = document()?.active_element()?.closest("[data-terminal]").ok()??;
     about.get_attribute("data-terminal")?.parse().ok()
 }
 
-/// What has the focus, if that is in the lesson.
+/// The focused element, if it is inside the lesson.
 pub fn focused_in_lesson() -> Option<HtmlElement> {
     let active = document()?.active_element()?;
     active.closest(".lesson").ok()??;
     active.dyn_into().ok()
 }
 
-/// Whether the person points with a finger: a text field that gets the focus covers half of the screen with a keyboard.
+/// Whether the primary pointer is touch. Focusing a text field then opens a keyboard that covers half the screen.
 pub fn is_touched() -> bool {
     let query = window().and_then(|window| window.match_media("(pointer: coarse)").ok()?);
     query.is_some_and(|query| query.matches())
 }
 
-/// Has the browser ask before the page goes.
+/// Makes the browser ask for confirmation before leaving the page.
 pub fn ask_before_leaving(event: &web_sys::Event) {
     event.prevent_default();
-    // Older browsers go by this.
+    // Older browsers require `returnValue`.
     drop(js_sys::Reflect::set(event, &"returnValue".into(), &true.into()));
 }

@@ -1,11 +1,10 @@
-//! Whether an element is in sight. Serves long lists, which rest while nobody can see them; invariant: the browser stops
-//! telling when the value ends.
+//! Reports whether an element is in the viewport, so that long lists can skip rendering while off screen.
 
 use js_sys::Array;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 
-/// Tells whether an element is in sight, as long as the value lives.
+/// Observes an element's visibility until it is dropped.
 #[derive(Debug)]
 pub struct Sight {
     observer: IntersectionObserver,
@@ -13,8 +12,8 @@ pub struct Sight {
 }
 
 impl Sight {
-    /// Calls `tell` soon, and then whenever the element comes into sight (true) or leaves it (false). `None` in a browser that
-    /// can't tell.
+    /// Calls `tell` soon, and then whenever the element enters (`true`) or leaves (`false`) the viewport. Returns
+    /// `None` if the browser has no `IntersectionObserver`.
     pub fn new(element: &Element, mut tell: impl FnMut(bool) + 'static) -> Option<Self> {
         let closure = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
             // The last entry is the newest.

@@ -1,26 +1,28 @@
-//! What Tab makes of a line, given what the engine offers. Serves the terminals' inputs; invariant: only the word left of the cursor
-//! changes, and nothing does if the line went on meanwhile.
+//! Applies the engine's tab completions to a line.
+//!
+//! Only the word before the cursor changes. Completions are ignored if the text before the cursor has changed since
+//! they were requested.
 
 use ottla_view::Offers;
 
-/// A completion.
+/// The result of a completion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Completion {
-    /// The line afterwards.
+    /// The completed line.
     pub line: String,
-    /// Where the cursor is then, in bytes.
+    /// The new cursor position, in bytes.
     pub cursor: usize,
-    /// What else would fit; empty if the word is complete.
+    /// The remaining candidates; empty if there was only one.
     pub choices: Vec<String>,
 }
 
-/// Completes the word that was being typed; `None` if nothing fits, or not any more.
+/// Completes the current word. Returns `None` if there are no candidates or they are stale.
 pub fn complete(line: &str, offers: &Offers) -> Option<Completion> {
     let after = line.strip_prefix(offers.before.as_str())?;
     let start = line.get(..usize::try_from(offers.from).ok()?)?;
     let whole = offers.words.len() == 1;
     let common = common_start(&offers.words)?;
-    // The blank behind a whole word is there already, or comes with it.
+    // Add the trailing space only after a unique match, and only if the line has none there.
     let common = if !whole || after.starts_with(' ') { common.trim_end() } else { common };
     Some(Completion {
         line: format!("{start}{common}{after}"),
@@ -29,7 +31,7 @@ pub fn complete(line: &str, offers: &Offers) -> Option<Completion> {
     })
 }
 
-/// What all words begin with.
+/// The longest common prefix of the words.
 fn common_start(words: &[String]) -> Option<&str> {
     let (first, rest) = words.split_first()?;
     let mut length = first.len();

@@ -1,9 +1,10 @@
-//! Lengths and shares as styles and drawings take them. Serves all views; invariant: they are written through whole numbers, since
-//! the standard library's way of printing floats would be a hundredth of what a visitor loads.
+//! Formats lengths and ratios for CSS and SVG.
+//!
+//! Formatting goes through integers, because the standard library's float formatting would add 1% to the download size.
 
 use std::fmt;
 
-/// A number with two digits behind the point.
+/// A number displayed with two decimal places.
 #[derive(Clone, Copy, Debug)]
 pub struct Decimal(pub f64);
 
@@ -15,7 +16,7 @@ impl fmt::Display for Decimal {
     }
 }
 
-/// The whole number next to it.
+/// Rounds to the nearest integer.
 pub fn whole(number: f64) -> i64 {
     number.round() as i64
 }

@@ -1,23 +1,23 @@
-//! How much of each log is drawn. Serves the cluster picture; invariant: what is not drawn is counted, never left out.
+//! Chooses how much detail to draw for each replica. Anything not drawn is still counted.
 
 use ottla_view::{BrokerCard, MOST_STRIPS, ReplicaStrip};
 
-/// The most replicas that have a row of their own.
+/// The maximum number of replicas drawn as individual rows.
 pub const MOST_ROWS: usize = 400;
 
-/// How replicas are drawn.
+/// The level of detail at which replicas are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Density {
-    /// Each with its last records.
+    /// Each replica with its latest records.
     Strips,
-    /// Each as a row of words and a bar.
+    /// Each replica as a row of text and a bar.
     Rows,
     /// Each topic as one row with counts.
     Topics,
 }
 
 impl Density {
-    /// What fits so many replicas.
+    /// The density for this number of replicas.
     pub fn of(replicas: usize) -> Self {
         if replicas <= MOST_STRIPS {
             Self::Strips
@@ -29,32 +29,32 @@ impl Density {
     }
 }
 
-/// Kafka's own topics begin with two underscores.
+/// Whether a topic is internal, meaning that its name starts with two underscores.
 pub fn is_internal(topic: &str) -> bool {
     topic.starts_with("__")
 }
 
-/// The replicas of a broker that are shown.
+/// A broker's replicas, including those of internal topics only if `internal` is set.
 pub fn shown(broker: &BrokerCard, internal: bool) -> impl Iterator<Item = &ReplicaStrip> {
     broker.replicas.iter().filter(move |replica| internal || !is_internal(&replica.topic))
 }
 
-/// A topic's replicas on one broker, counted.
+/// Totals for a topic's replicas on one broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicCount {
     /// The topic.
     pub topic: String,
-    /// Its replicas on this broker.
+    /// The number of its replicas on this broker.
     pub replicas: usize,
-    /// Of these, leaders.
+    /// The number of those that are leaders.
     pub leaders: usize,
-    /// Of these, in sync.
+    /// The number of those that are in sync.
     pub in_sync: usize,
-    /// Records between log start and log end.
+    /// The total number of offsets between log start and log end.
     pub records: i64,
 }
 
-/// Counts replicas by topic, in the order of the topics' first replicas.
+/// Totals replicas by topic, in input order. A topic's replicas must be adjacent.
 pub fn by_topic<'a>(replicas: impl Iterator<Item = &'a ReplicaStrip>) -> Vec<TopicCount> {
     let mut counts: Vec<TopicCount> = Vec::new();
     for replica in replicas {

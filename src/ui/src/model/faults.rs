@@ -1,18 +1,17 @@
-//! Which faults make sense on a node. Serves the menus on brokers and controllers; invariant: what would change nothing is
-//! shown and can't be chosen.
+//! The entries of the fault menus on brokers and controllers. Actions that would have no effect are shown but disabled.
 
 use ottla_view::{HostFaults, LinkAction, LinkRow, NodeAction, NodeState};
 
-/// How much slower a slow disk is, in milliseconds.
+/// The latency that a slow disk adds, in milliseconds.
 pub const SLOW_DISK_MS: u64 = 200;
-/// How much slower a slow link is, in milliseconds.
+/// The latency that a slow link adds, in milliseconds.
 pub const SLOW_LINK_MS: u64 = 500;
-/// How much a lossy link loses, in per cent.
+/// The loss rate of a lossy link, in percent.
 pub const LOSSY_PERCENT: u8 = 20;
-/// How far a clock can be put off by one press, in milliseconds.
+/// The clock skews that the menu offers, in milliseconds.
 pub const SKEWS_MS: [i64; 4] = [-3_600_000, -5_000, 5_000, 3_600_000];
 
-/// Every fault of a node in the order of the menu, and whether it can be chosen now.
+/// The process actions for a node in menu order, each with whether it is enabled.
 pub fn faults(state: NodeState) -> Vec<(NodeAction, bool)> {
     use NodeAction as A;
     let alive = matches!(state, NodeState::Running | NodeState::Paused | NodeState::Stopping);
@@ -26,7 +25,7 @@ pub fn faults(state: NodeState) -> Vec<(NodeAction, bool)> {
     ]
 }
 
-/// The faults of a node's disk: what a press does, and whether it is in effect; a press then ends it.
+/// The disk fault toggles: each one's action, and whether the fault is active. An active fault's action heals it.
 pub fn disk_faults(now: HostFaults) -> [(NodeAction, bool); 3] {
     let slow = if now.disk_extra_ms > 0 { 0 } else { SLOW_DISK_MS };
     let or_well = |action, on: bool| if on { (NodeAction::HealDisk, true) } else { (action, false) };
@@ -37,7 +36,7 @@ pub fn disk_faults(now: HostFaults) -> [(NodeAction, bool); 3] {
     ]
 }
 
-/// How far a clock can be put off: what a press does, and whether it is in effect; a press then puts it right.
+/// The clock skew toggles: each one's action, and whether the skew is active. An active skew's action resets the clock.
 pub fn clock_faults(now: HostFaults) -> [(NodeAction, bool); 4] {
     SKEWS_MS.map(|skew| {
         let on = now.clock_skew_ms == skew;
@@ -45,16 +44,16 @@ pub fn clock_faults(now: HostFaults) -> [(NodeAction, bool); 4] {
     })
 }
 
-/// How the links between two nodes are, of both directions together.
+/// The combined state of both directions of a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LinkState {
-    /// Nothing gets from the first to the second.
+    /// The link from the first node to the second is cut.
     pub cut_out: bool,
-    /// Nothing gets from the second to the first.
+    /// The link from the second node to the first is cut.
     pub cut_in: bool,
     /// The larger delay, in milliseconds.
     pub extra_ms: u64,
-    /// The larger loss, in per cent.
+    /// The larger loss rate, in percent.
     pub lossy_percent: u8,
 }
 
@@ -73,13 +72,13 @@ impl LinkState {
         }
     }
 
-    /// Everything gets through at normal speed.
+    /// Whether neither direction has a fault.
     pub fn is_whole(self) -> bool {
         self == Self::default()
     }
 }
 
-/// The inputs that cut, slow or heal both directions, as (from, to, action).
+/// The `(from, to, action)` inputs that apply an action to both directions.
 pub fn both_ways(a: i32, b: i32, action: LinkAction) -> [(i32, i32, LinkAction); 2] {
     [(a, b, action), (b, a, action)]
 }

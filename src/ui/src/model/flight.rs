@@ -1,37 +1,38 @@
-//! Where the marks of frames stand. Serves the picture; invariant: a mark lies on the line between its two nodes, and a frame whose
-//! node is not drawn has none.
+//! Positions the markers for frames in flight.
+//!
+//! A marker lies on the line between its two nodes, and is omitted if either node is not drawn.
 
 use ottla_view::Flight;
 
 /// A point, in CSS pixels.
 pub type Point = (f64, f64);
 
-/// The ends of a line.
+/// The endpoints of a line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ends {
-    /// Where the frame left.
+    /// The sender's position.
     pub from: Point,
-    /// Where it arrives.
+    /// The receiver's position.
     pub to: Point,
 }
 
-/// A frame's mark.
+/// A frame's marker.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spot {
-    /// The line it travels on.
+    /// The line it moves along.
     pub ends: Ends,
-    /// Where it is.
+    /// Its current position.
     pub at: Point,
-    /// What it is.
+    /// The API name.
     pub api: String,
-    /// It is an answer.
+    /// Whether it is a response.
     pub is_response: bool,
 }
 
-/// The most marks that are drawn.
+/// The maximum number of markers drawn.
 const MOST: usize = 24;
 
-/// The marks of frames at a time; `place` gives the middle of a node.
+/// The markers at a given time. `place` returns the centre of a node.
 pub fn marks(flights: &[Flight], now_us: u64, place: &dyn Fn(i32) -> Option<Point>) -> Vec<Spot> {
     let mark = |flight: &Flight| {
         let ends = Ends { from: place(flight.from)?, to: place(flight.to)? };
@@ -43,7 +44,7 @@ pub fn marks(flights: &[Flight], now_us: u64, place: &dyn Fn(i32) -> Option<Poin
     flights.iter().filter_map(mark).take(MOST).collect()
 }
 
-/// How much of its way a frame has behind it, from 0 to 1. Only drawn: no outcome rests on it.
+/// A frame's progress, from 0 to 1. This is only for drawing, so floating point cannot affect the simulation.
 fn share(flight: &Flight, now_us: u64) -> f64 {
     let whole = flight.arrives_us.saturating_sub(flight.sent_us).max(1);
     let gone = now_us.saturating_sub(flight.sent_us).min(whole);

@@ -1,20 +1,20 @@
-//! Who had which partition when, as bars over virtual time. Serves the picture of rebalances; invariant: a gap between two bars is
-//! time in which nobody read the partition.
+//! Lays out a group's assignment history as bars over virtual time. A gap between bars is a period in which no member
+//! owned the partition.
 
 use super::plot::Frame;
 use crate::model::order::in_order;
 use ottla_view::{GroupRow, HoldRow};
 
-/// A stretch of time, in hundredths of what is shown.
+/// A period of ownership, in percent of the visible time range.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// Where it begins, from the left.
+    /// Its left edge.
     pub left: f64,
-    /// How long it is.
+    /// Its width.
     pub width: f64,
-    /// The member, as its place in [`Lanes::members`].
+    /// The member's index in [`Lanes::members`].
     pub member: usize,
-    /// It goes on.
+    /// Whether the member still owns the partition.
     pub is_open: bool,
 }
 
@@ -30,18 +30,18 @@ pub struct Lane {
 /// All partitions of a group.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lanes {
-    /// By topic and partition.
+    /// The lanes, sorted by topic and partition.
     pub lanes: Vec<Lane>,
-    /// The process ids of those who have a bar, in the order in which they came.
+    /// The members' process ids, in order of first assignment.
     pub members: Vec<u32>,
-    /// Where a generation begins, and its number.
+    /// Each generation's start position and number.
     pub generations: Vec<(f64, i32)>,
 }
 
 impl Lanes {
-    /// The bars within a frame.
+    /// Lays out the bars within a plot frame.
     pub fn of(group: &GroupRow, frame: &Frame) -> Self {
-        // Letters must not change as time goes on: all members count, shown or not.
+        // Include members outside the visible range, so that their letters stay stable over time.
         let mut members: Vec<u32> = Vec::new();
         for hold in &group.holds {
             if !members.contains(&hold.pid) {
@@ -72,7 +72,7 @@ pub fn partition(hold: &HoldRow) -> String {
     format!("{}-{}", hold.topic, hold.partition)
 }
 
-/// How long nobody had the partition before this stretch began, in microseconds; `None` if it is the first one.
+/// How long the partition was unassigned before this period, in microseconds; `None` for its first period.
 pub fn pause_before(holds: &[HoldRow], at: usize) -> Option<u64> {
     let hold = holds.get(at)?;
     let same = |other: &&HoldRow| (&other.topic, other.partition) == (&hold.topic, hold.partition);

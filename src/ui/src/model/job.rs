@@ -1,29 +1,31 @@
-//! A record in the hands of a share group: where it stands, and who had it last. Serves the stage; invariant: where it stands is what the partition's leader
-//! says; who had it, what the members themselves have said.
+//! The status of a record in a share group, for the diagram.
+//!
+//! The state comes from the partition's leader. The last recipient comes from the members' own reports.
 
 use ottla_view::{SharedPartition, SharedState, SharedVerdict};
 
-/// Where a record stands with a share group.
+/// The status of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Job {
-    /// Nobody had it yet.
+    /// It has not been delivered yet.
     Waits,
-    /// A member has it.
+    /// A member has acquired it.
     InWork,
-    /// Somebody is done with it.
+    /// It was acknowledged.
     Done,
-    /// A member gave it back, and the next one that asks gets it; so often it was handed out.
+    /// A member released it for redelivery. Holds the delivery count.
     Back(i16),
-    /// A member had it for too long, and the next one that asks gets it; so often it was handed out.
+    /// Its acquisition lock expired, so it will be redelivered. Holds the delivery count.
     Late(i16),
-    /// A member said that nobody shall have it.
+    /// A member rejected it.
     Rejected,
-    /// It was handed out as often as it may be.
+    /// It reached the delivery limit.
     GivenUp,
 }
 
 impl Job {
-    /// Where the record at an offset stands, and the process that had it last, if that is known; `None` before the group has come to it.
+    /// The status of the record at `offset`, and its last recipient's process id if known. Returns `None` if the group
+    /// has not reached that offset.
     pub fn of(partition: &SharedPartition, offset: i64) -> Option<(Job, Option<u32>)> {
         if offset >= partition.next_offset {
             return None;
@@ -40,7 +42,7 @@ impl Job {
             (Some(SharedState::Acknowledged), _) | (None, Some(SharedVerdict::Accepted)) => Job::Done,
             (state, Some(SharedVerdict::Rejected)) if is_over(state) => Job::Rejected,
             (Some(SharedState::Archived), _) => Job::GivenUp,
-            // What lies behind the group's place, and was not done, was given up.
+            // A record below the start offset that was delivered but not accepted has reached the delivery limit.
             (None, _) if dealt.is_some() => Job::GivenUp,
             (None, _) => Job::Done,
         };

@@ -1,9 +1,9 @@
-//! The colour of a record's key. Serves the log strips; invariant: the same key has the same colour everywhere and always.
+//! Maps a record's key to a colour by hashing it, so that the same key always has the same colour.
 
-/// How many hues the design tokens hold (`--key-0` to `--key-6`).
+/// The number of hues in the design tokens (`--key-0` to `--key-6`).
 pub const HUES: u64 = 7;
 
-/// The hue of a key, from 0; `None` for a record without one. The hash is FNV-1a: it spreads short keys well.
+/// The zero-based hue of a key; `None` for a record without a key. Uses FNV-1a, which distributes short keys well.
 pub fn hue(key: Option<&str>) -> Option<u64> {
     let hash = key?
         .bytes()
@@ -11,7 +11,7 @@ pub fn hue(key: Option<&str>) -> Option<u64> {
     Some((hash >> 32) % HUES)
 }
 
-/// The CSS class that paints the key.
+/// The CSS class for a key's colour.
 pub fn class(key: Option<&str>) -> &'static str {
     const CLASSES: [&str; HUES as usize] = ["key-0", "key-1", "key-2", "key-3", "key-4", "key-5", "key-6"];
     hue(key).map_or("key-none", |hue| CLASSES[hue as usize])

@@ -1,7 +1,7 @@
-//! Keys as people mean them. Serves terminals and shortcuts; invariant: a key does the same whatever the keyboard's layout writes with it.
+//! Keyboard helpers for terminals and shortcuts, independent of the keyboard layout.
 
-/// The letter that a key stands for in a shortcut: the one it writes if that is one of a-z, and otherwise the one at its place on the
-/// keyboard, as with a Cyrillic or Greek layout. Caps Lock makes no difference.
+/// The letter that a key represents in a shortcut, ignoring case. For a non-Latin layout such as Cyrillic or Greek,
+/// this is the letter at the key's physical position.
 pub fn letter(key: &str, code: &str) -> String {
     let is_letter = |text: &str| text.len() == 1 && text.chars().all(|c| c.is_ascii_alphabetic());
     match code.strip_prefix("Key").filter(|at_place| is_letter(at_place) && !key.is_ascii()) {
@@ -11,7 +11,7 @@ pub fn letter(key: &str, code: &str) -> String {
     }
 }
 
-/// What Ctrl-W leaves of the text before the cursor.
+/// Removes the last word before the cursor, as Ctrl-W does.
 pub fn without_word(before: &str) -> &str {
     let words = before.trim_end();
     &words[..words.rfind(char::is_whitespace).map_or(0, |at| at + words[at..].chars().next().map_or(0, char::len_utf8))]
@@ -29,7 +29,7 @@ mod tests {
             ("\u{441}", "KeyC", "c"),
             ("\u{421}", "KeyC", "c"),
             ("\u{3c8}", "KeyC", "c"),
-            // On a French keyboard, w stands where others have z.
+            // On a French keyboard, W is where QWERTY has Z.
             ("w", "KeyZ", "w"),
             ("Enter", "Enter", "Enter"),
             (".", "Period", "."),

@@ -1,23 +1,24 @@
-//! A terminal's text as lines. Serves the terminals' buffers; invariant: control characters never reach the page, and
-//! `\r` alone starts the line again, as on a real terminal.
+//! Parses terminal output into lines.
+//!
+//! Control characters never reach the page. A lone `\r` restarts the line, as on a real terminal.
 
 use ottla_view::{Severity, TerminalStream};
 
-/// A line: pieces of one stream each.
+/// A terminal line, made of spans that each belong to one stream.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
-    /// The pieces, from left to right.
+    /// The spans, from left to right.
     pub pieces: Vec<(TerminalStream, String)>,
-    /// The number of the typed line, if it is one.
+    /// Its number, if it is a typed line.
     pub number: Option<u64>,
-    /// A command begins here that can be looked through.
+    /// Whether it starts a command that has a trace.
     pub marked: bool,
     /// Set if the program reported the line as a warning or an error.
     pub severity: Option<Severity>,
 }
 
 impl Line {
-    /// Whether a piece of it is error output.
+    /// Whether any span is from standard error.
     pub fn has_error(&self) -> bool {
         self.pieces.iter().any(|(stream, _)| *stream == TerminalStream::Stderr)
     }
@@ -41,7 +42,7 @@ impl Line {
         (columns.count() >= 4).then_some(text)
     }
 
-    /// What was typed of it.
+    /// The typed part of the line.
     pub fn typed(&self) -> String {
         let typed = self.pieces.iter().filter(|(stream, _)| *stream == TerminalStream::Typed);
         typed.map(|(_, text)| text.as_str()).collect()
@@ -53,12 +54,12 @@ impl Line {
         self.pieces.iter().map(|(_, text)| text.as_str()).collect()
     }
 
-    /// How many bytes it has.
+    /// Its length in bytes.
     pub fn length(&self) -> usize {
         self.pieces.iter().map(|(_, text)| text.len()).sum()
     }
 
-    /// Appends text of a stream.
+    /// Appends text from a stream.
     pub fn push(&mut self, stream: TerminalStream, text: &str) {
         match self.pieces.last_mut() {
             _ if text.is_empty() => {}
@@ -68,26 +69,26 @@ impl Line {
     }
 }
 
-/// What a terminal is told to do.
+/// An operation on a terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step<'a> {
-    /// Writes text without control characters other than tabs.
+    /// Writes text that has no control characters except tabs.
     Text(&'a str),
     /// Ends the line.
     LineFeed,
-    /// Starts the line again.
+    /// Restarts the line.
     Return,
     /// Clears the screen.
     Clear,
-    /// Begins a screen of its own, as `watch` does, or ends it.
+    /// Enters or leaves the alternate screen, which `watch` uses.
     Other(bool),
 }
 
-/// Escape sequences that mean something here.
+/// The supported escape sequences.
 const SEQUENCES: &[(&str, Step<'static>)] =
     &[("[2J", Step::Clear), ("[3J", Step::Clear), ("[?1049h", Step::Other(true)), ("[?1049l", Step::Other(false))];
 
-/// The steps of a chunk, in order. Other escape sequences (colours, cursor movements) are passed over.
+/// Splits a chunk into operations. Unsupported escape sequences, such as colours and cursor movements, are skipped.
 pub fn steps(chunk: &str) -> Vec<Step<'_>> {
     let mut steps = Vec::new();
     let mut rest = chunk;
@@ -114,7 +115,7 @@ pub fn steps(chunk: &str) -> Vec<Step<'_>> {
     steps
 }
 
-/// What follows an escape sequence, of which the first letter is gone.
+/// Skips the rest of an escape sequence whose ESC character has been consumed.
 fn after_escape(rest: &str) -> &str {
     let Some(sequence) = rest.strip_prefix('[') else {
         return rest;

@@ -1,5 +1,6 @@
-//! Marks that stay with a thing for as long as a lab is open: the colour of a record's key, the letter of a reader. Serves the stage; invariant: what came
-//! first keeps its mark, and neighbours in order of coming never look alike.
+//! Assigns colours to record keys and letters to consumers, for the lifetime of a lab.
+//!
+//! They are assigned in order of appearance and never change, so consecutive keys or consumers always look different.
 
 use super::key_color;
 use crate::model::order::distinct;
@@ -7,25 +8,25 @@ use crate::state::picture::Picture;
 use ottla_view::{ClientCard, ClientKind};
 use std::collections::BTreeMap;
 
-/// So many keys have a colour by their coming; later ones have the colour of their hash.
+/// The number of keys coloured in order of appearance. Later keys are coloured by hash.
 const MOST_KEYS: usize = 500;
-/// Readers are called A to Z, then A again.
+/// Consumers are labelled A to Z, after which the letters repeat.
 const LETTERS: usize = 26;
 
-/// The marks that are given.
+/// The colours and letters assigned so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     keys: BTreeMap<String, u64>,
     readers: Vec<u32>,
 }
 
-/// Whether a program reads records.
+/// Whether a client consumes records.
 pub fn is_reader(client: &ClientCard) -> bool {
     matches!(client.kind, ClientKind::Consumer | ClientKind::Processor)
 }
 
 impl Marks {
-    /// The marks with those of what a picture has for the first time; `None` if it has nothing new.
+    /// Returns a copy that includes the view's new keys and consumers, or `None` if there are none.
     pub fn meet(&self, picture: &Picture) -> Option<Marks> {
         let strips = picture.brokers.iter().flat_map(|broker| &broker.replicas).filter(|strip| strip.is_leader);
         let keys = strips.flat_map(|strip| &strip.cells).filter_map(|cell| cell.key.as_ref());
@@ -48,13 +49,13 @@ impl Marks {
         Some(marks)
     }
 
-    /// The class that paints a key.
+    /// The CSS class for a key's colour.
     pub fn key(&self, key: Option<&str>) -> String {
         let Some(key) = key else { return "key-none".to_owned() };
         self.keys.get(key).map_or_else(|| key_color::class(Some(key)).to_owned(), |hue| format!("key-{hue}"))
     }
 
-    /// A reader's letter.
+    /// A consumer's letter.
     pub fn letter(&self, pid: u32) -> char {
         let place = self.readers.iter().position(|reader| *reader == pid).unwrap_or(0) % LETTERS;
         char::from(b'A' + u8::try_from(place).unwrap_or(0))

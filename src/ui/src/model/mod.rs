@@ -1,5 +1,4 @@
-//! What the page shows, worked out from views without a browser. Serves the components; invariant: pure functions of their
-//! arguments, tested natively.
+//! View models: pure functions that derive what the components show. They need no browser and are tested natively.
 
 pub mod command;
 pub mod complete;

@@ -1,79 +1,80 @@
-//! The marks on the line of time, and the scale on which they stand. Serves the strip at the bottom and the open timeline; invariants: of what happens at once
-//! the mark that weighs more stays, and nothing stands beyond now.
+//! The timeline's markers and its time scale.
+//!
+//! Of simultaneous markers, the one with the higher priority is shown. Nothing is placed after the present.
 
-/// What a mark says, the lightest first.
+/// The kind of a marker, in ascending order of priority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// A person typed or chose something.
+    /// A user input.
     Typed,
-    /// Something else happened.
+    /// Any other event.
     Other,
-    /// A controller asks for votes.
+    /// A controller is requesting votes.
     Vote,
-    /// A group shares out its partitions anew.
+    /// A group rebalanced.
     Shares,
-    /// Copies are in sync, or a broker takes part.
+    /// Replicas are in sync, or a broker was unfenced.
     In,
-    /// A broker lets records go.
+    /// A broker removed records.
     CutOff,
-    /// Links are mended.
+    /// Links were healed.
     Joined,
-    /// A node is mended.
+    /// A node was healed.
     Mended,
-    /// Somebody leads.
+    /// A leader was elected.
     Leads,
-    /// A copy is out of sync, or a broker takes no part.
+    /// A replica fell out of sync, or a broker was fenced.
     Out,
-    /// Somebody is refused, or a program complains.
+    /// A request was rejected, or a program logged an error.
     Error,
-    /// A node is not well, or stands still.
+    /// A node is degraded or paused.
     Paused,
     /// Links are cut, slow or lossy.
     Cut,
-    /// Something is down.
+    /// A process is down.
     Down,
-    /// Confirmed records are lost.
+    /// Acknowledged records were lost.
     Lost,
 }
 
-/// Where the open timeline has a mark.
+/// A row of the expanded timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Row {
-    /// With what was typed in a terminal, from 0.
+    /// Input in the terminal with this zero-based index.
     Terminal(u32),
-    /// With what was broken and mended.
+    /// Faults injected and healed.
     Faults,
-    /// With what the cluster did.
+    /// Cluster events.
     Cluster,
 }
 
-/// A moment that is worth stopping at.
+/// A marker on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// When, in microseconds.
+    /// Its time, in microseconds.
     pub at_us: u64,
-    /// What kind of thing.
+    /// Its kind.
     pub kind: Kind,
-    /// What stands on the mark.
+    /// The short label drawn on the marker.
     pub on: String,
-    /// The moment in words.
+    /// Its description.
     pub words: String,
     /// Its row.
     pub row: Row,
-    /// What a person did, in words: it can be taken back.
+    /// A description of the user input behind it, if any. Such a marker can be undone.
     pub deed: Option<String>,
 }
 
-/// A fault comes so soon after the command that causes it, in microseconds.
+/// The maximum delay between a command and the fault that it causes, in microseconds.
 const CAUSED_US: u64 = 700_000;
-/// What comes so soon after another thing of its row is told with it.
+/// Markers in the same row are merged if they are closer than this, in microseconds.
 const TOGETHER_US: u64 = 150_000;
-/// On a single line it is one moment.
+/// On the collapsed timeline, markers closer than this count as simultaneous.
 const AT_ONCE_US: u64 = 60_000;
-/// What several brokers say within this time is told once.
+/// Identical messages within this period, such as from several brokers, are shown once.
 const SAID_US: u64 = 5_000_000;
 
-/// Adds a mark behind the others; what belongs together becomes one. `several` has the words for many things of a kind.
+/// Appends a marker, merging it with a related one. `several` gives the description for several markers of one kind.
 pub fn add(marks: &mut Vec<Mark>, mut mark: Mark, several: fn(Kind) -> Option<&'static str>) {
     let within = |other: &Mark, us: u64| mark.at_us.saturating_sub(other.at_us) < us;
     if mark.deed.is_none() {
@@ -83,7 +84,7 @@ pub fn add(marks: &mut Vec<Mark>, mut mark: Mark, several: fn(Kind) -> Option<&'
         }
         let together = if mark.row == Row::Faults { CAUSED_US } else { TOGETHER_US };
         let near = marks.iter().rposition(|other| other.row == mark.row).filter(|at| within(&marks[*at], together));
-        // A line that was typed stays by itself, unless it is the command that caused the fault.
+        // A typed line is merged only with a fault that it caused.
         if let Some(at) = near.filter(|at| mark.row == Row::Faults || marks[*at].deed.is_none()) {
             let other = &mut marks[at];
             if mark.kind <= other.kind {
@@ -99,7 +100,7 @@ pub fn add(marks: &mut Vec<Mark>, mut mark: Mark, several: fn(Kind) -> Option<&'
     marks.push(mark);
 }
 
-/// The last moment until a time: of several at once the one that weighs most.
+/// The latest marker up to a time. Of simultaneous markers, the one with the highest priority wins.
 pub fn last(marks: &[Mark], until_us: u64) -> Option<&Mark> {
     let past = &marks[..marks.partition_point(|mark| mark.at_us <= until_us)];
     let newest = past.last()?;
@@ -112,35 +113,36 @@ pub fn last(marks: &[Mark], until_us: u64) -> Option<&Mark> {
     Some(found)
 }
 
-/// Longer quiet is drawn folded, in microseconds.
+/// Idle periods longer than this are drawn collapsed, in microseconds.
 const QUIET_US: u64 = 4_000_000;
-/// The room of the newest words before now, in shortest gaps.
+/// The space reserved for the latest label before the present, in units of the smallest gap.
 const LAST: f64 = 4.0;
 
-/// How wide a gap between two moments is: by its logarithm, so that a network hop and seven quiet days stand on one line.
+/// The width of the gap between two markers. It is logarithmic, so that a network hop and seven idle days fit on one
+/// timeline.
 fn room(us: u64) -> f64 {
-    /// Gaps up to this one are about equally short.
+    /// Gaps up to this length have roughly the same width.
     const SHORT_US: u64 = 100_000;
-    /// Its binary logarithm, and how many decimal places a binary one is.
+    /// The binary logarithm of `SHORT_US`, and the factor that converts binary to decimal logarithms.
     const SHORT: f64 = 16.61;
     const PLACES: f64 = 0.301;
-    // Straight between two powers of two: the library's logarithm weighs more than it is worth here.
+    // Interpolate linearly between powers of two. The standard logarithm is not worth its code size here.
     let us = us.saturating_add(SHORT_US);
     let power = us.ilog2();
     1.0 + (f64::from(power) + us as f64 / (1_u64 << power) as f64 - 1.0 - SHORT) * PLACES
 }
 
-/// Places on the line, from 0 to 1, and their times.
+/// Maps times to positions on the timeline, from 0 to 1, and back.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scale {
-    /// The times with a known place, in order.
+    /// The times whose positions are known, in ascending order.
     times: Vec<u64>,
-    /// Their places, in shortest gaps.
+    /// Their positions, in units of the smallest gap.
     ends: Vec<f64>,
 }
 
 impl Scale {
-    /// The scale of a run from its beginning to its newest moment.
+    /// Builds the scale for a run, from its start to its latest time.
     pub fn new(marks: &[Mark], from_us: u64, to_us: u64) -> Self {
         let mut scale = Self { times: vec![from_us], ends: vec![0.0] };
         let mut end = 0.0;
@@ -156,7 +158,7 @@ impl Scale {
         scale
     }
 
-    /// The place of a time.
+    /// The position of a time.
     pub fn place(&self, at_us: u64) -> f64 {
         let next = self.times.partition_point(|time| *time <= at_us);
         let (Some(to), Some(end)) = (self.times.get(next), self.ends.last()) else { return 1.0 };
@@ -165,7 +167,7 @@ impl Scale {
         (left + (at_us - from) as f64 / (to - from) as f64 * (self.ends[next] - left)) / end
     }
 
-    /// The time of a place.
+    /// The time at a position.
     pub fn when(&self, place: f64) -> u64 {
         let (Some(to), Some(end)) = (self.times.last(), self.ends.last()) else { return 0 };
         let place = place * end;
@@ -177,12 +179,13 @@ impl Scale {
         from + ((place - left) / (self.ends[next] - left) * (self.times[next] - from) as f64) as u64
     }
 
-    /// Quiet time: from and to.
+    /// The start and end of each idle period.
     pub fn folds(&self) -> impl Iterator<Item = (u64, u64)> {
         self.times.windows(2).map(|pair| (pair[0], pair[1])).filter(|(from, to)| to - from > QUIET_US)
     }
 
-    /// The marks that are drawn, of one row or of all, each with its place. Where two would lie closer than `apart`, the one that weighs more stays.
+    /// The markers to draw and their positions, for one row or all rows. Of two markers closer than `apart`, only the
+    /// one with the higher priority is drawn.
     pub fn thin<'m>(&self, marks: &'m [Mark], row: Option<Row>, apart: f64) -> Vec<(f64, &'m Mark)> {
         let mut kept: Vec<(f64, &Mark)> = Vec::new();
         'marks: for mark in marks.iter().filter(|mark| row.is_none_or(|row| mark.row == row)) {
@@ -231,7 +234,7 @@ mod tests {
             mark(10, Kind::In, Row::Cluster),
             mark(20, Kind::Leads, Row::Cluster),
             mark(30, Kind::In, Row::Cluster),
-            // The same words a little later are the other brokers'.
+            // The same message shortly afterwards comes from the other brokers.
             mark(3_000_000, Kind::Leads, Row::Cluster),
             mark(9_000_000, Kind::Leads, Row::Cluster),
         ]);

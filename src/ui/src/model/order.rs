@@ -1,9 +1,9 @@
-//! Lists in order, for pictures. Invariant: what is equal keeps its place, or stands there once.
+//! Insertion sorts for short lists.
 //!
-//! Each item goes where it belongs. The standard library's sort is quicker for long lists, and brings four kilobytes for each type that it
-//! sorts; so does a set that is collected.
+//! The standard library's sort is faster on long lists, but adds about 4 kB of code per element type, as does
+//! collecting into a set.
 
-/// The items, each after those that it `comes_after`.
+/// Sorts items stably. `comes_after(a, b)` returns whether `a` belongs after `b`.
 pub fn in_order<T>(items: impl IntoIterator<Item = T>, comes_after: impl Fn(&T, &T) -> bool) -> Vec<T> {
     let mut all: Vec<T> = Vec::new();
     for item in items {
@@ -13,7 +13,7 @@ pub fn in_order<T>(items: impl IntoIterator<Item = T>, comes_after: impl Fn(&T, 
     all
 }
 
-/// The items in order, equal ones once.
+/// Sorts items and removes duplicates.
 pub fn distinct<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut all: Vec<T> = Vec::new();
     for item in items {

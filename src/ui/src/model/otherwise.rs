@@ -1,18 +1,19 @@
-//! What could have been done otherwise. Serves the choice of a second run; invariant: each offer changes one thing, and a command keeps all its other words.
+//! Suggests changes for a what-if run. Each suggestion changes one thing and leaves the rest of the command as it is.
 
 use crate::text::twin as text;
 use ottla_view::{LabInput, Variation};
 
-/// One thing that could be different.
+/// A suggested change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// What would be different, such as `acks=all`.
+    /// Its label, such as `acks=all`.
     pub words: String,
-    /// How the engine is told.
+    /// The change as sent to the engine.
     pub variation: Variation,
 }
 
-/// Settings that one would like to see with another value, as they stand in a command: the word before the value, its name in short, and the values.
+/// The settings worth varying: the text that precedes the value in a command, the setting's short name, and the values
+/// to offer.
 const SETTINGS: [(&str, &str, &[&str]); 9] = [
     (ACKS[0], "acks", &["0", "1", "all"]),
     (ACKS[1], "acks", &["0", "1", "all"]),
@@ -24,15 +25,15 @@ const SETTINGS: [(&str, &str, &[&str]); 9] = [
     ("isolation.level=", "isolation.level", &["read_uncommitted", "read_committed"]),
     ("unclean.leader.election.enable=", "unclean.leader.election.enable", &["false", "true"]),
 ];
-/// The words before a value of `acks`, and before an assignor.
+/// The text that precedes an `acks` value, and the text that precedes an assignor.
 const ACKS: [&str; 2] = ["--request-required-acks ", "acks="];
 const STRATEGY: &str = "partition.assignment.strategy=";
-/// How the members of a group share out partitions: the classes of `org.apache.kafka.clients.consumer`, the default first.
+/// The assignor classes in `org.apache.kafka.clients.consumer`, with the default first.
 const ASSIGNORS: [&str; 4] = ["RangeAssignor", "RoundRobinAssignor", "StickyAssignor", "CooperativeStickyAssignor"];
-/// So much earlier or later, in milliseconds.
+/// How far an input can be moved earlier or later, in milliseconds.
 const MOVED_MS: i64 = 5_000;
 
-/// What could have been different about something that was done.
+/// The suggested changes to one input.
 pub fn of(at_us: u64, did: &LabInput) -> Vec<Offer> {
     let LabInput::Type { terminal, text } = did else { return fault(at_us, did) };
     if ["fault ", "kill ", "pkill "].iter().any(|word| text.starts_with(word)) {
@@ -53,7 +54,8 @@ pub fn of(at_us: u64, did: &LabInput) -> Vec<Offer> {
     offers
 }
 
-/// The same with what the command left to a default, and with what its whole group has to change. `is_old`: the cluster has a ZooKeeper.
+/// The suggested changes to one input, including settings it left at their defaults and changes to its whole group.
+/// `is_old` is set in ZooKeeper mode.
 pub fn among(done: &[(u64, &LabInput)], at_us: u64, did: &LabInput, is_old: bool) -> Vec<Offer> {
     let mut offers = of(at_us, did);
     let LabInput::Type { terminal, text } = did else { return offers };
@@ -78,7 +80,7 @@ pub fn among(done: &[(u64, &LabInput)], at_us: u64, did: &LabInput, is_old: bool
     offers
 }
 
-/// A member's command with this assignor; `None` if it has it, or can have none.
+/// Rewrites a consumer command to use this assignor. Returns `None` if it already does, or cannot have one.
 fn assigned(text: &str, assignor: &str, is_old: bool) -> Option<String> {
     let class = ["org.apache.kafka.clients.consumer.", assignor].concat();
     if let Some((from, to)) = value(text, STRATEGY) {
@@ -87,7 +89,7 @@ fn assigned(text: &str, assignor: &str, is_old: bool) -> Option<String> {
     if assignor == ASSIGNORS[0] || group(text).is_none() || text.contains("group.protocol=") {
         return None;
     }
-    // The tool refuses both spellings in one command.
+    // The tool rejects a command that mixes both option names.
     let option =
         if is_old || text.contains("--consumer-property") { "--consumer-property " } else { "--command-property " };
     added(text, "kafka-console-consumer", &[option, STRATEGY, &class].concat())
@@ -97,14 +99,14 @@ fn group(text: &str) -> Option<&str> {
     value(text, "--group ").map(|(from, to)| &text[from..to])
 }
 
-/// A line with more words for a tool, right behind its name: pipes and other commands may follow.
+/// Inserts arguments directly after a tool's name, because pipes or other commands may follow on the line.
 fn added(text: &str, tool: &str, words: &str) -> Option<String> {
     let name = text.find(tool)?;
     let end = name + text[name..].find(" --")?;
     Some([&text[..end], " ", words, &text[end..]].concat())
 }
 
-/// Where the value stands that follows these words.
+/// The byte range of the value that follows `before`.
 fn value(text: &str, before: &str) -> Option<(usize, usize)> {
     let is_word = |at: usize| at == 0 || matches!(text.as_bytes()[at - 1], b' ' | b',' | b'"' | b'\'');
     let at = text.match_indices(before).map(|(at, _)| at).find(|at| is_word(*at))? + before.len();
@@ -112,7 +114,7 @@ fn value(text: &str, before: &str) -> Option<(usize, usize)> {
     (length > 0).then_some((at, at + length))
 }
 
-/// What breaks could come at another time, or not at all.
+/// The suggested changes to a fault: omit it, or move it earlier or later.
 fn fault(at_us: u64, did: &LabInput) -> Vec<Offer> {
     let is_fault = matches!(
         did,
@@ -136,7 +138,7 @@ fn fault(at_us: u64, did: &LabInput) -> Vec<Offer> {
     .collect()
 }
 
-/// What could be different about all nodes, and about chance.
+/// The suggested cluster-wide changes: a setting on all nodes, or another seed.
 pub fn of_all(seed: u64) -> Vec<Offer> {
     let setting = |value: &str| Offer {
         words: ["min.insync.replicas=", value].concat(),
@@ -149,7 +151,8 @@ pub fn of_all(seed: u64) -> Vec<Offer> {
     ]
 }
 
-/// How something that was done could have been done with this setting, such as `acks=all`: the newest thing with these words in it, or else it is different everywhere.
+/// Finds the change that applies a setting such as `acks=all`. Prefers the latest command that contains `about`, and
+/// falls back to a cluster-wide change.
 pub fn with<'d>(
     done: impl DoubleEndedIterator<Item = (u64, &'d LabInput)>,
     about: &str,

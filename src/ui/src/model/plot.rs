@@ -1,17 +1,18 @@
-//! Lines over virtual time, laid out in hundredths of a plot's width and height. Serves the plot component; invariant: a value
-//! holds until the next one, so lines go in steps, and what is drawn is what the table beside it says.
+//! Lays out time series in percent of a plot's width and height.
+//!
+//! A value holds until the next one, so lines are drawn as steps. The plot and its data table show the same values.
 
 use crate::model::{decimal::Decimal, order::in_order};
 use ottla_view::{OffsetsPast, Series};
 
-/// The most lines in a plot; what else there is stands in its table.
+/// The maximum number of lines in a plot. Further series appear only in its table.
 pub const MOST_LINES: usize = 8;
-/// Marks at the ends of lines are so far apart, in hundredths of the height.
+/// The minimum distance between the labels at the ends of lines, in percent of the height.
 const MARK_GAP: f64 = 13.0;
-/// Columns of the table.
+/// The number of time columns in the table.
 const TABLE_MOMENTS: u64 = 6;
 
-/// What part of time and of the values is shown.
+/// The visible time range and value range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Frame {
     from_us: u64,
@@ -22,7 +23,8 @@ pub struct Frame {
 }
 
 impl Frame {
-    /// The last `span_us` before now, or all if `None`; values from 0 on unless they are all far from it.
+    /// The frame for the last `span_us`, or all time if `None`. The value axis starts at 0 unless all values are far
+    /// from it.
     pub fn of(series: &[Series], now_us: u64, span_us: Option<u64>) -> Self {
         let first = series.iter().filter_map(|line| line.points.first()).map(|(at, _)| *at).min();
         let from_us = begin(first.unwrap_or(0), now_us, span_us);
@@ -39,31 +41,31 @@ impl Frame {
         Self { from_us, to_us: now_us.max(from_us + 1), low, high, step }
     }
 
-    /// The last `span_us` before now, or all since `first_us` if `None`; without values.
+    /// A frame without a value axis, for the last `span_us`, or all time since `first_us` if `None`.
     pub fn of_time(first_us: u64, now_us: u64, span_us: Option<u64>) -> Self {
         let from_us = begin(first_us, now_us, span_us);
         Self { from_us, to_us: now_us.max(from_us + 1), low: 0, high: 1, step: 1 }
     }
 
-    /// Where a moment is, from the left.
+    /// The position of a time, from the left.
     pub fn x(&self, at_us: u64) -> f64 {
         let since = at_us.clamp(self.from_us, self.to_us) - self.from_us;
         100.0 * since as f64 / (self.to_us - self.from_us) as f64
     }
 
-    /// Where a value is, from the top.
+    /// The position of a value, from the top.
     pub fn y(&self, value: i64) -> f64 {
         let above = self.high.saturating_sub(value) as f64;
         100.0 * above / self.high.saturating_sub(self.low) as f64
     }
 
-    /// The values that have a line of their own across the plot, from the lowest on.
+    /// The values at which grid lines are drawn, in ascending order.
     pub fn ticks(&self) -> Vec<i64> {
         let count = (self.high.saturating_sub(self.low)) / self.step;
         (0..=count).map(|n| self.low + n * self.step).collect()
     }
 
-    /// How much time is shown, in milliseconds.
+    /// The length of the visible time range, in milliseconds.
     pub fn span_ms(&self) -> u64 {
         (self.to_us - self.from_us) / 1000
     }
@@ -73,7 +75,7 @@ fn begin(first_us: u64, now_us: u64, span_us: Option<u64>) -> u64 {
     span_us.map_or(first_us, |span| now_us.saturating_sub(span)).min(now_us)
 }
 
-/// Steps of 1, 2 or 5 times a power of ten, four at most.
+/// The grid step: 1, 2 or 5 times a power of ten, such that the range spans at most four steps.
 fn step_for(range: i64) -> i64 {
     let mut power: i64 = 1;
     loop {
@@ -86,13 +88,13 @@ fn step_for(range: i64) -> i64 {
     }
 }
 
-/// A line's value at a moment.
+/// A series' value at a time.
 pub fn value_at(series: &Series, at_us: u64) -> Option<i64> {
     let behind = series.points.partition_point(|(at, _)| *at <= at_us);
     series.points.get(behind.checked_sub(1)?)?.1
 }
 
-/// A line as an SVG path.
+/// A series as an SVG path.
 pub fn path(series: &Series, frame: &Frame) -> String {
     let mut out = String::new();
     let first = (frame.from_us, value_at(series, frame.from_us));
@@ -116,7 +118,8 @@ pub fn path(series: &Series, frame: &Frame) -> String {
     out
 }
 
-/// Where the marks at the lines' ends stand, from the top: by their last values, and apart. `None` for lines that have ended.
+/// The vertical positions of the line labels: near each line's last value, without overlapping. `None` for a line that
+/// has ended.
 pub fn marks(series: &[Series], frame: &Frame) -> Vec<Option<f64>> {
     let mut ends: Vec<(usize, f64)> = Vec::new();
     for (index, line) in series.iter().enumerate() {
@@ -128,7 +131,7 @@ pub fn marks(series: &[Series], frame: &Frame) -> Vec<Option<f64>> {
         end.1 = end.1.max(least);
         least = end.1 + MARK_GAP;
     }
-    // What was pushed out at the bottom goes up again.
+    // Move labels that were pushed past the bottom back up.
     let mut most = 100.0_f64;
     for end in ends.iter_mut().rev() {
         end.1 = end.1.min(most);
@@ -139,7 +142,7 @@ pub fn marks(series: &[Series], frame: &Frame) -> Vec<Option<f64>> {
     marks
 }
 
-/// The moments of the table: evenly over what is shown, the last one is now.
+/// The times of the table's columns, spread evenly over the frame and ending at the present.
 pub fn moments(frame: &Frame) -> Vec<u64> {
     let span = frame.to_us - frame.from_us;
     (1..=TABLE_MOMENTS)
@@ -147,7 +150,7 @@ pub fn moments(frame: &Frame) -> Vec<u64> {
         .collect()
 }
 
-/// How many records a group was behind, a line for each partition: from the committed offset, or else from where it reads.
+/// A group's lag behind the end offset, measured from the committed offset, as one series per partition.
 pub fn lags(past: &[OffsetsPast]) -> Vec<Series> {
     let line = |past: &OffsetsPast| Series {
         name: format!("{}-{}", past.topic, past.partition),
@@ -185,7 +188,7 @@ mod tests {
         let series = line(&[(0, Some(4)), (50, None), (75, Some(0))]);
         let frame = Frame::of(std::slice::from_ref(&series), 100, Some(100));
         assert_eq!(path(&series, &frame), "M0.00 0.00H50.00M75.00 100.00H100");
-        // What lay before the frame still holds in it.
+        // A value from before the frame still applies inside it.
         let later = Frame::of(std::slice::from_ref(&series), 1000, Some(100));
         assert_eq!(path(&series, &later), "M0.00 100.00H100");
         assert_eq!((value_at(&series, 60), value_at(&series, 80)), (None, Some(0)));

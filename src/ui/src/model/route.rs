@@ -1,7 +1,6 @@
-//! Addresses within the page: `#/lesson/acks`, `#/sandbox`, `#/tool/kafka-topics`. Serves links and the browser's history; invariant: what is
-//! written is read back.
+//! Parses and formats URL fragments such as `#/lesson/acks`, `#/sandbox` and `#/tool/kafka-topics`.
 
-/// What the address asks for.
+/// The destination that a URL fragment names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
     /// No lesson or tool. `www/route.js` shows the front page for such an address.
@@ -10,16 +9,16 @@ pub enum Route {
     Lesson(String),
     /// The lab without a lesson.
     Sandbox,
-    /// The reference of a tool, over whatever is open.
+    /// A tool's manual page, shown over the current lab.
     Tool(String),
-    /// Somebody's run, which is in the address.
+    /// A shared run, encoded in the fragment.
     Run(String),
     /// The console of the lab that is open, or was open last.
     Console,
 }
 
 impl Route {
-    /// Reads the part of an address from `#` on. What names no place is the start.
+    /// Parses a URL fragment. An unrecognized one gives the start route.
     pub fn parse(hash: &str) -> Self {
         let path = hash.trim_start_matches('#').trim_matches('/');
         match path.split_once('/') {
@@ -32,17 +31,17 @@ impl Route {
         }
     }
 
-    /// The address of a lesson, or of the sandbox.
+    /// The fragment for a lesson, or for the sandbox.
     pub fn hash(lesson: Option<&str>) -> String {
         lesson.map_or_else(|| "#/sandbox".to_owned(), |id| format!("#/lesson/{id}"))
     }
 
-    /// The address of a run.
+    /// The fragment for a shared run.
     pub fn run(link: &str) -> String {
         format!("#/run/{link}")
     }
 
-    /// The address of a tool's reference.
+    /// The fragment for a tool's manual page.
     pub fn tool(name: &str) -> String {
         format!("#/tool/{name}")
     }

@@ -1,7 +1,10 @@
-//! The order in which answers stand. Serves questions; invariant: the same question has the same order on every visit, and over the course the right answer stands
-//! in every place about as often.
+//! Shuffles the answers to a prediction.
+//!
+//! A question has the same order on every visit. Across the course, the correct answer appears about equally often in
+//! each position.
 
-/// The places of `count` answers, for a question of a lesson. The hash is FNV-1a with a last mix, which spreads short names well.
+/// The display order of a question's `count` answers. The hash is FNV-1a with a final mix, which distributes short
+/// names well.
 pub fn order(lesson: &str, question: u32, count: usize) -> Vec<usize> {
     let bytes = lesson.bytes().chain(question.to_le_bytes());
     let mut seed = bytes

@@ -1,13 +1,13 @@
-//! What the stage draws of records and copies, worked out without a browser. Serves the stage; invariant: what is left out for want of room is counted.
+//! Labels and layout for the records and replicas in the diagram.
 
 use ottla_view::{NodeState, PartitionRow, RecordCell, ReplicaStrip};
 
-/// Letters of a record's text at most.
+/// The maximum length of a record's label, in characters.
 const LETTERS: usize = 16;
-/// Letters of a key at most.
+/// The maximum length of a displayed key, in characters.
 const KEY_LETTERS: usize = 12;
 
-/// The first thing that a value says: `order=7 customer=ada` is "order 7".
+/// A short label from a value's first field: `order=7 customer=ada` becomes "order 7".
 pub fn label(value: &str) -> String {
     let first = |text: &str| {
         let (name, rest) = text.split_once('=')?;
@@ -24,7 +24,7 @@ pub fn label(value: &str) -> String {
     cut(&first(value).or_else(|| json(value)).unwrap_or_else(|| value.to_owned()), LETTERS)
 }
 
-/// What a record says besides its key: where its first thing is the key, the second one.
+/// The label for a record's value. If the first JSON field repeats the key, the second field is used.
 pub fn says(value: &str, key: Option<&str>) -> String {
     let first = label(value);
     let is_key = key.is_some_and(|key| !key.is_empty() && first.split_once(' ').is_some_and(|(_, said)| said == key));
@@ -34,7 +34,7 @@ pub fn says(value: &str, key: Option<&str>) -> String {
     rest.map_or(first, |rest| label(&rest))
 }
 
-/// A key, cut.
+/// A key, truncated for display.
 pub fn key(key: &str) -> String {
     cut(key, KEY_LETTERS)
 }
@@ -43,7 +43,7 @@ fn cut(text: &str, most: usize) -> String {
     if text.chars().count() <= most { text.to_owned() } else { text.chars().take(most - 1).chain(['…']).collect() }
 }
 
-/// 12 400 is "12.4k": no number on the stage has more than five figures.
+/// Abbreviates a number: 12,400 becomes "12.4k".
 pub fn short(number: u64) -> String {
     match number {
         0..10_000 => number.to_string(),
@@ -53,7 +53,7 @@ pub fn short(number: u64) -> String {
     }
 }
 
-/// Whether a group was made by a console consumer for itself.
+/// Whether a consumer has no group, or only one that a console tool generated for it.
 pub fn is_alone(group: Option<&str>) -> bool {
     group.is_none_or(|group| group.starts_with("console-consumer-") || group.starts_with("console-share-consumer"))
 }
@@ -85,22 +85,22 @@ pub fn visible(columns: &[(f64, bool)], room: f64) -> Vec<bool> {
     shown
 }
 
-/// How a copy stands with its leader.
+/// A replica's role and sync status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It leads.
+    /// It is the leader.
     Leads,
-    /// It counts as in sync.
+    /// It is in the ISR.
     InSync,
-    /// It does not, and has everything: it counts again soon.
+    /// It is not in the ISR, but has caught up and will rejoin soon.
     ComesBack,
-    /// It does not count as in sync.
+    /// It is not in the ISR.
     OutOfSync,
-    /// Its broker does not run, and the cluster knows.
+    /// Its broker is down, and it has been removed from the ISR.
     Down,
 }
 
-/// How the copy on a broker stands.
+/// The status of the replica on broker `id`.
 pub fn standing(row: &PartitionRow, id: i32, state: NodeState, behind: i64) -> Standing {
     if row.leader == Some(id) {
         Standing::Leads
@@ -115,7 +115,8 @@ pub fn standing(row: &PartitionRow, id: i32, state: NodeState, behind: i64) -> S
     }
 }
 
-/// Where readers stop before the end of a log, and whether only those who want committed data do.
+/// The offset before the log's end at which consumers must stop, if any, and whether it applies only to
+/// `read_committed` consumers.
 pub fn boundary(strip: &ReplicaStrip) -> Option<(i64, bool)> {
     match strip.last_stable_offset {
         Some(offset) => Some((offset, true)),

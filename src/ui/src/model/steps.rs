@@ -1,15 +1,16 @@
-//! A lesson as a row of steps, and what of the open one can be seen. Serves the lesson's pane, the stage and the state; invariant: nothing behind a thing to do
-//! or an open question is seen, for it would tell what comes.
+//! Splits a lesson into steps and decides how much of the open step is visible.
+//!
+//! Everything after an open task or question is hidden, because it would give away the result.
 
 use crate::{protocol::GoalRow, state::progress::LessonProgress};
 use ottla_prose::{Block, Place, Scene, StepHead};
 
-/// A lesson's text, by steps.
+/// A lesson's text, split into steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepRow {
-    /// The steps; none in a lesson that is read as a whole.
+    /// The steps; empty for a lesson that has none.
     pub steps: Vec<Step>,
-    /// What stands behind them: the line to remember, and what differs in production.
+    /// The closing blocks, such as the summary and the notes on production.
     pub end: Vec<Block>,
 }
 
@@ -18,42 +19,42 @@ pub struct StepRow {
 pub struct Step {
     /// Its name, scene and goals.
     pub head: StepHead,
-    /// Its pieces, each with its number in the lesson.
+    /// Its content blocks, each with its number in the lesson.
     pub pieces: Vec<Piece>,
 }
 
-/// A piece of a step.
+/// A content block in a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Piece {
-    /// Its number among the things to do, or among the questions; 0 for everything else.
+    /// Its index among the lesson's tasks or among its questions; 0 for other blocks.
     pub number: u32,
-    /// What it is.
+    /// The block.
     pub block: Block,
 }
 
 impl Piece {
-    /// It is something to do.
+    /// Whether it is a task.
     pub fn is_deed(&self) -> bool {
         matches!(self.block, Block::Run { .. } | Block::Type { .. } | Block::Find { .. })
     }
 
-    /// It is a question.
+    /// Whether it is a question.
     pub fn is_question(&self) -> bool {
         matches!(self.block, Block::Predict { .. })
     }
 }
 
-/// How far a learner is in a step.
+/// The learner's progress, as needed to evaluate a step.
 #[derive(Clone, Copy, Debug)]
 pub struct Stand<'a> {
-    /// What was done and answered in the lesson, if anything was.
+    /// The completed tasks and the answers given, if any.
     pub progress: Option<&'a LessonProgress>,
-    /// The goals as they stand.
+    /// The current state of the goals.
     pub goals: &'a [GoalRow],
 }
 
 impl Stand<'_> {
-    /// Whether a thing is done or a question answered; everything else needs nothing.
+    /// Whether a task is completed or a question is answered. Other blocks always count as done.
     fn is_done(self, piece: &Piece) -> bool {
         let has = |test: &dyn Fn(&LessonProgress) -> bool| self.progress.is_some_and(test);
         (!piece.is_deed() || has(&|progress| progress.deeds.contains(&piece.number)))
@@ -66,7 +67,7 @@ impl Stand<'_> {
 }
 
 impl StepRow {
-    /// A lesson's pieces by steps.
+    /// Splits a lesson's blocks into steps.
     pub fn of(blocks: &[Block]) -> StepRow {
         let mut row = StepRow::default();
         let (mut deeds, mut questions) = (0, 0);
@@ -92,19 +93,19 @@ impl StepRow {
         row
     }
 
-    /// The scene of a step: its own, or that of the last one before it that has one.
+    /// A step's scene, inherited from the nearest earlier step if it has none.
     pub fn scene(&self, step: usize) -> Option<&Scene> {
         self.steps.iter().take(step + 1).rev().find_map(|step| step.head.scene.as_ref())
     }
 
-    /// Whether a step offers to mend everything at once: as it says itself, or the last one before it that says something. Behind the last step there is
-    /// nothing left to be found.
+    /// Whether a step offers "Heal all faults". The setting is inherited from earlier steps. It is always offered after
+    /// the last step, when there is no fault left to find.
     pub fn mends_everything(&self, step: usize) -> bool {
         step >= self.steps.len()
             || self.steps.iter().take(step + 1).rev().find_map(|step| step.head.mend_everything).unwrap_or(true)
     }
 
-    /// Whether a question comes next: what there is to do before it is done, and the text tells nothing more of what came of that.
+    /// Whether a question comes next, with no open task or description of the result before it.
     pub fn asks_next(&self, at: usize, stand: Stand<'_>) -> bool {
         let Some(open) = self.steps.get(at) else { return false };
         if let Some(next) = open.pieces.iter().find(|piece| !stand.is_done(piece)) {
@@ -136,24 +137,24 @@ impl Step {
         &self.pieces[..result.map_or(self.pieces.len(), |result| after + result)]
     }
 
-    /// Whether everything that it asks for is done, and its goals are reached.
+    /// Whether all its tasks and questions are done and its goals are met.
     pub fn is_done(&self, stand: Stand<'_>) -> bool {
         self.pieces.iter().all(|piece| stand.is_done(piece))
             && self.head.goals.iter().all(|goal| stand.is_reached(goal))
     }
 
-    /// Whether its goals are reached by another way than the one that it describes: who wants to may go on.
+    /// Whether the learner may continue because the goals are met, even if not by the tasks described.
     pub fn can_be_left(&self, stand: Stand<'_>) -> bool {
         let goals = &self.head.goals;
         !goals.is_empty() && goals.iter().all(|goal| stand.is_reached(goal)) && !self.asks(stand)
     }
 
-    /// What the picture hides: something only while the question is open that it would answer.
+    /// The diagram elements that are hidden while a question they would answer is open.
     pub fn hidden(&self, stand: Stand<'_>) -> &[Place] {
         if self.asks(stand) { &self.head.hides } else { &[] }
     }
 
-    /// Whether it has a question without an answer.
+    /// Whether it has an unanswered question.
     fn asks(&self, stand: Stand<'_>) -> bool {
         self.pieces.iter().any(|piece| piece.is_question() && !stand.is_done(piece))
     }

@@ -1,33 +1,35 @@
-//! A log as a row of cells and marks. Serves the log strip; invariant: records that are not drawn are counted at the front,
-//! and each mark stands before the first record it does not cover.
+//! Lays out a log as a row of records and markers.
+//!
+//! Records that are not drawn are counted at the front. Each offset marker precedes the first record at or above its
+//! offset.
 
 use super::key_color;
 use crate::text::{cluster as text, units::list};
 use ottla_view::{Fate, RecordCell, ReplicaStrip};
 
-/// The most records that are drawn.
+/// The maximum number of records drawn.
 pub const MOST_CELLS: usize = 8;
-/// The most letters within a cell.
+/// The maximum number of characters in a cell.
 const LETTERS: usize = 3;
 
-/// A piece of a strip, from left to right.
+/// An element of a log strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece {
-    /// The log starts at this offset, which is not 0: older records were deleted.
+    /// The log start offset, shown if older records were deleted.
     Start(i64),
-    /// So many records stand here that are not drawn.
+    /// The number of records that are not drawn.
     More(i64),
-    /// From here on records were written under this leader epoch.
+    /// The start of this leader epoch.
     Epoch(i32),
-    /// The high watermark: consumers read up to here.
+    /// The high watermark, up to which consumers can read.
     HighWatermark,
-    /// The last stable offset: careful consumers read up to here, since a transaction behind it is open.
+    /// The last stable offset. `read_committed` consumers stop here, because a transaction is open.
     LastStable,
-    /// A marker that ends a transaction: its offset, and whether it says committed.
+    /// A transaction marker: its offset, and whether it is a commit.
     Marker(i64, bool),
-    /// So many offsets have no record: compacted away, or markers of transactions.
+    /// The number of offsets without a visible record, because of compaction or transaction markers.
     Gap(i64),
-    /// From here on the records are not the leader's.
+    /// The offset at which the log diverges from the leader's.
     Diverges(i64),
     /// A record.
     Cell(Cell),
@@ -35,28 +37,28 @@ pub enum Piece {
     End,
 }
 
-/// A record as it is drawn.
+/// A record as drawn in a strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// Its offset.
     pub offset: i64,
-    /// The first letters of its key, or of its value if it has none; ∅ if it has neither.
+    /// The first characters of its key, or of its value if it has no key; ∅ if it has neither.
     pub sign: String,
-    /// The class of its colour.
+    /// The CSS class for its colour.
     pub class: &'static str,
-    /// It is below the high watermark.
+    /// Whether it is below the high watermark.
     pub committed: bool,
-    /// A key without a value: on a compacted topic it deletes the key.
+    /// Whether it is a tombstone: a key without a value, which deletes the key in a compacted topic.
     pub tombstone: bool,
-    /// The leader's log has something else here, or nothing.
+    /// Whether the leader has a different record at this offset, or none.
     pub divergent: bool,
-    /// What became of its transaction.
+    /// The outcome of its transaction.
     pub fate: Option<Fate>,
-    /// Offset, key and value in words.
+    /// A description with its offset, key and value.
     pub words: String,
 }
 
-/// The pieces of a replica's strip.
+/// The elements of a replica's strip, from left to right.
 pub fn pieces(replica: &ReplicaStrip) -> Vec<Piece> {
     let from = replica.cells.len().saturating_sub(MOST_CELLS);
     let drawn = &replica.cells[from..];
@@ -102,7 +104,7 @@ pub fn pieces(replica: &ReplicaStrip) -> Vec<Piece> {
     pieces
 }
 
-/// What lies between two records: markers of transactions, and offsets without anything.
+/// Appends the transaction markers and gaps between two records.
 fn between(pieces: &mut Vec<Piece>, replica: &ReplicaStrip, offsets: std::ops::Range<i64>) {
     let mut next = offsets.start;
     for (offset, committed) in replica.markers.iter().filter(|(offset, _)| offsets.contains(offset)) {
@@ -156,7 +158,7 @@ mod tests {
         }
     }
 
-    /// One letter a piece: the offset for a cell.
+    /// Renders a strip as one token per element. A record is shown as its offset.
     fn drawn(replica: &ReplicaStrip) -> String {
         let piece = |piece: &Piece| match piece {
             Piece::Start(at) => format!("[{at}"),
@@ -180,9 +182,9 @@ mod tests {
         assert_eq!(drawn(&replica(0, 1, 3, &[0, 0, 1])), "0 H 1? e1 2? ]");
         assert_eq!(drawn(&replica(5, 8, 8, &[2])), "[5 +2 7 H ]");
         assert_eq!(drawn(&replica(0, 0, 2, &[0, 0])), "H 0? 1? ]");
-        // The high watermark is left of what is drawn, or not known yet.
+        // The high watermark is before the first record drawn, or is not known yet.
         assert_eq!(drawn(&replica(0, 1, 9, &[0, 0])), "+7 H 7? 8? ]");
-        // Of many records the last are drawn; a change of epoch at the cut is marked.
+        // Only the last records are drawn, and an epoch change at the cut-off is marked.
         let many = replica(0, 10, 10, &[0, 0, 1, 1, 1, 1, 1, 1, 1, 1]);
         assert_eq!(drawn(&many), "+2 e1 2 3 4 5 6 7 8 9 H ]");
     }

@@ -1,5 +1,5 @@
-//! The cluster as tables. Serves the picture's twin, which a screen reader gets and anybody can copy; invariant: it says all
-//! that the picture says.
+//! The cluster as tables: a text alternative to the diagram, for screen readers and for copying. It contains everything
+//! that the diagram shows.
 
 use super::{density, time};
 use crate::text::cluster::assigned;
@@ -15,15 +15,15 @@ use ottla_view::{HostFaults, PartitionRow, TopicRow};
 /// A table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// What it is about.
+    /// Its caption.
     pub caption: &'static str,
-    /// The heads of its columns.
+    /// Its column headers.
     pub head: &'static [&'static str],
-    /// Its rows; the first cell names the row.
+    /// Its rows. The first cell is the row header.
     pub rows: Vec<Vec<String>>,
 }
 
-/// All tables of a picture.
+/// All tables for a view.
 pub fn tables(picture: &Picture, internal: bool) -> Vec<Table> {
     vec![
         partitions(picture, internal),

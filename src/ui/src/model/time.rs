@@ -2,7 +2,7 @@
 
 use crate::text::units;
 
-/// Virtual time since the lab began: `0:01:23.456`, with days in front once there are any.
+/// Formats virtual time as `0:01:23.456`, preceded by the days if there are any.
 pub fn elapsed(us: u64) -> String {
     let ms = us / 1_000;
     let (days, hours, minutes) = (ms / 86_400_000, ms / 3_600_000 % 24, ms / 60_000 % 60);
@@ -10,7 +10,7 @@ pub fn elapsed(us: u64) -> String {
     if days == 0 { clock } else { format!("{} {clock}", units::days(days)) }
 }
 
-/// A date and time of the run's wall clock: `2026-03-01 09:00:12`.
+/// Formats a wall-clock time as `2026-03-01 09:00:12`.
 pub fn date(wall_ms: i64) -> String {
     let seconds = wall_ms.div_euclid(1_000);
     let (year, month, day) = ottla_text::date::from_days(seconds.div_euclid(86_400));
@@ -18,7 +18,8 @@ pub fn date(wall_ms: i64) -> String {
     format!("{year:04}-{month:02}-{day:02} {:02}:{:02}:{:02}", of_day / 3_600, of_day / 60 % 60, of_day % 60)
 }
 
-/// The clock of the cluster, as its logs have it: `09:00:12`, and behind the run's first day `03-02 09:00:12`. `wall_ms` is what it shows at `now_us`.
+/// Formats `at_us` on the cluster's wall clock as `09:00:12`, or as `03-02 09:00:12` after the run's first day.
+/// `wall_ms` is the wall-clock time at `now_us`.
 pub fn clock(wall_ms: i64, now_us: u64, at_us: u64) -> String {
     const DAY_US: u64 = 86_400_000_000;
     let past_ms = (i64::try_from(now_us).unwrap_or(0) - i64::try_from(at_us).unwrap_or(0)) / 1_000;
@@ -27,7 +28,7 @@ pub fn clock(wall_ms: i64, now_us: u64, at_us: u64) -> String {
     date
 }
 
-/// How long ago something was: `now`, `3 ms ago`, `2.5 s ago`.
+/// Formats a relative time: `now`, `3 ms ago`, `2.5 s ago`.
 pub fn ago(now_us: u64, at_us: u64) -> String {
     match now_us.saturating_sub(at_us) {
         0..1_000 => units::NOW.to_owned(),
@@ -35,7 +36,7 @@ pub fn ago(now_us: u64, at_us: u64) -> String {
     }
 }
 
-/// How long something takes: `3 ms`, `2.5 s`, `4 min`, `3 h`, `7 d`.
+/// Formats a duration: `3 ms`, `2.5 s`, `4 min`, `3 h`, `7 d`.
 pub fn length(us: u64) -> String {
     match us {
         0..1_000_000 => units::millis(us / 1_000),
@@ -46,7 +47,7 @@ pub fn length(us: u64) -> String {
     }
 }
 
-/// A whole number with thin groups of three: `12,345`.
+/// Formats an integer with thousands separators: `12,345`.
 pub fn grouped(number: i64) -> String {
     let digits = number.unsigned_abs().to_string();
     let mut out = String::new();

@@ -1,33 +1,34 @@
-//! Which records travel between two pictures. Serves the stage; invariant: only what the second picture has and the first had not, and nothing where more come than
-//! anybody could follow.
+//! Decides which records to animate between two views.
+//!
+//! Only changes since the first view are animated, and none if records arrive too fast to follow.
 
 use super::marks::is_reader;
 use crate::state::picture::Picture;
 use ottla_view::{ClientCard, ReplicaStrip};
 
-/// So many records of a lane travel at a time.
+/// The maximum number of records animated at once per partition.
 const MOST: usize = 5;
-/// Where more than that come in a second none does.
+/// The rate above which a partition is not animated, in records per second.
 const FAST: i64 = 10;
 
-/// A record's way.
+/// One animated movement of a record.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Journey {
     /// The partition, as `orders-0`.
     pub lane: String,
-    /// The record.
+    /// The record's offset.
     pub offset: i64,
-    /// The broker that leads.
+    /// The leader's broker id.
     pub leader: Option<i32>,
-    /// It comes from this program.
+    /// The process id of the producer it comes from.
     pub writer: Option<u32>,
-    /// It goes to the copy on this broker.
+    /// The broker id of the follower it goes to.
     pub to_copy: Option<i32>,
-    /// It goes to this program.
+    /// The process id of the consumer it goes to.
     pub reader: Option<u32>,
-    /// So many journeys of it come before.
+    /// The number of this record's movements that play before this one.
     pub stage: u32,
-    /// Its place among those that leave together.
+    /// Its index among the records that move together.
     pub place: u32,
 }
 
@@ -36,7 +37,7 @@ fn strip<'a>(picture: &'a Picture, id: i32, topic: &str, partition: i32) -> Opti
     broker.replicas.iter().find(|strip| strip.topic == topic && strip.partition == partition)
 }
 
-/// The journeys from one picture to the next.
+/// The movements between two consecutive views.
 pub fn journeys(before: &Picture, now: &Picture) -> Vec<Journey> {
     let mut all = Vec::new();
     let passed_us = now.now_us.saturating_sub(before.now_us);
@@ -48,7 +49,7 @@ pub fn journeys(before: &Picture, now: &Picture) -> Vec<Journey> {
             let Some(leader) = row.leader else { continue };
             let of = |picture| strip(picture, leader, &topic.name, row.partition);
             let (Some(old), Some(new)) = (of(before), of(now)) else { continue };
-            // A second's worth, or five where they come in one go.
+            // Allow the maximum rate for the elapsed time, or one small batch.
             let most = (FAST * i64::try_from(passed_us).unwrap_or(i64::MAX) / 1_000_000).max(MOST as i64);
             if new.log_end_offset - old.log_end_offset > most {
                 continue;

@@ -45,7 +45,7 @@ const OPTIONS: &[&str] = &[
     "--version",
 ];
 
-/// Words of this lab.
+/// The names that exist in a lab.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Vocabulary {
     /// Its topics.
@@ -59,7 +59,7 @@ pub struct Vocabulary {
 }
 
 impl Vocabulary {
-    /// The words of a view.
+    /// Collects the names in a view.
     pub fn of(view: &LabView) -> Self {
         Self {
             topics: view.topics.iter().map(|topic| topic.name.clone()).collect(),
@@ -77,7 +77,7 @@ impl Vocabulary {
         self.commands.renew(names);
     }
 
-    /// The words that may stand after `before` (the line up to the word), in order.
+    /// The candidates for the word that follows `before`, in display order.
     pub fn candidates(&self, before: &str) -> Vec<&str> {
         let mut words = before.split_whitespace().rev();
         let command_place = before.trim_end().is_empty() || before.trim_end().ends_with(['|', ';', '&']);
@@ -107,7 +107,7 @@ impl Vocabulary {
     }
 }
 
-/// What an empty line offers.
+/// The suggestions for an empty line.
 const FIRST_TAPS: &[&str] = &[
     "help",
     "kafka-console-consumer.sh",

@@ -1,10 +1,10 @@
-//! What the open step is about. Serves the state, which lets time run slowly then; invariant: what a scene does not show is not what its step is about.
+//! Decides which events are relevant to the open step's scene, so that time can slow down for them.
 
 use super::density::is_internal;
 use ottla_prose::{Scene, Show};
 use ottla_view::{Change, Happened, QuorumRole};
 
-/// Whether something happened to what a scene shows that one would not want to miss.
+/// Whether an event is important and affects something that the scene shows.
 pub fn is_about(what: &Happened, scene: &Scene) -> bool {
     let shown = |all: &[String], name: &str| all.is_empty() || all.iter().any(|one| one == name);
     let topic = |name: &str| !is_internal(name) && shown(&scene.topics, name);

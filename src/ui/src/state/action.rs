@@ -1,4 +1,4 @@
-//! What can happen on the page. Serves every component; invariant: components change nothing themselves, they say one of these.
+//! The actions that change the UI's state. Components dispatch these instead of changing the state themselves.
 
 use super::{
     Dialog, Inspected,
@@ -18,41 +18,41 @@ use crate::{
 };
 use ottla_view::LabInput;
 
-/// Something that happened.
+/// A user action or an external event.
 #[derive(Debug, PartialEq)]
 pub enum Action {
-    /// The window said something.
+    /// An event from the host.
     Host(WindowEvent),
-    /// The address changed.
+    /// The URL fragment changed.
     Route(Route),
-    /// Something for the engine that changes nothing here.
+    /// Forwards a message to the engine.
     Engine(Request),
-    /// Something a person does to the lab that changes nothing here.
+    /// Forwards a user input to the lab.
     Lab(LabInput),
-    /// A person sent a line in a terminal.
+    /// The user entered a line in a terminal.
     Line {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: usize,
         /// The line.
         text: String,
     },
-    /// A lesson's command is to be typed; it may have several lines.
+    /// Types a lesson's command, which may have several lines.
     Run {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: usize,
         /// The command.
         command: String,
     },
-    /// Shows how something is done that a learner was to find, in a run of its own.
+    /// Runs the solution to a task in a new branch.
     ShowHow {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: usize,
         /// The command.
         command: String,
     },
     /// Several lines were pasted.
     Paste {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: usize,
         /// The lines.
         text: String,
@@ -61,151 +61,151 @@ pub enum Action {
     Interrupt(usize),
     /// Ctrl-D in a terminal.
     EndOfInput(usize),
-    /// The input has typed the first line of what lessons wanted typed.
+    /// The typing animation has finished the first queued line.
     Typed {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: usize,
     },
-    /// A lesson's command waits no longer for the program that runs.
+    /// Withdraws a lesson's command that is waiting for a busy terminal.
     Withdraw {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: usize,
-        /// It runs in another terminal; otherwise it does not run.
+        /// Whether to run it in another terminal rather than discard it.
         run_elsewhere: bool,
     },
-    /// The editor of a file closes, with its new text or without.
+    /// Closes the file editor.
     Edited {
         /// The editor's process id.
         pid: u32,
-        /// The text.
+        /// The new contents; `None` discards the changes.
         text: Option<String>,
     },
-    /// Clears what a terminal shows.
+    /// Clears a terminal.
     Clear(usize),
-    /// Brings a terminal to the front.
+    /// Selects a terminal.
     Terminal(usize),
-    /// One more terminal.
+    /// Opens another terminal.
     OpenTerminal,
-    /// Time runs, or stands.
+    /// Plays or pauses.
     Play(bool),
-    /// Virtual seconds a real second, in thousandths.
+    /// Sets the playback speed, in thousandths of real time.
     Speed(u32),
-    /// Brings a pane to the front where one is seen.
+    /// Selects a pane in the single-pane layout.
     Show(Pane),
-    /// Brings a pane to the front and gives it the focus.
+    /// Selects a pane and focuses it.
     Go(Pane),
-    /// Back to where the focus was in the lesson.
+    /// Returns the focus to where it was in the lesson.
     Back,
-    /// A pane fills the screen, or the panes share it again.
+    /// Maximizes a pane, or restores the layout.
     Full(Option<Pane>),
-    /// Sizes a pane, in percent.
+    /// Resizes a pane, in percent.
     Resize(Separator, u32),
-    /// The size of the panes is as wanted: keep it.
+    /// Resizing has finished, so the layout is saved.
     Resized,
-    /// Tables or picture.
+    /// Toggles between the tables and the diagram.
     Tables,
-    /// Everything that is known of each part, or the stage.
+    /// Toggles between the detailed cluster view and the diagram.
     Everything,
-    /// Opens the column of details, or closes it.
+    /// Opens or closes the details panel.
     Inspect(Option<Inspected>),
-    /// Opens a lane among many, or closes it.
+    /// Expands or collapses one partition in a large topic.
     OpenLane(Option<String>),
-    /// Kafka's own topics are shown, or not.
+    /// Shows or hides internal topics.
     Internal,
-    /// The list of events opens or closes.
+    /// Opens or closes the event log.
     Events,
-    /// Makes a link to the run; with a sentence of the person's, or the page's own. Whether the lesson comes along.
+    /// Creates a link to the run: the user's message (`None` for a generated one), and whether to include the lesson.
     Share(Option<String>, bool),
-    /// Plays what led to the moment that is seen.
+    /// Replays the events leading up to the displayed time.
     Replay,
-    /// Back from somebody's run to the own lab.
+    /// Leaves a shared run and returns to the learner's own lab.
     Home,
-    /// The timeline opens or closes.
+    /// Expands or collapses the timeline.
     Runs,
-    /// Along the line of time.
+    /// Navigates the timeline.
     Travel(Way),
-    /// Deals with a second run beside this one.
+    /// Acts on a what-if run or comparison.
     Differ(Differ),
-    /// Deals with a question about what comes next.
+    /// Acts on a prediction about what happens next.
     Guess(Guessing),
-    /// A window over the page opens or closes.
+    /// Opens or closes a dialog.
     Dialog(Option<Dialog>),
-    /// Looks through the command that begins with this typed line.
+    /// Opens the trace of the command that starts at this typed line.
     Xray(u64),
-    /// Opens one of its requests, by number.
+    /// Expands one request in the open trace, by number.
     OpenExchange(u32),
-    /// Shows what was typed in a terminal, or in all of them, as a script.
+    /// Shows the commands typed in one terminal, or in all, as a script.
     Script(Option<u32>),
-    /// Light or dark.
+    /// Sets the theme.
     Theme(Theme),
-    /// Single keys do something, or not.
+    /// Enables or disables single-key shortcuts.
     Keys(bool),
-    /// A notice was read.
+    /// Dismisses a notice.
     Dismiss(Told),
-    /// Takes the kept lab from the other tab.
+    /// Takes over the saved lab from another tab.
     TakeOver,
-    /// Starts the engine again.
+    /// Restarts the engine.
     Restart,
-    /// Goes on with the site's newer build.
+    /// Switches to the site's newer build.
     Renew,
-    /// Makes another cluster for the sandbox: its version, brokers, controllers, seed.
+    /// Replaces the sandbox with a new cluster: its version, broker count, controller count and seed.
     Make(ClusterSpec),
     /// Uses the Files dialog.
     Files(FileAction),
-    /// Starts the lab afresh.
+    /// Resets the lab.
     Reset,
-    /// The same, after a question if something would be lost.
+    /// Resets the lab, asking for confirmation if work would be lost.
     Again,
-    /// Saves the run of the engine that died.
+    /// Downloads the crashed engine's journal.
     SaveCrash,
-    /// Plays a run of a file's text.
+    /// Replays a run from the contents of a journal file.
     OpenRun(String),
-    /// Does something with the labs that are kept.
+    /// Manages the saved labs.
     Labs(LabsRequest),
-    /// Opens the lab in a file.
+    /// Opens a lab from a file.
     OpenFile(web_sys::File),
-    /// Commits to an answer.
+    /// Submits the answer to a prediction.
     Predict {
-        /// The question, from 0.
+        /// The zero-based question index.
         question: u32,
-        /// The answer, from 0.
+        /// The zero-based answer index.
         answer: u32,
-        /// The answer in words.
+        /// The answer's text.
         words: String,
     },
-    /// Opens a step of the lesson, from 0; behind the last one the lesson is finished.
+    /// Opens the step with this zero-based index. One past the last step finishes the lesson.
     Step(usize),
-    /// Shows all steps, to be read, or the open one.
+    /// Shows all steps for reading, or only the open one.
     AllSteps(bool),
-    /// Back to where the open step began.
+    /// Restarts the open step.
     TryAgain,
     /// Goes back to the start of an earlier step.
     GoBackTo(u32),
-    /// Types a line for the program that runs in a terminal, as a lesson asks for it.
+    /// Types a lesson's line of input into a terminal's running program.
     Feed {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: usize,
         /// The line.
         line: String,
     },
     /// Opens, closes or uses the console.
     Console(super::console::ConsoleAction),
-    /// Asks for a hint.
+    /// Requests a hint for a goal.
     Hint(String),
-    /// Letters are the page's shortcuts from now on, or go to the terminal again.
+    /// Sets whether letter keys act as page shortcuts instead of going to the terminal.
     PageKeys(bool),
-    /// A key was pressed that nothing else wanted.
+    /// A key press that no component handled.
     Shortcut(String),
-    /// Offers the progress as a file.
+    /// Downloads the course progress as a file.
     ExportProgress,
-    /// Takes progress from a file's text.
+    /// Imports course progress from a file's contents.
     ImportProgress(String),
-    /// Another tab has kept this progress.
+    /// Another tab saved this progress.
     ReachedElsewhere(Progress),
 }
 
 impl Action {
-    /// One event, or on to the next interesting one.
+    /// Advances by one event, or to the next notable event.
     pub fn step(interesting: bool) -> Self {
         Self::Engine(ClockRequest::Step { interesting }.into())
     }

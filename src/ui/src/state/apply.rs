@@ -1,4 +1,4 @@
-//! How the page changes. Serves the root component; invariant: pure, and the only place that changes [`State`].
+//! The reducer: applies actions to [`State`]. It has no side effects, and nothing else changes the state.
 
 use super::{
     Clock, Crash, Dialog, Effect, Engine, MOST_EVENTS, State,
@@ -23,11 +23,11 @@ use crate::{
 };
 use ottla_view::{LabInput, LabView};
 
-/// The id of the stage's element.
+/// The id of the diagram's element.
 pub const STAGE: &str = "stage";
 
 impl State {
-    /// Takes what happened; gives what has to happen outside.
+    /// Applies an action and returns the side effects to perform.
     pub fn apply(&mut self, action: Action) -> Vec<Effect> {
         let mut effects = self.change(action);
         effects.extend(self.branch_on_input(&effects));
@@ -107,15 +107,15 @@ impl State {
         }
     }
 
-    /// A window over the page opens or closes.
+    /// Opens or closes a dialog.
     pub(super) fn turn_to(&mut self, dialog: Option<Dialog>) -> Vec<Effect> {
-        // The address of a reference ends with it, so that it can be opened again.
+        // Restore the URL when a manual page closes, so that the same link can open it again.
         let left = self.dialog == Some(Dialog::Tool);
         self.dialog = dialog;
         if left { vec![Effect::Address(Route::hash(self.lesson.as_deref()))] } else { Vec::new() }
     }
 
-    /// Another lab comes: a fresh one, a kept one, or a run.
+    /// Handles the actions that replace or manage the lab.
     fn other_lab(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::TakeOver => {
@@ -197,7 +197,7 @@ impl State {
     }
 
     fn died(&mut self, words: String, restarting: bool, run: Option<String>) {
-        // Its programs are gone, and what was typed for them. What waits for a lab that was not there yet goes on waiting.
+        // Input queued for the crashed lab is dropped. Input queued for a lab that had not opened yet stays queued.
         if self.terminals.is_open() {
             self.terminals.close();
         }
@@ -210,7 +210,7 @@ impl State {
             self.engine = Engine::Starting;
             self.notices.tell(told);
         } else {
-            // The pane in which the cluster was says all there is to say.
+            // The cluster pane explains the crash, so no notice is needed.
             self.engine = Engine::Stopped;
             self.linked.give_up();
             self.notices.dismiss_like(&told);
@@ -219,7 +219,7 @@ impl State {
         }
     }
 
-    /// A lab is asked for: nothing has stopped any more.
+    /// Leaves the stopped state, because a lab has been requested.
     pub(super) fn wake(&mut self) {
         if self.engine == Engine::Stopped {
             self.engine = Engine::Starting;
@@ -284,7 +284,7 @@ impl State {
             ClusterUpdate::Clock { playing, speed, waits } => {
                 self.time(Clock { playing, speed, waits, watches: false });
             }
-            // They are known already.
+            // Events replayed from history are already in the log.
             ClusterUpdate::Events(_) if self.line.visit.is_some() => {}
             ClusterUpdate::Events(lines) => {
                 let watch = self.watch(&lines);
@@ -342,7 +342,7 @@ impl State {
         }
     }
 
-    /// Opens or closes the column of details, or a lane among many.
+    /// Opens or closes the details panel or an expanded partition.
     fn look_closer(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::Inspect(what) => {
@@ -360,7 +360,7 @@ impl State {
         Vec::new()
     }
 
-    /// Opens a window on what was typed, and asks the engine for what it shows.
+    /// Opens the trace or script dialog and requests its contents from the engine.
     fn look_back(&mut self, action: &Action) -> Vec<Effect> {
         let message = match *action {
             Action::Xray(line) => {
@@ -380,7 +380,7 @@ impl State {
         vec![engine(message)]
     }
 
-    /// A lab from a file or from the kept ones belongs to a lesson of its own.
+    /// Switches to the lesson that an imported or saved lab belongs to.
     fn goes_to(&mut self, lesson: Option<String>) -> Vec<Effect> {
         self.leave();
         self.lesson.clone_from(&lesson);
@@ -390,7 +390,7 @@ impl State {
         text.into_iter().chain(rest).collect()
     }
 
-    /// Another lesson's lab comes.
+    /// Leaves the current lab, because another lesson's lab has been requested.
     pub(super) fn leave(&mut self) {
         self.terminals.close();
         self.clear_lab_state();
@@ -401,7 +401,7 @@ impl State {
     fn opened(&mut self, lesson: &Option<String>, restored: bool, terminals: u32) -> Vec<Effect> {
         self.engine = Engine::Running;
         if self.is_leaving && *lesson != self.lesson {
-            // The one that was asked for before: what is typed waits for the next.
+            // This lab answers an earlier request. Queued input waits for the latest one.
             return Vec::new();
         }
         self.is_leaving = false;
@@ -410,7 +410,7 @@ impl State {
         self.clear_lab_state();
         self.trail = Default::default();
         let link = self.link_opens();
-        // A fresh lab's time runs at its own speed.
+        // A new lab starts at its own speed, so none needs to be restored.
         drop(self.moments_begin_anew());
         let begun = self.lab_begins(restored);
         let files = self.list_working_directory();
@@ -430,7 +430,7 @@ impl State {
     fn goals(&mut self, goals: Vec<crate::protocol::GoalRow>) -> Vec<Effect> {
         self.goals.renew(goals);
         let Some(lesson) = self.lesson.as_ref().filter(|_| self.line.visit.is_none()) else { return Vec::new() };
-        // What somebody else has reached is theirs.
+        // Goals met in a shared run do not count towards the learner's progress.
         let news = self.trail.theirs.is_none() && self.progress.make_mut().goals(lesson, &self.goals);
         if news { vec![Effect::KeepProgress] } else { Vec::new() }
     }
@@ -518,7 +518,7 @@ impl State {
                 vec![Effect::KeepProgress, engine(LessonRequest::Hint { goal })]
             }
             Action::ExportProgress => {
-                // Progress is plain data: it can always be written.
+                // Progress is plain data, so serializing it cannot fail.
                 let text = serde_json::to_string_pretty(&*self.progress).unwrap_or_default();
                 vec![Effect::Download { name: "ottla-progress.json".to_owned(), text }]
             }

@@ -1,4 +1,4 @@
-//! What the page does when something happens.
+//! Tests for the reducer.
 
 use super::*;
 use crate::{
@@ -17,7 +17,7 @@ fn state() -> State {
     state
 }
 
-/// The page with the first lesson, whose text has come.
+/// The state with the first lesson open and its text loaded.
 fn reading() -> State {
     let mut state = State::new(Some("first-records".into()), Kept::default());
     assert_eq!(state.apply(text("first-records")), []);
@@ -33,7 +33,7 @@ fn heard(message: Update) -> Action {
     Action::Host(WindowEvent::Engine(Box::new(message)))
 }
 
-/// What goes to the lab of some effects.
+/// Filters effects down to lab inputs.
 fn inputs(effects: Vec<Effect>) -> Vec<Effect> {
     effects
         .into_iter()
@@ -64,7 +64,7 @@ fn a_lesson_types_in_a_terminal_that_it_opens() {
         assert_eq!(state.apply(Action::Typed { terminal: 2 }), [typed(2, line), Effect::KeepHistory]);
         assert_eq!(state.terminals.all[2].queue.turn(), next);
     }
-    // What is out of reach is typed in the last terminal there may be.
+    // An out-of-range index uses the last possible terminal.
     state.apply(Action::Run { terminal: 4_000, command: "ls".into() });
     assert_eq!(state.terminals.all.last().unwrap().queue.turn(), Turn::Types("ls"));
 }
@@ -73,7 +73,7 @@ fn opened(lesson: Option<&str>) -> Action {
     heard(SessionUpdate::Opened { lesson: lesson.map(str::to_owned), restored: false, terminals: 2 }.into())
 }
 
-/// What a terminal shows.
+/// A terminal's lines.
 fn shown(state: &State, terminal: usize) -> Vec<String> {
     let blocks = state.terminals.all[terminal].buffer.blocks().iter();
     blocks.flat_map(|block| block.lines.iter().map(crate::model::line::Line::text)).collect()
@@ -86,7 +86,7 @@ fn what_is_typed_before_the_cluster_is_there_runs_then() {
     assert_eq!(state.apply(line(0, "ls")), [Effect::KeepHistory]);
     assert_eq!(state.apply(Action::Run { terminal: 2, command: "cat".into() }), [Effect::FocusTerminal(2)]);
     assert_eq!(state.apply(Action::EndOfInput(2)), []);
-    // An engine that dies before it has opened a lab, or another tab that has the kept one, changes nothing.
+    // Queued input survives a crash before the lab opens, and another tab owning the saved lab.
     state.apply(Action::Host(WindowEvent::Storage { owned: false }));
     state.apply(Action::Host(WindowEvent::Died { words: "w".into(), restarting: true, run: None }));
     assert_eq!(state.apply(opened(None)), [lab(LabInput::OpenTerminal), typed(0, "ls")]);
@@ -116,7 +116,7 @@ fn nothing_typed_for_one_lab_runs_in_another() {
         let lesson = state.lesson.clone();
         assert_eq!(inputs(state.apply(opened(lesson.as_deref()))), [typed(0, "new")], "{what}");
         assert_eq!(state.terminals.all[1].queue.turn(), Turn::Nothing, "{what}");
-        // It is not lost without a word.
+        // Dropped commands are reported.
         let told = ["seq 3", "ls", "later"]
             .map(|line| format!("[ottla] This command did not run because the lab was replaced: {line}"));
         assert_eq!(shown(&state, 1), told, "{what}");
@@ -148,7 +148,7 @@ fn a_command_for_a_busy_terminal_runs_elsewhere_or_not_at_all() {
     assert_eq!(state.terminals.all[0].queue.turn(), Turn::Nothing);
     state.apply(run());
     assert_eq!(state.apply(withdraw(false)), [Effect::FocusTerminal(0)]);
-    // Ctrl-C ends what runs, and the command gets its turn.
+    // Ctrl-C ends the running program, and the queued command runs next.
     state.apply(run());
     assert_eq!(state.apply(Action::Interrupt(0)), [lab(LabInput::Interrupt { terminal: 0 })]);
     state.apply(heard(TerminalUpdate::Running(vec![None, None]).into()));
@@ -206,7 +206,7 @@ fn an_engine_that_is_given_up_leaves_what_led_to_it() {
     };
     state.apply(died("a", true, Some("run")));
     assert_eq!(state.notices.all(), [Told::Died { words: "a".into(), has_run: true }]);
-    // The next one did not even open the lab.
+    // The next engine crashes before it opens the lab.
     state.apply(died("b", false, None));
     assert_eq!((state.engine, state.layout.current), (Engine::Stopped, Pane::Cluster));
     assert!(state.notices.all().is_empty(), "the pane says it");
@@ -260,7 +260,7 @@ fn a_reference_lies_over_the_lesson() {
     ask(&mut state, "no-such-tool");
     state.apply(heard(SessionUpdate::Manual(None).into()));
     assert_eq!(state.dialog, None);
-    // It comes too late: the person has gone elsewhere.
+    // The page arrives after the user has navigated away.
     ask(&mut state, "kafka-topics");
     state.apply(Action::Route(Route::Lesson("first-records".into())));
     state.apply(heard(SessionUpdate::Manual(page("kafka-topics")).into()));
@@ -344,12 +344,12 @@ fn seen(now_us: u64) -> Action {
     heard(ClusterUpdate::View(Box::new(LabView { now_us, ..sample::view() })).into())
 }
 
-/// The moments of the events that the line of time tells.
+/// The times of the events that the timeline shows.
 fn told(state: &State) -> Vec<u64> {
     state.told().iter().map(|event| event.at_us).collect()
 }
 
-/// The engine's verdict: the open step, the completed tasks, and the task whose attempt is under way.
+/// A progress message: the open step, the completed tasks, and the task being attempted.
 fn verdict(step: u32, done: &[u32], running: Option<u32>) -> Action {
     let task = running.map(|number| ottla_view::TaskStatus { number, is_running: true, ..Default::default() });
     heard(
@@ -379,7 +379,7 @@ fn the_line_of_time_answers_no_open_question() {
     state.apply(heard(ClusterUpdate::Events(vec![made(20), broken(21)]).into()));
     state.apply(seen(30));
     assert_eq!(told(&state), [1, 20, 21]);
-    // The topic is made by what the first step asks for; where it is, the second one asks.
+    // The first step's tasks create the topic, and the second step asks a question about it.
     state.apply(verdict(0, &[0], None));
     state.apply(verdict(0, &[0, 1], None));
     state.apply(heard(ClusterUpdate::Events(vec![made(40), broken(41)]).into()));
@@ -419,7 +419,7 @@ fn time_slows_for_what_the_step_is_about() {
     state.apply(clock(1000));
     assert!(!state.clock.watches);
     assert_eq!(state.apply(refused(900_000, "orders")), [], "once for each thing that was done");
-    // Whoever chooses a speed has it.
+    // Choosing a speed ends the automatic slowdown.
     state.apply(verdict(2, &[0], None));
     state.apply(does());
     assert_eq!(state.apply(refused(1_000_000, "orders")), [speed(250)]);

@@ -1,17 +1,17 @@
-//! The notice that offers the way back from a new branch, and warns when that way would undo steps.
+//! The notice that offers to return from a new branch, and warns when returning would undo steps.
 
 use super::{State, notices::Told};
 
 /// The learner's step in the open run and in the run that it branched from.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Fork {
-    /// As of the last action that did not look at the history.
+    /// The open step as of the last action outside the history.
     step: usize,
     left_step: usize,
 }
 
 impl State {
-    /// A new branch begins; `notice` offers the way back.
+    /// Shows `notice`, which offers to return from the new branch.
     pub(super) fn announce_fork(&mut self, notice: Told) {
         self.fork.left_step = self.fork.step;
         self.notices.tell(notice);

@@ -1,5 +1,6 @@
-//! What will happen? A question about what comes next, the learner's answer, and what came. Serves `apply`; invariants: what came is read off the picture, and a question
-//! ends with the moment that it is about.
+//! Predictions about what happens next: the question, the learner's answer and the outcome.
+//!
+//! The outcome is read from the latest view, at the latest when the question's time is reached.
 
 use super::{Effect, Engine, STAGE, State, apply::engine};
 use crate::protocol::HistoryRequest;
@@ -8,32 +9,33 @@ use ottla_view::Question;
 /// The id of the question's element.
 pub const AHEAD: &str = "ahead";
 
-/// What a person does about a question.
+/// A user action on a prediction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guessing {
-    /// Asks for one.
+    /// Requests a question.
     Ask,
-    /// Says what will be, by its place among the answers.
+    /// Chooses the answer with this index.
     Say(u32),
-    /// Wants to know no more.
+    /// Closes the question.
     Leave,
 }
 
-/// A question about what comes next.
+/// The state of a prediction.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Asked {
-    /// The engine's; `None` before it has looked ahead, `Some(None)` if nothing is worth a question.
+    /// The engine's question. `None` until the engine has looked ahead; `Some(None)` if there is nothing to ask.
     pub question: Option<Option<Box<Question>>>,
-    /// Who was in sync then.
+    /// The ISR when the question was asked.
     pub in_sync: Vec<i32>,
-    /// What the person said.
+    /// The index of the learner's answer.
     pub said: Option<u32>,
-    /// What came.
+    /// The outcome, once known.
     pub came: Option<Option<i64>>,
 }
 
 impl State {
-    /// Whether a question can be asked for: time was paused, and the lesson asks nothing itself.
+    /// Whether a question can be requested. Time must be paused, and the lesson must not have a question of its own
+    /// next.
     pub fn can_guess(&self) -> bool {
         let is_free = self.line.visit.is_none() && !self.twin.is_open() && self.asked.is_none();
         let is_paused = self.engine == Engine::Running && !self.clock.playing;
@@ -57,7 +59,7 @@ impl State {
         }
     }
 
-    /// The engine has looked ahead.
+    /// Stores the engine's question.
     pub(super) fn hear_question(&mut self, question: Option<Box<Question>>) {
         let row = question.as_ref().and_then(|question| question.row(&self.picture));
         let in_sync = row.map(|row| row.isr.clone()).unwrap_or_default();
@@ -66,7 +68,7 @@ impl State {
         }
     }
 
-    /// A picture came: it may have the answer.
+    /// Checks whether the latest view shows the outcome.
     pub(super) fn see_what_came(&mut self) {
         let Some(Asked { question: Some(Some(question)), said, came: came @ None, .. }) = &mut self.asked else {
             return;
@@ -77,7 +79,7 @@ impl State {
         }
         *came = Some(now);
         if said.is_none() {
-            // Who only watched has seen it.
+            // The learner saw the outcome without answering, so close the question.
             self.asked = None;
         }
     }
@@ -97,7 +99,7 @@ mod tests {
         state.apply(Action::Host(WindowEvent::Engine(Box::new(message))));
     }
 
-    /// At a pause somebody has asked this, and the second answer is right.
+    /// A paused state with an open question whose second answer is correct.
     fn asked(asks: Guess, old: Option<i64>, next: Option<i64>) -> State {
         let mut state = State::new(None, Kept::default());
         hear(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into());

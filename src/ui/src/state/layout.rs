@@ -1,4 +1,4 @@
-//! Where the panes are. Serves panes and separators; invariant: every size is within its bounds, whatever was kept.
+//! The pane layout. Sizes are clamped to their bounds, including those loaded from storage.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,10 +16,10 @@ pub enum Pane {
 }
 
 impl Pane {
-    /// All, in their order.
+    /// All panes, in order.
     pub const ALL: [Self; 3] = [Self::Lesson, Self::Cluster, Self::Terminals];
 
-    /// The word that names it in the page's attributes.
+    /// Its name in HTML attributes.
     pub fn word(self) -> &'static str {
         match self {
             Self::Lesson => "lesson",
@@ -38,17 +38,17 @@ impl Pane {
     }
 }
 
-/// A separator between panes, by what it sizes.
+/// A separator between panes, named after the pane it resizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Separator {
-    /// How wide the lesson is, in percent of the page.
+    /// Sets the lesson's width, in percent of the page.
     Lesson,
-    /// How high the terminals are, in percent of their column.
+    /// Sets the terminals' height, in percent of their column.
     Terminals,
 }
 
 impl Separator {
-    /// The least and the most percent.
+    /// The minimum and maximum size, in percent.
     pub fn bounds(self) -> (u32, u32) {
         match self {
             Self::Lesson => (18, 60),
@@ -57,28 +57,28 @@ impl Separator {
     }
 }
 
-/// Where the panes are.
+/// The sizes and visibility of the panes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Layout {
     lesson: u32,
     terminals: u32,
-    /// The pane that is seen where one is.
+    /// The visible pane in the single-pane layout.
     #[serde(skip)]
     pub current: Pane,
-    /// The pane that fills the screen.
+    /// The maximized pane.
     #[serde(skip)]
     pub full: Option<Pane>,
     /// The cluster is shown as tables.
     pub tables: bool,
-    /// Everything that is known of each part is shown, not the stage.
+    /// The detailed cluster view is shown instead of the diagram.
     pub everything: bool,
-    /// Kafka's own topics are shown.
+    /// Internal topics are shown.
     pub internal: bool,
-    /// The list of events is open.
+    /// The event log is open.
     #[serde(skip)]
     pub events: bool,
-    /// The timeline is open.
+    /// The timeline is expanded.
     #[serde(skip)]
     pub runs: bool,
 }
@@ -110,7 +110,7 @@ impl Layout {
         .clamp(least, most)
     }
 
-    /// Sizes a pane, in percent.
+    /// Resizes a pane, in percent.
     pub fn resize(&mut self, separator: Separator, percent: u32) {
         let (least, most) = separator.bounds();
         let percent = percent.clamp(least, most);

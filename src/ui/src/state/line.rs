@@ -1,5 +1,7 @@
-//! Where a person stands on the line of time, and the ways along it. Serves `apply`; invariants: the engine is asked for one moment at a time, the last one
-//! that was wanted, and what is done while the past is looked at begins a run of its own.
+//! Timeline state and navigation.
+//!
+//! Only one seek request is in flight at a time; of those made meanwhile, only the last is sent. An input while the
+//! history is shown starts a new run.
 
 use super::{
     Effect, Engine, State, action::Action, apply::engine, notices::Told as Notice, terminal::Terminals, watch::Untold,
@@ -12,56 +14,56 @@ use crate::{
 };
 use ottla_view::{Happened, LabInput, Moment, Offers, OtherRun, Told, Visit};
 
-/// A way along the line.
+/// A timeline navigation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// To a time, in microseconds.
+    /// Seeks to a time, in microseconds.
     To(u64),
-    /// To the event before, or the next one.
+    /// Seeks to the previous or next event.
     Event {
-        /// The next one.
+        /// Whether to go forwards.
         next: bool,
     },
-    /// To the newest moment.
+    /// Returns to the present.
     Now,
-    /// To before the last thing that was done.
+    /// Seeks to just before the last input.
     Undo,
-    /// On with another run, by its number.
+    /// Switches to the run with this id.
     Run(u32),
-    /// On with the run that was left last.
+    /// Switches to the most recently created other run.
     Left,
-    /// Away with it.
+    /// Deletes the run with this id.
     Drop(u32),
 }
 
-/// The run as a line.
+/// The run's timeline.
 #[derive(Clone, Debug, Default)]
 pub struct Line {
     moments: Vec<Moment>,
-    /// What is drawn of them.
+    /// The markers drawn for its entries.
     pub marks: Shared<Vec<Mark>>,
     /// The other runs of the lab.
     pub others: Shared<Vec<OtherRun>>,
-    /// The past is looked at.
+    /// Set while the history is shown.
     pub visit: Option<Visit>,
-    /// The terminals as they were left then.
+    /// The terminals as they were before rewinding.
     left: Option<Terminals>,
-    /// The moment for which the engine was asked.
+    /// The time of the seek request in flight.
     asked_us: Option<u64>,
-    /// The one that was wanted since.
+    /// The latest time requested while another seek was in flight.
     wanted_us: Option<u64>,
-    /// What the marks keep back.
+    /// The filter with which the markers were built; `None` if they need rebuilding.
     untold: Option<Untold>,
 }
 
 impl Line {
-    /// What comes next in the past that is looked at.
+    /// The next marker after the displayed time.
     pub fn next(&self, at_us: u64) -> Option<&Mark> {
         let is_undone = self.visit.is_some_and(|visit| visit.undone);
         self.marks.iter().find(|mark| mark.at_us > at_us || (is_undone && mark.at_us == at_us && mark.deed.is_some()))
     }
 
-    /// What was done, and when.
+    /// The user inputs and their times.
     pub fn deeds(&self) -> impl DoubleEndedIterator<Item = (u64, &LabInput)> {
         self.moments.iter().filter_map(|moment| match &moment.what {
             Told::Did { input, .. } => Some((moment.at_us, input)),
@@ -69,29 +71,29 @@ impl Line {
         })
     }
 
-    /// The last thing that can be taken back.
+    /// The description of the last input that can be undone.
     pub fn deed(&self, at_us: u64) -> Option<&str> {
         self.marks.iter().rev().filter(|mark| mark.at_us <= at_us).find_map(|mark| mark.deed.as_deref())
     }
 }
 
 impl State {
-    /// The moment that is looked at, or is about to be.
+    /// The displayed time, or the target of a pending seek.
     pub fn at_us(&self) -> u64 {
         self.line.wanted_us.or(self.line.asked_us).unwrap_or(self.picture.now_us)
     }
 
-    /// Whether the engine is asked for a moment and has not shown it yet.
+    /// Whether a seek is in flight.
     pub fn is_going(&self) -> bool {
         self.line.asked_us.is_some()
     }
 
-    /// The newest moment of the run.
+    /// The run's present time.
     pub fn newest_us(&self) -> u64 {
         self.line.visit.map_or(self.picture.now_us, |visit| visit.now_us)
     }
 
-    /// Where the line begins: at the learner's first picture.
+    /// The start of the timeline, which is the learner's first view.
     pub fn first_us(&self) -> u64 {
         let first = self.line.marks.first().map_or(u64::MAX, |mark| mark.at_us);
         first.min(self.begun_us()).min(self.at_us())
@@ -109,7 +111,7 @@ impl State {
         }
     }
 
-    /// What the engine says of the past, of other runs and of links.
+    /// Handles engine messages about history, other runs and links.
     pub(super) fn hear_of_time(&mut self, message: HistoryUpdate) -> Vec<Effect> {
         match message {
             HistoryUpdate::Visiting { terminals, at_us, visit } => return self.visiting(terminals, at_us, visit),
@@ -131,7 +133,7 @@ impl State {
         Vec::new()
     }
 
-    /// A person goes along the line.
+    /// Navigates the timeline.
     pub(super) fn travel(&mut self, way: Way) -> Vec<Effect> {
         let at_us = self.at_us();
         let to_us = match way {
@@ -177,7 +179,7 @@ impl State {
         })]
     }
 
-    /// The lab is shown as it was at another moment.
+    /// Handles the engine rewinding to another time.
     pub(super) fn visiting(&mut self, terminals: u32, at_us: u64, visit: Visit) -> Vec<Effect> {
         let now = self.terminals.turn_back(terminals);
         self.line.left.get_or_insert(now);
@@ -191,7 +193,7 @@ impl State {
         self.arrive()
     }
 
-    /// The lab is as it was left when somebody began to look at its past.
+    /// Handles the engine returning to the present.
     pub(super) fn back_now(&mut self) -> Vec<Effect> {
         if let (Some(left), Some(visit)) = (self.line.left.take(), self.line.visit.take()) {
             self.terminals = left;
@@ -204,7 +206,7 @@ impl State {
         self.arrive()
     }
 
-    /// Another run goes on.
+    /// Handles the engine switching to another run.
     pub(super) fn go_on_with(&mut self, terminals: u32) -> Vec<Effect> {
         drop(self.terminals.turn_back(terminals));
         self.terminals.look_back(false);
@@ -220,7 +222,7 @@ impl State {
     /// The run is back at the start of the open step, in a new branch.
     pub(super) fn step_restarted(&mut self, terminals: u32) -> Vec<Effect> {
         self.clear_run_state();
-        // The restart also ends a look at the history.
+        // The restart also leaves the history.
         (self.line.left, self.line.visit) = (None, None);
         self.trail.past = None;
         let mut effects = self.back(terminals);
@@ -228,7 +230,7 @@ impl State {
         effects
     }
 
-    /// The engine has answered: it is asked for the moment that was wanted since.
+    /// Completes a seek, and sends the next one if another was requested meanwhile.
     fn arrive(&mut self) -> Vec<Effect> {
         self.editing.clear();
         self.asked = None;
@@ -239,7 +241,7 @@ impl State {
         effects
     }
 
-    /// A line that was taken back stands at its prompt again, or no longer.
+    /// Puts an undone line back at its prompt, or removes it from there.
     fn lay_back(&mut self, at_us: u64, stands: bool) {
         let undone = self.line.moments.iter().find_map(|moment| match &moment.what {
             Told::Did { input: LabInput::Type { terminal, text }, .. } if moment.at_us >= at_us => {
@@ -252,7 +254,7 @@ impl State {
         self.terminals.offer(Offers { terminal, before, from: 0, words: vec![after] });
     }
 
-    /// Something is done in the past: there a run of its own begins.
+    /// Starts a new run at the displayed time, after an input in the history.
     pub(super) fn begin_run(&mut self) -> Vec<Effect> {
         if self.line.visit.take().is_none() {
             return Vec::new();
@@ -275,7 +277,7 @@ impl State {
         effects
     }
 
-    /// What comes next is not the learner's: it gets a run of its own, and theirs is left as it is. In the past that happens by itself.
+    /// Branches before running a solution, to preserve the learner's run. In the history, the input branches by itself.
     pub(super) fn part(&mut self) -> Option<Effect> {
         if self.line.visit.is_some() || self.engine != Engine::Running {
             return None;
@@ -284,14 +286,14 @@ impl State {
         Some(engine(HistoryRequest::Part))
     }
 
-    /// The other runs that there are.
+    /// Stores the list of other runs.
     pub(super) fn hear_runs(&mut self, runs: Vec<OtherRun>) -> Vec<Effect> {
         let made = self.made(&runs);
         self.line.others = Shared::new(runs);
         made
     }
 
-    /// New moments of the run.
+    /// Inserts new timeline entries.
     pub(super) fn hear_line(&mut self, anew: bool, moments: Vec<Moment>) {
         if anew {
             self.line.moments.clear();
@@ -303,13 +305,13 @@ impl State {
         self.line.untold = None;
     }
 
-    /// Draws the line anew if it has something new, or tells more or less of it.
+    /// Rebuilds the markers if the entries or the set of hidden events have changed.
     pub(super) fn renew_marks(&mut self) {
         let untold = self.untold();
         if self.line.untold != Some(untold) {
             let is_told = |moment: &Moment| {
                 let is_done = match &moment.what {
-                    // What the learner did themselves is no secret.
+                    // The learner's own inputs are never hidden.
                     Told::Did { .. } => return true,
                     Told::Happened(event) => matches!(event.what, Happened::Fault(_)),
                     _ => false,

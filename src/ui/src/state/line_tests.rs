@@ -1,4 +1,4 @@
-//! The past: looked at, left again, and acted in.
+//! Tests for rewinding, returning to the present and branching.
 
 use super::*;
 use crate::{
@@ -32,7 +32,7 @@ fn typed(at_us: u64, text: &str) -> Moment {
     Moment { at_us, what: Told::Did { input, reads: false } }
 }
 
-/// What is asked of the engine.
+/// Extracts the messages sent to the engine.
 fn asked(effects: Vec<Effect>) -> Vec<Request> {
     let message = |effect| match effect {
         Effect::Host(WindowRequest::Engine(message)) => Some(message),
@@ -45,7 +45,7 @@ fn travel(state: &mut State, way: Way) -> Vec<Request> {
     asked(state.apply(Action::Travel(way)))
 }
 
-/// The first lesson, begun at two seconds, with a line typed at each of the next ones.
+/// The first lesson, started at two seconds, with one line typed in each following second.
 fn state(lines: &[&str]) -> State {
     let lesson = "first-records";
     let mut state = State::new(Some(lesson.into()), Kept::default());
@@ -70,7 +70,7 @@ fn one_goes_from_event_to_event_and_back_to_now() {
         travel(&mut state, Way::Event { next: false }),
         [Request::History(HistoryRequest::Visit { at_us: 4 * SECOND })]
     );
-    // Until the engine has answered, the last moment that was wanted waits.
+    // Until the engine responds, only the latest seek is queued.
     assert_eq!(travel(&mut state, Way::Event { next: false }), []);
     assert_eq!(travel(&mut state, Way::To(2 * SECOND)), []);
     assert_eq!(

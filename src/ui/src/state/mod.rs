@@ -1,5 +1,4 @@
-//! What the page knows, and how it changes. Serves the root component; invariant: `apply` is pure: what has to happen outside
-//! is given back as effects.
+//! The UI's state and its reducer. `apply` is pure and returns side effects as values.
 
 pub mod action;
 mod apply;
@@ -52,73 +51,73 @@ use crate::{
 use ottla_prose::Block;
 use ottla_view::{Editing, EventLine, ManualPage, Trouble, is_command};
 
-/// The most events that are kept for the list.
+/// The maximum number of entries in the event log.
 pub const MOST_EVENTS: usize = 500;
 
-/// How the engine is.
+/// The engine's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Engine {
-    /// It was started and has not opened the lab yet.
+    /// It has started but has not opened the lab yet.
     Starting,
-    /// It runs.
+    /// It is running.
     Running,
-    /// It died and was not started again.
+    /// It crashed and was not restarted.
     Stopped,
 }
 
-/// How the engine died last.
+/// The engine's most recent crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Crash {
-    /// Its last words.
+    /// The crash message.
     pub words: String,
-    /// What led to it, as a journal; that of an earlier death if the last engine had opened no lab.
+    /// The journal up to the crash. If the last engine never opened a lab, this is from an earlier crash.
     pub run: Option<String>,
 }
 
-/// Whether and how fast virtual time runs.
+/// The playback state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clock {
-    /// It runs.
+    /// Whether playback is on.
     pub playing: bool,
-    /// Virtual seconds a real second, in thousandths.
+    /// The playback speed, in thousandths of real time.
     pub speed: u32,
-    /// It is told to run, and waits for whoever reads the lesson.
+    /// Set if playback is on but paused automatically for the learner.
     pub waits: Option<WaitsFor>,
-    /// It runs slowly for a moment, to let something be seen.
+    /// Whether time is briefly slowed down to show an event.
     pub watches: bool,
 }
 
 impl Clock {
-    /// Whether time passes.
+    /// Whether time is advancing.
     pub fn runs(&self) -> bool {
         self.playing && self.waits.is_none()
     }
 }
 
-/// A window over the page.
+/// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// The lessons.
+    /// The lesson picker.
     Lessons,
     /// Settings.
     Settings,
     /// Help.
     Help,
-    /// What a command did.
+    /// A command's trace.
     Xray,
-    /// What was typed, as a script.
+    /// The typed commands as a script.
     Script,
-    /// The reference of a tool.
+    /// A tool's manual page.
     Tool,
-    /// Whether to start the lab again.
+    /// The confirmation for resetting the lab.
     Again,
-    /// The run as a link.
+    /// A link to the run.
     Share,
     /// Uploads and downloads.
     Files,
 }
 
-/// Something in the picture that a person wants to know all about.
+/// The subject of the details panel.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Inspected {
     /// A broker or controller.
@@ -129,76 +128,76 @@ pub enum Inspected {
     Lane(String),
     /// A record: its partition and offset.
     Record(String, i64),
-    /// What was promised, and what became of it.
+    /// The delivery ledger.
     Ledger,
-    /// Why something went wrong, and the causes once they are known.
+    /// A problem, and its causes once they have arrived.
     Why(Trouble, Option<Shared<Answer>>),
 }
 
-/// Everything the page knows.
+/// The complete state of the UI.
 #[derive(Clone, Debug)]
 pub struct State {
     /// The lesson's id; `None` is the sandbox.
     pub lesson: Option<String>,
-    /// How the engine is.
+    /// The engine's status.
     pub engine: Engine,
-    /// How it died, if it did.
+    /// The most recent crash, if any.
     pub crash: Shared<Crash>,
-    /// Time.
+    /// The playback state.
     pub clock: Clock,
-    /// Something was done in this lab that a fresh one would not have.
+    /// Whether resetting the lab would lose work.
     pub touched: bool,
-    /// The last view, in parts.
+    /// The latest view of the lab.
     pub picture: Picture,
-    /// What Tab completes.
+    /// The lab's names, for word suggestions.
     pub vocabulary: Shared<Vocabulary>,
     /// The terminals.
     pub terminals: Terminals,
-    /// The last events, oldest first.
+    /// The most recent events, oldest first.
     pub events: Shared<Vec<EventLine>>,
-    /// The lesson's text; empty before it has come.
+    /// The lesson's text; empty until it has loaded.
     pub blocks: Shared<Vec<Block>>,
-    /// The text can't be had.
+    /// Whether the text failed to load.
     pub has_no_text: bool,
-    /// The lesson's text, by steps.
+    /// The lesson's text, split into steps.
     pub steps: Shared<StepRow>,
-    /// All steps are shown, to be read.
+    /// Whether all steps are shown for reading.
     pub all_steps: bool,
-    /// Steps whose moment has passed, and why.
+    /// The steps that can no longer be completed, with the reasons.
     pub missed: Vec<(u32, String)>,
     /// The goals of the lesson.
     pub goals: Shared<Vec<GoalRow>>,
-    /// What was said to foreseen mistakes, oldest first.
+    /// The lesson's feedback on anticipated mistakes, oldest first.
     pub said: Vec<String>,
-    /// What a person should know.
+    /// The active notices.
     pub notices: Notices,
-    /// The labs that are kept, as last listed.
+    /// The saved labs, as last listed.
     pub labs: Shared<Vec<KeptLab>>,
     /// Whether the console is open.
     console: console::ConsoleState,
-    /// Panes.
+    /// The pane layout.
     pub layout: Layout,
-    /// What a person has chosen.
+    /// The user's settings.
     pub settings: Settings,
-    /// How far the course went.
+    /// The learner's progress in the course.
     pub progress: Shared<Progress>,
-    /// What the column of details is about.
+    /// The subject of the details panel.
     pub inspected: Option<Inspected>,
-    /// The lane that was opened among many.
+    /// The expanded partition in a large topic.
     pub open_lane: Option<String>,
-    /// The window over the page.
+    /// The open dialog.
     pub dialog: Option<Dialog>,
-    /// The command that is looked through.
+    /// The open command trace.
     pub looked: Shared<Looked>,
-    /// What was typed, as a script.
+    /// The typed commands as a script.
     pub script: Shared<Script>,
-    /// The reference that is looked at.
+    /// The open manual page.
     pub manual: Shared<ManualPage>,
-    /// What can be run; empty until the engine has said so.
+    /// The available commands; empty until the engine has sent them.
     pub commands: Shared<Vec<CommandName>>,
-    /// Files that are being edited; the first is seen.
+    /// The files being edited. The first one is shown.
     pub editing: Vec<Shared<Editing>>,
-    /// Letters are the page's shortcuts, until a terminal is used.
+    /// Whether letter keys act as page shortcuts. This ends when a terminal is used.
     pub page_keys: bool,
     /// The learner has opened a step while the cluster was starting.
     has_gone_on: bool,
@@ -206,25 +205,25 @@ pub struct State {
     pub status: Shared<ottla_view::LessonStatus>,
     /// A step that the learner opened, until the engine confirms it.
     requested_step: Option<u32>,
-    /// Another lesson's lab was asked for and is not there yet.
+    /// Another lesson's lab has been requested and has not opened yet.
     is_leaving: bool,
-    /// A reference was asked for and is not there yet.
+    /// A manual page has been requested and has not arrived yet.
     awaits_manual: bool,
-    /// When the lab began, and when the learner did something last.
+    /// When the lab started, and when the learner last acted.
     moments: watch::Moments,
-    /// The run as a line, and where on it one stands.
+    /// The timeline and the displayed position on it.
     pub line: line::Line,
     /// The step in the run that the open one branched from.
     fork: fork::Fork,
-    /// A second run beside this one.
+    /// The what-if run shown beside this one.
     pub twin: twin::Twin,
-    /// The learner's way through the lesson.
+    /// The progress shown for the history or for a shared run.
     trail: trail::Trail,
-    /// A question about what comes next.
+    /// The open prediction about what happens next.
     pub asked: Option<guess::Asked>,
-    /// The link that is being made.
+    /// The link being created.
     pub sharing: Shared<share::Sharing>,
-    /// Somebody's run, from a link.
+    /// The shared run opened from a link.
     pub linked: share::Linked,
     /// The Files dialog.
     pub files: Shared<files::FilesState>,
@@ -233,7 +232,7 @@ pub struct State {
 }
 
 impl State {
-    /// The page before the engine has said anything.
+    /// The initial state, before any message from the engine.
     pub fn new(lesson: Option<String>, kept: Kept) -> Self {
         Self {
             lesson,
@@ -286,50 +285,50 @@ impl State {
     }
 }
 
-/// Whether a shell can run a line; as long as nobody knows the commands any line may be one.
+/// Whether a line is a shell command. Until the commands are known, every line counts as one.
 fn runs(commands: &[CommandName], line: &str) -> bool {
     commands.is_empty() || is_command(line, |word| commands.iter().any(|command| command.name == word))
 }
 
-/// What the browser kept from an earlier visit.
+/// The state saved by an earlier visit.
 #[derive(Clone, Debug, Default)]
 pub struct Kept {
-    /// Panes.
+    /// The pane layout.
     pub layout: Layout,
-    /// Choices.
+    /// The user's settings.
     pub settings: Settings,
-    /// The course.
+    /// The course progress.
     pub progress: Progress,
-    /// Lines typed, oldest first.
+    /// The command history, oldest first.
     pub history: Vec<String>,
 }
 
-/// What has to happen outside.
+/// A side effect requested by the reducer.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
-    /// The window is asked for something.
+    /// Sends a request to the host.
     Host(WindowRequest),
-    /// The browser keeps the layout.
+    /// Saves the layout.
     KeepLayout,
-    /// The browser keeps the settings, and they take effect.
+    /// Saves and applies the settings.
     KeepSettings,
-    /// The browser keeps the progress.
+    /// Saves the progress.
     KeepProgress,
-    /// The browser keeps the lines typed.
+    /// Saves the command history.
     KeepHistory,
-    /// A file is offered.
+    /// Downloads a file.
     Download {
         /// Its name.
         name: String,
-        /// What it says.
+        /// Its contents.
         text: String,
     },
-    /// The address becomes this one.
+    /// Sets the URL fragment.
     Address(String),
-    /// Something gets the focus, by its id.
+    /// Focuses the element with this id.
     Focus(&'static str),
-    /// A terminal gets the focus.
+    /// Focuses a terminal.
     FocusTerminal(usize),
-    /// The focus goes back to where it was in the lesson before a terminal got it.
+    /// Returns the focus to where it was in the lesson before a terminal took it.
     FocusBack,
 }

@@ -1,42 +1,43 @@
-//! What a person should know now. Serves the notices under the top bar; invariant: a notice stands once, and one that was
-//! sent away comes back only if it happens again.
+//! The notices under the top bar.
+//!
+//! At most one of each kind is shown. A dismissed notice returns only if its event happens again.
 
 use crate::protocol::{Notice, RecoveryReason};
 
-/// A notice as the page shows it.
+/// A notice shown on the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// The engine's.
+    /// A notice from the engine.
     Engine(Notice),
-    /// Another tab took the kept lab from this one.
+    /// Another tab took over the saved lab.
     TakenAway,
-    /// The engine died with these words, and another one was started.
+    /// The engine crashed and was restarted.
     Died {
-        /// The words.
+        /// The crash message.
         words: String,
-        /// The run that led to it is known.
+        /// Whether the journal up to the crash is available.
         has_run: bool,
     },
-    /// The address names no lesson.
+    /// The URL names an unknown lesson.
     NoLesson(String),
-    /// A file that was to be imported is none of ours.
+    /// The chosen file is not an Ottla progress file.
     NotImported,
     /// The lesson's cluster restarted from its stored disks, and only the whole lesson can be restarted.
     RecoveredLesson(RecoveryReason),
-    /// The browser deletes what the page keeps after seven days without a visit.
+    /// The browser will delete the site's data after seven days without a visit.
     ForgetsSoon,
-    /// The site has a newer build, which is ready.
+    /// A newer build of the site is ready.
     Newer,
-    /// Something was done in the past: a run of its own began there.
+    /// An input in the history started a new run.
     SecondRun,
-    /// The page showed how something is done, in a run of its own.
+    /// A task's solution was run in a new branch.
     Shown,
     /// The learner is further in a new branch than in the run they left.
     AheadOfLeftRun {
         /// The open step of that run, from 0.
         left_step: usize,
     },
-    /// Somebody's run goes on.
+    /// The learner is continuing a shared run.
     Theirs,
 }
 
@@ -80,7 +81,7 @@ impl Told {
         }
     }
 
-    /// Only one of a kind stands at a time.
+    /// Whether two notices are of the same kind, so that one replaces the other.
     fn is_like(&self, other: &Self) -> bool {
         let storage = |told: &Self| matches!(told, Self::Engine(Notice::SecondTab) | Self::TakenAway);
         let fork = |told: &Self| matches!(told, Self::SecondRun | Self::Shown | Self::AheadOfLeftRun { .. });
@@ -99,18 +100,18 @@ impl Told {
 pub struct Notices(Vec<Told>);
 
 impl Notices {
-    /// Tells something; what is like it gives way.
+    /// Adds a notice, replacing any of the same kind.
     pub fn tell(&mut self, told: Told) {
         self.0.retain(|other| !other.is_like(&told));
         self.0.push(told);
     }
 
-    /// Sends a notice away.
+    /// Removes a notice.
     pub fn dismiss(&mut self, told: &Told) {
         self.0.retain(|other| other != told);
     }
 
-    /// Sends away what is like it.
+    /// Removes any notice of the same kind.
     pub fn dismiss_like(&mut self, told: &Told) {
         self.0.retain(|other| !other.is_like(told));
     }
@@ -120,12 +121,12 @@ impl Notices {
         self.0.retain(|told| told.scope() != scope);
     }
 
-    /// Sends away what only held for another tab.
+    /// Removes the notices about another tab owning the storage.
     pub fn owned_now(&mut self) {
         self.0.retain(|told| !told.is_like(&Told::TakenAway));
     }
 
-    /// Sends away what only held while the browser refused to keep anything.
+    /// Removes the notices about storage being full or unavailable.
     pub fn keeps_again(&mut self) {
         let refused = |told: &Told| matches!(told, Told::Engine(Notice::MemoryOnly(_) | Notice::StorageFull));
         self.0.retain(|told| !refused(told));

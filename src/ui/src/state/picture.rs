@@ -1,5 +1,5 @@
-//! The last view in parts that are shared one by one. Serves the cluster pane; invariant: a part whose value did not change
-//! keeps its handle, so that only what changed is drawn again.
+//! The latest view of the lab, split into separately shared parts. An unchanged part keeps its handle, so it is not
+//! re-rendered.
 
 use crate::{
     model::marks::Marks,
@@ -15,42 +15,42 @@ use ottla_view::{
 pub struct Picture {
     /// Virtual time, in microseconds.
     pub now_us: u64,
-    /// The wall clock of the run, in milliseconds since 1970.
+    /// The simulated wall clock, in milliseconds since the Unix epoch.
     pub wall_ms: i64,
     /// Brokers.
     pub brokers: Vec<Shared<BrokerCard>>,
     /// Controllers.
     pub controllers: Vec<Shared<ControllerCard>>,
-    /// What is known by ZooKeeper, if there is one.
+    /// The znodes, in ZooKeeper mode.
     pub znodes: Shared<Option<Vec<ZnodeRow>>>,
     /// Topics.
     pub topics: Shared<Vec<TopicRow>>,
     /// Client programs.
     pub clients: Vec<Shared<ClientCard>>,
-    /// Producers over time.
+    /// Producer metrics over time.
     pub writers: Shared<Vec<WriterPast>>,
     /// Consumer groups.
     pub groups: Vec<Shared<GroupRow>>,
-    /// Frames under way.
+    /// Frames in flight.
     pub flights: Shared<Vec<Flight>>,
-    /// Links that are cut or slow.
+    /// Links with faults.
     pub links: Shared<Vec<LinkRow>>,
-    /// The guarantees.
+    /// The delivery ledger.
     pub ledger: LedgerRow,
-    /// The ledger outside Kafka.
+    /// The external accounting service.
     pub book: Shared<Option<BookCard>>,
-    /// The search index outside Kafka.
+    /// The external search service.
     pub search: Shared<Option<SearchCard>>,
     /// The networks of a Docker lab.
     pub network: Shared<Option<NetworkView>>,
-    /// Client programs that have ended.
+    /// Client programs that have exited.
     pub ended: Shared<Vec<EndedClient>>,
-    /// Colours and letters.
+    /// Key colours and consumer letters.
     pub marks: Shared<Marks>,
 }
 
 impl Picture {
-    /// Takes a new view.
+    /// Updates the parts from a new view.
     pub fn renew(&mut self, view: LabView) {
         self.now_us = view.now_us;
         self.wall_ms = view.wall_ms;
@@ -73,14 +73,14 @@ impl Picture {
         }
     }
 
-    /// The clock shows another moment, whose picture is on its way.
+    /// Moves the clock to another time while its view is still loading.
     pub fn turn_to(&mut self, at_us: u64) {
         let ms = |us: u64| i64::try_from(us / 1_000).unwrap_or(0);
         self.wall_ms += ms(at_us) - ms(self.now_us);
         self.now_us = at_us;
     }
 
-    /// Nothing has been seen yet.
+    /// Whether no view has arrived yet.
     pub fn is_empty(&self) -> bool {
         self.brokers.is_empty() && self.controllers.is_empty()
     }

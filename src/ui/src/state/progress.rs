@@ -1,57 +1,56 @@
-//! How far a person is in the course. Serves the lesson pane and the picker; invariant: a goal once reached stays counted,
-//! also after the lab was thrown away.
+//! The learner's progress in the course. Goals that were met stay counted after the lab is discarded.
 
 use crate::protocol::GoalRow;
 use ottla_view::envelope::decode;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The course.
+/// Progress in the whole course.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Progress {
-    /// By lesson.
+    /// Progress by lesson id.
     pub lessons: BTreeMap<String, LessonProgress>,
-    /// The lesson that was open last.
+    /// The most recently opened lesson.
     pub last: Option<String>,
 }
 
-/// A lesson.
+/// Progress in one lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LessonProgress {
-    /// Goals reached at once, at best.
+    /// The highest number of goals met at the same time.
     pub reached: u32,
     /// The last step was finished.
     pub done: bool,
-    /// Hints that were asked for.
+    /// The number of hints requested.
     pub hints: u32,
-    /// Answers committed to, by question.
+    /// The submitted answers, by question.
     pub answers: BTreeMap<u32, u32>,
-    /// The step that is open in the lab that is kept.
+    /// The open step in the saved lab.
     pub step: u32,
-    /// Things that lessons ask for and that were done in that lab.
+    /// The tasks completed in the saved lab.
     pub deeds: BTreeSet<u32>,
 }
 
-/// How a lesson is shown in the picker.
+/// A lesson's status in the picker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// Nothing was reached.
+    /// Not started.
     New,
-    /// Something was reached.
+    /// In progress.
     Begun,
-    /// Everything was.
+    /// Completed.
     Done,
 }
 
 impl Progress {
-    /// A lesson's progress, for changing.
+    /// A lesson's progress, inserting a default if it has none.
     pub fn of(&mut self, lesson: &str) -> &mut LessonProgress {
         self.lessons.entry(lesson.to_owned()).or_default()
     }
 
-    /// How a lesson stands.
+    /// A lesson's status.
     pub fn standing(&self, lesson: &str) -> Standing {
         match self.lessons.get(lesson) {
             Some(progress) if progress.done => Standing::Done,
@@ -62,7 +61,7 @@ impl Progress {
         }
     }
 
-    /// Takes the goals as they stand; gives whether that was news.
+    /// Records the current goals, and returns whether more are met than ever before.
     pub fn goals(&mut self, lesson: &str, goals: &[GoalRow]) -> bool {
         let reached = goals.iter().filter(|goal| goal.done).count();
         let reached = u32::try_from(reached).unwrap_or(u32::MAX);
@@ -73,7 +72,7 @@ impl Progress {
         news
     }
 
-    /// Takes over what was reached elsewhere, in another tab or by a file; nothing that is here gets less.
+    /// Merges progress from another tab or a file. Existing progress never decreases.
     pub fn merge(&mut self, other: &Progress) {
         for (lesson, there) in &other.lessons {
             let here = self.of(lesson);
@@ -89,7 +88,7 @@ impl Progress {
         }
     }
 
-    /// The progress in an exported file. Any other file has no lessons in it.
+    /// Parses an exported progress file. Other files are rejected because they have no `lessons` map.
     pub fn import(text: &str) -> Option<Progress> {
         #[derive(Deserialize)]
         struct Exported {
@@ -100,7 +99,7 @@ impl Progress {
         decode::<Exported>(text).and_then(|_| decode(text)).ok()
     }
 
-    /// How many of these lessons are done.
+    /// Counts how many of these lessons are completed.
     pub fn done_of<'a>(&self, lessons: impl Iterator<Item = &'a str>) -> usize {
         lessons.filter(|lesson| self.standing(lesson) == Standing::Done).count()
     }

@@ -7,7 +7,7 @@ use ottla_view::{
     RecordCell, ReplicaStrip, SearchCard, TopicRow,
 };
 
-/// The view.
+/// The sample view.
 pub fn view() -> LabView {
     LabView {
         now_us: 5_000_000,
@@ -78,7 +78,7 @@ fn group() -> GroupRow {
     }
 }
 
-/// The view's parts.
+/// The sample view, split into its parts.
 pub fn picture() -> Picture {
     let mut picture = Picture::default();
     picture.renew(view());

@@ -1,4 +1,4 @@
-//! What is shown about one run or lab is gone in the next.
+//! Tests that the state of a run or lab is cleared when it is replaced.
 
 use crate::{
     course::Stored,

@@ -1,11 +1,11 @@
-//! What a person has chosen. Serves the settings window; invariant: what was kept by another version is read as far as it can be.
+//! The user's settings. Settings saved by another version are read as far as possible.
 
 use serde::{Deserialize, Serialize};
 
-/// Light or dark.
+/// The colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system.
+    /// Follows the system's theme.
     #[default]
     System,
     /// Light.
@@ -15,7 +15,7 @@ pub enum Theme {
 }
 
 impl Theme {
-    /// The word under which the browser keeps it, and which the page's root carries; none for the system's.
+    /// Its name in storage and on the root element; `None` for the system theme.
     pub fn word(self) -> Option<&'static str> {
         match self {
             Self::System => None,
@@ -24,7 +24,7 @@ impl Theme {
         }
     }
 
-    /// The theme of a kept word.
+    /// Parses a stored theme name.
     pub fn of(word: Option<&str>) -> Self {
         match word {
             Some("light") => Self::Light,
@@ -34,16 +34,16 @@ impl Theme {
     }
 }
 
-/// Choices. The theme is kept on its own, since the page needs it before the program is there.
+/// The user's settings. The theme is stored separately, because the page needs it before the wasm module loads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Settings {
-    /// Light or dark.
+    /// The colour theme.
     #[serde(skip)]
     pub theme: Theme,
-    /// Single keys do something while nothing is being typed.
+    /// Whether single-key shortcuts work outside text inputs.
     pub keys: bool,
-    /// The person knows that this browser deletes what it keeps after seven days without a visit.
+    /// Whether the user has been warned that this browser deletes site data after seven days without a visit.
     pub told_of_seven_days: bool,
 }
 

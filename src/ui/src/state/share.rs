@@ -1,4 +1,4 @@
-//! A run as a link: made here, and opened. Serves `apply`; invariant: a run from a link touches neither the reader's own lab nor their progress.
+//! Creates and opens links to runs. A shared run never affects the recipient's own lab or progress.
 
 use super::{Dialog, Effect, Engine, State, apply::engine, line::Way, notices::Told, progress::LessonProgress};
 use crate::{
@@ -12,31 +12,31 @@ use crate::{
     text::moments::{BEGINS, sentence},
 };
 
-/// A link that is being made.
+/// A link being created.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sharing {
-    /// What its reader sees first.
+    /// The message for the recipient.
     pub says: String,
-    /// The lesson stands beside it.
+    /// Whether to show the lesson beside the run.
     pub with_lesson: bool,
-    /// The end of the address, once the engine has said it, or why there is none.
+    /// The encoded run, or why it cannot be shared; `None` until the engine responds.
     pub link: Option<Result<String, NoLink>>,
 }
 
-/// A run from a link.
+/// The state of a run opened from a link.
 #[derive(Clone, Debug, Default)]
 pub struct Linked {
-    /// Its text waits for an engine that runs.
+    /// A link that is waiting for the engine to be ready.
     waits: Option<String>,
-    /// It was asked for, and its lab has not come yet.
+    /// The run has been requested, and its lab has not opened yet.
     pub(super) is_coming: bool,
     /// A link was opened, and its run is not shown yet.
     is_loading: bool,
     /// The open run came from a link.
     is_shown: bool,
-    /// The reader's own lesson.
+    /// The recipient's own lesson, to return to.
     own: Option<String>,
-    /// What its sender says, until the reader goes on.
+    /// The sender's message, shown until the recipient continues.
     pub says: Option<String>,
 }
 
@@ -46,21 +46,21 @@ impl Linked {
         self.is_loading
     }
 
-    /// The run that was asked for will not come.
+    /// Abandons the requested run.
     pub(super) fn give_up(&mut self) {
         (self.waits, self.is_coming, self.is_loading) = (None, false, false);
     }
 }
 
 impl State {
-    /// The address names something other than a link. Returns whether a shared run was shown or on its way.
+    /// Handles navigation away from a link. Returns whether a shared run was shown or loading.
     pub(super) fn leave_link(&mut self) -> bool {
         let was_linked = self.linked.is_coming || self.linked.is_shown;
         self.linked = Linked::default();
         was_linked
     }
 
-    /// Makes a link, which says this; by itself it says what happened.
+    /// Requests a link with this message. The default message describes the latest data loss, or else the latest event.
     pub(super) fn share(&mut self, says: Option<String>, with_lesson: bool) -> Vec<Effect> {
         let says = says.unwrap_or_else(|| {
             let past = &self.line.marks[..self.line.marks.partition_point(|mark| mark.at_us <= self.at_us())];
@@ -72,7 +72,7 @@ impl State {
         vec![engine(HistoryRequest::Share { says, with_lesson })]
     }
 
-    /// The address asks for a run.
+    /// Opens the run encoded in the URL.
     pub(super) fn open_link(&mut self, link: &str) -> Vec<Effect> {
         if self.trail.theirs.is_none() {
             self.linked.own.clone_from(&self.lesson);
@@ -87,12 +87,12 @@ impl State {
         vec![engine(SessionRequest::OpenLink(link.to_owned()))]
     }
 
-    /// A lab is there: a link that waited for it is opened; a recorded run has a progress of its own.
+    /// Called when a lab opens. Gives a shared run its own progress, and opens any link that was waiting.
     pub(super) fn link_opens(&mut self) -> Vec<Effect> {
         if std::mem::take(&mut self.linked.is_coming) {
             self.begin_theirs();
         } else {
-            // The reader has gone elsewhere.
+            // The user has navigated elsewhere.
             (self.linked.says, self.linked.is_shown) = (None, false);
         }
         self.linked.waits.take().map(|link| self.open_link(&link)).unwrap_or_default()
@@ -106,33 +106,33 @@ impl State {
         self.trail.theirs = Some(progress);
     }
 
-    /// The run of a link is there, with a lesson beside it or none.
+    /// Handles a shared run opening, with or without its lesson.
     pub(super) fn linked(&mut self, says: String, lesson: Option<String>) -> Vec<Effect> {
         self.notices.dismiss(&Told::Engine(Notice::RecordedRun));
         (self.linked.says, self.linked.is_loading, self.linked.is_shown) = (Some(says), false, true);
         self.lesson = lesson.filter(|id| Stored::by_id(id).is_some());
         let text = self.read_lesson();
         self.begin_theirs();
-        // Who reads about somebody's run has nothing to do in it.
+        // A shared run has no tasks for its recipient, so show all steps.
         self.all_steps = true;
         text.into_iter().collect()
     }
 
-    /// Whether somebody's run is seen, which has no secrets from its reader.
+    /// Whether a shared run is shown. It hides no events from its recipient.
     pub fn is_theirs(&self) -> bool {
         self.trail.theirs.is_some()
     }
 
-    /// The reader goes on from what they saw first.
+    /// Dismisses the sender's message when the recipient continues.
     pub(super) fn go_on(&mut self) {
         if self.linked.says.take().is_some() {
             self.notices.tell(Told::Theirs);
         }
     }
 
-    /// Plays what led to the moment that is seen.
+    /// Replays the events leading up to the displayed time.
     pub(super) fn replay(&mut self) -> Vec<Effect> {
-        /// So many events lead to a moment.
+        /// The number of markers to go back.
         const BEFORE: usize = 6;
         self.go_on();
         let past = self.line.marks.partition_point(|mark| mark.at_us <= self.at_us());
@@ -142,7 +142,7 @@ impl State {
         effects
     }
 
-    /// Back from somebody's run to the reader's own lab.
+    /// Leaves a shared run and returns to the recipient's own lab.
     pub(super) fn go_home(&mut self) -> Vec<Effect> {
         let lesson = std::mem::take(&mut self.linked).own;
         self.leave();

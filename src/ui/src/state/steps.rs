@@ -14,7 +14,7 @@ use ottla_view::{LessonStatus, envelope::decode};
 pub const OPEN_STEP: &str = "open-step";
 
 impl State {
-    /// Another lesson is open from now on: its text is asked for.
+    /// Clears the previous lesson's text and requests the current one's.
     pub(super) fn read_lesson(&mut self) -> Option<Effect> {
         (self.blocks, self.steps) = (Shared::default(), Shared::default());
         self.missed.clear();
@@ -22,7 +22,7 @@ impl State {
         self.lesson.clone().map(|lesson| Effect::Host(WindowRequest::Text { lesson }))
     }
 
-    /// The text of a lesson has come, or can't be had.
+    /// Handles a lesson's text arriving or failing to load.
     pub(super) fn text(&mut self, lesson: &str, text: Option<&str>) -> Vec<Effect> {
         if self.lesson.as_deref() != Some(lesson) {
             return Vec::new();
@@ -34,12 +34,12 @@ impl State {
         Vec::new()
     }
 
-    /// The course as it is seen: in the past as it was then.
+    /// The progress to display. In the history, this is the progress at that time.
     pub fn course_seen(&self) -> &Shared<Progress> {
         self.trail.past.as_ref().unwrap_or(self.course_now())
     }
 
-    /// The course as it is in the run that goes on.
+    /// The progress in the current run.
     pub(super) fn course_now(&self) -> &Shared<Progress> {
         self.trail.theirs.as_ref().unwrap_or(&self.progress)
     }
@@ -48,7 +48,7 @@ impl State {
         self.trail.past.as_mut().or(self.trail.theirs.as_mut()).unwrap_or(&mut self.progress).make_mut()
     }
 
-    /// The step that is open; as many as there are, if the lesson is finished.
+    /// The open step, or the number of steps if the lesson is finished.
     pub fn step(&self) -> usize {
         self.step_of(self.course_seen())
     }
@@ -86,7 +86,7 @@ impl State {
         Some(engine(LessonRequest::Begin { step }))
     }
 
-    /// Takes the engine's verdict.
+    /// Applies the engine's progress report.
     pub(super) fn hear_progress(&mut self, status: LessonStatus) -> Vec<Effect> {
         // A verdict that crossed the request for another step or lab is out of date.
         let is_current = !self.is_leaving && self.requested_step.is_none_or(|step| step == status.step);
@@ -118,7 +118,7 @@ impl State {
                 self.all_steps = false;
                 self.has_gone_on = self.engine == Engine::Starting;
                 if self.line.visit.is_some() {
-                    // Who only reads in the past begins nothing.
+                    // Browsing steps in the history does not start them.
                     return vec![Effect::Focus(OPEN_STEP)];
                 }
                 self.request_step().into_iter().chain([Effect::KeepProgress, Effect::Focus(OPEN_STEP)]).collect()
@@ -133,7 +133,7 @@ impl State {
         }
     }
 
-    /// The lab is as it was when the open step began.
+    /// Clears the terminals, events and goals after the open step restarts.
     pub(super) fn back(&mut self, terminals: u32) -> Vec<Effect> {
         self.terminals.close();
         drop(self.terminals.open(terminals));
@@ -144,7 +144,7 @@ impl State {
         self.moments_begin_anew()
     }
 
-    /// The answers that were given: time waits for none of them.
+    /// Resends the submitted answers, so that the engine does not pause for those questions.
     pub(super) fn answers(&self) -> Vec<Effect> {
         let lesson = self.lesson.as_ref().and_then(|lesson| self.course_now().lessons.get(lesson));
         let answered = lesson.into_iter().flat_map(|lesson| lesson.answers.keys());
@@ -160,12 +160,13 @@ impl State {
         if effects.iter().any(is_input) { self.begin_run() } else { Vec::new() }
     }
 
-    /// Whether the open step offers to mend everything at once. Before the lesson's text has come nobody knows whether there is something to be found.
+    /// Whether the open step offers "Heal all faults". It does not until the lesson's text has loaded, because the step
+    /// may ask the learner to find a fault.
     pub fn mends_everything(&self) -> bool {
         self.lesson.is_none() || (!self.blocks.is_empty() && self.steps.mends_everything(self.step()))
     }
 
-    /// How far the learner is.
+    /// The learner's displayed progress in the open lesson.
     pub fn stand(&self) -> Stand<'_> {
         self.stand_of(self.course_seen())
     }

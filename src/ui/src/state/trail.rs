@@ -13,7 +13,7 @@ pub struct Trail {
 }
 
 impl Trail {
-    /// The history is shown from now on; the engine's verdicts fill in its steps and tasks.
+    /// Starts showing the history. The engine's progress reports then fill in its steps and tasks.
     pub fn enter_history(&mut self, saved: &Shared<Progress>) {
         self.past.get_or_insert_with(|| self.theirs.as_ref().unwrap_or(saved).clone());
     }

@@ -1,44 +1,45 @@
-//! Two runs of a lab side by side. Serves `apply`; invariant: the run that goes on is the left one, and nothing is chosen for the learner.
+//! What-if runs and side-by-side comparisons. The current run is always on the left, and the learner always chooses the
+//! change.
 
 use super::{Effect, State, apply::engine, line::Way, picture::Picture};
 use crate::protocol::HistoryRequest;
 use ottla_view::{Comparison, LabView, OtherRun, Variation};
 
-/// The second run, and how it is had.
+/// The state of a what-if run.
 #[derive(Clone, Debug, Default)]
 pub struct Twin {
-    /// What should be different is being chosen.
+    /// The learner is choosing what to change.
     pub chooses: bool,
-    /// The run is played once more.
+    /// The what-if run is being computed.
     pub plays: bool,
-    /// Both runs, while they are compared.
+    /// The comparison, while it is shown.
     pub both: Option<Comparison>,
-    /// The other run at the time of the picture.
+    /// The other run's view at the displayed time.
     pub beside: Picture,
 }
 
 impl Twin {
-    /// Whether it has the place of lesson, cluster and terminals.
+    /// Whether the what-if view replaces the lesson, cluster and terminal panes.
     pub fn is_open(&self) -> bool {
         self.chooses || self.plays || self.both.is_some()
     }
 }
 
-/// What a person does about the second run.
+/// A user action on a what-if run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Differ {
-    /// Looks at what could be different.
+    /// Shows the possible changes.
     Choose,
-    /// Has the run played with this changed.
+    /// Replays the run with this change.
     With(Box<Variation>),
-    /// Looks at another run beside the one that goes on.
+    /// Compares the current run with the run that has this id.
     Compare(u32),
-    /// Looks at one run again.
+    /// Returns to the current run alone.
     Leave,
 }
 
 impl State {
-    /// A person deals with a second run.
+    /// Handles a what-if action.
     pub(super) fn differ(&mut self, differ: Differ) -> Vec<Effect> {
         match differ {
             Differ::Choose => {
@@ -63,7 +64,7 @@ impl State {
         }
     }
 
-    /// The other runs are known: one that was just made is looked at.
+    /// Handles a new list of runs by opening the what-if run that was just computed.
     pub(super) fn made(&mut self, runs: &[OtherRun]) -> Vec<Effect> {
         if !self.twin.plays {
             return Vec::new();
@@ -71,22 +72,22 @@ impl State {
         let is_new = |run: &&OtherRun| self.line.others.iter().all(|known| known.id != run.id);
         match runs.last().filter(is_new).map(|run| run.id) {
             Some(run) => self.differ(Differ::Compare(run)),
-            // It could not be played: something else can be chosen.
+            // The replay failed, so let the learner choose another change.
             None => self.differ(Differ::Choose),
         }
     }
 
-    /// The engine compares two runs, or does so no more.
+    /// Handles a comparison starting or ending.
     pub(super) fn compared(&mut self, both: Option<Comparison>) {
         self.twin = Twin { both, ..Twin::default() };
     }
 
-    /// The other run as it is.
+    /// Updates the other run's view.
     pub(super) fn see_beside(&mut self, view: LabView) {
         self.twin.beside.renew(view);
     }
 
-    /// To where both begin to differ.
+    /// The navigation to the first difference between the two runs.
     pub fn first_difference(&self) -> Option<Way> {
         self.twin.both.as_ref()?.differs_us.map(Way::To)
     }

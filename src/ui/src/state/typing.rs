@@ -1,4 +1,4 @@
-//! What is typed in terminals. Serves [`State::apply`]; invariant: whatever is typed goes through a terminal's queue.
+//! Handles the terminal actions for [`State::apply`]. All typed input goes through a terminal's queue.
 
 use super::{Effect, State, action::Action, layout::Pane, runs, terminal::Keys};
 use crate::{
@@ -55,7 +55,7 @@ impl State {
         Vec::new()
     }
 
-    /// The person has typed lines.
+    /// Handles lines typed by the user.
     fn say(&mut self, terminal: usize, lines: impl IntoIterator<Item = String>) -> Vec<Effect> {
         let (mut effects, mut kept) = (Vec::new(), false);
         for line in lines {
@@ -66,7 +66,7 @@ impl State {
         effects
     }
 
-    /// Brings the terminal to the front, with the focus, and hands it the lines; terminals that are not there are opened.
+    /// Queues a command in a terminal, then selects and focuses it. Missing terminals are opened.
     fn run(&mut self, terminal: usize, command: &str) -> Vec<Effect> {
         let mut effects = self.apply(Action::Dialog(None));
         effects.extend(self.open_terminals(terminal));
@@ -76,7 +76,7 @@ impl State {
         if self.layout.full.is_some_and(|pane| pane != Pane::Terminals) {
             self.layout.full = None;
         }
-        // Beside a step a part of the terminal is in sight.
+        // In a lesson with steps, part of the terminal is already visible beside the step.
         if self.steps.steps.is_empty() {
             self.layout.current = Pane::Terminals;
         }
@@ -84,7 +84,7 @@ impl State {
         effects
     }
 
-    /// A command that waits for the end of a program does so no longer: it runs elsewhere, or not at all.
+    /// Withdraws a command that is waiting for a busy terminal, and optionally runs it in another one.
     fn withdraw(&mut self, terminal: usize, run_elsewhere: bool) -> Vec<Effect> {
         let other = elsewhere(&self.terminals.all, terminal).filter(|_| run_elsewhere);
         let queue = &mut self.terminals.at(terminal).queue;
@@ -100,11 +100,11 @@ impl State {
         effects
     }
 
-    /// Opens terminals up to this one, as far as there is room.
+    /// Opens terminals up to index `last`, within the limit.
     pub(super) fn open_terminals(&mut self, last: usize) -> Vec<Effect> {
         let mut effects = Vec::new();
         while self.terminals.all.len() <= last && self.terminals.has_room() {
-            // Without a lab it is opened with the lab.
+            // If no lab is open yet, the terminal opens together with it.
             let is_open = self.terminals.is_open();
             self.terminals.at(self.terminals.all.len()).is_new = !is_open;
             effects.extend(is_open.then(|| lab(LabInput::OpenTerminal)));
@@ -113,12 +113,12 @@ impl State {
     }
 }
 
-/// The id of a terminal.
+/// The element id of a terminal.
 pub fn terminal_id(terminal: usize) -> String {
     format!("terminal-{terminal}")
 }
 
-/// The id of a terminal's input.
+/// The element id of a terminal's input.
 pub fn input_id(terminal: usize) -> String {
     format!("terminal-input-{terminal}")
 }

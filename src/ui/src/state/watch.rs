@@ -1,40 +1,42 @@
-//! What of the run is told, and when time slows to let it be seen. Serves `apply`; invariant: an open question is not answered by the line of time, faults that a lesson
-//! began with are the learner's to find, and a speed that a person chose is never changed.
+//! Decides which events are hidden from the learner, and when time slows down to show one.
+//!
+//! The timeline hides events that would answer an open question, and faults injected by a lesson's setup. A speed
+//! chosen by the user is never overridden.
 
 use super::{Effect, State, apply::engine};
 use crate::{model::watch::is_about, protocol::ClockRequest, shared::Shared};
 use ottla_view::{EventLine, Happened};
 
-/// The speeds of time, in thousandths of real time: as it is, and while something is to be seen.
+/// The normal and the slow-motion speed, in thousandths of real time.
 const REAL_TIME: u32 = 1000;
 const SLOW: u32 = 250;
-/// So much of the run passes slowly, in microseconds.
+/// The duration of a slowdown, in microseconds of virtual time.
 const LASTS_US: u64 = 750_000;
 
-/// Moments of the lab, in microseconds of virtual time.
+/// Reference times for hiding events and slowing down, in microseconds of virtual time.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Moments {
-    /// The first picture: before that the lesson was set up.
+    /// The time of the first view. Anything earlier is the lesson's setup.
     begun_us: Option<u64>,
-    /// The learner did the last thing that the lesson asks for.
+    /// When the learner last performed a task.
     did_us: u64,
-    /// What comes of it has not been watched yet.
+    /// Whether that task has yet to trigger a slowdown.
     is_news: bool,
-    /// Time runs slowly until then.
+    /// When the current slowdown ends.
     slow_until_us: Option<u64>,
 }
 
-/// What the line of time keeps back.
+/// A filter for the events that the timeline hides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Untold {
-    /// The lesson goes on: what was broken until then is to be found.
+    /// While the lesson is unfinished, faults up to this time are hidden for the learner to find.
     begun_us: Option<u64>,
-    /// A question comes next: it is about what happened since then.
+    /// While a question is next, events after this time are hidden.
     did_us: Option<u64>,
 }
 
 impl Untold {
-    /// Whether something of this time is told. What people do is no answer.
+    /// Whether an event at this time is shown. `is_done` marks an injected fault, which never gives away an answer.
     pub(super) fn tells(&self, at_us: u64, is_done: bool) -> bool {
         match self.begun_us {
             Some(begun_us) if is_done => at_us > begun_us,
@@ -44,7 +46,7 @@ impl Untold {
 }
 
 impl State {
-    /// What is kept back now. Where the learner really is decides, not the step that stood when the lab was as it is seen.
+    /// The current filter. It depends on the learner's real progress, not on the progress at the displayed time.
     pub(super) fn untold(&self) -> Untold {
         let course = self.course_now();
         let step = self.step_of(course);
@@ -58,22 +60,22 @@ impl State {
         Untold { begun_us: begun_us.filter(|_| is_open), did_us: asks.then_some(did_us) }
     }
 
-    /// The run goes on from an earlier moment.
+    /// Adjusts the times after branching from an earlier time.
     pub(super) fn moments_begin_at(&mut self, now_us: u64) {
         self.moments.did_us = self.moments.did_us.min(now_us);
     }
 
-    /// The run was resumed after a reload: its learner arrived long before the first picture.
+    /// Restores the times after a reload, when the run started long before the first view.
     pub(super) fn moments_resume(&mut self, began_us: u64, last_input_us: u64) {
         (self.moments.begun_us, self.moments.did_us) = (Some(began_us), last_input_us);
     }
 
-    /// When the learner came.
+    /// When the learner arrived.
     pub(super) fn begun_us(&self) -> u64 {
         self.moments.begun_us.unwrap_or(0)
     }
 
-    /// The events that the line of time tells, oldest first; of the past that is looked at those until then.
+    /// The events that are not hidden, oldest first. In the history, only those up to the displayed time.
     pub fn told(&self) -> Shared<Vec<EventLine>> {
         let untold = self.untold();
         let until_us = if self.line.visit.is_some() { self.picture.now_us } else { u64::MAX };
@@ -86,12 +88,12 @@ impl State {
         Shared::new(self.events.iter().filter(is_told).cloned().collect())
     }
 
-    /// The learner did something that the lesson asks for.
+    /// Records that the learner performed a task.
     pub(super) fn did(&mut self) {
         (self.moments.did_us, self.moments.is_news) = (self.picture.now_us, true);
     }
 
-    /// A picture came: the first of a lab is where its learner begins, and at some later one there was enough time to watch.
+    /// Handles a new view. The first one sets the learner's start time, and a later one may end a slowdown.
     pub(super) fn moment(&mut self) -> Vec<Effect> {
         let now_us = self.picture.now_us;
         if self.moments.begun_us.is_none() {
@@ -104,7 +106,7 @@ impl State {
         vec![engine(ClockRequest::Speed(REAL_TIME))]
     }
 
-    /// Something happened: the first thing that the open step is about, after the learner has done something, is to be seen.
+    /// Slows time down for the first event after a task that is relevant to the open step.
     pub(super) fn watch(&mut self, lines: &[EventLine]) -> Vec<Effect> {
         if self.line.visit.is_some() {
             return Vec::new();
@@ -122,24 +124,24 @@ impl State {
         vec![engine(ClockRequest::Speed(SLOW))]
     }
 
-    /// Whether time runs slowly to let something be seen.
+    /// Whether a slowdown is in progress.
     pub(super) fn watches(&self) -> bool {
         self.moments.slow_until_us.is_some()
     }
 
-    /// A person has chosen a speed: time does as it is told.
+    /// Cancels any current or pending slowdown, as when the user chooses a speed.
     pub(super) fn watch_no_more(&mut self) {
         (self.moments.slow_until_us, self.moments.is_news) = (None, false);
     }
 
-    /// Nothing is to be watched where the lab is seen now.
+    /// Ends any slowdown and restores the normal speed.
     pub(super) fn watch_ends(&mut self) -> Vec<Effect> {
         let was_slow = self.watches();
         self.watch_no_more();
         if was_slow { vec![engine(ClockRequest::Speed(REAL_TIME))] } else { Vec::new() }
     }
 
-    /// Another lab comes, or this one goes back.
+    /// Resets the times for a new lab or a restarted step.
     pub(super) fn moments_begin_anew(&mut self) -> Vec<Effect> {
         let effects = self.watch_ends();
         self.asked = None;

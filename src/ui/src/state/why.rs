@@ -1,5 +1,7 @@
-//! Why something went wrong: the question goes to the engine, its answer into the column of details. Serves `apply`; invariant: an answer that comes when something
-//! else is looked at is dropped, and what a lesson leaves to its learner is not told.
+//! Asks the engine why something went wrong, and shows the answer in the details panel.
+//!
+//! An answer is dropped if the panel no longer shows a question. Causes that the lesson wants the learner to find are
+//! hidden.
 
 use super::{Effect, Inspected, State, apply::engine, layout::Pane};
 use crate::{
@@ -10,17 +12,17 @@ use crate::{
 };
 use ottla_view::{Cause, Change, EventLine, Happened, Trouble, Why};
 
-/// Why something went wrong.
+/// The explanation of a problem.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
     /// The causes, newest first.
     pub causes: Vec<Cause>,
-    /// A second run in which it goes well.
+    /// A what-if change that avoids the problem.
     pub instead: Option<Offer>,
 }
 
 impl State {
-    /// Brings the column into sight, if it is to hold an answer; the question for the engine.
+    /// If `what` is an unanswered question, reveals the details panel and returns the request for the engine.
     pub(super) fn ask(&mut self, what: Option<&Inspected>) -> Option<Effect> {
         let Some(Inspected::Why(trouble, None)) = what else { return None };
         let layout = &mut self.layout;
@@ -28,13 +30,13 @@ impl State {
         Some(engine(InspectRequest::Why(trouble.clone())))
     }
 
-    /// The engine has looked for the causes.
+    /// Handles the engine's answer.
     pub(super) fn answer(&mut self, why: Option<Box<Why>>) {
         let untold = self.untold();
         let Some(Inspected::Why(trouble, answer)) = &mut self.inspected else { return };
         let Why { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
         let is_told = |event: &EventLine| untold.tells(event.at_us, matches!(event.what, Happened::Fault(_)));
-        // What would have helped tells what was wrong.
+        // The suggested fix would give away a hidden cause.
         let instead = instead.filter(|_| chain.iter().all(|cause| is_told(&cause.event)));
         let until_us = until(&chain);
         let done = self.line.deeds().filter(|(at_us, _)| *at_us <= until_us);
@@ -48,13 +50,13 @@ impl State {
     }
 }
 
-/// When the program did what it could have done otherwise, or else when the trouble was there.
+/// The time of the latest client event in the chain, or else of the latest cause.
 fn until(chain: &[Cause]) -> u64 {
     let by_program = chain.iter().find(|cause| matches!(cause.event.what, Happened::Program(..)));
     by_program.or(chain.first()).map_or(0, |cause| cause.event.at_us)
 }
 
-/// The topic that a trouble is about; of readers that which they read.
+/// The topic that a problem concerns: that of its partition, or else one created in the chain of causes.
 fn topic<'t>(trouble: &'t Trouble, chain: &'t [Cause]) -> &'t str {
     if let Trouble::Records(_, lane, _) | Trouble::Leaderless(lane) = trouble {
         return lane.rsplit_once('-').map_or("", |(topic, _)| topic);

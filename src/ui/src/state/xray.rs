@@ -1,36 +1,35 @@
-//! The command that is looked through, and the script of a session. Serves their windows; invariant: what was asked for last is shown,
-//! an answer to an older question is passed over.
+//! The state of the trace and script dialogs. Responses to outdated requests are ignored.
 
 use ottla_view::{OpenedExchange, XrayView};
 use std::collections::BTreeMap;
 
-/// The command that is looked through.
+/// The open command trace.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Looked {
-    /// The number of its line.
+    /// The number of the command's typed line.
     pub line: u64,
-    /// What it did; `None` until the engine has said it.
+    /// The trace; `None` until the engine responds.
     pub view: Option<XrayView>,
-    /// The engine does not have it any more.
+    /// Whether the engine no longer has the trace.
     pub gone: bool,
-    /// Exchanges that were opened, by number.
+    /// The expanded exchanges, by number.
     pub opened: BTreeMap<u32, OpenedExchange>,
 }
 
 impl Looked {
-    /// Another command.
+    /// The initial state for the command at this line.
     pub fn at(line: u64) -> Self {
         Self { line, ..Self::default() }
     }
 
-    /// What the engine says of a command.
+    /// Stores a trace from the engine.
     pub fn hear(&mut self, line: u64, view: Option<XrayView>) {
         if line == self.line {
             (self.gone, self.view) = (view.is_none(), view);
         }
     }
 
-    /// What the engine says of an exchange.
+    /// Stores a decoded exchange from the engine.
     pub fn hear_exchange(&mut self, exchange: OpenedExchange) {
         if exchange.line == self.line {
             self.opened.insert(exchange.number, exchange);
@@ -38,12 +37,12 @@ impl Looked {
     }
 }
 
-/// A session as a script.
+/// The typed commands as a script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
-    /// Of one terminal, from 0, or of all.
+    /// The zero-based terminal index; `None` for all terminals.
     pub terminal: Option<u32>,
-    /// The script; `None` until the engine has written it.
+    /// The script; `None` until the engine responds.
     pub text: Option<String>,
 }
 

@@ -59,7 +59,7 @@ pub fn died(error: &str) -> String {
     msg!(notice_crashed, error = short(error))
 }
 
-/// The address names a lesson that does not exist.
+/// The URL names a lesson that does not exist.
 pub fn no_lesson(id: &str) -> String {
     msg!(notice_no_lesson, id)
 }

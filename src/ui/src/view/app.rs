@@ -1,4 +1,4 @@
-//! The whole page. Serves the window; invariant: the only component that holds the page's state, changed by actions alone.
+//! The root component. It owns the UI's state, which changes only through actions.
 
 use super::{
     bar::dialogs::dialogs,
@@ -27,14 +27,14 @@ use std::rc::Rc;
 use web_sys::Event;
 use yew::prelude::*;
 
-/// The page's properties.
+/// The properties of the root component.
 #[derive(Debug, Properties, PartialEq)]
 pub struct AppProps {
-    /// Where requests to the window go.
+    /// Receives the UI's requests to the host.
     pub host: Callback<WindowRequest>,
 }
 
-/// The whole page.
+/// The root component.
 #[derive(Debug)]
 pub struct App {
     state: State,
@@ -45,9 +45,10 @@ pub struct App {
     _drops: Vec<Listener<DragEvent>>,
     keys: Rc<KeyPlan>,
     _print: Option<Listener<Event>>,
-    /// What gets the focus once all is drawn: before that it may not be seen.
+    /// The focus change to apply after rendering, when its target is visible.
     focus: Option<Effect>,
-    /// Asks before the page goes, while a program runs in a terminal. The page around a frame is not held up.
+    /// The `beforeunload` listener that asks for confirmation while a program is running. It is not used in an iframe,
+    /// where it would block the embedding page.
     leaving: Option<Listener<Event>>,
 }
 
@@ -80,7 +81,7 @@ impl Component for App {
         let plan = Rc::new(KeyPlan::default());
         let keys = {
             let (act, plan) = (act.clone(), plan.clone());
-            // At once: a letter goes to what has the focus when the listener returns.
+            // Emit synchronously: the character goes to whichever element has the focus when the listener returns.
             move |event: KeyboardEvent| plan.pressed(&event).into_iter().for_each(|action| act.emit(action))
         };
         let window = || dom::window().map(Into::into);
@@ -155,7 +156,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Single keys mean something only if the person wants them to, and Escape leaves a full screen only.
+    /// Resolves a shortcut key to its action, if it has one now. Other actions pass through.
     fn meant(&self, action: Action) -> Option<Action> {
         match action {
             Action::Shortcut(key) => self.shortcut(&key),
@@ -163,7 +164,7 @@ impl App {
         }
     }
 
-    /// What Escape leaves, the innermost first.
+    /// The action that closes the innermost open view, for Escape.
     fn leaves(&self) -> Option<Action> {
         let state = &self.state;
         if state.inspected.is_some() {
@@ -220,7 +221,7 @@ impl App {
             Effect::Host(request) => cx.props().host.emit(request),
             Effect::KeepLayout => keep::write(keep::LAYOUT, &state.layout),
             Effect::KeepProgress => {
-                // Another tab may have kept more since this one began.
+                // Another tab may have saved more progress in the meantime.
                 let mut progress = (*state.progress).clone();
                 progress.merge(&keep::progress());
                 keep::write(keep::PROGRESS, &progress);

@@ -1,4 +1,5 @@
-//! What will happen? The question above the panes that it is about, as lessons ask theirs. Serves the page; invariant: the answer stands there once the picture has it.
+//! The "What will happen?" prediction, shown above the panes in the same form as a lesson's questions. The answer
+//! appears once the view shows the outcome.
 
 use super::{
     kit::{Button, Glyph},
@@ -14,7 +15,7 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The question, if one was asked for.
+/// The open prediction, if any.
 pub fn guess(state: &State, act: &Callback<Action>) -> Html {
     let Some(asked) = &state.asked else { return Html::default() };
     let says = |words: String| html! { <p role="status">{ words }</p> };

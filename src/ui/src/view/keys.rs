@@ -1,6 +1,7 @@
-//! Where a key goes that no text field took. Serves the root component; invariants: a letter is a shortcut only after Escape, or where no
-//! terminal is seen; otherwise it is text, and goes to the terminal. Keys mean what they mean in the order in which they are pressed, also while
-//! the page is too busy to carry out the first before the second comes.
+//! Routes key presses that no text field handled.
+//!
+//! A letter is a shortcut only after Escape or when no terminal is visible; otherwise it goes to the terminal. Keys are
+//! interpreted in the order they are pressed, even if the page has not processed the previous one yet.
 
 use crate::{
     dom,
@@ -12,26 +13,26 @@ use std::cell::{Cell, RefCell};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Leads out of where one is; at the page's own keys into them, and out again.
+/// Closes the innermost view. If there is none, it toggles shortcut mode.
 pub const ESCAPE: &str = "Escape";
 
-/// What the listener on the window goes by.
+/// The state that the window's `keydown` listener needs synchronously.
 #[derive(Debug, Default)]
 pub struct KeyPlan {
-    /// Letters are the page's shortcuts.
+    /// Whether letters are shortcuts.
     page: Cell<bool>,
-    /// Escape would change that.
+    /// Whether Escape would toggle that.
     turns: Cell<bool>,
-    /// So many Escapes are still to be carried out.
+    /// The number of Escape presses not yet processed.
     ahead: Cell<usize>,
-    /// The terminal in front.
+    /// The selected terminal.
     pub terminal: Cell<usize>,
     /// What had the focus in the lesson before a terminal got it.
     back: RefCell<Option<HtmlElement>>,
 }
 
 impl KeyPlan {
-    /// Takes from the page what holds once it has carried out an action, which was an Escape or not.
+    /// Updates from the page's state after an action, once no Escape press is pending.
     pub fn follow(&self, page: bool, turns: bool, was_escape: bool) {
         let ahead = self.ahead.get().saturating_sub(usize::from(was_escape));
         self.ahead.set(ahead);
@@ -41,9 +42,10 @@ impl KeyPlan {
         }
     }
 
-    /// Says what the page is to do about a key. A letter that is text needs nothing: it lands in the terminal, which has the focus by then.
+    /// The action for a key press. Text needs none: the terminal is focused, and the browser inserts the character
+    /// there.
     pub fn pressed(&self, event: &KeyboardEvent) -> Option<Action> {
-        // By the place of the key: with Alt some keyboards write another letter.
+        // Match the physical key, because Alt produces a different character on some layouts.
         if event.alt_key() && !event.ctrl_key() && !event.meta_key() && event.code() == "KeyP" {
             event.prevent_default();
             return Some(Action::Shortcut(pause::KEY.to_owned()));
@@ -66,13 +68,14 @@ impl KeyPlan {
         Some(Action::Shortcut(letter(&key, &event.code())))
     }
 
-    /// Gives a terminal the focus: its input, or where that would bring up a keyboard over half of the screen, all of it.
+    /// Focuses a terminal's input. On a touch screen it focuses the whole terminal instead, to avoid opening the
+    /// keyboard.
     pub fn to_terminal(&self, terminal: usize) {
         let id = if dom::is_touched() { terminal_id(terminal) } else { input_id(terminal) };
         self.focus(&id);
     }
 
-    /// Gives an element the focus and remembers where in the lesson it was; false if the element is not seen.
+    /// Focuses an element, remembering the focus in the lesson. Returns `false` if the element is not visible.
     fn focus(&self, id: &str) -> bool {
         let Some(element) = dom::element(id).filter(dom::is_seen) else { return false };
         if let Some(before) = dom::focused_in_lesson() {
@@ -82,7 +85,7 @@ impl KeyPlan {
         true
     }
 
-    /// Gives the focus back to the lesson.
+    /// Returns the focus to the lesson.
     pub fn to_lesson(&self) {
         let back = self.back.borrow_mut().take().filter(dom::is_seen);
         if let Some(element) = back.or_else(|| dom::element(Pane::Lesson.id())) {
@@ -91,7 +94,7 @@ impl KeyPlan {
     }
 }
 
-/// Says that letters are shortcuts now, and which.
+/// The bar that announces shortcut mode and lists the shortcuts.
 pub fn page_keys() -> Html {
     html! {
         <aside class="page-keys" aria-label={words::PAGE}>

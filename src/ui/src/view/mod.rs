@@ -1,4 +1,4 @@
-//! The components. Serves the page; invariant: they draw what they are given and say actions.
+//! The Yew components. They render their properties and dispatch actions.
 
 mod app;
 mod bar;

@@ -1,4 +1,4 @@
-//! What a person should know now. Serves the page; invariant: each notice is one plain sentence and at most one button that helps.
+//! The notices under the top bar. Each is one sentence with at most one action button.
 
 use super::kit::{Button, Glyph};
 use crate::{
@@ -37,7 +37,7 @@ pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
     }
 }
 
-/// Nothing is wrong.
+/// Whether a notice is informational rather than a warning.
 fn is_quiet(told: &Told) -> bool {
     matches!(
         told,
@@ -60,10 +60,10 @@ fn recovered(reason: RecoveryReason) -> String {
     .to_owned()
 }
 
-/// A button that helps: its name and what it does.
+/// A notice's action button: its label and its action.
 type Help = (&'static str, fn() -> Action);
 
-/// A notice's sentence, and what helps.
+/// A notice's text and its action button.
 fn parts(told: &Told) -> (String, Option<Help>) {
     let download: fn() -> Action = || Action::Engine(InspectRequest::DownloadJournal.into());
     let labs: fn() -> Action = || Action::Dialog(Some(Dialog::Settings));

@@ -1,5 +1,5 @@
-//! What stands over the page while the past is looked at: when that is, what comes next, and the way back. Serves the page; invariant: whoever is in the past sees it in
-//! every pane.
+//! The bar above all panes while the history is shown: the displayed time, the next event and a button to return to the
+//! present.
 
 use super::{
     kit::Button,
@@ -12,7 +12,7 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The bar over the past.
+/// The history bar.
 pub fn past(state: &State, act: &Callback<Action>) -> Html {
     let Some(visit) = state.line.visit else { return Html::default() };
     let at_us = state.at_us();

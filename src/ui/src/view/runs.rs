@@ -1,5 +1,5 @@
-//! The open timeline: a row for each terminal, for faults and for the cluster, and the other runs of the lab, each from where it left. Serves the strip; invariant: all rows
-//! have one scale.
+//! The expanded timeline: rows for each terminal, for faults, for the cluster and for the lab's other runs. All rows
+//! share one scale.
 
 use super::timeline::{Drawn, at, dot, folds, go, sign, track};
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
 use ottla_view::OtherRun;
 use yew::prelude::*;
 
-/// The rows.
+/// The rows of the expanded timeline.
 pub fn rows(line: &Drawn<'_>, act: &Callback<Action>) -> Html {
     let state = line.state;
     let terminals = (0..state.terminals.all.len()).map(|at| (u32::try_from(at).unwrap_or(0), terminal::name(at)));
@@ -50,7 +50,7 @@ pub fn rows(line: &Drawn<'_>, act: &Callback<Action>) -> Html {
     }
 }
 
-/// The marks of a row, with as many words as there is room for.
+/// A row's markers, each with as much of its description as fits.
 fn moments(line: &Drawn<'_>, row: Row) -> Html {
     let marks = line.scale.thin(&line.state.line.marks, Some(row), line.apart);
     let ends = marks.iter().skip(1).map(|(place, _)| *place).chain([1.0]);
@@ -61,7 +61,7 @@ fn moments(line: &Drawn<'_>, row: Row) -> Html {
     marks.iter().zip(ends).map(moment).collect()
 }
 
-/// Another run: a line that leaves this one where something was done differently.
+/// Another run, drawn as a line that branches off where it differs.
 fn branch(line: &Drawn<'_>, nth: usize, run: &OtherRun) -> Html {
     let (from, to) = (line.scale.place(run.from_us), line.scale.place(run.to_us));
     let style = format!("{}; inline-size: {}%; --up: {}", at(from), Decimal((to - from) * 100.0), nth + 1);
@@ -75,7 +75,7 @@ fn branch(line: &Drawn<'_>, nth: usize, run: &OtherRun) -> Html {
     }
 }
 
-/// What a run has lost of what was confirmed.
+/// The number of acknowledged records that a run lost.
 fn bill(lost: u64) -> Html {
     let class = if lost > 0 { "is-bad" } else { "is-good" };
     html! { <small {class}>{ words::lost(lost) }</small> }

@@ -1,4 +1,4 @@
-//! A run as a link: the window that makes one, and what its reader sees first. Serves the page; invariant: what a link says is text, and nothing of it runs.
+//! The Share dialog, and the landing view of a shared run. A link's message is always rendered as plain text.
 
 use super::{
     kit::{Button, CopyButton, Dialog, on_some},
@@ -15,7 +15,7 @@ use crate::{
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The window that makes a link.
+/// The Share dialog.
 pub fn share(state: &State, act: &Callback<Action>) -> Html {
     let sharing = &state.sharing;
     let with_lesson = sharing.with_lesson;
@@ -66,7 +66,7 @@ pub fn loading_run() -> Html {
     html! { <main class="loading-run"><h1 role="status">{ msg!(link_loading) }</h1></main> }
 }
 
-/// What somebody sees first who has opened a link, in the lesson's place.
+/// The landing view of a shared run, shown in place of the lesson.
 pub fn arrival(state: &State, act: &Callback<Action>, says: &str) -> Html {
     let [at, length] = [state.at_us(), state.newest_us()].map(|us| time::length(us.saturating_sub(state.first_us())));
     html! {

@@ -1,5 +1,7 @@
-//! The strip at the bottom: the run as a line, with the moment that is seen. Serves the page; invariants: what the pointer can do, keys can, and to screen readers the
-//! line is one slider, which speaks when somebody moves it.
+//! The timeline at the bottom of the page.
+//!
+//! It can be operated by pointer or keyboard. To screen readers it is a single slider, announced when the user moves
+//! it.
 
 use super::{kit::Button, runs};
 use crate::{
@@ -18,14 +20,14 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The id of the line.
+/// The element id of the track.
 const TRACK: &str = "track";
-/// Marks stand no closer than that, in CSS pixels.
+/// The minimum distance between markers, in CSS pixels.
 const APART: f64 = 20.0;
-/// The line is about so wide before it can be measured.
+/// The track's assumed width until it can be measured, in CSS pixels.
 const WIDTH: f64 = 600.0;
 
-/// The strip at the bottom.
+/// The timeline.
 pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
     let line = Drawn::of(state);
     let is_past = state.line.visit.is_some();
@@ -49,7 +51,7 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
                 { key(act, words::NEXT, "\u{25b8}", Way::Event { next: true }, !is_past) }
                 <p class="timeline-at">
                     <time class="timeline-now" datetime={format!("PT{}.{:03}S", line.at_us / 1_000_000, line.at_us / 1_000 % 1_000)} title={text::RUN_DATE}>
-                        // Before the cluster is there no clock runs.
+                        // There is no wall clock until the first view arrives.
                         if state.picture.wall_ms != 0 { { line.clock(line.at_us) } }
                     </time>
                     <span class="timeline-state">{ running(state.clock, is_past) }</span>
@@ -62,12 +64,13 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
     }
 }
 
-/// What the clock showed when the lab began. Both times are rounded: it would change with each picture.
+/// The wall-clock time at which the lab started. It is rounded to 100 ms, because its inputs are truncated and it would
+/// otherwise change with every view.
 fn began_ms(picture: &Picture) -> i64 {
     (picture.wall_ms - i64::try_from(picture.now_us / 1_000).unwrap_or(0) + 50) / 100 * 100
 }
 
-/// How time runs, where that is not as always.
+/// A label for the playback state; empty at normal speed.
 fn running(clock: Clock, is_past: bool) -> String {
     match clock {
         Clock { playing: false, .. } if is_past => String::new(),
@@ -79,7 +82,7 @@ fn running(clock: Clock, is_past: bool) -> String {
     }
 }
 
-/// What goes a way along the line.
+/// A click handler that navigates the timeline.
 pub fn go(act: &Callback<Action>, way: Way) -> Callback<MouseEvent> {
     act.reform(move |_| Action::Travel(way))
 }
@@ -90,20 +93,20 @@ fn key(act: &Callback<Action>, label: &'static str, sign: &'static str, way: Way
     }
 }
 
-/// A place on the line as a style.
+/// The style for a position on the track.
 pub fn at(place: f64) -> String {
     format!("inset-inline-start: {}%", Decimal(place * 100.0))
 }
 
-/// What is drawn of a run, and where.
+/// The context for drawing the timeline.
 pub struct Drawn<'s> {
-    /// What the page knows.
+    /// The UI's state.
     pub state: &'s State,
-    /// The moment that is seen.
+    /// The displayed time.
     pub at_us: u64,
-    /// Where things stand.
+    /// Maps times to positions.
     pub scale: Rc<Scale>,
-    /// So much of the line is no wider than a mark.
+    /// The minimum distance between markers, as a fraction of the track.
     pub apart: f64,
 }
 
@@ -114,25 +117,25 @@ impl<'s> Drawn<'s> {
         Self { state, at_us: state.at_us(), scale, apart: APART / width }
     }
 
-    /// The clock at a moment.
+    /// The wall-clock time at a virtual time.
     pub fn clock(&self, at_us: u64) -> String {
         time::clock(self.state.picture.wall_ms, self.state.picture.now_us, at_us)
     }
 
-    /// The last event in words.
+    /// The description of the latest event.
     fn said(&self) -> &str {
         last(&self.state.line.marks, self.at_us).map_or(words::BEGINS, |mark| &mark.words)
     }
 }
 
-/// Marks and quiet time on the single line.
+/// The markers and idle periods of the collapsed timeline.
 fn marks(line: &Drawn<'_>) -> Html {
     let dots = line.scale.thin(&line.state.line.marks, None, line.apart);
     let dots: Html = dots.into_iter().map(|(place, mark)| dot(line, place, mark)).collect();
     html! { <>{ folds(&line.scale) }{ dots }</> }
 }
 
-/// The line that is dragged.
+/// The draggable track.
 pub fn track(line: &Drawn<'_>, act: &Callback<Action>, content: Html) -> Html {
     let Drawn { state, at_us, scale, apart } = line;
     let said = line.said();
@@ -163,7 +166,7 @@ pub fn track(line: &Drawn<'_>, act: &Callback<Action>, content: Html) -> Html {
     }
 }
 
-/// The time that the pointer shows while it is down: that of the mark on which it came down, or what is at its place on the line.
+/// The time under the pressed pointer: that of the marker it was pressed on, or else that of its position on the track.
 fn pointed(event: &PointerEvent, starts: bool, when: impl Fn(f64) -> u64) -> Option<u64> {
     let track = dom::element(TRACK)?;
     if starts {
@@ -178,7 +181,7 @@ fn pointed(event: &PointerEvent, starts: bool, when: impl Fn(f64) -> u64) -> Opt
     track.has_pointer_capture(event.pointer_id()).then(|| when(place))
 }
 
-/// Keys of the line.
+/// The track's keyboard handler.
 fn keys(act: &Callback<Action>) -> Callback<KeyboardEvent> {
     let act = act.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -194,7 +197,7 @@ fn keys(act: &Callback<Action>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Quiet time, with its length.
+/// The collapsed idle periods, labelled with their durations.
 pub fn folds(scale: &Scale) -> Html {
     let fold = |(from, to): (u64, u64)| {
         let (start, end) = (scale.place(from), scale.place(to));
@@ -204,7 +207,7 @@ pub fn folds(scale: &Scale) -> Html {
     scale.folds().map(fold).collect()
 }
 
-/// A mark on the line.
+/// A marker on the track.
 pub fn dot(line: &Drawn<'_>, place: f64, mark: &Mark) -> Html {
     let says = format!("{}  {}", line.clock(mark.at_us), mark.words);
     html! {
@@ -212,7 +215,7 @@ pub fn dot(line: &Drawn<'_>, place: f64, mark: &Mark) -> Html {
     }
 }
 
-/// A mark as the stage has it, small.
+/// A marker's symbol, in the style of the diagram.
 pub fn sign(mark: &Mark) -> Html {
     let class = match mark.kind {
         Kind::Typed => "is-typed",
@@ -236,11 +239,11 @@ pub fn sign(mark: &Mark) -> Html {
 #[derive(Properties, PartialEq)]
 struct EventListProps {
     events: Shared<Vec<EventLine>>,
-    /// What the clock showed when the lab began, in milliseconds since 1970.
+    /// The wall-clock time at which the lab started, in milliseconds since the Unix epoch.
     wall_ms: i64,
 }
 
-/// The events, newest first.
+/// The event log, newest first.
 #[component]
 fn EventList(props: &EventListProps) -> Html {
     if props.events.is_empty() {

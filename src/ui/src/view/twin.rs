@@ -1,5 +1,5 @@
-//! Two runs side by side, and before that the choice of what is different. Serves the page; invariant: both halves are drawn alike, each from its own picture, at the same
-//! time.
+//! The what-if view: choosing a change, then comparing two runs side by side. Both halves show the same scene at the
+//! same time, each from its own view.
 
 use super::{kit::Button, stage::Stage, timeline::go};
 use crate::{
@@ -16,10 +16,10 @@ use ottla_view::Bill;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The seed of a run in which chance comes out otherwise. Any will do, as long as it is another.
+/// The seed for a what-if run with different randomness. Any value works if it differs from the run's.
 const OTHER_SEED: u64 = 7_919;
 
-/// What has the place of the panes.
+/// The what-if view, which replaces the panes.
 pub fn twin(state: &State, act: &Callback<Action>) -> Html {
     let bills = state.twin.both.as_ref().map(|both| (both.this, both.other));
     let other = state.twin.both.as_ref().and_then(|both| state.line.others.iter().find(|run| run.id == both.run));
@@ -38,14 +38,14 @@ pub fn twin(state: &State, act: &Callback<Action>) -> Html {
     }
 }
 
-/// The properties.
+/// The properties of the difference highlighter.
 #[derive(Properties, PartialEq)]
 struct OnOneSideProps {
-    /// The times of both pictures.
+    /// The times of both views.
     at_us: (u64, u64),
 }
 
-/// Marks the records that stand on one side only.
+/// Highlights the records that appear on only one side.
 #[component]
 fn OnOneSide(props: &OnOneSideProps) -> Html {
     let here = use_node_ref();
@@ -61,7 +61,7 @@ fn OnOneSide(props: &OnOneSideProps) -> Html {
 fn tell_apart(here: &NodeRef) -> Option<()> {
     let whole = here.cast::<Element>()?.parent_element()?;
     let sides = all(&whole, ".half").iter().map(|side| all(side, "[data-record]")).collect::<Vec<_>>();
-    // Each half is a landmark; what stands in both is none.
+    // Each half is a landmark. The sections inside appear twice, so they must not be.
     all(&whole, ".half section").iter().for_each(|part| drop(part.set_attribute("role", "group")));
     let [left, right] = sides.as_slice() else { return None };
     for (mine, theirs) in [(left, right), (right, left)] {
@@ -73,7 +73,7 @@ fn tell_apart(here: &NodeRef) -> Option<()> {
     Some(())
 }
 
-/// A record's copy, its partition and its place in the log.
+/// Identifies a record by its broker, partition and offset.
 fn name(record: &Element) -> [Option<String>; 3] {
     let of =
         |from: &str, what: &str| record.closest(from).ok().flatten().and_then(|element| element.get_attribute(what));
@@ -118,7 +118,7 @@ fn verdict(state: &State, act: &Callback<Action>) -> Html {
     }
 }
 
-/// All that was done, with what could be different beside it.
+/// The list of the user's inputs, each with its possible changes.
 fn choice(state: &State, act: &Callback<Action>) -> Html {
     if state.twin.plays {
         return html! { <section class="half choose"><p role="status">{ words::PLAYS }</p></section> };

@@ -1,5 +1,6 @@
-//! “Why?”: the button beside what is in trouble, and the answer in the column of details. Serves the stage and the terminals; invariant: what is asked is
-//! read off the picture, and each cause leads to its moment and marks its place.
+//! The "Why?" buttons, and the answer in the details panel.
+//!
+//! Questions are derived from the latest view. Each cause links to its time and highlights its element in the diagram.
 
 use super::{kit::Button, lesson::Look, stage::name, timeline::go};
 use crate::{
@@ -11,35 +12,35 @@ use ottla_prose::Place;
 use ottla_view::{Cause, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, Trouble};
 use yew::prelude::*;
 
-/// A group is late if more records than these wait for one of its readers.
+/// A group counts as lagging if a member's lag in a partition exceeds this.
 const FEW: i64 = 8;
 
-/// The buttons that ask.
+/// The CSS selector for the "Why?" buttons.
 pub const ASK: &str = ".ask-why";
 
-/// The button that asks.
+/// A button that asks why a problem occurred.
 pub fn ask(act: &Callback<Action>, trouble: Trouble, label: impl Into<AttrValue>) -> Html {
     let onclick = act.reform(move |event: MouseEvent| {
-        // A click on a terminal gives the focus to its input.
+        // Otherwise a click inside a terminal would focus its input.
         event.stop_propagation();
         Action::Inspect(Some(Inspected::Why(trouble.clone(), None)))
     });
     html! { <button type="button" class="ask-why" {onclick}>{ label.into() }</button> }
 }
 
-/// The same for records that something went wrong with.
+/// The "Why?" button for a ledger entry.
 pub fn ask_of(act: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
     let lane = format!("{}-{}", entry.topic, entry.partition);
     ask(act, Trouble::Records(entry.kind, lane, entry.first_offset), words::WHY)
 }
 
-/// The same for the newest record that is lost.
+/// The "Why?" button for the most recently lost records.
 pub fn ask_lost(act: &Callback<Action>, ledger: &LedgerRow) -> Html {
     let lost = |entry: &&LedgerEntryRow| entry.kind == LedgerEntryKind::Lost && !entry.found_again;
     ledger.entries.iter().rev().find(lost).map(|entry| ask_of(act, entry)).unwrap_or_default()
 }
 
-/// The question about what is looked at, if something is wrong with it.
+/// The "Why?" button for the selected element, if it has a problem.
 pub fn ask_about(act: &Callback<Action>, picture: &Picture, what: &Inspected) -> Html {
     let found = trouble(picture, what);
     found.map(|trouble| ask(act, trouble.clone(), question(picture, &trouble))).unwrap_or_default()
@@ -89,7 +90,7 @@ fn program_trouble(picture: &Picture, pid: u32) -> Option<Trouble> {
     }
 }
 
-/// What is asked, in words.
+/// The text of the question.
 pub fn question(picture: &Picture, trouble: &Trouble) -> String {
     words::question(trouble, |pid| called(picture, pid))
 }
@@ -102,7 +103,7 @@ fn called(picture: &Picture, pid: u32) -> String {
     }
 }
 
-/// The answer: a sentence, the causes, and what helps.
+/// The answer: a general explanation, the causes and advice.
 pub fn answer(
     act: &Callback<Action>,
     picture: &Picture,
@@ -113,7 +114,7 @@ pub fn answer(
     let said = causes.iter().filter_map(|cause| Some((cause, words::cause(&cause.event, |pid| called(picture, pid))?)));
     let said: Vec<(&Cause, String)> = said.collect();
     let last = said.len().wrapping_sub(1);
-    // The newest that has happened by the moment that is looked at.
+    // The latest cause at or before the displayed time.
     let current = said.iter().position(|(cause, _)| cause.event.at_us <= picture.now_us);
     html! {
         <>

@@ -1,5 +1,5 @@
-//! A terminal's lines in blocks. Serves the terminal's output; invariants: bounded, and a full block never changes, so that it
-//! is drawn once.
+//! A terminal's bounded scrollback, stored in blocks. A full block is not appended to, so new output does not re-render
+//! it.
 
 use crate::{
     model::line::{Line, Step, steps},
@@ -7,35 +7,35 @@ use crate::{
 };
 use ottla_view::{Severity, TerminalChunk, TerminalStream};
 
-/// Lines in a block.
+/// The number of lines per block.
 const BLOCK: usize = 50;
-/// Blocks that are kept: 5,000 lines.
+/// The maximum number of blocks, which makes 5,000 lines.
 const MOST_BLOCKS: usize = 100;
 
-/// Lines that are drawn together.
+/// A group of lines rendered together.
 #[derive(Clone, Debug, Default)]
 pub struct Block {
-    /// Which block it is, counted from the terminal's beginning.
+    /// Its sequence number since the terminal opened.
     pub number: u64,
     /// Its lines.
     pub lines: Vec<Line>,
-    /// They are of an earlier start of the cluster.
+    /// Whether its lines are from before the cluster restarted.
     pub past: bool,
 }
 
-/// What a terminal shows.
+/// A terminal's contents.
 #[derive(Clone, Debug, Default)]
 pub struct Buffer {
     blocks: Vec<Shared<Block>>,
     next_block: u64,
     ended: u64,
-    /// The last line, which has not ended: a prompt, or what a program has begun to write.
+    /// The unfinished last line: a prompt or partial output.
     open: Line,
-    /// What was there before a program took the screen for itself.
+    /// The main screen's contents, while the alternate screen is active.
     before: Option<(Vec<Shared<Block>>, Line)>,
 }
 
-/// Letters that a line may have: a longer one goes on in the next.
+/// The maximum line length. Longer lines continue on the next line.
 const LONGEST: usize = 10_000;
 
 impl Buffer {
@@ -44,7 +44,7 @@ impl Buffer {
         &self.blocks
     }
 
-    /// The line that has not ended.
+    /// The unfinished last line.
     pub fn open(&self) -> &Line {
         &self.open
     }
@@ -57,18 +57,18 @@ impl Buffer {
         rows.any(|row| row.trim_ascii_end().len() > HALF_WIDTH)
     }
 
-    /// How many lines have ever ended, also those that are not kept any more.
+    /// The total number of completed lines, including those that were discarded.
     pub fn ended(&self) -> u64 {
         self.ended
     }
 
-    /// How many lines have ended and are kept.
+    /// The number of completed lines in the buffer.
     #[cfg(test)]
     pub fn lines(&self) -> usize {
         self.blocks.iter().map(|block| block.lines.len()).sum()
     }
 
-    /// Writes text of a stream.
+    /// Writes text from a stream.
     pub fn write(&mut self, stream: TerminalStream, text: &str) {
         self.write_with_severity(stream, text, None);
     }
@@ -105,7 +105,7 @@ impl Buffer {
         }
     }
 
-    /// All that stands here is of the past, and a note says so. A terminal without a past needs none.
+    /// Marks the current contents as predating a restart and appends `note`. An empty terminal gets no note.
     pub fn pass(&mut self, note: &str) {
         if let Some((blocks, open)) = self.before.take() {
             (self.blocks, self.open) = (blocks, open);
@@ -119,12 +119,12 @@ impl Buffer {
         }
     }
 
-    /// The line that is being written is a typed one of this number.
+    /// Marks the current line as the typed line with this number.
     pub fn number(&mut self, number: Option<u64>) {
         self.open.number = number.or(self.open.number);
     }
 
-    /// The command that begins with the typed line of a number can be looked through.
+    /// Marks the typed line with this number as having a trace.
     pub fn mark(&mut self, number: u64) {
         let has = |block: &&mut Shared<Block>| block.lines.iter().any(|line| line.number == Some(number));
         if let Some(block) = self.blocks.iter_mut().rev().find(has) {
@@ -137,7 +137,7 @@ impl Buffer {
         }
     }
 
-    /// Forgets all lines that have ended.
+    /// Discards all completed lines.
     pub fn clear(&mut self) {
         self.blocks.clear();
     }

@@ -1,7 +1,6 @@
-//! Lines typed before. Serves the terminals' inputs; invariant: going up and down again ends at the line that was being
-//! written.
+//! Command history. Navigating up and back down restores the line being edited.
 
-/// The most lines that are kept.
+/// The maximum number of lines in the history.
 const MOST_LINES: usize = 300;
 
 /// The lines, oldest first.
@@ -9,13 +8,13 @@ const MOST_LINES: usize = 300;
 pub struct Lines(Vec<String>);
 
 impl Lines {
-    /// The lines of an earlier visit.
+    /// Creates the history from saved lines.
     pub fn new(mut lines: Vec<String>) -> Self {
         lines.drain(..lines.len().saturating_sub(MOST_LINES));
         Self(lines)
     }
 
-    /// Adds a line; an empty one and one that repeats the last are not kept. Gives whether it was.
+    /// Adds a line unless it is blank or repeats the last one. Returns whether it was added.
     pub fn add(&mut self, line: &str) -> bool {
         let kept = !line.trim().is_empty() && self.0.last().is_none_or(|last| last != line);
         if kept {
@@ -33,18 +32,18 @@ impl Lines {
     }
 }
 
-/// Where somebody is in the lines.
+/// An input's position in the history.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// How many lines back; 0 is the line that is being written.
+    /// The number of lines back; 0 is the line being edited.
     back: usize,
     draft: String,
-    /// What Ctrl-R looks for, while it does.
+    /// The search text, during a Ctrl-R search.
     wanted: Option<String>,
 }
 
 impl History {
-    /// One line back; `line` is what stands in the input.
+    /// Moves to the previous line. `line` is the input's current text.
     pub fn up(&mut self, lines: &Lines, line: &str) -> Option<String> {
         if self.back == 0 {
             self.draft = line.to_owned();
@@ -54,14 +53,14 @@ impl History {
         Some(lines.0[index].clone())
     }
 
-    /// One line forth.
+    /// Moves to the next line.
     pub fn down(&mut self, lines: &Lines) -> Option<String> {
         self.back = self.back.checked_sub(1)?;
         let index = lines.0.len().checked_sub(self.back)?;
         Some(lines.0.get(index).unwrap_or(&self.draft).clone())
     }
 
-    /// The last line that holds what stands in the input; asked again, the one before it.
+    /// Finds the latest line that contains the input's text. Repeated calls find earlier matches.
     pub fn search(&mut self, lines: &Lines, line: &str) -> Option<String> {
         let wanted = self.wanted.get_or_insert_with(|| line.to_owned()).clone();
         if self.back == 0 {
@@ -73,7 +72,7 @@ impl History {
         Some(lines.0[index].clone())
     }
 
-    /// The person writes again, or has sent the line.
+    /// Resets the position, after the user edits or submits the line.
     pub fn reset(&mut self) {
         *self = Self::default();
     }

@@ -1,5 +1,4 @@
-//! The terminals: what they show and what was typed in them. Serves the terminals' pane; invariant: the text is the engine's,
-//! the history is the person's.
+//! The state of the terminals: output from the engine, queued input and the user's command history.
 
 mod buffer;
 mod history;
@@ -16,46 +15,47 @@ use ottla_view::{CommandMark, LabInput, Offers, Running, TerminalChunk, Terminal
 /// One terminal.
 #[derive(Clone, Debug, Default)]
 pub struct Terminal {
-    /// What it shows.
+    /// Its contents.
     pub buffer: Buffer,
-    /// What stands in line to be typed.
+    /// The input waiting to be typed.
     pub queue: Queue,
-    /// It was opened while there was no lab.
+    /// Whether it was opened before the lab was ready.
     pub is_new: bool,
-    /// What Tab offered last.
+    /// The latest tab completions.
     pub offers: Shared<Offers>,
-    /// Somebody waits here for an answer, and no time passes.
+    /// Whether a command is waiting for a response while time is paused.
     pub in_vain: bool,
-    /// It shows what stood there in the past.
+    /// Whether it shows its contents at an earlier time.
     pub is_past: bool,
 }
 
 /// All terminals.
 #[derive(Clone, Debug)]
 pub struct Terminals {
-    /// The terminals, by number.
+    /// The terminals, by index.
     pub all: Vec<Shared<Terminal>>,
-    /// The one that is seen where one is.
+    /// The selected terminal.
     pub current: usize,
-    /// What was typed in any.
+    /// The command history, shared by all terminals.
     pub history: Shared<Lines>,
-    /// The one that was used last.
+    /// The most recently used terminal.
     last: Option<usize>,
-    /// The lab that they belong to is there.
+    /// Whether their lab is open.
     is_open: bool,
-    /// Lines that an earlier lab did not run, with their terminals: the next one tells.
+    /// Lines that the previous lab never ran, with their terminals. They are reported when the next lab opens.
     lost: Vec<(usize, String)>,
 }
 
 impl Terminals {
-    /// Two terminals, empty, with the lines of an earlier visit.
+    /// Creates two empty terminals with the saved command history.
     pub fn new(history: Vec<String>) -> Self {
         let all = vec![Shared::default(), Shared::default()];
         let history = Shared::new(Lines::new(history));
         Self { all, current: 0, history, is_open: false, lost: Vec::new(), last: None }
     }
 
-    /// The lab is there and has so many; they are empty. Gives what was typed meanwhile, for the lab.
+    /// Resets the terminals for a newly opened lab that has `count` of them. Returns the inputs that were queued
+    /// meanwhile.
     pub fn open(&mut self, count: u32) -> Vec<LabInput> {
         let there = usize::try_from(count).unwrap_or(0).clamp(1, MOST);
         let is_wanted = |terminal: &Shared<Terminal>| terminal.is_new || !terminal.queue.is_empty();
@@ -78,7 +78,7 @@ impl Terminals {
         inputs
     }
 
-    /// The lab goes: what was typed for it is never typed in another one.
+    /// Drops the queued input when the lab closes, so that it never runs in another lab.
     pub fn close(&mut self) {
         self.is_open = false;
         for (index, terminal) in self.all.iter_mut().enumerate() {
@@ -89,17 +89,17 @@ impl Terminals {
         self.lost.drain(..self.lost.len().saturating_sub(MOST_LOST));
     }
 
-    /// Whether the lab that they belong to is there.
+    /// Whether their lab is open.
     pub fn is_open(&self) -> bool {
         self.is_open
     }
 
-    /// Whether a program runs in one of them.
+    /// Whether any terminal has a foreground program.
     pub fn is_busy(&self) -> bool {
         self.all.iter().any(|terminal| terminal.queue.running().is_some())
     }
 
-    /// A line or a key was sent to a terminal; without time it waits there.
+    /// Records input to a terminal. If time is paused, that terminal is marked as waiting.
     pub fn used(&mut self, index: usize, playing: bool) {
         self.last = Some(index);
         if !playing {
@@ -107,7 +107,7 @@ impl Terminals {
         }
     }
 
-    /// Time runs, or it stands: then whoever used a terminal last waits there.
+    /// Updates the waiting flags when time pauses or resumes. Pausing marks the most recently used terminal.
     pub fn time_runs(&mut self, runs: bool) {
         for (index, terminal) in self.all.iter_mut().enumerate() {
             let in_vain = !runs && (terminal.in_vain || self.last == Some(index));
@@ -117,7 +117,7 @@ impl Terminals {
         }
     }
 
-    /// Takes what the engine says about what runs.
+    /// Updates each terminal's foreground command.
     pub fn run(&mut self, running: Vec<Option<Running>>) {
         for (terminal, running) in self.all.iter_mut().zip(running) {
             if terminal.queue.running() != running.as_ref() {
@@ -126,7 +126,8 @@ impl Terminals {
         }
     }
 
-    /// Takes the text from before a reload. Unlike new output, its typed lines are no echo of lines that were just sent.
+    /// Restores the text from before a reload. Unlike in new output, its typed lines are not treated as echoes of
+    /// queued input.
     pub fn restore(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
             if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MOST) {
@@ -136,7 +137,7 @@ impl Terminals {
         }
     }
 
-    /// Takes what was seen before the cluster started again; `note` stands between that and what follows.
+    /// Restores the text from before the cluster restarted, followed by `note`.
     pub fn recall(&mut self, chunks: Vec<TerminalChunk>, note: &str) {
         self.restore(chunks);
         for terminal in &mut self.all {
@@ -144,7 +145,7 @@ impl Terminals {
         }
     }
 
-    /// Takes what the engine printed.
+    /// Writes output from the engine.
     pub fn print(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
             let index = usize::try_from(chunk.terminal).unwrap_or(MOST);
@@ -158,7 +159,7 @@ impl Terminals {
         }
     }
 
-    /// They show another moment of the lab from now on, and its text follows. Gives them as they were.
+    /// Replaces the terminals with empty ones for showing an earlier time, and returns the previous state.
     pub fn turn_back(&mut self, count: u32) -> Terminals {
         let left = self.clone();
         let queue = Queue::new(true);
@@ -169,20 +170,20 @@ impl Terminals {
         left
     }
 
-    /// The past is looked at, or not any more.
+    /// Sets whether the terminals show an earlier time.
     pub fn look_back(&mut self, is_past: bool) {
         for terminal in self.all.iter_mut().filter(|terminal| terminal.is_past != is_past) {
             terminal.make_mut().is_past = is_past;
         }
     }
 
-    /// Takes what may stand behind what was typed.
+    /// Stores tab completions for their terminal.
     pub fn offer(&mut self, offers: Offers) {
         let index = usize::try_from(offers.terminal).unwrap_or(0).min(self.all.len() - 1);
         self.at(index).offers = Shared::new(offers);
     }
 
-    /// Marks the typed lines whose commands can be looked through.
+    /// Marks the typed lines that have a trace.
     pub fn mark(&mut self, marks: &[CommandMark]) {
         for mark in marks {
             if let Some(terminal) = self.all.get_mut(usize::try_from(mark.terminal).unwrap_or(MOST)) {
@@ -191,7 +192,7 @@ impl Terminals {
         }
     }
 
-    /// The terminal of a number, for changing; it and those before it come to be.
+    /// The terminal at `index`, creating it and any before it if necessary.
     pub fn at(&mut self, index: usize) -> &mut Terminal {
         while self.all.len() <= index {
             let (queue, is_new) = (Queue::new(self.is_open), !self.is_open);
@@ -200,21 +201,21 @@ impl Terminals {
         self.all[index].make_mut()
     }
 
-    /// Whether one more can be opened.
+    /// Whether another terminal can be opened.
     pub fn has_room(&self) -> bool {
         self.all.len() < MOST
     }
 }
 
-/// Another terminal than this one where a command can run at once: one that is there, or the next that can be opened.
+/// Finds another terminal that can run a command immediately: an idle one, or the next one that can be opened.
 pub fn elsewhere(all: &[Shared<Terminal>], from: usize) -> Option<usize> {
     let idle = all.iter().enumerate().position(|(index, terminal)| index != from && terminal.queue.is_idle());
     idle.or((all.len() < MOST).then_some(all.len()))
 }
 
-/// The most terminals.
+/// The maximum number of terminals.
 const MOST: usize = 8;
-/// The most lines of an earlier lab that are told.
+/// The maximum number of dropped lines that are reported.
 const MOST_LOST: usize = 20;
 
 #[cfg(test)]

@@ -1,20 +1,22 @@
-//! What stands in line to be typed in a terminal. Serves the terminals; invariants: nothing is typed in a lab it was not meant for, nothing
-//! overtakes what was typed before it, and a lesson's command reaches a shell, never the program that runs.
+//! The queue of input waiting to be typed in a terminal.
+//!
+//! Input stays in order and never reaches a lab that it was not meant for. A lesson's command always goes to the shell,
+//! never to the foreground program.
 
 use ottla_view::{LabInput, Running};
 use std::collections::VecDeque;
 
-/// What a person does at the keys.
+/// Keyboard input for a terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Keys {
-    /// A line and Enter.
+    /// A line followed by Enter.
     Line(String),
     /// Ctrl-D.
     End,
 }
 
 impl Keys {
-    /// As the lab wants it.
+    /// Converts it to a lab input.
     pub fn input(self, terminal: usize) -> LabInput {
         let terminal = u32::try_from(terminal).unwrap_or(0);
         match self {
@@ -26,11 +28,11 @@ impl Keys {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Entry {
-    /// The person's: it goes out as soon as it is its turn.
+    /// The user's input, sent as soon as it reaches the front.
     Person(Keys),
-    /// A lesson's command, for a shell that awaits one.
+    /// A lesson's command, which waits for the shell's prompt.
     Command(String),
-    /// A lesson's line for whatever runs by then.
+    /// A lesson's line of input for whichever program is running.
     Input(String),
 }
 
@@ -43,85 +45,85 @@ impl Entry {
     }
 }
 
-/// Whose turn it is.
+/// The state of the front of the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Turn<'q> {
-    /// Nobody's.
+    /// Nothing is ready to be typed.
     Nothing,
-    /// There is no lab yet: everything waits.
+    /// All input is waiting for the lab to open.
     Closed,
-    /// A lesson's line: it is typed letter by letter.
+    /// A lesson's line is being typed, character by character.
     Types(&'q str),
-    /// A lesson's command, which waits for the end of what runs.
+    /// A lesson's command is waiting for the foreground program to exit.
     Waits {
         /// The command.
         command: &'q str,
-        /// What runs.
+        /// The foreground program.
         running: &'q Running,
     },
 }
 
-/// What stands in line in one terminal.
+/// One terminal's input queue.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Queue {
     entries: VecDeque<Entry>,
-    /// Lines that went out and that the lab has not shown yet.
+    /// Lines that were sent but have not been echoed yet.
     sent: VecDeque<String>,
-    /// The lab is there.
+    /// Whether the lab is open.
     is_open: bool,
     running: Option<Running>,
     typed: u32,
 }
 
 impl Queue {
-    /// The queue of a terminal whose lab is there, or is not yet.
+    /// Creates an empty queue. `is_open` says whether the lab is open.
     pub fn new(is_open: bool) -> Self {
         Self { is_open, ..Self::default() }
     }
 
-    /// Whose turn it is.
+    /// The state of the front of the queue.
     pub fn turn(&self) -> Turn<'_> {
         match (self.entries.front(), &self.running) {
             (None, _) => Turn::Nothing,
             (Some(_), _) if !self.is_open => Turn::Closed,
             (Some(Entry::Command(command)), Some(running)) => Turn::Waits { command, running },
-            // What the last line starts is not known yet.
+            // It is not yet known whether the last line starts a program.
             (Some(Entry::Command(_)), None) if !self.sent.is_empty() => Turn::Nothing,
             (Some(Entry::Command(text) | Entry::Input(text)), _) => Turn::Types(text),
             (Some(Entry::Person(_)), _) => Turn::Nothing,
         }
     }
 
-    /// The lines that wait, in their order, without the one that is being typed or asked about.
+    /// The queued lines in order, except the one being typed or waiting for the foreground program.
     pub fn waiting(&self) -> impl Iterator<Item = &str> {
         let first = usize::from(matches!(self.turn(), Turn::Types(_) | Turn::Waits { .. }));
         let is_seen = |entry: &&Entry| !self.is_open || !matches!(entry, Entry::Input(_));
         self.entries.iter().skip(first).filter(is_seen).map(Entry::text)
     }
 
-    /// What runs in the terminal.
+    /// The terminal's foreground command.
     pub fn running(&self) -> Option<&Running> {
         self.running.as_ref()
     }
 
-    /// Whether somebody could use the terminal at once.
+    /// Whether the terminal can run a command immediately.
     pub fn is_idle(&self) -> bool {
         self.is_open && self.running.is_none() && self.entries.is_empty() && self.sent.is_empty()
     }
 
-    /// Whether something stands in line.
+    /// Whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Counts the lines that lessons have typed: two of the same text are two.
+    /// The number of lesson lines typed so far, which distinguishes consecutive identical lines.
     pub fn typed_lines(&self) -> u32 {
         self.typed
     }
 
-    /// The person typed something; gives what goes out now.
+    /// Queues the user's input and returns what can be sent now.
     pub fn say(&mut self, keys: Keys) -> Vec<Keys> {
-        // The program that runs reads: it is spoken to, not the command that waits for its end.
+        // The foreground program reads input, so this bypasses the command that is waiting for it to exit.
         if matches!(self.turn(), Turn::Waits { running, .. } if running.reads) {
             return vec![self.send(keys)];
         }
@@ -129,8 +131,8 @@ impl Queue {
         self.flow()
     }
 
-    /// A lesson's command is to be typed; it may have several lines. What no shell can run is for the program that runs. Who asks again
-    /// while it still stands in line wants it once.
+    /// Queues a lesson's command, which may have several lines. A line that is not a shell command goes to the
+    /// foreground program. A command that is already queued is not added again.
     pub fn command(&mut self, text: &str, is_command: impl Fn(&str) -> bool) {
         if self.has_in_line(text) {
             return;
@@ -149,7 +151,7 @@ impl Queue {
         !wanted.is_empty() && in_line.windows(wanted.len()).any(|lines| lines == wanted)
     }
 
-    /// It is known by now what a shell can run: some of the commands that wait are for the program that runs.
+    /// Reclassifies queued lines once the shell's commands are known. Lines that are not commands become program input.
     pub fn sort(&mut self, is_command: impl Fn(&str) -> bool) {
         for entry in &mut self.entries {
             if let Entry::Command(line) = entry
@@ -160,7 +162,7 @@ impl Queue {
         }
     }
 
-    /// The lesson's line has been typed to its end: gives it, and what goes out with it.
+    /// Finishes typing the lesson's line. Returns the line and the input to send.
     pub fn typed(&mut self) -> Option<(String, Vec<Keys>)> {
         let Turn::Types(text) = self.turn() else { return None };
         let text = text.to_owned();
@@ -171,8 +173,8 @@ impl Queue {
         Some((text, out))
     }
 
-    /// Ctrl-C: what is being typed is dropped with all behind it, while a command that waits for the end of a program gets it. Gives
-    /// whether there is a lab to hear it.
+    /// Handles Ctrl-C by clearing the queue, unless a command is waiting for the foreground program to exit. Returns
+    /// whether there is a lab to send the interrupt to.
     pub fn interrupt(&mut self) -> bool {
         if !matches!(self.turn(), Turn::Waits { .. }) {
             self.entries.clear();
@@ -180,8 +182,8 @@ impl Queue {
         self.is_open
     }
 
-    /// Takes the lesson's command that waits for the end of a program out of the line, with the lines that belong to it; gives it, and
-    /// what goes out now.
+    /// Removes the command that is waiting for the foreground program, along with its input lines. Returns the command
+    /// and what can be sent now.
     pub fn withdraw(&mut self) -> (String, Vec<Keys>) {
         if !matches!(self.turn(), Turn::Waits { .. }) {
             return (String::new(), Vec::new());
@@ -191,7 +193,7 @@ impl Queue {
         (lines.join("\n"), self.flow())
     }
 
-    /// The lab shows a typed line.
+    /// Records that the lab echoed a typed line.
     pub fn heard(&mut self, text: &str) {
         let line = text.strip_suffix('\n').unwrap_or(text);
         if let Some(index) = self.sent.iter().position(|sent| sent == line) {
@@ -199,12 +201,13 @@ impl Queue {
         }
     }
 
-    /// What runs in the terminal now.
+    /// Sets the terminal's foreground command.
     pub fn runs(&mut self, running: Option<Running>) {
         self.running = running;
     }
 
-    /// The lab is there; gives what goes out. What an earlier opening of it did not hear goes out again.
+    /// Marks the lab as open and returns what can be sent. Lines that were sent earlier but never echoed are sent
+    /// again.
     pub fn open(&mut self) -> Vec<Keys> {
         for line in std::mem::take(&mut self.sent).into_iter().rev() {
             self.entries.push_front(Entry::Person(Keys::Line(line)));
@@ -213,7 +216,7 @@ impl Queue {
         self.flow()
     }
 
-    /// The lab goes, and what was meant for it; gives the lines that it never ran.
+    /// Clears the queue when the lab closes, and returns the lines that never ran.
     pub fn close(&mut self) -> Vec<String> {
         let entries = self.entries.iter().filter(|entry| **entry != Entry::Person(Keys::End));
         let lost = self.sent.iter().map(String::as_str).chain(entries.map(Entry::text)).map(str::to_owned).collect();
@@ -278,14 +281,14 @@ mod tests {
         assert!(matches!(queue.turn(), Turn::Waits { command: "ls", .. }));
         assert_eq!(queue.say(line("a record")), [line("a record")]);
         queue.heard("a record\n");
-        // Nobody reads: what is typed is for the prompt, behind the command.
+        // The program does not read input, so typed text queues behind the command.
         queue.runs(runs(false));
         assert_eq!(queue.say(line("later")), []);
         assert!(queue.interrupt());
         queue.runs(None);
         assert_eq!(queue.turn(), Turn::Types("ls"));
         assert_eq!(queue.typed().map(|(_, out)| out), Some(vec![line("ls")]));
-        // The lines of one command follow each other whatever runs.
+        // The lines of one command are typed consecutively, whatever is running.
         queue.runs(runs(true));
         assert_eq!(queue.typed().map(|(_, out)| out), Some(vec![line("more"), line("later")]));
     }
@@ -296,7 +299,7 @@ mod tests {
         queue.runs(runs(true));
         queue.command("one euro\ntwo euros", is_command);
         assert_eq!(queue.turn(), Turn::Types("one euro"));
-        // Before the engine has said what there is to run every line may be a command.
+        // Until the engine has listed its commands, any line may be one.
         let mut queue = Queue::new(true);
         queue.runs(runs(true));
         queue.command("one euro", |_| true);
@@ -323,7 +326,7 @@ mod tests {
         assert!(matches!(queue.turn(), Turn::Waits { command: "ls", .. }));
         queue.command("ls", is_command);
         assert_eq!((queue.withdraw().0.as_str(), queue.is_empty()), ("ls", true));
-        // What has run is wanted once more.
+        // A command that has already run can be queued again.
         queue.command("cat <<E\na\nE", is_command);
         assert!(!queue.is_empty());
     }
@@ -353,7 +356,7 @@ mod tests {
     fn what_was_meant_for_another_lab_is_given_back() {
         let mut queue = Queue::new(true);
         assert_eq!(queue.say(line("ls")), [line("ls")]);
-        // The same lab was opened once more before it heard the line.
+        // The same lab reopens before it has echoed the line.
         assert_eq!(queue.open(), [line("ls")]);
         queue.command("cat", is_command);
         queue.say(Keys::End);

@@ -1,4 +1,4 @@
-//! The window that is open over the page, if one is. Serves the page; invariant: one at a time.
+//! Renders the open dialog. At most one is open at a time.
 
 use super::{
     help::help,
@@ -17,7 +17,7 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The window over the page.
+/// The open dialog, if any.
 pub fn dialogs(state: &State, act: &Callback<Action>) -> Html {
     match state.dialog {
         None => Html::default(),

@@ -1,9 +1,9 @@
-//! Help. Serves the top bar; invariant: each shortcut that exists stands here.
+//! The Help dialog. It must list every keyboard shortcut.
 
 use crate::{model::route::Route, protocol::CommandName, shared::Shared, text::help as words, view::kit::Dialog};
 use yew::prelude::*;
 
-/// Help.
+/// The Help dialog.
 pub fn help(commands: &Shared<Vec<CommandName>>) -> Html {
     let keys = |keys: &'static [(&'static str, &'static str)]| {
         html! {

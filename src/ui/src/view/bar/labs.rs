@@ -1,5 +1,4 @@
-//! The labs that are kept: to save, to open and to delete. Serves the settings, and the page when no engine runs; invariant: only a
-//! lab that does not run can be deleted here.
+//! The list of saved labs, shown in Settings and after the engine has stopped. The running lab cannot be deleted here.
 
 use crate::{
     course,
@@ -13,14 +12,14 @@ use crate::{
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The list's properties.
+/// The properties of the list of saved labs.
 #[derive(Properties, PartialEq)]
 pub struct KeptLabsProps {
     /// The labs.
     pub labs: Shared<Vec<KeptLab>>,
 }
 
-/// The labs that are kept.
+/// The saved labs, with buttons to download, open and delete them.
 #[component]
 pub fn KeptLabs(props: &KeptLabsProps) -> Html {
     let act = use_act();

@@ -1,4 +1,4 @@
-//! The top bar: name, lessons, run controls, settings, help. Serves the page; invariant: it holds no state of its own.
+//! The top bar: logo, lesson navigation, playback controls, Settings and Help.
 
 pub mod dialogs;
 mod help;

@@ -1,4 +1,4 @@
-//! The list of lessons. Serves the top bar; invariant: each lesson is a link, so it can be opened in a new tab and shared.
+//! The lesson picker. Each lesson is a real link, so it can be shared or opened in a new tab.
 
 use crate::{
     course::{self, Chapter, Stored},
@@ -10,17 +10,17 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// What the list shows, and does.
+/// The inputs of the lesson picker.
 pub struct Picker {
-    /// The lesson that is open.
+    /// The open lesson.
     pub lesson: Option<String>,
-    /// The course.
+    /// The learner's progress.
     pub progress: Shared<Progress>,
-    /// Called when a lesson was chosen.
+    /// Called when a lesson is chosen.
     pub chosen: Callback<MouseEvent>,
 }
 
-/// The list of lessons.
+/// The lesson picker dialog.
 pub fn picker(props: &Picker) -> Html {
     let all: Html = course::chapters().iter().map(|chapter| chapter_html(props, chapter)).collect();
     html! {

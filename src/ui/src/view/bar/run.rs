@@ -1,4 +1,4 @@
-//! Play, speed, step. Serves the top bar; invariant: the controls show what the engine last said.
+//! The playback controls in the top bar.
 
 use crate::{
     state::{Engine, State, action::Action, guess::Guessing},
@@ -8,10 +8,10 @@ use crate::{
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The speeds that can be chosen, in thousandths of real time.
+/// The selectable speeds, in thousandths of real time.
 const SPEEDS: &[u32] = &[100, 250, 500, 1_000, 2_000, 5_000, 10_000, 100_000, 1_000_000, 10_000_000];
 
-/// Play, speed, step.
+/// The play, step and speed controls.
 pub fn run_controls(state: &State, act: &Callback<Action>) -> Html {
     let (playing, speed) = (state.clock.runs(), state.clock.speed);
     let disabled = state.engine != Engine::Running;

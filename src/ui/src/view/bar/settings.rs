@@ -1,4 +1,4 @@
-//! Settings. Serves the top bar; invariant: each choice takes effect at once.
+//! The Settings dialog. Changes take effect immediately.
 
 use super::labs::KeptLabs;
 use crate::{
@@ -16,7 +16,7 @@ use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Settings.
+/// The Settings dialog.
 pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<KeptLab>>, act: &Callback<Action>) -> Html {
     let theme = |theme: Theme, label: &'static str| {
         html! {
@@ -81,7 +81,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<KeptLab>>, act: &C
     }
 }
 
-/// Reads the chosen file.
+/// A `change` handler that reads the chosen file and dispatches its text.
 fn read_file(act: &Callback<Action>, action: fn(String) -> Action) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
@@ -93,7 +93,7 @@ fn read_file(act: &Callback<Action>, action: fn(String) -> Action) -> Callback<E
             act.emit(action(text_of(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned())));
         });
         let held = file.array_buffer();
-        // A promise has a `then`; what the file holds is judged when it is read.
+        // A promise always has `then`. The contents are validated when they are parsed.
         let then = js_sys::Reflect::get(&held, &"then".into()).and_then(|then| then.dyn_into::<js_sys::Function>());
         if let Ok(then) = then {
             drop(then.call1(&held, &read));

@@ -1,5 +1,6 @@
-//! The reference of a tool: what it is for, examples that run, all options. Serves links and help; invariant: it says what `man` says, out of
-//! the tables by which the tool reads its command line.
+//! A tool's manual page: its summary, runnable examples and options.
+//!
+//! Like `man`, it is generated from the tables that the tool uses to parse its command line.
 
 use crate::{
     model::route::Route,
@@ -10,7 +11,7 @@ use crate::{
 use ottla_view::{ManualOption, ManualPage, ManualSection};
 use yew::prelude::*;
 
-/// The reference of a tool.
+/// The dialog with a tool's manual page.
 pub fn tool_page(page: &Shared<ManualPage>) -> Html {
     let page = &**page;
     html! {

@@ -1,4 +1,4 @@
-//! The ledger outside Kafka. Serves the picture; invariant: an effect that came twice has a mark and a word.
+//! The card of the external accounting service. Duplicate entries have both an icon and a label.
 
 use crate::{
     shared::Shared,
@@ -8,7 +8,7 @@ use crate::{
 use ottla_view::{BookCard, BookRow};
 use yew::prelude::*;
 
-/// The ledger outside Kafka; nothing if none runs.
+/// The accounting service's card; empty if the service is not running.
 pub fn book_view(book: &Shared<Option<BookCard>>) -> Html {
     let Some(book) = &**book else { return Html::default() };
     html! {

@@ -1,4 +1,4 @@
-//! Client programs. Serves the picture; invariant: each says what it is, where it runs and how far it got.
+//! Cards for client programs: each one's kind, terminal and progress.
 
 use super::producer::{holding, writers};
 use crate::{
@@ -11,7 +11,7 @@ use crate::{
 use ottla_view::{ClientCard, LAPTOP, LabInput, PositionRow, WriterPast};
 use yew::prelude::*;
 
-/// Client programs; the laptop they run on.
+/// The client programs on the laptop.
 pub fn clients(clients: &[Shared<ClientCard>], past: &Shared<Vec<WriterPast>>, now_us: u64) -> Html {
     html! {
         <>
@@ -28,16 +28,16 @@ pub fn clients(clients: &[Shared<ClientCard>], past: &Shared<Vec<WriterPast>>, n
     }
 }
 
-/// A program's properties.
+/// The properties of a client's card.
 #[derive(Properties, PartialEq)]
 pub struct ClientViewProps {
     /// The program.
     pub card: Shared<ClientCard>,
-    /// Virtual time, for members: their silence grows while nothing changes.
+    /// Virtual time, for group members. The time since their last heartbeat grows even if the card is unchanged.
     pub now_us: u64,
 }
 
-/// A client program.
+/// A client program's card.
 #[component]
 pub fn ClientView(props: &ClientViewProps) -> Html {
     let act = use_act();
@@ -70,7 +70,7 @@ pub fn ClientView(props: &ClientViewProps) -> Html {
     }
 }
 
-/// Where a consumer is in each of its partitions.
+/// A table of a consumer's position in each partition.
 fn positions(card: &ClientCard) -> Html {
     let offset = |offset: Option<i64>| offset.map_or_else(|| NO_VALUE.to_owned(), grouped);
     let row = |at: &PositionRow| {

@@ -1,5 +1,6 @@
-//! What can go wrong with a node, as a menu. Serves brokers and controllers; invariant: each button is an input that stands in
-//! the journal, and what is in effect is ended by the button that caused it.
+//! The fault menu of a broker or controller.
+//!
+//! Every button sends an input that is recorded in the journal. A toggle heals the fault that it injected.
 
 use crate::{
     model::faults::{LOSSY_PERCENT, LinkState, SLOW_LINK_MS, both_ways, clock_faults, disk_faults, faults},
@@ -11,28 +12,28 @@ use crate::{
 use ottla_view::{HostFaults, LabInput, LinkAction, LinkRow, NodeAction, NodeState};
 use yew::prelude::*;
 
-/// The laptop, on which clients run, as a link's end.
+/// The laptop's id as the end of a link.
 const LAPTOP: i32 = 0;
 
-/// The menu's properties.
+/// The properties of the fault menu.
 #[derive(Properties, PartialEq)]
 pub struct FaultsProps {
     /// The node.
     pub node: i32,
-    /// How it is.
+    /// The state of its process.
     pub state: NodeState,
-    /// What is wrong with its host.
+    /// The faults on its host.
     pub host: HostFaults,
     /// Links that are cut, slow or lossy.
     pub links: Shared<Vec<LinkRow>>,
     /// All nodes.
     pub nodes: Vec<i32>,
-    /// The menu's button is the node's token.
+    /// Whether the node's icon in the diagram acts as the menu's button.
     #[prop_or_default]
     pub token: bool,
 }
 
-/// What can go wrong with a node.
+/// A node's fault menu.
 #[component]
 pub fn Faults(props: &FaultsProps) -> Html {
     let act = use_act();
@@ -90,7 +91,8 @@ pub fn Faults(props: &FaultsProps) -> Html {
     }
 }
 
-/// The links to one other node: how they are, and what can be done. A button that would change nothing keeps the focus.
+/// The state of the link to another node, and its fault buttons. These use `aria-disabled`, so that a disabled button
+/// keeps the focus.
 fn link_row(node: i32, other: i32, state: LinkState, say: &dyn Fn(Vec<LabInput>) -> Callback<MouseEvent>) -> Html {
     let inputs = |action: LinkAction| {
         let both = both_ways(node, other, action);
@@ -118,7 +120,7 @@ fn link_row(node: i32, other: i32, state: LinkState, say: &dyn Fn(Vec<LabInput>)
     }
 }
 
-/// What is wrong with a host.
+/// Badges for a host's disk and clock faults.
 pub fn host_notes(host: HostFaults) -> Html {
     let notes = words::host_notes(host);
     if notes.is_empty() {

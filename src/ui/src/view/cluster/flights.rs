@@ -1,5 +1,6 @@
-//! Frames under way: marks on the picture and a short list. Serves the picture; invariant: shown only while time is slow enough to
-//! see them, and its place is reserved.
+//! Frames in flight, as markers over the cards and as a short list.
+//!
+//! They are shown only while time is slow enough to follow them. The list's space stays reserved.
 
 use crate::model::decimal::whole;
 use crate::{
@@ -13,23 +14,23 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The fastest time at which a frame can be seen, in thousandths of real time.
+/// The highest speed at which frames are shown, in thousandths of real time.
 const SEEN_UP_TO: u32 = 100;
-/// The most frames in the list.
+/// The maximum number of frames in the list.
 const IN_LIST: usize = 6;
 
-/// The frames' properties.
+/// The properties of the view of frames in flight.
 #[derive(Properties, PartialEq)]
 pub struct FlightsProps {
     /// The frames.
     pub flights: Shared<Vec<Flight>>,
     /// Virtual time, in microseconds.
     pub now_us: u64,
-    /// Whether and how fast time runs.
+    /// The playback state.
     pub clock: Clock,
 }
 
-/// Frames under way.
+/// The frames in flight.
 #[component]
 pub fn Flights(props: &FlightsProps) -> Html {
     let seen = !props.clock.runs() || props.clock.speed <= SEEN_UP_TO;
@@ -81,13 +82,13 @@ fn spot_html(spot: &Spot) -> Html {
     }
 }
 
-/// The middle of a node's card, measured from the overlay's corner.
+/// The anchor point of a node's card, relative to the overlay's corner.
 fn place(overlay: &NodeRef, node: i32) -> Option<(f64, f64)> {
     let overlay = overlay.cast::<Element>()?;
     let picture = overlay.parent_element()?;
     let card = picture.query_selector(&format!("[data-node='{node}']")).ok()??.dyn_into::<Element>().ok()?;
     let (area, card) = (overlay.get_bounding_client_rect(), card.get_bounding_client_rect());
-    // The head of the card: its middle may be far below what is seen.
+    // Use the card's header, because its centre may be far below the viewport.
     let middle = card.left() + card.width() / 2.0 - area.left();
     Some((middle, card.top() + card.height().min(48.0) / 2.0 - area.top()))
 }

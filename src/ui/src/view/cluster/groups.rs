@@ -1,4 +1,4 @@
-//! Groups. Serves the picture; invariant: lag is counted against what consumers may read.
+//! Cards for groups. Lag is measured against the high watermark.
 
 use super::holds::Holds;
 use super::shares::shared_view;
@@ -11,7 +11,7 @@ use crate::{
 use ottla_view::GroupRow;
 use yew::prelude::*;
 
-/// Consumer groups.
+/// The cards of all groups.
 pub fn groups(groups: &[Shared<GroupRow>], internal: bool, ends: &[(String, i32, i64)], now_us: u64) -> Html {
     if groups.is_empty() {
         return Html::default();
@@ -26,20 +26,20 @@ pub fn groups(groups: &[Shared<GroupRow>], internal: bool, ends: &[(String, i32,
     }
 }
 
-/// A group's properties.
+/// The properties of a group's card.
 #[derive(Properties, PartialEq)]
 pub struct GroupViewProps {
     /// The group.
     pub group: Shared<GroupRow>,
-    /// Kafka's own topics are shown.
+    /// Whether internal topics are shown.
     pub internal: bool,
-    /// The end of what can be read of each partition, sorted: topic, partition, offset.
+    /// Each partition's high watermark as `(topic, partition, offset)`, sorted.
     pub ends: Vec<(String, i32, i64)>,
     /// Virtual time, in microseconds.
     pub now_us: u64,
 }
 
-/// A consumer group.
+/// A group's card.
 #[component]
 pub fn GroupView(props: &GroupViewProps) -> Html {
     let group = &props.group;
@@ -78,7 +78,7 @@ pub fn GroupView(props: &GroupViewProps) -> Html {
     }
 }
 
-/// How many records stand after the committed offset.
+/// The number of offsets between the committed offset and the high watermark.
 fn lag(ends: &[(String, i32, i64)], topic: &str, partition: i32, committed: i64) -> Option<i64> {
     let found = ends.binary_search_by(|(name, number, _)| (name.as_str(), *number).cmp(&(topic, partition)));
     found.ok().map(|index| (ends[index].2 - committed).max(0))

@@ -1,5 +1,7 @@
-//! Who had which partition when. Serves the picture of rebalances; invariant: members have a letter and a pattern besides their colour,
-//! and a table says the same, with how long each partition had nobody.
+//! The chart of a group's partition assignments over time.
+//!
+//! Members are identified by a letter and a pattern as well as a colour. A table has the same data, including how long
+//! each partition was unassigned.
 
 use crate::model::decimal::Decimal;
 use crate::{
@@ -16,10 +18,10 @@ use ottla_view::GroupRow;
 use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
-/// The most partitions that have a lane; all are in the table.
+/// The maximum number of partitions in the chart. The table lists all of them.
 const MOST_LANES: usize = 12;
 
-/// The properties.
+/// The properties of the assignment chart.
 #[derive(Properties, PartialEq)]
 pub struct HoldsProps {
     /// The group.
@@ -28,7 +30,7 @@ pub struct HoldsProps {
     pub now_us: u64,
 }
 
-/// Who had which partition when.
+/// The chart of a group's assignments.
 #[component]
 pub fn Holds(props: &HoldsProps) -> Html {
     let span = use_state(|| FIRST_SPAN);

@@ -1,4 +1,4 @@
-//! The guarantee ledger. Serves the picture; invariant: each thing that went wrong opens to the events that led to it.
+//! The delivery ledger panel. Each anomaly expands to show the events that led to it.
 
 use crate::{
     state::action::Action,
@@ -11,14 +11,14 @@ use crate::{
 use ottla_view::{LedgerEntryRow, LedgerPartitionRow, LedgerRow};
 use yew::prelude::*;
 
-/// The ledger's properties.
+/// The properties of the ledger panel.
 #[derive(Properties, PartialEq)]
 pub struct LedgerViewProps {
     /// The ledger.
     pub ledger: LedgerRow,
 }
 
-/// The guarantee ledger.
+/// The delivery ledger panel.
 #[component]
 pub fn LedgerView(props: &LedgerViewProps) -> Html {
     let act = use_act();

@@ -1,4 +1,4 @@
-//! The cluster's pane: picture or tables. Serves the page; invariant: both are drawn from the same view.
+//! The cluster pane: the diagram, the detailed view or tables, all rendered from the same view of the lab.
 
 mod book;
 mod clients;
@@ -42,41 +42,41 @@ use ottla_prose::{Place, Scene};
 use ottla_view::{EventLine, HostFaults, LabInput, NodeState};
 use yew::prelude::*;
 
-/// The pane's properties.
+/// The properties of the cluster pane.
 #[derive(Properties, PartialEq)]
 pub struct ClusterPaneProps {
-    /// The last view.
+    /// The latest view.
     pub picture: Picture,
-    /// What is told of the past, oldest first.
+    /// The events that are not hidden, oldest first.
     pub events: Shared<Vec<EventLine>>,
-    /// Time.
+    /// The playback state.
     pub clock: Clock,
-    /// Tables rather than the picture.
+    /// Whether to show the tables.
     pub tables: bool,
-    /// Everything that is known of each part rather than the stage.
+    /// Whether to show the detailed view instead of the diagram.
     pub everything: bool,
-    /// What the stage shows; `None`: all topics.
+    /// The scene that the diagram shows; `None` shows all topics.
     pub scene: Option<Scene>,
-    /// Places that are covered until a question has its answer.
+    /// The diagram elements that are hidden until a question is answered.
     pub hidden: Vec<Place>,
-    /// Places that the open step mentions.
+    /// The diagram elements that the open step mentions.
     pub mentioned: Vec<Place>,
-    /// Everything that is broken can be mended at once.
+    /// Whether "Heal all faults" is offered.
     pub mends: bool,
-    /// What the column of details is about.
+    /// The subject of the details panel.
     pub inspected: Option<Inspected>,
-    /// The lane that was opened among many.
+    /// The expanded partition in a large topic.
     pub open_lane: Option<String>,
-    /// Kafka's own topics are shown.
+    /// Whether internal topics are shown.
     pub internal: bool,
     /// Set while the console is open; see [`crate::state::State::console_moment`].
     #[prop_or_default]
     pub console: Option<String>,
-    /// The pane fills the screen.
+    /// Whether the pane is maximized.
     pub full: bool,
 }
 
-/// As fast as real time, in thousandths of it.
+/// The speed of real time, in thousandths.
 const REAL_TIME: u32 = 1000;
 
 /// The buttons that choose between the diagram, the console, the details and the tables.
@@ -106,7 +106,7 @@ fn view_switch(props: &ClusterPaneProps, act: &Callback<Action>) -> Html {
     }
 }
 
-/// The cluster's pane.
+/// The cluster pane.
 #[component]
 pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
     let act = use_act();
@@ -141,7 +141,7 @@ pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
     }
 }
 
-/// Whether something is broken that can be mended.
+/// Whether there is any fault to heal.
 fn is_broken(picture: &Picture) -> bool {
     let brokers = picture.brokers.iter().map(|card| (card.state, card.faults));
     let mut nodes = brokers.chain(picture.controllers.iter().map(|card| (card.state, card.faults)));
@@ -151,7 +151,7 @@ fn is_broken(picture: &Picture) -> bool {
 fn content(props: &ClusterPaneProps) -> Html {
     let picture = &props.picture;
     if picture.is_empty() {
-        // The engine has sent its first view: this is a machine on which nobody has started a server.
+        // A time above zero means that a view has arrived, and that no server has been started.
         let what = if picture.now_us > 0 { words::NOTHING_RUNS } else { words::STARTING };
         return html! { <div class="empty"><p role="status">{ what }</p></div> };
     }
@@ -166,7 +166,7 @@ fn picture_html(props: &ClusterPaneProps) -> Html {
     let replicas = picture.brokers.iter().map(|broker| shown(broker, props.internal).count()).sum();
     let density = Density::of(replicas);
     let brokers = picture.brokers.iter().map(|broker| broker.id);
-    // A server may be both.
+    // A server may be both a broker and a controller.
     let nodes = distinct(brokers.chain(picture.controllers.iter().map(|controller| controller.id)));
     html! {
         <div class="picture">
@@ -192,7 +192,7 @@ fn picture_html(props: &ClusterPaneProps) -> Html {
     }
 }
 
-/// The end of each partition's log as its leader has it, for lag: topic, partition, log end offset.
+/// Each partition's high watermark on its leader, as `(topic, partition, offset)`, for computing lag.
 pub fn ends(picture: &Picture) -> Vec<(String, i32, i64)> {
     let replicas = picture.brokers.iter().flat_map(|broker| &broker.replicas);
     let leaders = replicas.filter(|replica| replica.is_leader);

@@ -1,4 +1,4 @@
-//! A broker and a controller. Serves the picture; invariant: how a node is stands in a word and a mark, not in a colour alone.
+//! Cards for brokers and controllers. A node's state is shown by a label and a shape, never by colour alone.
 
 use super::{
     faults::{Faults, host_notes},
@@ -14,22 +14,22 @@ use crate::{
 use ottla_view::{BrokerCard, ControllerCard, LinkRow, NodeState};
 use yew::prelude::*;
 
-/// A broker's properties.
+/// The properties of a broker's card.
 #[derive(Properties, PartialEq)]
 pub struct BrokerViewProps {
     /// The broker.
     pub card: Shared<BrokerCard>,
-    /// Links that are cut or slow.
+    /// The links with faults.
     pub links: Shared<Vec<LinkRow>>,
     /// All nodes.
     pub nodes: Vec<i32>,
-    /// Kafka's own topics are shown.
+    /// Whether internal topics are shown.
     pub internal: bool,
     /// How replicas are drawn.
     pub density: Density,
 }
 
-/// A broker.
+/// A broker's card.
 #[component]
 pub fn BrokerView(props: &BrokerViewProps) -> Html {
     let card = &*props.card;
@@ -73,18 +73,18 @@ fn replicas(props: &BrokerViewProps) -> Html {
     }
 }
 
-/// A controller's properties.
+/// The properties of a controller's card.
 #[derive(Properties, PartialEq)]
 pub struct ControllerViewProps {
     /// The controller.
     pub card: Shared<ControllerCard>,
-    /// Links that are cut or slow.
+    /// The links with faults.
     pub links: Shared<Vec<LinkRow>>,
     /// All nodes.
     pub nodes: Vec<i32>,
 }
 
-/// A controller.
+/// A controller's card.
 #[component]
 pub fn ControllerView(props: &ControllerViewProps) -> Html {
     let card = &*props.card;
@@ -110,7 +110,7 @@ pub fn ControllerView(props: &ControllerViewProps) -> Html {
     }
 }
 
-/// How far the other copies of the metadata log are, on the active controller's card.
+/// The lag of the metadata log's other replicas, on the active controller's card.
 fn copies(card: &ControllerCard) -> Html {
     if card.followers.is_empty() || card.state != NodeState::Running {
         return Html::default();
@@ -129,10 +129,10 @@ fn copies(card: &ControllerCard) -> Html {
     }
 }
 
-/// A copy of the metadata log that lacks more records than a few seconds bring is behind.
+/// The lag above which a metadata replica is highlighted: a few seconds' worth of records.
 const BEHIND: i64 = 10;
 
-/// How a node is: a shape and a word.
+/// A node's state, as a shape and a label.
 fn state_mark(state: NodeState) -> Html {
     html! {
         <span class={classes!("state", state_class(state))}><i class="state-mark" aria-hidden="true"></i>
@@ -140,7 +140,7 @@ fn state_mark(state: NodeState) -> Html {
     }
 }
 
-/// The links from this node that are cut or slow.
+/// Badges for the faults on this node's outbound links.
 fn link_notes(node: i32, links: &Shared<Vec<LinkRow>>) -> Html {
     let mut links = links.iter().filter(|link| link.from == node).peekable();
     if links.peek().is_none() {

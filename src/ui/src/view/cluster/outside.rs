@@ -1,11 +1,11 @@
-//! What stands outside Kafka. Serves the picture; invariant: nothing is drawn where nothing runs.
+//! The section for services outside Kafka. It is omitted if none is running.
 
 use super::{book::book_view, search::search_view};
 use crate::{shared::Shared, text::outside as words};
 use ottla_view::{BookCard, SearchCard};
 use yew::prelude::*;
 
-/// Services outside Kafka that applications have effects on.
+/// The cards of the external services that applications write to.
 pub fn outside(book: &Shared<Option<BookCard>>, search: &Shared<Option<SearchCard>>) -> Html {
     if book.is_none() && search.is_none() {
         return Html::default();

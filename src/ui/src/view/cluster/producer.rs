@@ -1,11 +1,12 @@
-//! What a producer holds: memory, batches that fill, records on their way. Serves the clients' cards; invariant: the bars stand in
-//! a table that says the same in numbers, and its rows stay while batches come and go.
+//! A producer's buffer memory, batches and in-flight records.
+//!
+//! The bars are part of a table that gives the same data as numbers. Its rows stay in place as batches come and go.
 
 use crate::{shared::Shared, text::producer as words, view::kit::Plot};
 use ottla_view::{ProducerRow, Series, WriterPast, WritingRow};
 use yew::prelude::*;
 
-/// A producer's part of its card.
+/// The producer section of a client's card.
 pub fn holding(row: &ProducerRow) -> Html {
     let used = words::used(row);
     html! {
@@ -48,10 +49,10 @@ fn batches(partitions: &[WritingRow]) -> Html {
     }
 }
 
-/// Moments in microseconds, and values from then on.
+/// Times in microseconds, each with the value from then on.
 type Points = Vec<(u64, Option<i64>)>;
 
-/// Producers over time, so that one run can be compared with the next.
+/// Plots of each producer's metrics over time, for comparing successive producers.
 pub fn writers(writers: &Shared<Vec<WriterPast>>, now_us: u64) -> Html {
     if writers.is_empty() {
         return Html::default();

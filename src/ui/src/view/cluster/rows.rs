@@ -1,21 +1,23 @@
-//! Replicas as rows, a few in a list of their own. Serves brokers with many; invariant: a list that nobody can see is not drawn
-//! again, and is as new as the others once it comes into sight.
+//! Replicas as compact rows, for brokers that have many.
+//!
+//! The rows are split into short lists. A list is not re-rendered while it is off screen, and catches up when it
+//! scrolls into view.
 
 use super::strip::RowView;
 use crate::dom::sight::Sight;
 use ottla_view::ReplicaStrip;
 use yew::prelude::*;
 
-/// Replicas in one list.
+/// The number of replicas per list.
 const IN_LIST: usize = 10;
 
-/// Rows for replicas, in as many lists as it takes.
+/// Renders replicas as rows, split into lists.
 pub fn rows<'a>(replicas: impl Iterator<Item = &'a ReplicaStrip>) -> Html {
     let replicas: Vec<_> = replicas.cloned().collect();
     replicas.chunks(IN_LIST).map(|some| html! { <RowList replicas={some.to_vec()} /> }).collect()
 }
 
-/// A list's properties.
+/// The properties of a list of rows.
 #[derive(Properties, PartialEq)]
 pub struct RowListProps {
     /// Its replicas.
@@ -31,7 +33,7 @@ pub struct RowList {
 }
 
 impl Component for RowList {
-    /// Whether it is in sight.
+    /// Whether the list is in the viewport.
     type Message = bool;
     type Properties = RowListProps;
 

@@ -1,4 +1,4 @@
-//! The search index outside Kafka. Serves the picture; invariant: a document that stands there twice has a mark and a word.
+//! The card of the external search service. Duplicate documents have both an icon and a label.
 
 use crate::{
     shared::Shared,
@@ -8,7 +8,7 @@ use crate::{
 use ottla_view::{DocumentRow, IndexRow, SearchCard};
 use yew::prelude::*;
 
-/// The search index; nothing if none runs.
+/// The search service's card; empty if the service is not running.
 pub fn search_view(search: &Shared<Option<SearchCard>>) -> Html {
     let Some(search) = &**search else { return Html::default() };
     html! {

@@ -1,14 +1,13 @@
-//! Records that a share group has in its hands, one box a run of records. Serves the groups' cards; invariant: a box has a sign and a word
-//! beside its colour.
+//! A share group's in-flight records, with one box per range. Each box has a symbol and a label as well as a colour.
 
 use crate::text::shares as words;
 use ottla_view::{SharedPartition, SharedRun, SharedState};
 use yew::prelude::*;
 
-/// Runs of one partition that are shown; of more, the last ones are.
+/// The maximum number of ranges shown per partition. The last ones are shown.
 const MOST: usize = 24;
 
-/// A partition as a share group reads it.
+/// A share group's state for one partition.
 pub fn shared_view(partition: &SharedPartition) -> Html {
     let hidden = partition.runs.len().saturating_sub(MOST);
     html! {

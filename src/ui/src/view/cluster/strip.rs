@@ -1,5 +1,5 @@
-//! A replica: as a strip of records, as a row, or counted with its topic. Serves brokers; invariant: leader and in-sync are told by
-//! word and mark.
+//! Renders replicas as a strip of records, a compact row or a per-topic summary. Leadership and ISR status have both a
+//! label and an icon.
 
 use crate::{
     model::{
@@ -13,14 +13,14 @@ use crate::{
 use ottla_view::{Fate, ReplicaStrip};
 use yew::prelude::*;
 
-/// A replica's properties.
+/// The properties of a replica's strip or row.
 #[derive(Properties, PartialEq)]
 pub struct ReplicaProps {
     /// The replica.
     pub replica: ReplicaStrip,
 }
 
-/// A replica with its last records.
+/// A replica with its latest records.
 #[component]
 pub fn StripView(props: &ReplicaProps) -> Html {
     let replica = &props.replica;
@@ -41,7 +41,7 @@ pub fn StripView(props: &ReplicaProps) -> Html {
     }
 }
 
-/// The files of the log, once there is more than one: each as wide as it is large, named by its first offset.
+/// The log's segments, if it has more than one. Each is sized by its bytes and labelled with its base offset.
 fn segments(replica: &ReplicaStrip) -> Html {
     if replica.segments.len() < 2 {
         return Html::default();
@@ -110,7 +110,8 @@ fn cell_html(cell: &Cell) -> Html {
     }
 }
 
-/// The line under a record of a transaction: dashed while it is open, whole once it is committed; aborted records are crossed out.
+/// The CSS class for a transactional record: a dashed underline while open, a solid one once committed, and struck
+/// through if aborted.
 fn fate_class(fate: Fate) -> &'static str {
     match fate {
         Fate::Open => "in-open",
@@ -119,7 +120,7 @@ fn fate_class(fate: Fate) -> &'static str {
     }
 }
 
-/// Leader or follower, and whether it is in sync: a picture and a word each.
+/// Badges for a replica's leadership and ISR status.
 fn role(replica: &ReplicaStrip) -> Html {
     let leader =
         replica.is_leader.then(|| html! { <span class="badge is-leader">{ Glyph::Crown }{ says::LEADER }</span> });
@@ -144,7 +145,7 @@ fn role_class(replica: &ReplicaStrip) -> &'static str {
     }
 }
 
-/// A replica in one row.
+/// A replica as a compact row.
 #[component]
 pub fn RowView(props: &ReplicaProps) -> Html {
     let replica = &props.replica;
@@ -162,7 +163,7 @@ pub fn RowView(props: &ReplicaProps) -> Html {
     }
 }
 
-/// A topic's replicas on one broker, counted.
+/// A summary of a topic's replicas on one broker.
 pub fn count_view(count: &TopicCount) -> Html {
     let behind = count.replicas - count.in_sync;
     html! {

@@ -1,5 +1,4 @@
-//! The cluster as tables. Serves those who do not see the picture, and those who want to copy it; invariant: real tables with
-//! captions and heads.
+//! The cluster as semantic HTML tables with captions and headers, for screen readers and for copying.
 
 use crate::{
     model::table::{Table, tables},
@@ -8,12 +7,12 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The tables' properties.
+/// The properties of the table view.
 #[derive(Properties, PartialEq)]
 pub struct TablesProps {
-    /// The last view.
+    /// The latest view.
     pub picture: Picture,
-    /// Kafka's own topics are shown.
+    /// Whether internal topics are shown.
     pub internal: bool,
 }
 
@@ -23,7 +22,7 @@ pub fn Tables(props: &TablesProps) -> Html {
     html! { <div class="tables">{ for tables(&props.picture, props.internal).iter().map(table_html) }</div> }
 }
 
-/// A cell of no more characters stays on one line, as a node's name does.
+/// Cells up to this many characters, such as a node's name, do not wrap.
 const SHORT_CHARS: usize = 12;
 
 fn table_html(table: &Table) -> Html {

@@ -1,35 +1,35 @@
-//! A button that copies a text. Serves lessons and scripts; invariant: it says that the text was copied only if it was.
+//! A button that copies text to the clipboard and reports whether that succeeded.
 
 use super::{Button, Glyph};
 use crate::{dom, text::copy as words};
 use gloo_timers::callback::Timeout;
 use yew::{platform::spawn_local, prelude::*};
 
-/// How long the button says what came of it, in milliseconds.
+/// How long the button shows the result, in milliseconds.
 const SAID_MS: u32 = 1_500;
 
-/// The button's properties.
+/// The properties of a copy button.
 #[derive(Properties, PartialEq)]
 pub struct CopyButtonProps {
-    /// The text.
+    /// The text to copy.
     pub text: AttrValue,
-    /// The button's name.
+    /// The button's label.
     pub label: &'static str,
-    /// The name is read beside the picture.
+    /// Whether to show the label beside the icon.
     #[prop_or_default]
     pub in_words: bool,
-    /// A shorter name to show beside the icon.
+    /// A shorter label to show beside the icon.
     #[prop_or_default]
     pub short: Option<&'static str>,
-    /// There is nothing to copy yet.
+    /// Whether the button is disabled, because there is nothing to copy yet.
     #[prop_or_default]
     pub disabled: bool,
-    /// More classes.
+    /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
 }
 
-/// A button that copies a text.
+/// A button that copies text to the clipboard.
 #[component]
 pub fn CopyButton(props: &CopyButtonProps) -> Html {
     let copied = use_state(|| None::<bool>);

@@ -1,5 +1,4 @@
-//! A window over the page. Serves lessons, settings and help; invariant: the browser's own dialog keeps the focus inside, closes
-//! on Escape and gives the focus back.
+//! A modal dialog. The native `dialog` element traps the focus, closes on Escape and restores the focus.
 
 use super::{Button, Glyph, use_act};
 use crate::{state::action::Action, text};
@@ -7,22 +6,22 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// A window's properties.
+/// The properties of a dialog.
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
     /// Its title.
     pub title: AttrValue,
-    /// It takes the room for tables.
+    /// Whether it is wide enough for tables.
     #[prop_or_default]
     pub wide: bool,
-    /// What is in it.
+    /// Its contents.
     pub children: Html,
-    /// What closing it does, where that is more than to close it.
+    /// A custom close handler, called instead of closing the dialog.
     #[prop_or_default]
     pub close: Option<Callback<()>>,
 }
 
-/// A window over the page.
+/// A modal dialog.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let act = use_act();
@@ -45,14 +44,14 @@ pub fn Dialog(props: &DialogProps) -> Html {
     let oncancel = {
         let closing = closing.clone();
         Callback::from(move |event: Event| {
-            // The page decides: a window that asks first stays open.
+            // Let the handler decide, because a dialog that asks for confirmation must stay open.
             event.prevent_default();
             closing.emit(());
         })
     };
     let onclick = {
         let node = node.clone();
-        // A click beside the window hits the dialog element itself: what is in it lies in its body.
+        // Only a click on the backdrop targets the dialog element itself, since the content is inside its body.
         Callback::from(move |event: MouseEvent| {
             let target = event.target().and_then(|target| target.dyn_into::<web_sys::Node>().ok());
             if target.is_some() && target == node.get() {

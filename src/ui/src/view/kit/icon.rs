@@ -1,30 +1,29 @@
-//! The page's own pictures, drawn on a grid of 16. Serves buttons and marks; invariant: no picture stands without a word, so
-//! all are hidden from screen readers.
+//! Icons, drawn on a 16-unit grid. Each is used with a text label, so all are hidden from screen readers.
 
 use yew::prelude::*;
 
-/// A picture.
+/// An icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Glyph {
-    /// Time runs.
+    /// Play.
     Play,
-    /// Time stands.
+    /// Pause.
     Pause,
-    /// One event.
+    /// Step by one event.
     Step,
-    /// To the next interesting event.
+    /// Skip to the next notable event.
     Next,
-    /// Fills the screen.
+    /// Maximize.
     Full,
-    /// Shares the screen.
+    /// Restore from maximized.
     Share,
-    /// To somebody else.
+    /// Share.
     Send,
-    /// One more.
+    /// Add.
     Plus,
-    /// Away with it.
+    /// Close or dismiss.
     Close,
-    /// Into the clipboard.
+    /// Copy to the clipboard.
     Copy,
     /// A fault.
     Bolt,
@@ -34,27 +33,27 @@ pub enum Glyph {
     Gear,
     /// Search.
     Search,
-    /// Reached.
+    /// Completed.
     Check,
-    /// Not reached yet.
+    /// Not started.
     Ring,
-    /// Half reached.
+    /// In progress.
     Half,
-    /// Something opens below.
+    /// Opens a dropdown.
     Down,
     /// Back, or the previous item.
     Left,
     /// The next item, or a separator in a breadcrumb.
     Right,
-    /// A link that leads on.
+    /// A link to what comes next.
     Arrow,
-    /// To be noticed.
+    /// A warning.
     Warn,
     /// A follower that is in sync.
     Link,
     /// A follower that is not in sync.
     Broken,
-    /// Looks through something.
+    /// Inspect.
     Look,
     /// Files.
     Folder,
@@ -63,7 +62,7 @@ pub enum Glyph {
 }
 
 impl Glyph {
-    /// The path of its strokes.
+    /// Its SVG path data.
     fn path(self) -> &'static str {
         match self {
             Self::Play => "M5 3.5v9l7-4.5z",
@@ -96,7 +95,7 @@ impl Glyph {
         }
     }
 
-    /// Whether it is filled rather than drawn in lines.
+    /// Whether it is filled rather than outlined.
     fn is_solid(self) -> bool {
         matches!(self, Self::Play | Self::Crown | Self::Bolt)
     }

@@ -1,5 +1,7 @@
-//! A button that opens a panel of buttons. Serves the faults of nodes; invariant: Escape closes it and gives the focus back to its
-//! button; it closes when the focus goes elsewhere; arrow keys go from button to button, Tab does as well.
+//! A button that opens a panel of buttons, used for the fault menus.
+//!
+//! Escape closes the panel and returns the focus to the button. The panel also closes when the focus leaves it. Arrow
+//! keys and Tab move between its buttons.
 
 use super::Glyph;
 use crate::dom;
@@ -8,31 +10,31 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, Node};
 use yew::prelude::*;
 
-/// Between the panel and the window's edge, in CSS pixels.
+/// The margin between the panel and the viewport's edge, in CSS pixels.
 const MARGIN: f64 = 8.0;
-/// The panel's width at most, in CSS pixels: it is kept within the window.
+/// The panel's maximum width in CSS pixels, used to keep it inside the viewport.
 const MOST_WIDTH: f64 = 348.0;
-/// Room enough for a panel, in CSS pixels.
+/// The height that is enough for a panel, in CSS pixels.
 const ENOUGH: f64 = 360.0;
-/// Room enough for a panel that stands below what it acts on, over the whole width, in CSS pixels.
+/// The height that is enough for a full-width panel below its target, in CSS pixels.
 const ENOUGH_BELOW: f64 = 200.0;
 
-/// A menu's properties.
+/// The properties of a menu.
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
-    /// Its name.
+    /// Its accessible name.
     pub label: AttrValue,
-    /// What its button shows.
+    /// The button's text.
     pub words: AttrValue,
-    /// The button's picture.
+    /// The button's icon.
     #[prop_or_default]
     pub glyph: Option<Glyph>,
-    /// The panel; made only while it is open.
+    /// Renders the panel. It is called only while the menu is open.
     pub panel: Callback<(), Html>,
-    /// The id of what the panel acts on: it stands below that, so that both are seen.
+    /// The id of the element that the panel acts on. The panel opens below it, so that both stay visible.
     #[prop_or_default]
     pub acts_on: Option<&'static str>,
-    /// Counts up whenever something in the panel was chosen: it closes then.
+    /// A counter that the owner increments to close the panel after a choice.
     #[prop_or_default]
     pub chosen: u32,
 }
@@ -79,7 +81,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         let (open, whole) = (open.clone(), whole.clone());
         Callback::from(move |event: FocusEvent| {
             let next = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
-            // Without a next element the window itself lost the focus, or a click hit something that takes none.
+            // No related target means that the window lost the focus, or that a click hit something unfocusable.
             if let (Some(next), Some(whole)) = (next, whole.get())
                 && !whole.contains(Some(&next))
             {
@@ -113,7 +115,7 @@ fn panel(props: &MenuProps, button: &NodeRef) -> Html {
     }
 }
 
-/// Gives the focus to another button of the panel, around the ends.
+/// Moves the focus to another button in the panel, wrapping at the ends.
 fn move_focus(whole: &NodeRef, key: &str) {
     let Some(whole) = whole.cast::<web_sys::Element>() else { return };
     let Ok(found) = whole.query_selector_all(".menu-panel button:not(:disabled)") else { return };
@@ -133,7 +135,7 @@ fn move_focus(whole: &NodeRef, key: &str) {
     }
 }
 
-/// Below an element and as wide as it is, if there is room.
+/// The style that places the panel below an element at the same width, if it fits.
 fn below(id: &str) -> Option<String> {
     let whole = dom::element(id)?.get_bounding_client_rect();
     let root = dom::document()?.document_element()?;
@@ -145,12 +147,13 @@ fn below(id: &str) -> Option<String> {
     })
 }
 
-/// Under the button, or above it where there is more room: the panel is not cut off by what its card stands in.
+/// The style that places the panel below the button, or above it if there is more space. Viewport coordinates keep the
+/// card's container from clipping it.
 fn place(button: &NodeRef) -> Option<String> {
     let button = button.cast::<HtmlElement>()?.get_bounding_client_rect();
     let root = dom::document()?.document_element()?;
     let (width, height) = (f64::from(root.client_width()), f64::from(root.client_height()));
-    // It begins where its button begins, or ends where that ends, whichever leaves it within the window.
+    // Align with the button's left or right edge, whichever keeps the panel inside the viewport.
     let end = if button.left() + MOST_WIDTH + MARGIN <= width { button.left() + MOST_WIDTH } else { button.right() };
     let right = (width - end).min(width - MOST_WIDTH).max(MARGIN);
     let below = height - button.bottom();

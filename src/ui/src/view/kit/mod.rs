@@ -1,4 +1,4 @@
-//! Small things that every pane uses. Serves all components; invariant: a target is at least 24 px high and has a name.
+//! Shared UI components. Every click target is at least 24 px high and has an accessible name.
 
 mod copy;
 mod dialog;
@@ -22,13 +22,13 @@ pub use self::{
 use crate::state::action::Action;
 use yew::prelude::*;
 
-/// Where components say what happened.
+/// The callback with which components dispatch actions.
 #[hook]
 pub fn use_act() -> Callback<Action> {
     use_context::<Callback<Action>>().unwrap_or_default()
 }
 
-/// Says what `find` makes of an event, if it makes something of it.
+/// An event handler that dispatches the action returned by `find`, if any.
 pub fn on_some<E: 'static>(act: &Callback<Action>, find: impl Fn(E) -> Option<Action> + 'static) -> Callback<E> {
     let act = act.clone();
     Callback::from(move |event: E| {
@@ -38,29 +38,29 @@ pub fn on_some<E: 'static>(act: &Callback<Action>, find: impl Fn(E) -> Option<Ac
     })
 }
 
-/// A button's properties.
+/// The properties of a button.
 #[derive(Properties, PartialEq)]
 pub struct ButtonProps {
-    /// Its name; shown unless there is a glyph.
+    /// Its accessible name, shown as text unless there is an icon.
     pub label: AttrValue,
-    /// Shown instead of the name.
+    /// An icon to show instead of the label.
     #[prop_or_default]
     pub glyph: Option<Glyph>,
-    /// Shown besides the glyph.
+    /// Text to show beside the icon.
     #[prop_or_default]
     pub words: Option<AttrValue>,
-    /// What is pressed for.
+    /// The click handler.
     pub on: Callback<MouseEvent>,
-    /// It can't be pressed now.
+    /// Whether it is disabled.
     #[prop_or_default]
     pub disabled: bool,
-    /// It is a switch, on or off.
+    /// Its state, if it is a toggle.
     #[prop_or_default]
     pub pressed: Option<bool>,
-    /// The key that does the same.
+    /// Its keyboard shortcut.
     #[prop_or_default]
     pub key_name: Option<AttrValue>,
-    /// More classes.
+    /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
 }

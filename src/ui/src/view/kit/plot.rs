@@ -1,5 +1,7 @@
-//! Lines over virtual time. Serves every pane that shows how something went; invariant: each line has a letter, a dash and a name
-//! besides its colour, a table says the same, and the plot's room is there before it has data.
+//! A line chart over virtual time.
+//!
+//! Each line has a letter, a dash pattern and a name as well as a colour, and a table gives the same data. The chart
+//! takes up its space even before it has data.
 
 use super::span::{FIRST_SPAN, span_select};
 use crate::model::decimal::Decimal;
@@ -11,20 +13,20 @@ use ottla_view::Series;
 use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
-/// A plot's properties.
+/// The properties of a plot.
 #[derive(Properties, PartialEq)]
 pub struct PlotProps {
-    /// What it shows.
+    /// Its title.
     pub title: AttrValue,
-    /// What its values count.
+    /// The unit of its values.
     pub unit: AttrValue,
-    /// Virtual time, in microseconds: the right edge.
+    /// The virtual time at the right edge, in microseconds.
     pub now_us: u64,
-    /// The lines; at most [`MOST_LINES`] are drawn, all are in the table.
+    /// The series. At most [`MOST_LINES`] are drawn, but the table lists all of them.
     pub series: Vec<Series>,
 }
 
-/// Lines over virtual time.
+/// A line chart over virtual time.
 #[component]
 pub fn Plot(props: &PlotProps) -> Html {
     let span = use_state(|| FIRST_SPAN);

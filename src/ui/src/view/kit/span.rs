@@ -1,15 +1,15 @@
-//! The choice of how much time a picture shows. Serves plots and time-lines; invariant: each picture begins with the same stretch.
+//! The time range selector shared by all charts.
 
 use crate::text::plot as words;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// How much time can be shown, in milliseconds; `None` is all of it.
+/// The selectable time ranges, in milliseconds; `None` is the whole run.
 const SPANS: [Option<u64>; 5] = [Some(30_000), Some(120_000), Some(600_000), Some(3_600_000), None];
-/// What is shown at first.
+/// The initial time range of every chart.
 pub const FIRST_SPAN: Option<u64> = Some(120_000);
 
-/// The choice of how much time is shown.
+/// The time range selector.
 pub fn span_select(title: &str, shown: Option<u64>, on: &Callback<Option<u64>>) -> Html {
     let onchange = on.reform(|event: Event| {
         let chosen = event.target_dyn_into::<HtmlSelectElement>().map(|select| select.selected_index());

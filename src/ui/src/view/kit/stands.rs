@@ -1,12 +1,12 @@
-//! Says that no time passes, with the button that lets it run. Serves terminals and questions; invariant: it stands where somebody
-//! waits for something to happen.
+//! The hint that time is paused, with a Play button. It appears in terminals and questions, where the learner may be
+//! waiting for a result.
 
 use super::Button;
 use crate::{state::action::Action, text};
 use ottla_view::messages::WaitsFor;
 use yew::prelude::*;
 
-/// Says that no time passes, and for what it waits; `None`: it was paused.
+/// Explains why time is paused. `None` means that the user paused it.
 pub fn time_stands(waits: Option<WaitsFor>, act: &Callback<Action>) -> Html {
     html! {
         <span class="time-stands">

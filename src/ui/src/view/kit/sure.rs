@@ -1,25 +1,24 @@
-//! A button for what can't be undone. Serves the settings and the page without an engine; invariant: nothing happens at the first
-//! press, and the question goes away by itself.
+//! A button for irreversible actions. The first click only asks for confirmation, and the prompt times out.
 
 use super::Button;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// How long the question stands, in milliseconds.
+/// How long the confirmation prompt is shown, in milliseconds.
 const ASKING_MS: u32 = 4_000;
 
-/// The button's properties.
+/// The properties of a confirmation button.
 #[derive(Properties, PartialEq)]
 pub struct SureProps {
-    /// What it does.
+    /// Its normal label.
     pub label: &'static str,
-    /// The question.
+    /// Its label while it asks for confirmation.
     pub sure: &'static str,
-    /// Called when it was pressed twice.
+    /// Called on the second click.
     pub on: Callback<()>,
 }
 
-/// A button that asks once more.
+/// A button that requires a second click to confirm.
 #[component]
 pub fn Sure(props: &SureProps) -> Html {
     let asking = use_state(|| false);

@@ -31,7 +31,7 @@ pub fn deed(key: &str, block: &Block, done: bool, status: Option<&TaskStatus>, a
     }
 }
 
-/// What was done, on a line. Only what changes nothing can be run again without a second thought.
+/// A completed task, on one line. Only commands that are safe to repeat get a button to run them again.
 fn did(key: &str, block: &Block, act: &Callback<Action>) -> Html {
     let (terminal, text) = match block {
         Block::Run { terminal, command } | Block::Find { terminal, command, .. } => (*terminal, command),
@@ -53,7 +53,7 @@ fn did(key: &str, block: &Block, act: &Callback<Action>) -> Html {
     }
 }
 
-/// A command without the address of the cluster, which says nothing any more.
+/// Shortens a command by removing `--bootstrap-server` and its value.
 fn short(command: &str) -> String {
     let mut words = command.split(' ');
     let mut kept = Vec::new();
@@ -67,7 +67,7 @@ fn short(command: &str) -> String {
     kept.join(" ")
 }
 
-/// A line for the program that runs.
+/// A line of input for the running program.
 fn type_line(key: &str, terminal: u32, line: &str, act: &Callback<Action>) -> Html {
     let feed = {
         let (terminal, line) = (usize::try_from(terminal).unwrap_or(0), line.to_owned());
@@ -91,7 +91,7 @@ struct FindProps {
     given: Given,
 }
 
-/// A command that the learner finds: with a gap to be filled in, or told in words and typed in the terminal.
+/// A command that the learner works out, by filling in a blank or by typing it from a description.
 #[component]
 fn Find(props: &FindProps) -> Html {
     let act = use_act();

@@ -1,4 +1,4 @@
-//! Feedback on the open step: an attempt that is under way, what went wrong, and the way back.
+//! Feedback on the open step: an attempt in progress, what went wrong, and buttons to restart or go back.
 
 use crate::{
     dom,

@@ -1,4 +1,4 @@
-//! The checklist. Serves lessons; invariant: what changes is said once, in words: a screen reader hears which goal was reached.
+//! A lesson's goal checklist. A live region announces completed goals to screen readers.
 
 use crate::{
     dom,
@@ -10,7 +10,7 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The checklist's id in the page.
+/// The element id of the checklist.
 const SECTION: &str = "goals";
 
 /// The checklist.
@@ -25,7 +25,7 @@ pub fn goals(goals: &Shared<Vec<GoalRow>>, act: &Callback<Action>) -> Html {
     }
 }
 
-/// Goals, each with what is missing and its hints.
+/// The goals, each with what is still missing and its hints.
 pub fn goal_rows(goals: &[GoalRow], act: &Callback<Action>) -> Html {
     let spoken = goals.iter().filter(|goal| goal.done).map(|goal| goal.text.as_str()).collect::<Vec<_>>().join("; ");
     let row = |goal: &GoalRow| {
@@ -61,7 +61,7 @@ pub fn goal_rows(goals: &[GoalRow], act: &Callback<Action>) -> Html {
     }
 }
 
-/// The next goal, in sight while the lesson scrolls; brings the checklist into sight.
+/// A bar that keeps the next goal visible while the lesson scrolls. Clicking it scrolls to the checklist.
 pub fn goal_bar(goals: &Shared<Vec<GoalRow>>) -> Html {
     let Some(last) = goals.last() else { return Html::default() };
     let done = goals.iter().filter(|goal| goal.done).count();

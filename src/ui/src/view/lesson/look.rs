@@ -1,34 +1,36 @@
-//! A sentence about a place in the picture. Serves steps; invariant: it is said while that place is there, and the place is marked then.
+//! A sentence in a step that refers to an element of the diagram. While that element is drawn, the sentence is shown
+//! and the element is highlighted.
 
 use crate::{dom, state::STAGE, view::kit::Glyph};
 use gloo_timers::callback::{Interval, Timeout};
 use ottla_prose::Place;
 use yew::prelude::*;
 
-/// How often the picture is asked, in milliseconds: it changes ten times a second at most.
+/// The interval at which the diagram is polled, in milliseconds. It changes at most ten times a second.
 const LOOK_MS: u32 = 200;
-/// So many looks long a place is brought into sight again when more of it comes, or when something above it pushes it away.
+/// For this many polls, the element is scrolled back into view if it grows or is pushed down.
 const GROWS_LOOKS: i32 = 25;
-/// After so long a sentence about what must be there is said although it is not drawn, in milliseconds.
+/// The delay after which a sentence about an element that must exist is shown even if the element is not drawn, in
+/// milliseconds.
 const LATE_MS: u32 = 3000;
-/// The attribute by which a place is marked; the picture's own drawing never sets it.
+/// The attribute that highlights an element. The diagram's own rendering never sets it.
 const MEANT: &str = "data-meant";
 
-/// The sentence's properties.
+/// The properties of a sentence about the diagram.
 #[derive(Properties, PartialEq)]
 pub struct LookProps {
-    /// The place.
+    /// The diagram element it refers to.
     pub place: Place,
-    /// The sentence, as HTML from our own markdown writer.
+    /// The sentence, as HTML from our own Markdown renderer.
     pub text: String,
 }
 
-/// A sentence about a place in the picture.
+/// A sentence about an element of the diagram.
 #[component]
 pub fn Look(props: &LookProps) -> Html {
     let there = use_state_eq(Drawn::default);
     use_effect_with((*there, props.place.clone()), |(there, place)| {
-        // What the text speaks of is in sight without scrolling: all of it, or else its beginning.
+        // Scroll the element into view. If it does not fit, show its beginning.
         if let Some(stage) = dom::element(STAGE).filter(|_| there.times > 0) {
             dom::all(&stage, &selector(place)).iter().rev().for_each(dom::show);
         }
@@ -40,7 +42,7 @@ pub fn Look(props: &LookProps) -> Html {
             let (mut looks, mut last) = (0, Drawn::default());
             let mut look = move || {
                 let found = mark(&looked, true);
-                // After a while people scroll by themselves.
+                // After a while, leave scrolling to the user.
                 if found == 0 || last.times == 0 || looks < GROWS_LOOKS {
                     last = Drawn { times: found, end: end(&looked) };
                 }
@@ -63,7 +65,7 @@ pub fn Look(props: &LookProps) -> Html {
             move || drop(timer)
         });
     }
-    // What was there for certain, and has no room in the picture, is spoken of all the same.
+    // Show the sentence anyway if its element must exist but does not fit in the diagram.
     let kind = props.place.as_str().split(':').next().unwrap_or_default();
     let is_sure = matches!(kind, "record" | "end" | "lane" | "topic" | "copy");
     let is_said = there.times > 0 || (*late && is_sure);
@@ -74,28 +76,29 @@ pub fn Look(props: &LookProps) -> Html {
     }
 }
 
-/// What is in the picture of a place.
+/// The rendered state of a diagram element.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Drawn {
-    /// How often it is there.
+    /// The number of matching DOM elements.
     times: usize,
-    /// Where the last of it ends, in pixels from the picture's beginning, however far that is scrolled.
+    /// The bottom edge of the last one, in pixels from the top of the diagram's content, regardless of scrolling.
     end: i32,
 }
 
-/// Where a place is drawn. Its letters mean nothing to a selector.
+/// The CSS selector for a place. Place names contain no characters that need escaping.
 fn selector(place: &Place) -> String {
     format!("[data-place~=\"{}\"]", place.as_str())
 }
 
-/// Where a place ends in the picture. The browser has to lay out the page for that.
+/// The bottom edge of a place in the diagram. This forces a layout.
 fn end(place: &Place) -> i32 {
     let Some(stage) = dom::element(STAGE) else { return 0 };
     let bottom = dom::all(&stage, &selector(place)).last().map_or(0.0, |last| last.get_bounding_client_rect().bottom());
     (bottom - stage.get_bounding_client_rect().top()) as i32 + stage.scroll_top()
 }
 
-/// Marks a place, or no longer; how often it is there. An element that another thing has taken over since loses its mark.
+/// Adds or removes a place's highlight and returns the number of matches. An element that has been reused for something
+/// else loses its highlight.
 fn mark(place: &Place, meant: bool) -> usize {
     let Some(stage) = dom::element(STAGE) else { return 0 };
     let here = selector(place);

@@ -45,40 +45,40 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The pane's properties.
+/// The properties of the lesson pane.
 #[derive(Properties, PartialEq)]
 pub struct LessonPaneProps {
     /// The lesson's id; `None` is the sandbox.
     pub lesson: Option<String>,
     /// The engine's verdict on the open step.
     pub status: Shared<ottla_view::LessonStatus>,
-    /// Its text; empty before it has come.
+    /// The lesson's text; empty until it has loaded.
     pub blocks: Shared<Vec<Block>>,
-    /// The text can't be had.
+    /// Whether the text failed to load.
     pub has_no_text: bool,
-    /// The text, by steps.
+    /// The text, split into steps.
     pub steps: Shared<StepRow>,
-    /// All steps are shown.
+    /// Whether all steps are shown.
     pub all_steps: bool,
-    /// Steps whose moment has passed, and why.
+    /// The steps that can no longer be completed, with the reasons.
     pub missed: Vec<(u32, String)>,
-    /// The goals as they stand.
+    /// The current state of the goals.
     pub goals: Shared<Vec<GoalRow>>,
-    /// What was said to mistakes.
+    /// The lesson's feedback on anticipated mistakes.
     pub said: Vec<String>,
-    /// The course.
+    /// The learner's progress in the course.
     pub progress: Shared<Progress>,
     /// The commands that the terminals know.
     pub commands: Shared<Vec<CommandName>>,
-    /// For what time waits.
+    /// What the automatic pause is waiting for, if time is paused.
     pub waits: Option<WaitsFor>,
     /// The state of the New cluster form.
     pub new_cluster: NewCluster,
-    /// The pane fills the screen.
+    /// Whether the pane is maximized.
     pub full: bool,
 }
 
-/// The lesson's pane.
+/// The lesson pane.
 #[component]
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let act = use_act();
@@ -245,7 +245,7 @@ fn continuous(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<A
 
 fn block_html(key: String, block: &Block) -> Html {
     match block {
-        // Our own markdown writer escapes what a lesson holds of HTML.
+        // Our Markdown renderer escapes any HTML in a lesson.
         Block::Prose(prose) => html! { <div {key} class="prose">{ raw(prose) }</div> },
         Block::Run { terminal, command } => {
             html! { <RunCommand {key} terminal={*terminal} command={command.clone()} /> }
@@ -258,7 +258,7 @@ fn raw(html: &str) -> Html {
     Html::from_html_unchecked(AttrValue::from(wrap_long_code(html)))
 }
 
-/// What was said to foreseen mistakes.
+/// The lesson's latest feedback on anticipated mistakes.
 fn said(said: &[String]) -> Html {
     html! {
         <div class="said" role="status" aria-label={words::SAID}>

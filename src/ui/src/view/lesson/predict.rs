@@ -1,5 +1,5 @@
-//! A question the learner answers before seeing. Serves lessons; invariant: the right answer is shown only after one was
-//! committed to, and its place among the others tells nothing.
+//! A prediction question. The correct answer is revealed only after the learner has chosen, and the answers are
+//! shuffled so that its position is no clue.
 
 use crate::{
     model::shuffle::order,
@@ -10,27 +10,27 @@ use crate::{
 use ottla_view::messages::WaitsFor;
 use yew::prelude::*;
 
-/// A question.
+/// A prediction question and its state.
 pub struct Question<'p> {
     /// The lesson's id.
     pub lesson: &'p str,
-    /// Which question of the lesson, from 0.
+    /// Its zero-based index in the lesson.
     pub number: u32,
     /// The question.
     pub question: &'p str,
-    /// What can be answered.
+    /// The possible answers.
     pub answers: &'p [String],
-    /// Which answer is right, from 0.
+    /// The zero-based index of the correct answer.
     pub correct: u32,
-    /// Why.
+    /// The explanation of the correct answer.
     pub because: &'p str,
-    /// The answer committed to.
+    /// The index of the learner's answer.
     pub chosen: Option<u32>,
-    /// Time waits for the answer.
+    /// Whether time is paused until it is answered.
     pub waits: bool,
 }
 
-/// A question, to be answered or with its answer.
+/// Renders a question, either open or with its result.
 pub fn predict(key: String, props: &Question<'_>, act: &Callback<Action>) -> Html {
     let number = props.number;
     let answer = |index: usize| {

@@ -1,5 +1,4 @@
-//! A lesson as a row of steps with one open. Serves the lesson's pane; invariant: what comes later is a name, and nothing else of it is on the page unless the
-//! reader asks for all.
+//! A lesson's list of steps, with one step open. Later steps show only their names, unless the learner asks to see all.
 
 use super::{
     block_html,
@@ -25,33 +24,33 @@ use ottla_view::{LessonStatus, messages::WaitsFor};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How often the button looks whether all has been said, in milliseconds, and how often at most.
+/// The interval in milliseconds at which the Next button checks for hidden sentences, and the maximum number of checks.
 const WAIT_MS: u32 = 200;
 const MOST_WAITS: u32 = 20;
 
-/// What is shown of the steps.
+/// The inputs for rendering the steps.
 pub struct Steps<'p> {
     /// The lesson.
     pub lesson: &'static Stored,
     /// Its steps.
     pub steps: &'p StepRow,
-    /// How far the learner is.
+    /// The learner's progress.
     pub progress: &'p LessonProgress,
-    /// All steps are shown.
+    /// Whether all steps are shown.
     pub all: bool,
-    /// Steps whose moment has passed.
+    /// The steps that can no longer be completed.
     pub missed: &'p [(u32, String)],
-    /// The goals as they stand.
+    /// The current state of the goals.
     pub goals: &'p [GoalRow],
-    /// What was said to mistakes.
+    /// The lesson's feedback on anticipated mistakes.
     pub said: &'p [String],
-    /// For what time waits.
+    /// What the automatic pause is waiting for, if time is paused.
     pub waits: Option<WaitsFor>,
     /// The engine's verdict on the open step.
     pub status: &'p LessonStatus,
 }
 
-/// The steps.
+/// The list of steps.
 pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
     let open = (props.progress.step as usize).min(props.steps.steps.len());
     let item = |(at, step): (usize, &Step)| {
@@ -69,7 +68,7 @@ pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
     html! { <ol class="steps" aria-label={words::STEPS}>{ for props.steps.steps.iter().enumerate().map(item) }</ol> }
 }
 
-/// A step with its text, as far as it can be told.
+/// An open step, with as much of its text as is visible so far.
 fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> Html {
     let stand = Stand { progress: Some(props.progress), goals: props.goals };
     let pieces = if props.all { &step.pieces[..] } else { step.seen(stand) };
@@ -115,14 +114,14 @@ fn renamed(place: &Place, names: &[(String, String)]) -> Place {
     chosen.unwrap_or_else(|| place.clone())
 }
 
-/// The button's properties.
+/// The properties of the Next button.
 #[derive(Properties, PartialEq)]
 struct NextProps {
     onward: String,
     to: usize,
 }
 
-/// On to the next step, once everything about this one has been said.
+/// The button for the next step. It appears once the step's sentences about the diagram are shown, or after a timeout.
 #[component]
 fn Next(props: &NextProps) -> Html {
     let act = use_act();
@@ -143,7 +142,7 @@ fn Next(props: &NextProps) -> Html {
         });
     }
     let foot = use_node_ref();
-    // What was said last stands above it, and is in sight with it.
+    // Scrolling to the button also shows the step's last sentence, which is directly above it.
     use_effect_with(*ready, {
         let foot = foot.clone();
         move |_| {

@@ -1,4 +1,4 @@
-//! The three panes and the separators between them. Serves the page; invariant: each pane is a landmark with one name.
+//! The three panes and the separators between them. Each pane is a named landmark.
 
 mod safe;
 mod separator;
@@ -69,21 +69,21 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
     }
 }
 
-/// A pane's frame.
+/// The properties of a pane's frame.
 #[derive(Properties, PartialEq)]
 pub struct PaneFrameProps {
-    /// Which.
+    /// The pane.
     pub pane: Pane,
-    /// It fills the screen.
+    /// Whether it is maximized.
     pub full: bool,
-    /// What stands in its head, besides its name.
+    /// Additional content for its header.
     #[prop_or_default]
     pub head: Html,
-    /// What is in it.
+    /// Its contents.
     pub children: Html,
 }
 
-/// A pane: a landmark with a head, a body, and a button to fill the screen.
+/// A pane's frame: a landmark with a header, a body and a maximize button.
 #[component]
 pub fn PaneFrame(props: &PaneFrameProps) -> Html {
     let act = use_act();
@@ -94,7 +94,7 @@ pub fn PaneFrame(props: &PaneFrameProps) -> Html {
             tabindex="-1">
             <header class="pane-head">
                 if pane == Pane::Lesson {
-                    // The lesson has a title of its own.
+                    // The lesson has its own heading.
                     <span class="pane-name" aria-hidden="true">{ text::pane(pane) }</span>
                 } else {
                     <h2 class="pane-name">{ text::pane(pane) }</h2>

@@ -1,4 +1,4 @@
-//! The cluster's pane while no engine runs. Serves the panes; invariant: everything here works without a lab that can be opened.
+//! Replaces the cluster pane after the engine has stopped. Everything here works without an open lab.
 
 use super::PaneFrame;
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// What can be done with a lab that ends every engine.
+/// The recovery options for a lab that keeps crashing the engine.
 pub fn safe_start(crash: &Crash, labs: &Shared<Vec<KeptLab>>, act: &Callback<Action>) -> Html {
     html! {
         <PaneFrame pane={Pane::Cluster} full={false}>

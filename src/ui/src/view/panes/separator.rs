@@ -1,4 +1,4 @@
-//! A bar between two panes. Serves the panes; invariant: what the pointer can do, arrow keys can.
+//! A draggable separator between two panes. It can also be moved with the arrow keys.
 
 use super::COLUMN;
 use crate::{
@@ -10,10 +10,10 @@ use crate::{
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A step of an arrow key, in percent.
+/// The distance moved per arrow key press, in percent.
 const STEP: u32 = 2;
 
-/// A bar between two panes; its pane has so many percent.
+/// A separator. `percent` is the current size of its pane.
 pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>) -> Html {
     let (least, most) = separator.bounds();
     let onpointerdown = Callback::from(|event: PointerEvent| {
@@ -30,7 +30,7 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
     let onkeydown = {
         let act = act.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // The terminals stand below their bar: they grow upwards.
+            // The terminals are below their separator, so they grow upwards.
             let sized = match (event.key().as_str(), separator) {
                 ("ArrowLeft", Separator::Lesson) | ("ArrowDown", Separator::Terminals) => percent.saturating_sub(STEP),
                 ("ArrowRight", Separator::Lesson) | ("ArrowUp", Separator::Terminals) => percent + STEP,
@@ -54,13 +54,13 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
     }
 }
 
-/// The percent that the pointer shows.
+/// The pane size at the pointer's position, in percent.
 fn measured(separator: Separator, event: &PointerEvent) -> Option<u32> {
     let area = dom::element(COLUMN)?.get_bounding_client_rect();
     let share = match separator {
         Separator::Lesson => (f64::from(event.client_x()) - area.left()) / area.width(),
         Separator::Terminals => (area.bottom() - f64::from(event.client_y())) / area.height(),
     };
-    // A layout of the screen, not an outcome: rounding is free.
+    // This only affects layout, so floating-point rounding is harmless.
     Some((share * 100.0).round().clamp(0.0, 100.0) as u32)
 }

@@ -1,4 +1,4 @@
-//! The line above each scene: the brokers, what is not well, what was promised. Serves the stage; invariant: a fault is caused and mended where the node stands.
+//! The header above every scene: the nodes with their fault menus, the current faults, and the delivery totals.
 
 use crate::model::order::distinct;
 use crate::{
@@ -16,28 +16,28 @@ use crate::{
 use ottla_view::{BrokerCard, ControllerCard, HostFaults, LabInput, LedgerRow, LinkRow, NodeState, ZnodeRow};
 use yew::prelude::*;
 
-/// The line's properties.
+/// The properties of the diagram's header.
 #[derive(Properties, PartialEq)]
 pub struct CastProps {
     /// The brokers.
     pub brokers: Vec<Shared<BrokerCard>>,
     /// The controllers.
     pub controllers: Vec<Shared<ControllerCard>>,
-    /// What is known by ZooKeeper, if there is one.
+    /// The znodes, in ZooKeeper mode.
     pub znodes: Shared<Option<Vec<ZnodeRow>>>,
-    /// Links that are not well.
+    /// The links with faults.
     pub links: Shared<Vec<LinkRow>>,
-    /// What was promised.
+    /// The delivery ledger.
     pub ledger: LedgerRow,
-    /// Everything is shown: the controllers stand here even if all of them are well.
+    /// Whether to show the controllers even if all of them are healthy.
     pub all: bool,
-    /// The scene has the controllers.
+    /// Whether the scene is about the controller quorum.
     pub quorum: bool,
-    /// Everything that is broken can be mended at once.
+    /// Whether "Heal all faults" is offered.
     pub mends: bool,
 }
 
-/// The line above each scene.
+/// The diagram's header.
 #[component]
 pub fn Cast(props: &CastProps) -> Html {
     let act = use_act();

@@ -1,5 +1,7 @@
-//! From a topic through a program to another topic, or to something outside Kafka. Serves lessons on transactions and delivery; invariant: what was done for a record
-//! has that record's text and offset, and all of it is in sight or counted, so that twice or never is seen at once.
+//! Pipeline scenes: from a topic through an application to another topic or an external service.
+//!
+//! Each effect is labelled with its record's text and offset, and is either drawn or counted, so duplicates and
+//! omissions are easy to see.
 
 use super::{
     Scenery,
@@ -37,7 +39,7 @@ fn lanes_of(s: &Scenery<'_>, topic: &TopicRow) -> Html {
     board(s, topic, "show-lanes", topic.partitions.iter().map(|row| lane(s, &topic.name, row, false)).collect())
 }
 
-/// Two topics and the program between them.
+/// The scene with two topics and the application between them.
 pub fn transactions(s: &Scenery<'_>) -> Html {
     let topics = s.topics();
     let (Some(from), Some(to)) = (topics.first(), topics.get(1)) else { return super::lanes::draw(s) };
@@ -64,13 +66,13 @@ pub fn transactions(s: &Scenery<'_>) -> Html {
     }
 }
 
-/// How often a record was booked; `None`: it was passed over.
+/// The number of times a record was booked; `None` if it was skipped.
 fn bookings(book: &BookCard, lane: &str, record: &RecordCell) -> Option<usize> {
     let offsets = || {
         book.entries.iter().filter_map(|entry| entry.record.strip_prefix(lane)?.strip_prefix('@')?.parse::<i64>().ok())
     };
     let times = offsets().filter(|offset| *offset == record.offset).count();
-    // An order that came once more may be booked already, for the record that brought it first.
+    // A duplicate order may already be booked under the record that first carried it.
     let is_known = || {
         record.value.as_deref().is_some_and(|value| {
             book.entries.iter().any(|entry| {
@@ -81,7 +83,7 @@ fn bookings(book: &BookCard, lane: &str, record: &RecordCell) -> Option<usize> {
     (times > 0 || offsets().all(|offset| offset < record.offset) || is_known()).then_some(times)
 }
 
-/// What was booked for each record of a partition, in as many rows as that takes.
+/// The bookings for each record of a partition, wrapped over as many rows as needed.
 fn booked(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
     let (Some(strip), Some(book)) = (s.leader(topic, row), &*s.picture.book) else { return Html::default() };
     let lane = format!("{topic}-{}", row.partition);
@@ -112,10 +114,10 @@ fn booked(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
     }
 }
 
-/// So many documents of an index are in sight below a topic and its program.
+/// The maximum number of documents shown per index.
 const MOST_DOCUMENTS: usize = 6;
 
-/// Topics, the programs that read them, and what those did outside Kafka.
+/// The scene with topics, their consumers, and the consumers' effects outside Kafka.
 pub fn outside(s: &Scenery<'_>) -> Html {
     let mut scene: Scene = s.scene.clone();
     scene.marks.push(Mark::Bookmarks);

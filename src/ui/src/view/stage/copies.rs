@@ -28,7 +28,7 @@ const LETTER: f64 = 7.9;
 const LARGE_LETTER: f64 = 9.7;
 /// The gap between columns, as in `replicas.css`.
 const GAP: f64 = 4.0;
-/// The room that the label of the log end offset needs beyond its marker, in CSS pixels.
+/// The space that the log end offset's label needs beyond its marker, in CSS pixels.
 const END_LABEL: f64 = 100.0;
 
 /// One partition and its replicas.
@@ -221,7 +221,7 @@ pub fn replicas(s: &Scenery<'_>, topic: &TopicRow, row: &PartitionRow, is_large:
     }
 }
 
-/// The scene.
+/// The replicas scene.
 pub fn draw(s: &Scenery<'_>) -> Html {
     let topics = s.topics();
     let beside = topics.len() > 1;

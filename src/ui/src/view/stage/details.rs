@@ -1,4 +1,4 @@
-//! Everything about what was clicked, in a column of its own. Serves the cluster's pane; invariant: the stage gets narrower, and nothing of it is covered.
+//! The details panel for the selected element. It narrows the diagram instead of covering it.
 
 use super::{Scenery, kit::token};
 use crate::{
@@ -17,18 +17,18 @@ use ottla_prose::Scene;
 use ottla_view::{PartitionRow, RecordCell};
 use yew::prelude::*;
 
-/// The column's properties.
+/// The properties of the details panel.
 #[derive(Properties, PartialEq)]
 pub struct DetailsProps {
-    /// The last picture.
+    /// The latest view.
     pub picture: Picture,
-    /// What was clicked.
+    /// The selected element.
     pub what: Inspected,
-    /// Kafka's own topics are shown.
+    /// Whether internal topics are shown.
     pub internal: bool,
 }
 
-/// The column.
+/// The details panel.
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
     let act = use_act();
@@ -94,7 +94,7 @@ fn group_card(props: &DetailsProps, group: &Shared<ottla_view::GroupRow>) -> Htm
     html! { <GroupView key={group.id.clone()} group={group.clone()} internal={props.internal} ends={ends(&props.picture)} now_us={props.picture.now_us} /> }
 }
 
-/// A table of facts.
+/// A list of labelled values.
 fn facts(rows: impl IntoIterator<Item = (&'static str, Html)>) -> Html {
     html! { <dl class="facts">{ for rows.into_iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
 }

@@ -1,4 +1,5 @@
-//! Who read which partition, over time. Serves lessons on groups; invariant: bars are readers, and a hatched gap is time in which nobody read.
+//! The scene that shows a group's assignments over time. Bars are consumers, and a hatched gap is a period in which the
+//! partition was unassigned.
 
 use super::{
     Scenery,
@@ -21,14 +22,14 @@ use crate::{
 use ottla_view::{ClientCard, GroupRow, TopicRow};
 use yew::prelude::*;
 
-/// So much time is shown, in microseconds.
+/// The visible time range, in microseconds.
 const SPAN_US: u64 = 40_000_000;
-/// Shorter gaps are no standstill that anybody notices, in hundredths of the span.
+/// The shortest gap that is drawn, in percent of the time range.
 const SHORTEST_GAP: f64 = 0.5;
-/// Patterns that can't be taken for each other.
+/// The number of distinguishable bar patterns.
 const TONES: usize = 4;
 
-/// A group: its members by letter, and a row of time for each partition.
+/// A group's chart: its members with their letters, and one row per partition.
 fn chart(s: &Scenery<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     let now = s.picture.now_us;
     let frame = Frame::of_time(now.saturating_sub(SPAN_US), now, Some(SPAN_US));
@@ -81,7 +82,7 @@ fn chart(s: &Scenery<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     }
 }
 
-/// A partition's row: bars, and gaps between them.
+/// A partition's row of bars and gaps.
 fn track(s: &Scenery<'_>, lanes: &Lanes, name: &str, has_members: bool) -> Html {
     let none = Vec::new();
     let bars = lanes.lanes.iter().find(|lane| lane.name == name).map_or(&none, |lane| &lane.bars);
@@ -106,7 +107,7 @@ fn track(s: &Scenery<'_>, lanes: &Lanes, name: &str, has_members: bool) -> Html 
     }
 }
 
-/// The lanes, small: here it matters only that records keep coming.
+/// A compact view of a topic's partitions, for scenes that only need to show that records keep arriving.
 pub fn slim(s: &Scenery<'_>, topic: &TopicRow) -> Html {
     let one = |row: &ottla_view::PartitionRow| {
         let lane = format!("{}-{}", topic.name, row.partition);
@@ -128,7 +129,7 @@ pub fn slim(s: &Scenery<'_>, topic: &TopicRow) -> Html {
     }
 }
 
-/// The scene.
+/// The assignment history scene.
 pub fn draw(s: &Scenery<'_>) -> Html {
     let part = |topic: &TopicRow| {
         let reads = |group: &&GroupRow| {

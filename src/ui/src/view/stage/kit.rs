@@ -1,5 +1,6 @@
-//! The pieces that every scene is made of: tokens of nodes, records, flags. Serves the scenes; invariant: each looks the same wherever it stands, and each state has a
-//! word or a shape besides its colour.
+//! The building blocks of all scenes: node icons, records and position flags.
+//!
+//! Each looks the same in every scene, and every state has a label or a shape as well as a colour.
 
 use super::Scenery;
 use crate::{
@@ -11,7 +12,7 @@ use crate::{
 use ottla_view::{ClientCard, NodeState, RecordCell};
 use yew::prelude::*;
 
-/// How a node is, as a class.
+/// The CSS class for a node's state.
 pub fn state_class(state: NodeState) -> &'static str {
     match state {
         NodeState::Running => "is-running",
@@ -21,7 +22,7 @@ pub fn state_class(state: NodeState) -> &'static str {
     }
 }
 
-/// A node: a square with its number. `role` says what it is to what stands beside it.
+/// A node's icon: a square with its id. `role` is the CSS class for its role in this context.
 pub fn token(s: &Scenery<'_>, id: i32, role: &'static str) -> Html {
     let state = s.state(id);
     html! {
@@ -34,35 +35,35 @@ pub fn partition_name(number: i32) -> Html {
     html! { <span class="abbreviated" data-short={msg!(diagram_partition_short, number)}><span class="aside">{ msg!(diagram_partition, number) }</span></span> }
 }
 
-/// What a click on something opens.
+/// A click handler that opens the details panel.
 pub fn inspect(s: &Scenery<'_>, what: Inspected) -> Callback<MouseEvent> {
     s.act.reform(move |_: MouseEvent| Action::Inspect(Some(what.clone())))
 }
 
-/// A record with its look.
+/// How a record is drawn.
 #[derive(Clone, Debug, Default)]
 pub struct Look {
-    /// Classes.
+    /// Its CSS classes.
     pub class: Classes,
-    /// The reader of which its state speaks.
+    /// The process id of the consumer that its status refers to.
     pub by: Option<u32>,
-    /// Its state in a word.
+    /// Its status label.
     pub word: String,
-    /// Places it stands for, besides the record.
+    /// Additional `data-place` names.
     pub places: String,
 }
 
 impl Look {
-    /// What is written below the record, to be measured: the reader's flag takes the room of three letters.
+    /// The text below the record, for measuring its width. A consumer's flag counts as three characters.
     pub fn written(&self) -> String {
         format!("{}{}", if self.by.is_some() { "   " } else { "" }, self.word)
     }
 }
 
-/// A record as people know it again: key and value, and its state in a word.
+/// A record, with its key, value and status label.
 pub fn cell(s: &Scenery<'_>, lane: &str, record: &RecordCell, look: Look) -> Html {
     let Look { class, by, word, places } = look;
-    // What is not the leader's is no record that a text means by its offset.
+    // A lesson's reference to an offset means the leader's record, so a diverged one must not match it.
     let place = if class.contains("is-wrong") && places.contains("mark:o") {
         places.clone()
     } else {
@@ -87,19 +88,19 @@ pub fn cell(s: &Scenery<'_>, lane: &str, record: &RecordCell, look: Look) -> Htm
     }
 }
 
-/// A reader's flag: where it goes on.
+/// The flag that marks a consumer's position.
 pub fn flag(s: &Scenery<'_>, client: &ClientCard) -> Html {
     let letter = s.picture.marks.letter(client.pid);
     html! { <span class="flag" data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name = name(client))}>{ letter }</span> }
 }
 
-/// What a program is called: by where it was started; by its own name if it was not started at a prompt.
+/// A client's display name: its `group.instance.id` if it has one, or else its terminal or command.
 pub fn name(client: &ClientCard) -> String {
     let instance = client.member.as_ref().and_then(|member| member.instance.clone());
     instance.unwrap_or_else(|| words::program(&client.command, client.terminal))
 }
 
-/// Where a program runs, if another one on stage has the same name.
+/// A client's terminal, if another client has the same name.
 pub fn whereabouts(s: &Scenery<'_>, client: &ClientCard) -> Html {
     let is_double = || s.clients().any(|other| other.pid != client.pid && name(other) == name(client));
     match client.terminal.filter(|_| is_double()) {
@@ -108,7 +109,7 @@ pub fn whereabouts(s: &Scenery<'_>, client: &ClientCard) -> Html {
     }
 }
 
-/// The places by which a text can mean a program.
+/// The `data-place` names by which a lesson can refer to a client.
 pub fn program_places(kind: &str, client: &ClientCard) -> String {
     let by_name = format!("{kind}:{}", ottla_prose::tool(&client.command));
     client.terminal.map_or_else(|| by_name.clone(), |terminal| format!("{kind}:{} {by_name}", terminal + 1))

@@ -1,4 +1,4 @@
-//! How far a group is behind: the records that wait in each lane, and the same over time. Serves lessons on lag; invariant: all lanes of a topic have one scale.
+//! The scene that shows a group's lag in each partition, now and over time. All partitions of a topic share one scale.
 
 use super::{
     Scenery,
@@ -18,7 +18,7 @@ use ottla_prose::Mark;
 use ottla_view::{OffsetsAt, OffsetsPast, PartitionRow, Series, TopicRow};
 use yew::prelude::*;
 
-/// So much time is shown, and what is a while ago, in microseconds.
+/// The visible time range, and the interval over which the trend is measured, in microseconds.
 const SPAN_US: u64 = 45_000_000;
 const A_WHILE_US: u64 = 8_000_000;
 
@@ -26,7 +26,7 @@ fn behind(at: &OffsetsAt) -> i64 {
     (at.end - at.committed.or(at.position).unwrap_or(0)).max(0)
 }
 
-/// Where a lag goes.
+/// The CSS class and the label for the lag's trend.
 fn trend(now: i64, before: i64) -> (&'static str, &'static str) {
     match now - before {
         3.. => ("is-grows", msg!(diagram_lag_growing)),
@@ -63,7 +63,7 @@ fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetsPa
     }
 }
 
-/// The scene.
+/// The lag scene.
 pub fn draw(s: &Scenery<'_>) -> Html {
     // Lag is measured from the committed offset, so this scene always marks it.
     let mut scene = s.scene.clone();

@@ -1,5 +1,6 @@
-//! A topic as one lane for each partition, as its leader has it. Serves most scenes; invariant: a lane shows as many of its newest records as fit with their whole
-//! text, and counts the others.
+//! Draws a topic with one lane per partition, showing the leader's log.
+//!
+//! A lane shows as many of its newest records as fit with their full labels, and counts the rest.
 
 use super::{
     Scenery,
@@ -27,11 +28,12 @@ const BESIDE: f64 = 340.0;
 const BESIDE_NARROW: f64 = 125.0;
 /// The width of the count of records that do not fit, in CSS pixels.
 const EARLIER: f64 = 65.0;
-/// The width of a letter, in CSS pixels, and of one in a lane that stands alone.
+/// The width of a character in CSS pixels: normally, and when there is only one lane.
 const LETTER: f64 = 7.9;
 const LARGE_LETTER: f64 = 9.7;
 
-/// Where a partition is: its leader filled, copies in outline, copies that are out of sync dashed.
+/// The brokers that hold a partition. The leader is filled, followers are outlined, and out-of-sync replicas are
+/// dashed.
 pub fn whereabouts(s: &Scenery<'_>, row: &PartitionRow) -> Html {
     let copies = distinct(row.replicas.iter().copied().filter(|id| Some(*id) != row.leader));
     html! {
@@ -49,7 +51,7 @@ pub fn whereabouts(s: &Scenery<'_>, row: &PartitionRow) -> Html {
     }
 }
 
-/// A place in a lane: what stands there, and who goes on there.
+/// One offset in a lane, with its record or transaction marker.
 struct Column {
     offset: i64,
     /// Its width with the key beside the value, and with the key above it.
@@ -151,7 +153,7 @@ fn columns(s: &Scenery<'_>, topic: &str, row: &PartitionRow, strip: &ReplicaStri
     in_order(records.chain(strip.markers.iter().map(marker)), |a, b| a.offset > b.offset)
 }
 
-/// How a record in its leader's log looks.
+/// How a record in the leader's log is drawn.
 fn look(s: &Scenery<'_>, topic: &str, partition: i32, strip: &ReplicaStrip, record: &RecordCell) -> Look {
     let with = |class: &'static str, word: &str, places: &str| Look {
         class: classes!(class),
@@ -175,7 +177,7 @@ fn look(s: &Scenery<'_>, topic: &str, partition: i32, strip: &ReplicaStrip, reco
     with(if is_told { "is-told" } else { "" }, &word, if is_told { "mark:confirmed" } else { "" })
 }
 
-/// Where a share group stands with a record, and who of it has or had it.
+/// How a record is drawn for a share group: its delivery state and its last recipient.
 fn shared(s: &Scenery<'_>, topic: &str, partition: i32, offset: i64) -> Option<Look> {
     let mut all = s.groups().flat_map(|group| &group.shared);
     let (job, by) = Job::of(all.find(|row| row.topic == topic && row.partition == partition)?, offset)?;
@@ -187,7 +189,7 @@ fn shared(s: &Scenery<'_>, topic: &str, partition: i32, offset: i64) -> Option<L
     Some(Look { class: classes!(class), by, word: words::job(job), places: String::new() })
 }
 
-/// Flags of the readers that go on at certain offsets, and of groups that would after a restart.
+/// The flags for the consumer positions and committed offsets that `is_here` accepts.
 pub fn standing(s: &Scenery<'_>, topic: &str, partition: i32, is_here: impl Fn(i64) -> bool) -> Html {
     let stands = |at: Option<i64>| at.is_some_and(&is_here);
     let here = s.clients().filter(|client| is_reader(client)).filter(|client| {
@@ -197,7 +199,7 @@ pub fn standing(s: &Scenery<'_>, topic: &str, partition: i32, is_here: impl Fn(i
         !is_alone(Some(&group.id))
             && group.committed.iter().any(|(name, number, at)| name == topic && *number == partition && is_here(*at))
     });
-    // Several groups are told apart by their names.
+    // If there are several groups, label each flag with its group's name.
     let has_several =
         s.groups().filter(|group| !is_alone(Some(&group.id)) && !group.committed.is_empty()).nth(1).is_some();
     let bookmark = |id: &str| {
@@ -212,7 +214,7 @@ pub fn standing(s: &Scenery<'_>, topic: &str, partition: i32, is_here: impl Fn(i
     }
 }
 
-/// A topic between those who write to it and those who read it.
+/// A topic with its producers above and its consumers below.
 pub fn part(s: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
     html! {
         <div class="part" key={topic.name.clone()}>
@@ -230,7 +232,7 @@ pub fn topic_title(topic: &TopicRow) -> Html {
     html! { <>{ &topic.name }<small>{ msg!(diagram_topic_about, count = topic.partitions.len(), factor) }</small></> }
 }
 
-/// A topic's own board.
+/// The titled box around a topic's partitions.
 pub fn board(_: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
     html! {
         <section class={classes!("topic", class)} data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
@@ -240,7 +242,7 @@ pub fn board(_: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html)
     }
 }
 
-/// The scene.
+/// The default scene, with one lane per partition.
 pub fn draw(s: &Scenery<'_>) -> Html {
     let topics = s.topics();
     if topics.is_empty() {

@@ -1,5 +1,7 @@
-//! The stage: what a step is about, and nothing else. Programs that write stand above, logs in the middle, programs that read below. Serves the cluster's pane;
-//! invariant: all of it is drawn from the last picture, and a place that a text speaks of has that name in `data-place`.
+//! The diagram, which shows only what the open step is about: producers at the top, logs in the middle and consumers
+//! below.
+//!
+//! It is rendered from the latest view. Elements that lessons refer to are named in `data-place`.
 
 mod cast;
 mod chain;
@@ -35,35 +37,35 @@ use ottla_view::{EventLine, TopicRow};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// More partitions than that on one stage are tiles.
+/// With more partitions than this in total, they are drawn as tiles.
 const MOST_LANES: usize = 12;
 
-/// The stage's properties.
+/// The properties of the diagram.
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
-    /// The last picture.
+    /// The latest view.
     pub picture: Picture,
-    /// What is told of the past, oldest first.
+    /// The events that are not hidden, oldest first.
     pub events: Shared<Vec<EventLine>>,
-    /// What is shown of it; `None`: everything.
+    /// The scene to show; `None` shows everything.
     pub scene: Option<Scene>,
-    /// Places that are covered until a question has its answer.
+    /// The elements that are hidden until a question is answered.
     pub hidden: Vec<Place>,
-    /// Places that the open step mentions.
+    /// The elements that the open step mentions.
     #[prop_or_default]
     pub mentioned: Vec<Place>,
-    /// Everything that is broken can be mended at once.
+    /// Whether "Heal all faults" is offered.
     pub mends: bool,
-    /// The lane that was opened among many.
+    /// The expanded partition in a large topic.
     pub open: Option<String>,
-    /// Records are seen to travel: time runs no faster than people look.
+    /// Whether to animate records, which requires time to run slowly enough to follow them.
     pub travels: bool,
-    /// It stands beside another stage.
+    /// Whether this is the second diagram in a comparison.
     #[prop_or_default]
     pub beside: bool,
 }
 
-/// The stage.
+/// The diagram.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let act = use_act();

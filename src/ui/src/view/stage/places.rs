@@ -1,4 +1,5 @@
-//! Where partitions live: which broker has which, and the files of a log. Serves lessons on placement and on segments; invariant: an empty place is no fault.
+//! The scenes that show which brokers hold each partition, and a log's segment files. An empty cell means no replica,
+//! not a fault.
 
 use super::{
     Scenery,
@@ -21,7 +22,7 @@ fn home(s: &Scenery<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html {
     let end = s.leader(topic, row).map_or(0, |strip| strip.log_end_offset);
     let have = s.copy(id, topic, row.partition).map_or(0, |strip| strip.log_end_offset);
     let (leads, counts) = (row.leader == Some(id), row.isr.contains(&id));
-    // Its alarm stands above the column.
+    // A failed broker is already flagged in its column header.
     let is_down = s.state(id) != NodeState::Running;
     let (class, word, mark) = match (leads, counts || is_down) {
         (true, _) => ("is-leader", msg!(diagram_leader).to_owned(), ""),
@@ -32,7 +33,7 @@ fn home(s: &Scenery<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html {
     html! { <td><span class={classes!("home", class)} data-place={place}>{ word }</span></td> }
 }
 
-/// A column for each broker, a row for each partition.
+/// The placement scene: one column per broker and one row per partition.
 pub fn homes(s: &Scenery<'_>) -> Html {
     let topics = s.topics();
     let head = |id: i32| {
@@ -75,7 +76,7 @@ pub fn homes(s: &Scenery<'_>) -> Html {
 
 fn files_of(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
     let Some(strip) = s.leader(topic, row) else { return Html::default() };
-    // One scale for all files on stage.
+    // All segments in the diagram share one scale.
     let rows = s.topics().into_iter().flat_map(|topic| topic.partitions.iter().map(move |row| (&topic.name, row)));
     let strips = rows.filter_map(|(topic, row)| s.leader(topic, row));
     let most = strips.flat_map(|strip| &strip.segments).map(|segment| segment.size_bytes).max().unwrap_or(0).max(1);
@@ -100,9 +101,9 @@ fn files_of(s: &Scenery<'_>, topic: &str, row: &PartitionRow) -> Html {
     }
 }
 
-/// The log as it lies on its leader's disk, a row of files below the lane.
+/// The segments scene: each lane with its leader's segment files below it.
 pub fn files(s: &Scenery<'_>) -> Html {
-    // What is to be compared stands side by side.
+    // Put single-partition topics side by side for comparison.
     let topics = s.topics();
     let beside = topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() == 1);
     let part_of = if beside { s.beside(topics.len()) } else { *s };

@@ -1,5 +1,4 @@
-//! Programs around the logs: writers above, readers below, in their groups. Serves the scenes; invariant: a group's members stand together, and who reads alone
-//! stands alone.
+//! The client cards around a topic: producers above it, and consumers below it, boxed by group.
 
 use super::{
     Scenery,
@@ -16,12 +15,12 @@ use ottla_prose::Mark;
 use ottla_view::{ClientCard, EndedClient, GroupRow, PositionRow};
 use yew::prelude::*;
 
-/// Records that a writer holds or has sent, and that have no answer.
+/// The number of a producer's records that are buffered or in flight.
 fn waiting(client: &ClientCard) -> u64 {
     client.producer.iter().flat_map(|producer| &producer.partitions).map(|row| row.waiting + row.in_flight).sum()
 }
 
-/// The `transactional.id` that a program has in common with another one that runs.
+/// The `transactional.id` that a client shares with another running client, if any.
 fn twin<'a>(s: &Scenery<'a>, pid: u32, command: &str) -> Option<&'a str> {
     let mut others = s.clients().filter(|other| other.pid != pid).filter_map(|other| other.producer.as_ref());
     others.find_map(|producer| {
@@ -31,13 +30,13 @@ fn twin<'a>(s: &Scenery<'a>, pid: u32, command: &str) -> Option<&'a str> {
     })
 }
 
-/// What brokers refuse a program, and why.
+/// The error with which brokers are rejecting a client's records, if any.
 pub fn refusal(s: &Scenery<'_>, client: &ClientCard) -> Html {
     let Some(error) = &client.refused else { return Html::default() };
     html! { <span class="refused" data-place="mark:refused">{ words::refused(error, twin(s, client.pid, &client.command)) }</span> }
 }
 
-/// A program that ended because it was refused.
+/// A producer that exited because its records were rejected.
 fn ended(s: &Scenery<'_>, client: &EndedClient) -> Html {
     let error = client.refused.as_deref().unwrap_or_default();
     html! {
@@ -48,7 +47,7 @@ fn ended(s: &Scenery<'_>, client: &EndedClient) -> Html {
     }
 }
 
-/// The programs that write to a topic and are wanted here, and those whose writing was refused until they ended.
+/// A topic's producers that `is_wanted` accepts, and those that exited after being rejected.
 pub fn writers(s: &Scenery<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> bool) -> Html {
     html! {
         <div class="side writers">
@@ -58,7 +57,7 @@ pub fn writers(s: &Scenery<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> 
     }
 }
 
-/// A program that writes.
+/// A producer's card.
 pub fn writer(s: &Scenery<'_>, client: &ClientCard) -> Html {
     let waits = waiting(client);
     let mut place = program_places("writer", client);
@@ -81,7 +80,7 @@ pub fn writer(s: &Scenery<'_>, client: &ClientCard) -> Html {
     }
 }
 
-/// A program that reads.
+/// A consumer's card.
 pub fn reader(s: &Scenery<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
     let group = s.picture.groups.iter().find(|group| Some(&group.id) == client.group.as_ref());
     let mine: Vec<i32> = client
@@ -120,10 +119,10 @@ pub fn reader(s: &Scenery<'_>, client: &ClientCard, topic: Option<&str>) -> Html
     }
 }
 
-/// The readers of a topic, by groups.
+/// A topic's consumers, by group.
 pub fn readers(s: &Scenery<'_>, topic: &str) -> Html {
     let mut clients = s.readers(topic);
-    // In front of a single lane they stand in the order of their places, so that no ways cross.
+    // If each consumer has one partition, sort them by position so that their arrows do not cross.
     if clients.iter().all(|client| client.positions.len() < 2) {
         let place = |client: &ClientCard| client.positions.first().and_then(|row| row.position).unwrap_or(0);
         clients = in_order(clients, |a, b| place(a) > place(b));
@@ -155,14 +154,14 @@ pub fn readers(s: &Scenery<'_>, topic: &str) -> Html {
     }
 }
 
-/// A group that has read a topic of one partition, and has no reader any more.
+/// A note for an empty group that has a committed offset in exactly one of the topic's partitions.
 fn abandoned(group: &GroupRow, topic: &str) -> Option<Html> {
     let mut places = group.committed.iter().filter(|(name, ..)| name == topic);
     let (Some((.., offset)), None) = (places.next(), places.next()) else { return None };
     Some(html! { <p key={group.id.clone()} class="nobody">{ msg!(diagram_group_empty, group = group.id, offset) }</p> })
 }
 
-/// Says that a group shares out its partitions at this moment.
+/// A label shown while a group is rebalancing.
 fn rebalances(s: &Scenery<'_>, group: &str) -> Html {
     let is_busy = |group: &GroupRow| !matches!(group.state.as_str(), "Stable" | "Empty" | "Dead");
     let busy = s.picture.groups.iter().any(|row| row.id == group && is_busy(row));

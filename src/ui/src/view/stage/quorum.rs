@@ -1,5 +1,6 @@
-//! The controllers: first whether they are a majority, then who leads or asks for votes, then how far each copy of the metadata log is. Serves the lesson on
-//! controllers; invariant: the topics stand below, for they go on without controllers.
+//! The quorum scene: whether the controllers have a majority, each one's role, and the length of its metadata log.
+//!
+//! The topics are shown below, because they keep working without the controllers.
 
 use super::{
     Scenery,
@@ -10,7 +11,7 @@ use crate::{messages::msg, state::Inspected, text};
 use ottla_view::{ControllerCard, NodeState};
 use yew::prelude::*;
 
-/// What a controller does, in words, and how loud that is.
+/// A description of a controller's role, and the CSS class for its severity.
 fn does(all: &[&ControllerCard], node: &ControllerCard, needed: usize) -> (String, &'static str) {
     if node.state != NodeState::Running {
         return (text::node_state(node.state).to_owned(), "is-bad");
@@ -33,7 +34,7 @@ fn does(all: &[&ControllerCard], node: &ControllerCard, needed: usize) -> (Strin
     }
 }
 
-/// The scene.
+/// The quorum scene.
 pub fn draw(s: &Scenery<'_>) -> Html {
     let all: Vec<&ControllerCard> = s.picture.controllers.iter().map(|card| &**card).collect();
     let needed = all.len() / 2 + 1;

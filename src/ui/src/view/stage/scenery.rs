@@ -1,4 +1,4 @@
-//! The last picture with what scenes ask of it. Serves every scene; invariant: reading only.
+//! The read-only context in which scenes are drawn, with queries on the latest view.
 
 use crate::{
     model::marks::is_reader,
@@ -12,33 +12,33 @@ use ottla_view::{
 use std::{collections::BTreeMap, ops::Range};
 use yew::Callback;
 
-/// A picture, a scene, and the room for it.
+/// A view, the scene to draw and the available space.
 #[derive(Clone, Copy)]
 pub struct Scenery<'a> {
-    /// The last picture.
+    /// The latest view.
     pub picture: &'a Picture,
-    /// What is told of the past, oldest first.
+    /// The events that are not hidden, oldest first.
     pub events: &'a [EventLine],
-    /// What is shown of it.
+    /// The scene to draw.
     pub scene: &'a Scene,
-    /// Where clicks go.
+    /// Dispatches actions.
     pub act: &'a Callback<Action>,
-    /// The stage's width, in CSS pixels.
+    /// The diagram's width, in CSS pixels.
     pub width: f64,
-    /// The page has one column: names stand above or are left out.
+    /// Whether the page has a single column. Names then move above their rows or are omitted.
     pub is_narrow: bool,
-    /// Places that are covered until a question has its answer.
+    /// The elements that are hidden until a question is answered.
     pub hidden: &'a [Place],
-    /// Places that the open step mentions.
+    /// The elements that the open step mentions.
     pub mentioned: &'a [Place],
     /// No lesson has chosen a scene.
     pub is_overview: bool,
-    /// The lane that was opened among many.
+    /// The expanded partition in a large topic.
     pub open: Option<&'a str>,
 }
 
 impl<'a> Scenery<'a> {
-    /// The topics on stage, in the scene's order. Kafka's own are not among them.
+    /// The scene's topics in its order, excluding internal topics.
     pub fn topics(&self) -> Vec<&'a TopicRow> {
         let all = || self.picture.topics.iter().filter(|topic| !topic.internal);
         if self.scene.topics.is_empty() {
@@ -47,41 +47,41 @@ impl<'a> Scenery<'a> {
         self.scene.topics.iter().filter_map(|name| all().find(|topic| topic.name == *name)).collect()
     }
 
-    /// The same for one of several topics that may stand side by side.
+    /// The context for one of several topics that may be placed side by side.
     pub fn beside(self, topics: usize) -> Scenery<'a> {
         const LEAST: f64 = 400.0;
         const GAP: f64 = 20.0;
         let columns = ((self.width - 48.0 + GAP) / (LEAST + GAP)).floor().clamp(1.0, topics.max(1) as f64);
-        // What stands beside the stage's edge is taken off once more by whoever counts records.
+        // Add back the diagram's padding, which each lane subtracts again when it fits its records.
         Scenery { width: (self.width + (columns - 1.0) * 28.0) / columns, ..self }
     }
 
-    /// A broker.
+    /// Looks up a broker by id.
     pub fn broker(&self, id: i32) -> Option<&'a BrokerCard> {
         self.picture.brokers.iter().find(|broker| broker.id == id).map(|broker| &**broker)
     }
 
-    /// How a broker is.
+    /// A broker's state.
     pub fn state(&self, id: i32) -> NodeState {
         self.broker(id).map_or(NodeState::Down, |broker| broker.state)
     }
 
-    /// The copy of a partition on a broker.
+    /// A partition's replica on a broker.
     pub fn copy(&self, id: i32, topic: &str, partition: i32) -> Option<&'a ReplicaStrip> {
         self.broker(id)?.replicas.iter().find(|strip| strip.topic == topic && strip.partition == partition)
     }
 
-    /// A partition as its leader has it.
+    /// A partition's leader replica.
     pub fn leader(&self, topic: &str, row: &PartitionRow) -> Option<&'a ReplicaStrip> {
         self.copy(row.leader?, topic, row.partition)
     }
 
-    /// Whether two nodes can't hear each other.
+    /// Whether the link between two nodes is cut in either direction.
     pub fn is_cut(&self, one: i32, other: i32) -> bool {
         self.picture.links.iter().any(|link| link.cut && [(one, other), (other, one)].contains(&(link.from, link.to)))
     }
 
-    /// The programs that write to a topic.
+    /// A topic's producers.
     pub fn writers(&self, topic: &str) -> Vec<&'a ClientCard> {
         let writes = |client: &&ClientCard| {
             client.writes.iter().any(|name| name == topic) || written(client).any(|name| name == topic)
@@ -89,17 +89,18 @@ impl<'a> Scenery<'a> {
         self.clients().filter(writes).collect()
     }
 
-    /// The programs that ended because they were refused to write to a topic, until another one runs in their terminal.
+    /// A topic's producers that exited after being rejected. Each is included until another client runs in its
+    /// terminal.
     pub fn refused(&self, topic: &str) -> impl Iterator<Item = &'a EndedClient> {
         let is_taken = |terminal| self.clients().any(|client| client.terminal == terminal);
         let ended = self.picture.ended.iter().filter(|ended| ended.refused.is_some() && ended.terminal.is_some());
         let of = ended.filter(|ended| ended.wrote.iter().any(|name| name == topic) && !is_taken(ended.terminal));
-        // Of several that ended in one terminal the last one counts.
+        // Keep only the last one for each terminal.
         let last: BTreeMap<Option<u32>, &EndedClient> = of.map(|ended| (ended.terminal, ended)).collect();
         last.into_values()
     }
 
-    /// The programs that read a topic.
+    /// A topic's consumers.
     pub fn readers(&self, topic: &str) -> Vec<&'a ClientCard> {
         let reads = |client: &&ClientCard| {
             client.reads.iter().any(|name| name == topic) || client.positions.iter().any(|row| row.topic == topic)
@@ -107,12 +108,12 @@ impl<'a> Scenery<'a> {
         self.clients().filter(|client| is_reader(client)).filter(reads).collect()
     }
 
-    /// All programs.
+    /// All running clients.
     pub fn clients(&self) -> impl Iterator<Item = &'a ClientCard> + use<'a> {
         self.picture.clients.iter().map(|client| &**client)
     }
 
-    /// The groups on stage.
+    /// The scene's groups.
     pub fn groups(&self) -> impl Iterator<Item = &'a GroupRow> + use<'a> {
         let wanted = &self.scene.groups;
         self.picture
@@ -122,7 +123,7 @@ impl<'a> Scenery<'a> {
             .filter(move |group| wanted.is_empty() || wanted.contains(&group.id))
     }
 
-    /// Whether something is marked besides.
+    /// Whether the scene shows this optional mark.
     pub fn marks(&self, mark: Mark) -> bool {
         self.scene.marks.contains(&mark)
     }
@@ -145,7 +146,7 @@ impl<'a> Scenery<'a> {
         self.mentioned.iter().any(|place| place.as_str() == format!("record:{partition}@{offset}"))
     }
 
-    /// Whether a place is covered.
+    /// Whether an element is hidden until a question is answered.
     pub fn hides(&self, place: &str) -> bool {
         self.hidden.iter().any(|hidden| hidden.as_str() == place)
     }

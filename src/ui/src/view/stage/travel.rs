@@ -1,5 +1,6 @@
-//! Records on their way: from their writer to the leader, to the copies, to their readers. Serves the stage; invariant: a record travels because it was really sent, and where
-//! more come than anybody could follow none does.
+//! Animates records from producer to leader, and from there to followers and consumers.
+//!
+//! Only records that were really sent are animated, and none if they arrive too fast to follow.
 
 use crate::model::decimal::whole;
 use crate::{
@@ -12,21 +13,21 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// How long a journey takes, in milliseconds; `stage.css` says the same.
+/// The duration of one movement, in milliseconds. It must match `stage.css`.
 const LASTS_MS: u32 = 420;
-/// Records that leave together leave so many milliseconds after each other.
+/// The delay between records that move together, in milliseconds.
 const APART_MS: u32 = 60;
 
-/// The properties.
+/// The properties of the animation layer.
 #[derive(Properties, PartialEq)]
 pub struct TravelProps {
-    /// The last picture.
+    /// The latest view.
     pub picture: Picture,
-    /// Records are seen to travel.
+    /// Whether to animate records.
     pub moves: bool,
 }
 
-/// The air that records travel through.
+/// The overlay in which records are animated.
 #[component]
 pub fn Travel(props: &TravelProps) -> Html {
     let air = use_node_ref();
@@ -45,13 +46,13 @@ pub fn Travel(props: &TravelProps) -> Html {
     html! { <div class="air" ref={air} aria-hidden="true" inert={true}></div> }
 }
 
-/// Lets a likeness of a record travel. What arrives is not seen at its place before it is there.
+/// Animates a clone of a record's element. The record at the destination is hidden until the clone arrives.
 fn fly(air: &NodeRef, journey: &Journey) -> Option<()> {
     let air: Element = air.cast()?;
     let stage = air.parent_element()?;
     let record = |copy: Option<i32>| {
         let all = all(&stage, &format!("[data-lane='{}'] [data-record='{}']", journey.lane, journey.offset));
-        // Where copies are not drawn one by one, the leader's log is all there is.
+        // A scene without a row per replica shows only the leader's log.
         let holder = |element: &Element| {
             element
                 .closest("[data-copy]")

@@ -1,15 +1,15 @@
-//! The ways of records: from a writer into the log, from a reader's place to the reader. Serves the stage; invariant: drawn to what stands on the page, and nothing is
-//! drawn to what does not.
+//! The arrows from producers into the log, and from each consumer's position to its card. They are measured from the
+//! rendered elements.
 
 use crate::model::decimal::whole;
 use crate::{dom::all, messages::msg};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Shorter ways have no room for an arrow, in CSS pixels.
+/// The minimum length of an arrow, in CSS pixels.
 const SHORTEST: f64 = 10.0;
 
-/// The properties.
+/// The properties of the arrow layer.
 #[derive(Properties, PartialEq)]
 pub struct WaysProps {
     /// Counts the renders of the diagram. Each one can move its boxes, also while time is paused.
@@ -22,7 +22,7 @@ struct Way {
     waits: bool,
 }
 
-/// The ways.
+/// The overlay with the arrows.
 #[component]
 pub fn Ways(props: &WaysProps) -> Html {
     let layer = use_node_ref();
@@ -42,7 +42,7 @@ fn find(layer: &NodeRef) -> Option<Vec<Way>> {
     let layer: Element = layer.cast()?;
     let stage = layer.parent_element()?;
     let corner = layer.get_bounding_client_rect();
-    // The middle, the top and the bottom of something, from the layer's corner.
+    // An element's horizontal centre, top and bottom, relative to the layer's corner.
     let spot = |element: &Element| {
         let area = element.get_bounding_client_rect();
         (area.left() + area.width() / 2.0 - corner.left(), area.top() - corner.top(), area.bottom() - corner.top())

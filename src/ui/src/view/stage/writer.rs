@@ -1,5 +1,5 @@
-//! A producer opened: records wait in its memory as batches, are on their way, and end up in the log below. Serves lessons on batching; invariant: all numbers are the
-//! producer's own.
+//! The scene that shows a producer's internals: its buffered batches, its in-flight records and the log below. The
+//! producer's figures all come from its own state.
 
 use super::{
     Scenery,
@@ -19,9 +19,9 @@ use crate::{
 use ottla_view::{ClientCard, ProducerRow, Series, TopicRow, WritingRow};
 use yew::prelude::*;
 
-/// So much time is shown, in microseconds.
+/// The visible time range, in microseconds.
 const SPAN_US: u64 = 40_000_000;
-/// The most batches that are drawn.
+/// The maximum number of batches drawn.
 const MOST_BATCHES: usize = 12;
 
 fn opened(s: &Scenery<'_>, client: &ClientCard, producer: &ProducerRow) -> Html {
@@ -69,7 +69,7 @@ fn opened(s: &Scenery<'_>, client: &ClientCard, producer: &ProducerRow) -> Html 
     }
 }
 
-/// The scene.
+/// The producer scene.
 pub fn draw(s: &Scenery<'_>) -> Html {
     let part = |topic: &TopicRow| {
         let writers = s.writers(&topic.name).into_iter().filter_map(|client| Some((client, client.producer.as_ref()?)));

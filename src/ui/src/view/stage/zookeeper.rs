@@ -1,12 +1,13 @@
-//! What ZooKeeper knows of a cluster: who is the controller, which brokers are there, and whose entry is about to end. Serves the lesson on ZooKeeper;
-//! invariant: the topics stand below, for records do not pass here.
+//! The ZooKeeper scene: the controller, the registered brokers, and the znodes that are about to expire.
+//!
+//! The topics are shown separately below, because records do not pass through ZooKeeper.
 
 use super::{Scenery, lanes};
 use crate::{messages::msg, text::stage as words};
 use ottla_view::{NodeState, ZnodeRow};
 use yew::prelude::*;
 
-/// The scene.
+/// The ZooKeeper scene.
 pub fn draw(s: &Scenery<'_>, znodes: &[ZnodeRow]) -> Html {
     let servers = &s.picture.controllers;
     let alive = servers.iter().filter(|server| server.state == NodeState::Running).count();

@@ -1,5 +1,6 @@
-//! The editor that `nano` opens. Serves whoever changes a file of the lab; invariant: what was typed is not lost by one Escape, and every key
-//! but Ctrl-S means what it means in any text field.
+//! The file editor that `nano` opens.
+//!
+//! It is an ordinary text area, plus Ctrl-S to save. A single Escape never discards changes.
 
 use crate::{
     model::keys::letter,
@@ -12,10 +13,10 @@ use ottla_view::Editing;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The editor's properties.
+/// The properties of the editor.
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
-    /// What is edited.
+    /// The file being edited.
     pub editing: Shared<Editing>,
 }
 
@@ -24,7 +25,7 @@ pub struct EditorProps {
 pub fn Editor(props: &EditorProps) -> Html {
     let act = use_act();
     let area = use_node_ref();
-    // Closing with changes asks once more.
+    // Closing with unsaved changes requires a second attempt.
     let warned = use_state(|| false);
     let pid = props.editing.pid;
     let text = {

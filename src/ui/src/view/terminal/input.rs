@@ -1,4 +1,4 @@
-//! The line that is being typed. Serves the terminal; invariants: the keys of a real terminal, and Escape then Tab leaves.
+//! A terminal's input line. It has a real terminal's key bindings; Escape followed by Tab moves the focus out.
 
 use super::{output::pieces, waits::Waits};
 use crate::{
@@ -27,32 +27,32 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// A lesson's line is typed in about so many steps of so many milliseconds.
+/// The typing animation's approximate number of steps, and the duration of each in milliseconds.
 const TYPING_STEPS: usize = 24;
 const TYPING_MS: u32 = 14;
 
-/// The line's properties.
+/// The properties of the input line.
 #[derive(Properties, PartialEq)]
 pub struct InputLineProps {
-    /// Which terminal, from 0.
+    /// The zero-based terminal index.
     pub index: usize,
     /// The terminal.
     pub terminal: Shared<Terminal>,
-    /// Lines typed.
+    /// The command history.
     pub history: Shared<Lines>,
-    /// What Tab completes.
+    /// The lab's names, for word suggestions.
     pub vocabulary: Shared<Vocabulary>,
-    /// How the engine is.
+    /// The engine's status.
     pub engine: Engine,
-    /// Where else a command can run that waits for the end of a program.
+    /// Another terminal in which a waiting command could run.
     pub elsewhere: Option<usize>,
-    /// Called when a line was sent.
+    /// Called when a line is sent.
     pub sent: Callback<()>,
-    /// What scrolls.
+    /// The scrolling container.
     pub screen: NodeRef,
 }
 
-/// What the keys need to know.
+/// The context for the key handlers.
 struct Keys {
     index: usize,
     act: Callback<Action>,
@@ -63,19 +63,19 @@ struct Keys {
     choices: UseStateHandle<Vec<String>>,
     sent: Callback<()>,
     screen: NodeRef,
-    /// A shell awaits a command.
+    /// Whether the shell is at its prompt.
     is_idle: bool,
 }
 
-/// What is remembered from key to key.
+/// State that persists between key presses.
 #[derive(Default)]
 struct Place {
     history: History,
-    /// Escape was pressed: Tab leaves.
+    /// The previous key was Escape, so Tab moves the focus out.
     leaving: bool,
 }
 
-/// The line that is being typed, after what the terminal has begun to write.
+/// The input line, after the terminal's prompt or unfinished output.
 #[component]
 pub fn InputLine(props: &InputLineProps) -> Html {
     let act = use_act();
@@ -122,7 +122,7 @@ pub fn InputLine(props: &InputLineProps) -> Html {
         <>
             <div class="terminal-line">
                 if !open.pieces.is_empty() { <span class="terminal-prompt">{ pieces(open) }</span> }
-                // Beside the input, not in it: what the person writes meanwhile stays there.
+                // The animation is beside the input, so that it does not overwrite what the user types meanwhile.
                 if !shown.is_empty() { <b class="terminal-typing" aria-hidden="true">{ shown }</b> }
                 <input id={input_id(props.index)} class="terminal-input" type="text" value={(*line).clone()} {oninput} {onkeydown}
                     {onpaste} aria-label={words::input(props.index)} title={words::INPUT_HINT} autocapitalize="off"
@@ -137,7 +137,7 @@ pub fn InputLine(props: &InputLineProps) -> Html {
     }
 }
 
-/// Types what lessons want typed, letter by letter but fast; gives as much as is there.
+/// Animates the typing of a lesson's line, and returns the part typed so far.
 #[hook]
 fn use_typing(props: &InputLineProps, act: &Callback<Action>) -> String {
     let shown = use_state(String::new);
@@ -217,7 +217,7 @@ impl Keys {
                 self.replace(input, Some(String::new()));
                 self.act.emit(Action::Interrupt(self.index));
             }
-            // Nothing runs that could be stopped.
+            // With nothing to suspend, Ctrl-Z means undo.
             "z" if self.is_idle && input.value().is_empty() => self.act.emit(Action::Travel(Way::Undo)),
             "z" => self.act.emit(Action::Lab(LabInput::Suspend { terminal })),
             "d" if input.value().is_empty() => self.act.emit(Action::EndOfInput(self.index)),
@@ -253,7 +253,7 @@ impl Keys {
         self.sent.emit(());
     }
 
-    /// Puts a line into the input, the cursor at its end.
+    /// Replaces the input's text and moves the cursor to its end.
     fn replace(&self, input: &HtmlInputElement, line: Option<String>) {
         if let Some(line) = line {
             input.set_value(&line);
@@ -262,14 +262,14 @@ impl Keys {
         }
     }
 
-    /// Asks the engine what fits.
+    /// Requests completions from the engine.
     fn complete(&self, input: &HtmlInputElement) {
         let (line, cursor) = line_and_cursor(input);
         let (terminal, before) = (u32::try_from(self.index).unwrap_or(0), line[..cursor].to_owned());
         self.act.emit(Action::Engine(InputRequest::Complete { terminal, before }.into()));
     }
 
-    /// The engine has answered.
+    /// Applies completions from the engine.
     fn offered(&self, offers: &Offers) {
         let input = dom::element(&input_id(self.index)).and_then(|input| input.dyn_into::<HtmlInputElement>().ok());
         let Some(input) = input else { return };
@@ -282,7 +282,7 @@ impl Keys {
         }
     }
 
-    /// Several pasted lines are typed one after the other; one goes into the input as it is.
+    /// Sends a multi-line paste line by line. A single line is pasted into the input as usual.
     fn pasted(&self, event: &Event) {
         let data = js_sys::Reflect::get(event, &"clipboardData".into()).ok();
         let data = data.and_then(|data| wasm_bindgen::JsCast::dyn_into::<web_sys::DataTransfer>(data).ok());
@@ -315,7 +315,7 @@ fn set_cursor(input: &HtmlInputElement, units: usize) {
     drop(input.set_selection_range(units, units));
 }
 
-/// What stands in the input, and where the cursor is, in bytes.
+/// The input's text and the cursor's byte offset.
 fn line_and_cursor(input: &HtmlInputElement) -> (String, usize) {
     let line = input.value();
     let units = input.selection_start().ok().flatten().and_then(|units| usize::try_from(units).ok());
@@ -323,7 +323,7 @@ fn line_and_cursor(input: &HtmlInputElement) -> (String, usize) {
     (line, cursor)
 }
 
-/// Where a number of UTF-16 units ends, in bytes.
+/// Converts an offset in UTF-16 code units to bytes.
 fn bytes_of(line: &str, units: usize) -> usize {
     let mut seen = 0;
     for (at, letter) in line.char_indices() {

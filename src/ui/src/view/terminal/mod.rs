@@ -1,5 +1,4 @@
-//! The terminals' pane. Serves the page; invariant: on a wide page two terminals are seen side by side, the one in front among
-//! them.
+//! The terminals pane. A wide page shows two terminals side by side, including the selected one.
 
 mod editor;
 mod input;
@@ -33,33 +32,33 @@ use ottla_view::messages::WaitsFor;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What the pane shows.
+/// The inputs of the terminals pane.
 pub struct TerminalsPane {
     /// The terminals.
     pub terminals: Vec<Shared<Terminal>>,
-    /// The one in front.
+    /// The selected terminal.
     pub current: usize,
-    /// Lines typed.
+    /// The command history.
     pub history: Shared<Lines>,
-    /// What Tab completes.
+    /// The lab's names, for word suggestions.
     pub vocabulary: Shared<Vocabulary>,
-    /// The pane fills the screen.
+    /// Whether the pane is maximized.
     pub full: bool,
-    /// One more terminal can be opened.
+    /// Whether another terminal can be opened.
     pub has_room: bool,
-    /// For what time waits.
+    /// What the automatic pause is waiting for, if time is paused.
     pub waits: Option<WaitsFor>,
-    /// How the engine is.
+    /// The engine's status.
     pub engine: Engine,
 }
 
-/// Whether a terminal is seen on a wide page.
+/// Whether a terminal is one of the two shown on a wide page.
 fn is_beside(index: usize, current: usize, count: usize) -> bool {
     let first = current.saturating_sub(current % 2).min(count.saturating_sub(2));
     (first..first + 2).contains(&index)
 }
 
-/// The terminals' pane.
+/// The terminals pane.
 pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
     let count = props.terminals.len();
     let tab = |index: usize| {
@@ -107,7 +106,7 @@ struct TerminalViewProps {
     elsewhere: Option<usize>,
 }
 
-/// One terminal: what it shows, the line that is being typed, and buttons for keys that a touch screen lacks.
+/// One terminal: its output, its input line, and buttons for the keys that a touch screen lacks.
 #[component]
 fn TerminalView(props: &TerminalViewProps) -> Html {
     let act = use_act();

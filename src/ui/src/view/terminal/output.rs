@@ -1,5 +1,4 @@
-//! What a terminal has printed. Serves the terminal; invariant: a full block is drawn once; error output carries a mark besides
-//! its colour.
+//! A terminal's output. New output does not re-render full blocks. Error output has a marker as well as a colour.
 
 use crate::{
     model::line::Line,
@@ -18,25 +17,25 @@ use crate::{
 use ottla_view::{TerminalStream, Trouble};
 use yew::prelude::*;
 
-/// So many lines at once are not spoken.
+/// Output of more than this many lines at once is not announced to screen readers.
 const FLOOD: u64 = 30;
 
-/// The output's properties.
+/// The properties of a terminal's output.
 #[derive(Properties, PartialEq)]
 pub struct OutputProps {
-    /// Which terminal, from 0.
+    /// The zero-based terminal index.
     pub index: usize,
     /// The terminal.
     pub terminal: Shared<Terminal>,
 }
 
-/// What a terminal has printed.
+/// A terminal's output.
 #[component]
 pub fn Output(props: &OutputProps) -> Html {
     let spoken = use_mut_ref(|| 0_u64);
     let ended = props.terminal.buffer.ended();
     let before = std::mem::replace(&mut *spoken.borrow_mut(), ended);
-    // Nobody can listen to a flood; what it holds can still be read line by line.
+    // A burst of output is too much to listen to, but can still be read line by line.
     let live = if ended.saturating_sub(before) > FLOOD { "off" } else { "polite" };
     html! {
         <div class="terminal-log" role="log" aria-live={live} aria-label={words::output(props.index)}>
@@ -83,10 +82,10 @@ fn line_html(line: &Line, act: &Callback<Action>) -> Html {
     html! { <div class="terminal-row">{ pieces(line) }</div> }
 }
 
-/// The button at the line of a command that can be looked through. It is not spoken when it appears.
+/// The button that opens a command's trace. It is not announced when it appears.
 fn look_button(number: u64, command: &str, act: &Callback<Action>) -> Html {
     let onclick = act.reform(move |event: MouseEvent| {
-        // A click on the screen gives the focus to the input.
+        // Otherwise the click would reach the screen and focus the input.
         event.stop_propagation();
         Action::Xray(number)
     });
@@ -98,7 +97,7 @@ fn look_button(number: u64, command: &str, act: &Callback<Action>) -> Html {
     }
 }
 
-/// A line's pieces; an empty line keeps its height.
+/// Renders a line's spans. An empty line keeps its height.
 pub fn pieces(line: &Line) -> Html {
     if line.pieces.is_empty() {
         return html! { "\u{200b}" };

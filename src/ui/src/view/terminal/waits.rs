@@ -1,5 +1,4 @@
-//! What waits to be typed in a terminal, under its line. Serves the terminal; invariant: whoever typed something or pressed a button sees
-//! where it is and what it waits for.
+//! Shows a terminal's queued input below its input line, along with what it is waiting for.
 
 use crate::{
     shared::Shared,
@@ -13,22 +12,22 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The properties.
+/// The properties of the queued input.
 #[derive(Properties, PartialEq)]
 pub struct WaitsProps {
-    /// Which terminal, from 0.
+    /// The zero-based terminal index.
     pub index: usize,
     /// The terminal.
     pub terminal: Shared<Terminal>,
-    /// How the engine is.
+    /// The engine's status.
     pub engine: Engine,
-    /// Where else a command can run.
+    /// Another terminal in which a waiting command could run.
     pub elsewhere: Option<usize>,
-    /// Called when something has come to wait.
+    /// Called when the number of waiting lines changes and is not zero.
     pub came: Callback<()>,
 }
 
-/// What waits to be typed.
+/// A terminal's queued input.
 #[component]
 pub fn Waits(props: &WaitsProps) -> Html {
     let act = use_act();
@@ -66,12 +65,12 @@ pub fn Waits(props: &WaitsProps) -> Html {
     }
 }
 
-/// A command that waits for the end of a program: what can be done about it.
+/// The options for a command that is waiting for the foreground program to exit.
 fn offer(props: &WaitsProps, act: &Callback<Action>, command: &str, running: &str) -> Html {
     let terminal = props.index;
     let withdraw = |run_elsewhere: bool| {
         act.reform(move |event: MouseEvent| {
-            // A click on the screen gives the focus to this terminal, and the command may go to another.
+            // Otherwise the click would focus this terminal, although the command may move to another.
             event.stop_propagation();
             Action::Withdraw { terminal, run_elsewhere }
         })

@@ -1,16 +1,16 @@
-//! A request and its answer, field by field with the bytes that say so. Serves the X-ray; invariant: each byte stands beside the field it
-//! belongs to, lengths beside what they count.
+//! A decoded request and response. Each field is shown beside its bytes, and a length prefix beside the field that it
+//! measures.
 
 use crate::text::xray as words;
 use ottla_view::{FieldRow, OpenedExchange, OpenedFrame};
 use yew::prelude::*;
 
-/// Rows that are drawn, at most.
+/// The maximum number of rows drawn.
 const MOST_ROWS: usize = 1_000;
-/// Bytes that are shown of a field, at most.
+/// The maximum number of bytes shown per field.
 const MOST_BYTES: usize = 32;
 
-/// A request and its answer.
+/// The field tables of a request and its response.
 pub fn fields(exchange: &Option<OpenedExchange>) -> Html {
     let Some(exchange) = exchange else { return html! { <p role="status">{ words::WAIT }</p> } };
     html! {
@@ -51,7 +51,7 @@ fn frame(title: &'static str, frame: &OpenedFrame) -> Html {
     }
 }
 
-/// The fields in the order of their bytes, with their depth.
+/// Flattens the fields into wire order, each with its depth.
 fn flatten<'f>(fields: &'f [FieldRow], depth: usize, into: &mut Vec<(usize, &'f FieldRow)>) {
     for field in fields {
         into.push((depth, field));
@@ -59,7 +59,7 @@ fn flatten<'f>(fields: &'f [FieldRow], depth: usize, into: &mut Vec<(usize, &'f 
     }
 }
 
-/// The bytes of a field without those of the fields in it, in pairs of digits.
+/// A field's bytes in hexadecimal, excluding those of its nested fields.
 fn own_bytes(hex: &str, field: &FieldRow) -> String {
     let end = field.fields.first().map_or(field.end, |first| first.start);
     let (start, end) = (field.start as usize, end as usize);

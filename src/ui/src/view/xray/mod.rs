@@ -1,5 +1,5 @@
-//! The windows that look back at what was typed: a command's X-ray, and a session as a script. Serve the terminals; invariant: all is
-//! tables and text, so that a screen reader gets what is seen.
+//! The dialogs for a command's trace (X-ray) and for the session as a script. They use only tables and text, so screen
+//! readers get the full content.
 
 mod fields;
 mod script;
@@ -18,7 +18,7 @@ use ottla_view::{ChangeRow, ExchangeRow, XrayView};
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// A command's X-ray.
+/// The dialog with a command's trace.
 pub fn xray_dialog(looked: &Shared<Looked>, act: &Callback<Action>) -> Html {
     let content = match &looked.view {
         Some(view) => content(looked, view, act),
@@ -86,7 +86,7 @@ fn changes(title: &'static str, rows: &[ChangeRow]) -> Html {
     }
 }
 
-/// The name of an error or an API, which may go on in another line behind an underscore or before a capital.
+/// The name of an error or API, with line break opportunities after underscores and before capitals.
 fn breakable(name: &str) -> Html {
     let (mut parts, mut last) = (vec![String::new()], ' ');
     for letter in name.chars() {
@@ -106,7 +106,7 @@ struct ExchangesProps {
     looked: Shared<Looked>,
 }
 
-/// The frames; each opens below its row.
+/// The table of requests. Each row expands to show its decoded frames.
 #[component]
 fn Exchanges(props: &ExchangesProps) -> Html {
     let act = use_act();

@@ -1,4 +1,4 @@
-//! A session as a bash script. Serves the terminals; invariant: what is copied is what is read.
+//! The dialog that shows the typed commands as a bash script, for copying or downloading.
 
 use crate::{
     dom,
@@ -9,7 +9,7 @@ use crate::{
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// A session as a bash script, of one of so many terminals or of all.
+/// The script dialog. `terminals` is the number of terminals to choose from.
 pub fn script_dialog(shown: &Script, terminals: usize, act: &Callback<Action>) -> Html {
     let text = shown.text.clone().unwrap_or_default();
     let download = {
@@ -17,7 +17,7 @@ pub fn script_dialog(shown: &Script, terminals: usize, act: &Callback<Action>) -
         Callback::from(move |_: MouseEvent| dom::download("ottla.sh", &text))
     };
     let onchange = act.reform(|event: Event| {
-        // The first choice is all of them.
+        // The first option selects all terminals.
         let index = event.target_dyn_into::<HtmlSelectElement>().map_or(0, |select| select.selected_index());
         Action::Script(u32::try_from(index - 1).ok())
     });
