@@ -1,7 +1,7 @@
-//! The engine's program in the page's dedicated worker: a lab, its clock, and what is kept of it.
+//! The program in the page's dedicated worker: a lab, its clock and its storage.
 //!
-//! Serves `www/worker.js`, which starts it. Invariant: it decides nothing about Kafka. What needs a browser exists in the wasm build only;
-//! the rest is tested natively.
+//! `www/worker.js` starts it. It contains no Kafka logic. Code that needs a browser exists only in the wasm build; the
+//! rest is tested natively.
 
 mod compat;
 pub mod engine;

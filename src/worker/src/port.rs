@@ -1,6 +1,4 @@
-//! The worker's side of the message pump.
-//!
-//! Serves whoever hosts the engine in the worker. Invariant: `Ready` is posted once, after the handler is set.
+//! The worker's side of the message channel to the window. `Ready` is posted once, after the handler is installed.
 
 use std::{cell::RefCell, marker::PhantomData};
 
@@ -29,7 +27,7 @@ impl<Out: Serialize> Port<Out> {
         self.post_text(&encode(&FromWorker::Message(message)));
     }
 
-    /// Offers the person a file.
+    /// Sends a file to the window, which offers it for download.
     pub fn post_file(&self, name: &str, blob: &web_sys::Blob) {
         if let Err(error) = self.scope.post_message(&js_sys::Array::of2(&name.into(), blob)) {
             web_sys::console::error_1(&error);
@@ -37,14 +35,14 @@ impl<Out: Serialize> Port<Out> {
     }
 
     fn post_text(&self, text: &str) {
-        // A string can always be cloned: posting one does not fail.
+        // A string can always be cloned, so posting one does not fail.
         if let Err(error) = self.scope.post_message(&text.into()) {
             web_sys::console::error_1(&error);
         }
     }
 }
 
-/// Calls `handler` with each file that the window hands over, as long as the worker lives.
+/// Calls `handler` with each file that the window sends, for the lifetime of the worker.
 pub fn on_file(handler: impl Fn(web_sys::File) + 'static) {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
@@ -52,12 +50,12 @@ pub fn on_file(handler: impl Fn(web_sys::File) + 'static) {
             handler(file);
         }
     });
-    // Every worker hears messages: it does not fail.
+    // Adding a message listener to a worker does not fail.
     drop(scope.add_event_listener_with_callback("message", on_message.as_ref().unchecked_ref()));
     on_message.forget();
 }
 
-/// Has a panic's words posted to the window before the worker ends of it.
+/// Installs a panic hook that posts the panic message to the window before the worker dies.
 fn post_panics() {
     std::panic::set_hook(Box::new(|panic| {
         console_error_panic_hook::hook(panic);
@@ -67,9 +65,9 @@ fn post_panics() {
     }));
 }
 
-/// Makes the worker's handler with `start`, calls it with each message of the window from then on, and says that it is ready.
+/// Creates the worker's handler with `start`, calls it with each message from the window, and posts `Ready`.
 ///
-/// A message that is none is told to the console and passed over.
+/// A malformed message is logged to the console and ignored.
 pub fn serve<In, Out, Handler>(start: impl FnOnce(Port<Out>) -> Handler)
 where
     In: DeserializeOwned + 'static,
@@ -88,6 +86,6 @@ where
         }
     });
     scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-    on_message.forget(); // as long as the worker lives
+    on_message.forget(); // needed for the lifetime of the worker
     port.post_text(&encode(&FromWorker::<Out>::Ready));
 }

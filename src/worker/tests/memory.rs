@@ -1,9 +1,9 @@
-//! What a lab's past takes in memory while it is young.
+//! Measures the memory that a lab's history uses in its first minutes.
 //!
-//! The same inputs go to an engine that somebody watches, which keeps a past, and to one that nobody does, which keeps none. An allocator that counts
-//! stands under both; this file has one test, so that nothing else allocates meanwhile.
+//! The same inputs go to one engine that records a history and one that does not, under a counting allocator. This file
+//! has a single test, so that nothing else allocates meanwhile.
 
-#![allow(unsafe_code)] // an allocator cannot be written without
+#![allow(unsafe_code)] // required to implement an allocator
 
 use ottla_view::{
     LabInput,
@@ -43,19 +43,19 @@ unsafe impl GlobalAlloc for Counting {
 #[global_allocator]
 static ALLOCATOR: Counting = Counting;
 
-/// Traffic for a while, looked at now and then.
+/// A run with steady traffic, sampled at intervals.
 struct Run {
-    /// Records a second.
+    /// Records per second.
     records: u32,
-    /// In thousandths of real time.
+    /// The speed, in thousandths of real time.
     speed: u32,
-    /// Between two looks, and how many of them.
+    /// The seconds between samples, and the number of samples.
     every_s: u64,
     looks: usize,
 }
 
 impl Run {
-    /// Bytes that live at each look.
+    /// The live bytes at each sample.
     fn live(&self, has_past: bool) -> Vec<f64> {
         const SERVER: &str = "--bootstrap-server localhost:9092";
         let mut engine = Engine::open(None, None).unwrap();
@@ -83,7 +83,7 @@ impl Run {
         looks.collect()
     }
 
-    /// Bytes that live with and without a past, at each look.
+    /// The live bytes with and without a history, at each sample.
     fn both(&self) -> Vec<(f64, f64)> {
         let without = self.live(false);
         let both: Vec<(f64, f64)> = self.live(true).into_iter().zip(without).collect();
@@ -95,7 +95,7 @@ impl Run {
     }
 }
 
-/// What the first two minutes of a past may take, in megabytes.
+/// The memory budget for the first two minutes of history, in megabytes.
 const BUDGET_MB: f64 = 24.0;
 
 #[test]

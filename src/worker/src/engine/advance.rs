@@ -6,19 +6,20 @@ use ottla_lesson::WaitsFor;
 use ottla_view::messages::{ClusterUpdate, Update};
 use ottla_world::Time;
 
-/// The longest wait that is made up for, in microseconds, and how much faster than time that ends.
+/// The maximum startup delay to compensate for, in microseconds, and how many times faster than real time that
+/// allowance decays.
 const MOST_LATE_US: u64 = 600_000;
 const LATE_FADES: u64 = 4;
 /// The longest jump to the next interesting event, in milliseconds of virtual time.
 const JUMP_LIMIT_MS: u64 = 600_000;
 
 impl Engine {
-    /// So much real time has passed: virtual time follows. While nobody sees the page there is nothing to do.
+    /// Advances virtual time after `elapsed_us` of real time. Does nothing while the page is hidden.
     pub fn advance(&mut self, elapsed_us: u64) -> Vec<Update> {
         if self.clock.is_resting() {
             return Vec::new();
         }
-        // What waited comes at once; who types later has not.
+        // Input typed during startup arrives immediately, so later input gets no compensation.
         self.late_us = self.late_us.saturating_sub(LATE_FADES * elapsed_us);
         if let Some(until) = self.clock.target(self.lab.now(), elapsed_us) {
             self.pass(until);
@@ -29,7 +30,7 @@ impl Engine {
     pub(super) fn pass(&mut self, until: Time) {
         let (playback, times) = (&mut self.playback, &mut self.times);
         if let Some(newest) = times.until() {
-            // What is over waits for nobody.
+            // Auto-pause does not apply to history.
             clock::pass(&mut self.lab, playback, until.min(newest), |_, _| {});
             return times.pass_twin(self.lab.now());
         }
@@ -42,14 +43,15 @@ impl Engine {
         self.pass_times();
     }
 
-    /// Whoever watches the past is in the present at its end.
+    /// Returns to the present when playback of the history reaches it. A comparison pauses there instead.
     pub(super) fn arrive(&mut self) -> Option<Vec<Update>> {
         let is_there = self.clock.is_playing() && self.times.until()? <= self.lab.now();
         is_there
             .then(|| if self.times.is_compared() { self.set_clock(false, self.clock.speed()) } else { self.back_now() })
     }
 
-    /// So much real time has passed before the lab was there: a line that waited for it is answered as if it had not had to.
+    /// Reports the real time that the lab took to start. A line typed meanwhile gets its response as if there had been
+    /// no delay.
     pub fn make_up_for(&mut self, waited_us: u64) {
         self.late_us = waited_us.min(MOST_LATE_US);
     }
@@ -84,7 +86,7 @@ impl Engine {
         ClusterUpdate::Clock { playing: self.clock.is_playing(), speed: self.clock.speed(), waits: self.waits }.into()
     }
 
-    /// For what time waits although it was told to run.
+    /// The reason that time is auto-paused while the clock is playing.
     pub(super) fn waits_for(&self) -> Option<WaitsFor> {
         self.patience.holds().filter(|_| self.clock.is_playing() && !self.clock.is_fast())
     }

@@ -1,5 +1,5 @@
-//! A kept lab as its person left it. Serves the engine; invariant: what is put right is put right by a command that anybody could type, and
-//! what is different is told.
+//! Restores a lab that recovered from its disks to the state in which the learner left it. Corrections use ordinary
+//! commands, and remaining differences are reported.
 
 use super::{Engine, run, screen::Screen};
 use ottla_lab::{
@@ -8,13 +8,13 @@ use ottla_lab::{
 };
 use ottla_view::messages::{OtherLeader, TerminalUpdate, Update};
 
-/// How long replicas may take to be in sync again, and a command to end, in milliseconds of virtual time.
+/// The timeout for replicas to rejoin the ISR, and for a command to finish, in milliseconds of virtual time.
 const PATIENCE_MS: u64 = 20_000;
 const LOOK_MS: u64 = 500;
 
 impl Engine {
-    /// Goes on from what the lab showed when it was left, and from its run, as far as they are known. All nodes have started at once, and whoever came
-    /// first leads everything: the preferred leaders get back what they had.
+    /// Restores the saved terminal text and journal, if available. All nodes restart at once and the first to return
+    /// leads every partition, so this also runs a preferred leader election.
     pub fn recall(&mut self, screen: Option<&str>, run: Option<&str>) {
         let place = self.keeper.as_ref().map(|keeper| keeper.place().clone());
         if let Some(run) = run.zip(place.as_ref()).and_then(|(text, place)| run::read(text, place)) {
@@ -26,7 +26,7 @@ impl Engine {
         self.screen = screen;
     }
 
-    /// What the terminals showed, and who leads now that did not.
+    /// The saved terminal text, and the partitions whose leader differs from the saved one.
     pub(super) fn past(&mut self) -> Option<Update> {
         let screen = self.past.take()?;
         let view = self.lab.view();
@@ -45,7 +45,7 @@ fn rows(view: &LabView) -> impl Iterator<Item = (&str, &PartitionRow)> {
     view.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |row| (topic.name.as_str(), row)))
 }
 
-/// Has the preferred leaders elected, but for partitions that the person had given to others.
+/// Elects the preferred leaders, except for partitions that had a different leader when the lab was saved.
 fn lead_again(lab: &mut Lab, screen: &Screen) {
     let limit = lab.now().plus_millis(PATIENCE_MS);
     let mut view = lab.view();

@@ -1,28 +1,29 @@
-//! The clock of a page: virtual time follows real time at a chosen speed. Serves the engine; invariant: a page that was
-//! asleep drops its backlog, one that nobody sees rests, and one tick never does more than its budget of events.
+//! The clock that makes virtual time follow real time at a chosen speed. A page that was suspended drops its backlog, a
+//! hidden page pauses, and a tick never exceeds its budget of events.
 
 use super::playback::Playback;
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_world::Time;
 
-/// Real time that one tick makes up for at most, in microseconds.
+/// The maximum real time that one tick catches up on, in microseconds.
 const LONGEST_TICK_US: u64 = 250_000;
-/// Events that one tick lets happen at most.
+/// The maximum number of events per tick.
 const BUDGET: u32 = 30_000;
-/// Thousandths of real time: 0.1x to 10,000x, which is about as fast as a browser runs an idle cluster.
+/// The allowed speeds, in thousandths of real time: 0.1x to 10,000x, which is about as fast as a browser runs an idle
+/// cluster.
 const SPEEDS: std::ops::RangeInclusive<u32> = 100..=10_000_000;
 
-/// As fast as real time.
+/// The speed 1x.
 const REAL_TIME: u32 = 1000;
 
-/// Whether and how fast time runs.
+/// The play state and speed of virtual time.
 #[derive(Clone, Debug)]
 pub struct Clock {
     playing: bool,
     speed: u32,
-    /// Nobody sees the page: time stands, whether it is playing or not.
+    /// Whether the page is hidden. Time is then paused, even while playing.
     resting: bool,
-    /// Virtual nanoseconds owed, less than a microsecond's worth.
+    /// The virtual nanoseconds carried over to the next tick, less than one microsecond.
     rest: u64,
 }
 
@@ -33,38 +34,38 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// Whether time runs.
+    /// Whether the clock is playing.
     pub fn is_playing(&self) -> bool {
         self.playing
     }
 
-    /// Whether it runs faster than real time: whoever turned it up wants it to pass, and no lesson holds it then.
+    /// Whether the speed is above 1x. The learner then wants time to pass, so lessons do not pause it.
     pub fn is_fast(&self) -> bool {
         self.speed > REAL_TIME
     }
 
-    /// Virtual seconds a real second, in thousandths.
+    /// The speed, in thousandths of real time.
     pub fn speed(&self) -> u32 {
         self.speed
     }
 
-    /// Sets both; the speed is brought into bounds.
+    /// Sets the play state and the speed, clamping the speed to the allowed range.
     pub fn set(&mut self, playing: bool, speed: u32) {
         self.playing = playing;
         self.speed = speed.clamp(*SPEEDS.start(), *SPEEDS.end());
     }
 
-    /// Whether time stands because nobody sees the page.
+    /// Whether time is paused because the page is hidden.
     pub fn is_resting(&self) -> bool {
         self.resting
     }
 
-    /// Lets time stand, or go on where it stood.
+    /// Pauses or resumes time when the page is hidden or shown.
     pub fn rest(&mut self, resting: bool) {
         self.resting = resting;
     }
 
-    /// Up to when a lab's time follows `elapsed_us` of real time; `None` while time stands.
+    /// The virtual time to advance to after `elapsed_us` of real time, or `None` while paused.
     pub(super) fn target(&mut self, now: Time, elapsed_us: u64) -> Option<Time> {
         if !self.playing || self.resting {
             return None;
@@ -75,7 +76,8 @@ impl Clock {
     }
 }
 
-/// Lets time pass up to `until`, or as far as one tick may go, with the inputs of a recorded run at their times, of which `told` hears before.
+/// Runs the lab up to `until`, or until the tick's event budget is used. Recorded inputs are applied at their times,
+/// and `told` is called before each.
 pub(super) fn pass(lab: &mut Lab, playback: &mut Playback, until: Time, mut told: impl FnMut(&Lab, &LabInput)) {
     for _ in 0..BUDGET {
         let limit = playback.next_at().map_or(until, |at| at.min(until));

@@ -5,14 +5,16 @@ use ottla_view::messages::{InputRequest, Request, SessionUpdate, Update};
 use ottla_world::JournalEntry;
 
 impl Engine {
-    /// The run as far as it went. It follows the greeting: of a lab that was kept it holds the disks, and the picture does not wait for that.
+    /// The journal so far. It is sent after the greeting, because for a reopened lab it contains the disks and would
+    /// delay the first view.
     pub fn journal_update(&mut self) -> Update {
         let header = serde_json::to_string(&self.lab.journal().header).expect("a header has string keys only");
         self.told = Some(0);
         SessionUpdate::Run([vec![header], self.untold()].concat()).into()
     }
 
-    /// What the window must know before the engine takes `message`, and perhaps dies of it: the run with what is about to be done.
+    /// The journal update to send before handling `message`. It includes the pending input, so that the window has the
+    /// full run even if that input crashes the engine.
     pub fn before_request(&mut self, message: &Request) -> Vec<Update> {
         let Request::Input(InputRequest::Apply(input)) = message else { return Vec::new() };
         let mut all = self.begin_run();
@@ -26,7 +28,7 @@ impl Engine {
         all
     }
 
-    /// The journal's lines that the window does not know.
+    /// Takes the journal lines that have not been sent to the window yet.
     pub(super) fn untold(&mut self) -> Vec<String> {
         let Some(told) = &mut self.told else { return Vec::new() };
         let lines = self.lab.journal_lines(*told);

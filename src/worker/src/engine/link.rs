@@ -1,15 +1,14 @@
-//! Runs as links: made of what was done, and opened at the moment that they are about. Serves the engine; invariant: whoever opens one has a lab of its own for it, and
-//! time stands there.
+//! Creates links to runs and opens them. A link opens in a separate lab, paused at the time that it points to.
 
 use super::{Engine, playback::Playback, times::Player};
 use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput};
 use ottla_view::messages::{HistoryUpdate, NoLink, Notice, SessionUpdate, Update};
 use ottla_world::Time;
 
-/// What a link says beside its run.
+/// The contents of a link other than its main run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrival {
-    /// The moment it is about, in microseconds.
+    /// The virtual time to show, in microseconds.
     at_us: u64,
     says: String,
     lesson: Option<String>,
@@ -18,10 +17,10 @@ pub struct Arrival {
 }
 
 impl Engine {
-    /// Opens a run from an address, played to its end.
+    /// Opens the run in a link and replays it to its end.
     ///
     /// # Errors
-    /// It is no link, or one that this version can't open.
+    /// Fails if the text is not a link that this version can open.
     pub fn open_link(text: &str) -> Result<(Engine, Arrival), String> {
         let (link, compared) = Link::parse_comparison(text).map_err(|error| error.to_string())?;
         let arrival = Arrival { at_us: link.at_us, says: link.says, lesson: link.lesson, compared };
@@ -31,7 +30,7 @@ impl Engine {
         Ok((engine, arrival))
     }
 
-    /// What follows the greeting of a run from an address: its moment.
+    /// Rewinds to the link's time and returns the messages that follow the greeting.
     pub fn link_updates(&mut self, arrival: Arrival) -> Vec<Update> {
         let Arrival { at_us, says, lesson, compared } = arrival;
         lesson.iter().for_each(|id| self.attach_lesson(id));
@@ -58,14 +57,14 @@ impl Engine {
     }
 }
 
-/// Plays a run from its beginning to its end; gives an engine at the beginning, and the end.
+/// Replays a run. Returns an engine at the start of the run and a player at its end.
 ///
 /// # Errors
-/// A lab out of bounds.
+/// Fails if the lab's configuration is invalid.
 fn play(journal: LabJournal, end: Time) -> Result<(Engine, Player), String> {
     let entries = journal.entries.clone();
     let (lab, playback, terminals) = Playback::of(journal)?;
-    // What was done before its person came has set the lab up.
+    // The inputs before the first terminal opens are the lab's setup.
     let before = entries.iter().position(|entry| entry.input == LabInput::OpenTerminal).unwrap_or(0);
     let come = entries.get(before).map_or(Time::ZERO, |entry| entry.at);
     let engine = Engine::playing(lab, playback, terminals);

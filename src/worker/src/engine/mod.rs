@@ -1,7 +1,7 @@
-//! The engine as the page's worker hosts it: a lab, a lesson's session, and a clock that follows real time.
+//! The engine that the web worker hosts: a lab, a lesson session, and a clock that follows real time.
 //!
-//! Serves the worker; tested natively. Invariant: it moves messages and time and decides nothing about Kafka; whatever it
-//! does to the lab is an input in the lab's journal.
+//! It routes messages and advances time, and contains no Kafka logic. Everything that it does to the lab is an input in
+//! the lab's journal. It is tested natively.
 
 mod advance;
 mod again;
@@ -42,31 +42,31 @@ use screen::Screen;
 use std::collections::BTreeSet;
 use times::Times;
 
-/// How many terminals a fresh lab has.
+/// The number of terminals in a new lab.
 const TERMINALS: u32 = 2;
-/// Real time between two pictures and between two looks at the goals, in microseconds.
+/// The real time between view updates and between goal checks, in microseconds.
 const VIEW_EVERY_US: u64 = 100_000;
 const GOALS_EVERY_US: u64 = 300_000;
-/// What a picture costs grows with its replicas: each of them puts off the next one by so much, up to a second, so that a
-/// page with hundreds of them has time for everything else.
+/// The view interval per replica, in microseconds, and its maximum. A view's cost grows with the number of replicas, so
+/// a page with hundreds of them updates less often to stay responsive.
 const VIEW_EVERY_US_PER_REPLICA: u64 = 3_000;
 const SLOWEST_VIEW_EVERY_US: u64 = 1_000_000;
-/// The most partitions that a page can look at: as many as it has room for.
+/// The maximum number of partitions that the page can inspect in detail, which is as many as it can display.
 const MOST_LOOKED_AT: usize = 12;
-/// So much time has passed for whatever is due now and then.
+/// An elapsed time that makes all periodic updates due immediately.
 const AT_ONCE: u64 = SLOWEST_VIEW_EVERY_US;
 
-/// A running lab behind a page.
+/// A running lab and the state that its page needs.
 #[derive(Debug)]
 pub struct Engine {
     lab: Lab,
     session: Option<Session>,
     clock: Clock,
-    /// Where the lesson has time wait for its reader.
+    /// Pauses time while the learner is reading the lesson.
     patience: Patience,
-    /// For what time waited when the page was told last.
+    /// The auto-pause reason last sent to the page.
     waits: Option<WaitsFor>,
-    /// `None`: nobody keeps it, so nothing is noted down for that.
+    /// `None` if the lab is not saved. Disk changes are then not tracked.
     keeper: Option<Keeper>,
     run_writer: RunWriter,
     /// Stores the disks that the run recovered from, or deletes those of an earlier lab.
@@ -74,33 +74,33 @@ pub struct Engine {
     playback: Playback,
     terminals: u32,
     restored: bool,
-    /// Real time that whoever typed already has waited for the lab, in microseconds.
+    /// The real time that input typed during startup has waited for the lab, in microseconds.
     late_us: u64,
-    /// So many entries of the journal were told to the window; `None`: not even what it begins with.
+    /// The number of journal entries sent to the window, or `None` before the header is sent.
     told: Option<usize>,
     since_view_us: u64,
     since_goals_us: u64,
     last_view: LabView,
-    /// Partitions that the page looks at, such as `orders-7`.
+    /// The partitions that the page shows in detail, such as `orders-7`.
     looked_at: BTreeSet<String>,
     last_running: Vec<Option<Running>>,
     last_goals: Vec<GoalState>,
     last_missed: Vec<(u32, String)>,
     last_status: Option<LessonStatus>,
-    /// The past, and other runs.
+    /// The run's history and the other branches.
     times: Times,
-    /// What the whole program took when it was looked at last.
+    /// The worker's memory size at the last check.
     memory_bytes: usize,
-    /// What is seen now, to be kept.
+    /// The current terminal text and leaders, for saving.
     screen: Screen,
-    /// What was seen before a reload, until the page was told.
+    /// The screen from before a reload, until it is sent to the page.
     past: Option<Screen>,
-    /// What the greeting tells about a lab that was reopened.
+    /// Extra greeting messages for a reopened lab.
     opening: Vec<Update>,
 }
 
 impl Engine {
-    /// The program that the engine runs in takes so many bytes: where they grow too many, the past makes room.
+    /// Reports the worker's memory size. If it grows too large, checkpoints are dropped.
     pub fn takes(&mut self, memory_bytes: usize) {
         let before = std::mem::replace(&mut self.memory_bytes, memory_bytes);
         if (1..memory_bytes).contains(&before) {
@@ -108,7 +108,7 @@ impl Engine {
         }
     }
 
-    /// The lab, to look at.
+    /// The lab that is shown.
     pub fn lab(&self) -> &Lab {
         &self.lab
     }

@@ -15,22 +15,22 @@ use ottla_world::Time;
 use std::collections::BTreeSet;
 
 impl Engine {
-    /// Opens a lesson's lab, or the sandbox, from what was kept of it, or afresh.
+    /// Opens a lesson's lab or the sandbox, from its saved state if there is one.
     ///
     /// # Errors
-    /// There is no such lesson, its lab can't be made, or its setup fails.
+    /// Fails if the lesson does not exist, its lab cannot be created, or its setup fails.
     pub fn open(lesson: Option<&str>, kept: Option<&Kept>) -> Result<Engine, String> {
         Engine::open_with(lesson, kept, LabConfig::default())
     }
 
-    /// The same, with a sandbox as it was asked for.
+    /// Like [`Engine::open`], with a custom configuration for the sandbox.
     ///
     /// # Errors
-    /// As [`Engine::open`].
+    /// Fails like [`Engine::open`].
     pub fn open_with(lesson: Option<&str>, kept: Option<&Kept>, sandbox: LabConfig) -> Result<Engine, String> {
         let lesson = lesson.map(Lesson::played).transpose().map_err(|e| e.to_string())?;
         let lab = match kept {
-            // What was kept goes on with the cluster it was kept with, whatever the lesson says since.
+            // A saved lab uses its saved configuration, even if the lesson has changed since.
             Some(kept) => {
                 Lab::reopen(kept.meta.config.clone(), kept.disks.clone(), Time::from_micros(kept.meta.now_us))
             }
@@ -51,10 +51,10 @@ impl Engine {
         Ok(Engine { restored: kept.is_some(), ..Engine::over(lab, session, patience, terminals) })
     }
 
-    /// Opens a recorded run at its beginning; time stands, so that it can be watched from its first event.
+    /// Opens a recorded run at its beginning, paused, so that it can be watched from the first event.
     ///
     /// # Errors
-    /// Text that is no journal, or one of a lab out of bounds.
+    /// Fails if the text is not a journal or the lab's configuration is invalid.
     pub fn open_run(text: &str) -> Result<Engine, String> {
         Playback::open(text).map(|(lab, playback, terminals)| Engine::playing(lab, playback, terminals))
     }
@@ -96,7 +96,7 @@ impl Engine {
         }
     }
 
-    /// The messages that tell a page what it looks at.
+    /// The initial messages for a page that has just opened this lab.
     pub fn initial_updates(&mut self) -> Vec<Update> {
         self.begin_times();
         let lesson = self.session.as_ref().map(|s| s.lesson().id.clone());

@@ -1,29 +1,29 @@
-//! A recorded run as it is played again in the page. Serves the engine; invariant: an input of the run is done at its own time, and
-//! none after the person has done something else: then the run is theirs.
+//! Plays back a recorded run in the page. Each input is applied at its recorded time. Playback stops for good once the
+//! user enters an input of their own.
 
 use crate::messages::msg;
 use ottla_lab::{Lab, LabJournal, protocol::LabInput};
 use ottla_world::{JournalEntry, Time};
 use std::collections::VecDeque;
 
-/// Longer files are no runs of a page or a simulation.
+/// The maximum size of a journal, in bytes. Neither the site nor the simulator produces larger ones.
 const MOST_BYTES: usize = 32 << 20;
-/// So many terminals fit in the page.
+/// The maximum number of terminals that the page can show.
 const MOST_TERMINALS: u32 = 8;
 
-/// The inputs that are still to be done.
+/// The recorded inputs that have not been applied yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Playback {
     entries: VecDeque<JournalEntry<LabInput>>,
-    /// The version that made the run, if it is another: it may go another way here.
+    /// The engine version that recorded the run, if it is not this one. The run may then diverge.
     pub(super) other_version: Option<String>,
 }
 
 impl Playback {
-    /// A run's lab at its beginning, its inputs, and how many terminals they open.
+    /// Parses a journal. Returns its lab in the initial state, its inputs, and the number of terminals that they open.
     ///
     /// # Errors
-    /// Text that is no journal, or one of a lab out of bounds.
+    /// Fails if the text is not a journal or the lab's configuration is invalid.
     pub(super) fn open(text: &str) -> Result<(Lab, Playback, u32), String> {
         if text.len() > MOST_BYTES {
             return Err(msg!(error_journal_too_large, limit = MOST_BYTES >> 20));
@@ -31,10 +31,10 @@ impl Playback {
         Playback::of(LabJournal::parse(text).map_err(|error| error.to_string())?)
     }
 
-    /// The same of a run that was read already.
+    /// Prepares the playback of a parsed journal.
     ///
     /// # Errors
-    /// A lab out of bounds.
+    /// Fails if the lab's configuration is invalid or the run opens too many terminals.
     pub(super) fn of(journal: LabJournal) -> Result<(Lab, Playback, u32), String> {
         let lab = Lab::begin(&journal).map_err(|error| error.to_string())?;
         // A recovery from disks closes all terminals and opens them again.
@@ -54,7 +54,7 @@ impl Playback {
         self.entries.front().map(|entry| entry.at)
     }
 
-    /// Does what is due by the lab's time; `told` hears of it before.
+    /// Applies the inputs that are due at the lab's time, calling `told` before each.
     pub(super) fn apply_due(&mut self, lab: &mut Lab, mut told: impl FnMut(&Lab, &LabInput)) {
         while let Some(entry) = self.entries.pop_front_if(|entry| entry.at <= lab.now()) {
             told(lab, &entry.input);
@@ -62,12 +62,12 @@ impl Playback {
         }
     }
 
-    /// The run goes on with these.
+    /// Replaces the remaining inputs.
     pub(super) fn go_on_with(&mut self, entries: &[JournalEntry<LabInput>]) {
         self.entries = entries.to_vec().into();
     }
 
-    /// The person goes another way.
+    /// Discards the remaining inputs, because the user has taken over.
     pub(super) fn leave(&mut self) {
         self.entries.clear();
     }

@@ -1,11 +1,11 @@
-//! Tests of the engine with somebody who reads: how time waits, and that nothing runs out meanwhile.
+//! Tests of auto-pause: time stops while the learner reads, and no timeout expires meanwhile.
 
 use super::*;
 use ottla_lab::protocol::LabInput;
 use ottla_lesson::{Lesson, Step};
 use ottla_view::messages::{ClockRequest, ClusterUpdate, InputRequest, LessonRequest, LessonUpdate, Update};
 
-/// So long each step is read about, in ticks of a quarter of a second.
+/// The reading time per step, in ticks of a quarter of a second.
 const READING: u32 = 240;
 const TICK_US: u64 = 250_000;
 
@@ -21,7 +21,7 @@ fn waits(messages: &[Update]) -> Option<Option<WaitsFor>> {
     clocks.next_back()
 }
 
-/// Ticks until time waits; for what, and after how many seconds of the lab.
+/// Ticks until time auto-pauses. Returns the reason and the virtual seconds that passed.
 fn until_it_waits(engine: &mut Engine) -> (WaitsFor, u64) {
     let before = engine.lab().now();
     for _ in 0..1000 {
@@ -32,7 +32,7 @@ fn until_it_waits(engine: &mut Engine) -> (WaitsFor, u64) {
     panic!("time never waits");
 }
 
-/// A lesson whose second step is a question; that step is open.
+/// Opens a lesson at its second step, which is a prediction.
 fn at_a_question() -> Engine {
     let mut engine = Engine::open(Some("immutable"), None).unwrap();
     engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
@@ -68,7 +68,8 @@ fn whoever_lets_time_run_is_not_held_again() {
     assert!((0..200).all(|_| waits(&engine.advance(TICK_US)).is_none()));
 }
 
-/// Plays a lesson's solution, with a minute of reading before each step; the goals that are missing in the end.
+/// Plays a lesson's solution with a minute of reading before each step. Returns the goals that are not reached at the
+/// end.
 fn read(id: &str) -> Vec<String> {
     let mut engine = Engine::open(Some(id), None).unwrap();
     let mut goals = Vec::new();

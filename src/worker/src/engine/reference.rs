@@ -1,9 +1,9 @@
-//! What can be typed, and the pages about it, for the window. Serves the host; invariant: it says what `man` says, and needs no lab.
+//! The command names and manual pages for the window. They have the same content as `man` and do not need a lab.
 
 use ottla_lab::{commands, manual};
 use ottla_view::{ManualExample, ManualOption, ManualPage, ManualSection, messages::CommandName};
 
-/// What can be typed.
+/// The names of all commands.
 pub fn names() -> Vec<CommandName> {
     let name = |info: &ottla_lab::CommandInfo| CommandName {
         name: info.name.to_owned(),
@@ -12,7 +12,7 @@ pub fn names() -> Vec<CommandName> {
     commands().map(name).collect()
 }
 
-/// The page about a tool, by its name with or without `.sh`.
+/// The manual page of a tool, by its name with or without `.sh`.
 pub fn page(name: &str) -> Option<ManualPage> {
     let page = manual::page(name)?;
     let option = |option: &manual::Entry| ManualOption {

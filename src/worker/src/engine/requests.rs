@@ -9,7 +9,8 @@ use ottla_view::{
 };
 
 impl Engine {
-    /// Takes a message of the page. Opening another lab, storage and panics are the host's business.
+    /// Handles a message from the page. The host handles the messages that open another lab, access storage or trigger
+    /// a panic.
     pub fn handle_request(&mut self, message: &Request) -> Vec<Update> {
         match message {
             Request::Input(request) => self.handle_input(request),

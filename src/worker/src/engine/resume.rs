@@ -21,9 +21,9 @@ const MAX_IDLE_US: u64 = 365 * 24 * 3_600 * 1_000_000;
 
 /// Whether a stored run may be replayed.
 pub enum Replay<'a> {
-    /// Yes, until the function returns true: the time for it is up.
+    /// Replay until the function returns `true`, which means that the deadline has passed.
     Until(&'a mut dyn FnMut() -> bool),
-    /// No: the previous engine crashed, and the same run would probably crash this one.
+    /// Do not replay: the previous engine crashed, and the same run would probably crash this one.
     AfterCrash,
 }
 
@@ -59,7 +59,7 @@ impl Engine {
     ) -> Result<Engine, String> {
         let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &place));
         let progress = point.as_ref().map(|point| point.progress.clone()).unwrap_or_default();
-        // An older release moves the record on and leaves the resume point behind.
+        // An older release updates the record but not the resume point.
         point.take_if(|point| point.now_us.checked_sub(kept.meta.now_us).is_none_or(|idle_us| idle_us > MAX_IDLE_US));
         let stored = StoredRun { kept, place: &place, values, point, progress };
         let resumed = match replay {
@@ -82,7 +82,7 @@ impl Engine {
     }
 }
 
-/// Everything that is stored of a run.
+/// All stored data of a run.
 struct StoredRun<'a> {
     kept: &'a Kept,
     place: &'a Place,
@@ -141,7 +141,8 @@ impl StoredRun<'_> {
         let entry = index.map(|index| &journal.entries[index]);
         let recovery =
             recovery.filter(|recovery| recovery.lab == self.place.number && recovery.entry.as_ref() == entry);
-        // Without the entry it belongs to the journal that it started, which cannot start by itself.
+        // Without an entry, the recovery belongs to the journal that it started, which cannot be replayed without its
+        // disks.
         let recovery = recovery.filter(|_| entry.is_some() || journal.header.lab.get("without_disks").is_some());
         let header = match &recovery {
             Some(recovery) => recovery.origin.clone().ok_or(RecoveryReason::TooSlow)?,

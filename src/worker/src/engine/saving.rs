@@ -20,12 +20,13 @@ impl Engine {
         self.keeper = None;
     }
 
-    /// The keeper, if the lab is stored.
+    /// The tracker of the lab's stored state, if the lab is stored.
     pub fn keeper(&mut self) -> Option<&mut Keeper> {
         self.keeper.as_mut()
     }
 
-    /// These operations will never be carried out, so the next batch stores everything. `emptied`: earlier writes are gone too.
+    /// Reports operations that will never be applied, so that the next batch stores everything. `emptied` means that
+    /// earlier writes are lost too.
     pub fn writes_failed<'a>(&mut self, lost: impl Iterator<Item = &'a StoreOp>, emptied: bool) {
         if let Some(keeper) = &mut self.keeper {
             keeper.start_over(lost, emptied);

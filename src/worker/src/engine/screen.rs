@@ -1,30 +1,30 @@
-//! What a lab showed when it was left: the last lines of its terminals, and who led. Serves the engine; invariant: it is bounded, has a
-//! stored form of its own, and one that can't be read counts as none.
+//! The saved screen of a lab: the last lines of its terminals and the partition leaders. It is bounded and has its own
+//! stored format. An unreadable value is treated as absent.
 
 use crate::store::{Place, StoreOp};
 use ottla_lab::protocol::{CommandMark, LabView, Severity, TerminalChunk, TerminalStream};
 use ottla_view::messages::{TerminalUpdate, Update};
 use serde::{Deserialize, Serialize};
 
-/// The stored form that this release writes.
+/// The format version that this release writes.
 const VERSION: u32 = 1;
-/// What is kept of a terminal, at most.
+/// The maximum number of lines and bytes saved per terminal.
 const MOST_LINES: usize = 200;
 const MOST_BYTES: usize = 32 << 10;
-/// Partitions that are told apart, at most.
+/// The maximum number of non-preferred leaders to save.
 const MOST_MOVED: usize = 200;
-/// The wall clock's time between two writings, in milliseconds: programs may print all the time.
+/// The minimum wall-clock time between writes, in milliseconds, because programs may print continuously.
 const WRITE_EVERY_MS: i64 = 1000;
 
-/// A lab as it was seen last. Unknown fields of a later release are passed over, missing ones are empty.
+/// The last screen of a lab. Unknown fields from later releases are ignored, and missing fields are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Screen {
     version: u32,
-    /// The lab's number in the storage: its lesson may have got another one since.
+    /// The lab's number in the store. Its lesson may have another lab by now.
     lab: u32,
     terminals: Vec<Vec<Piece>>,
-    /// Partitions that were not led by their preferred broker.
+    /// The partitions whose leader was not the preferred one.
     pub(super) moved: Vec<Moved>,
     #[serde(skip)]
     changed: bool,
@@ -41,7 +41,7 @@ pub(super) struct Moved {
     pub(super) leader: i32,
 }
 
-/// Text of one stream.
+/// A span of text from one stream.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 struct Piece {
@@ -52,7 +52,7 @@ struct Piece {
     /// The number of a typed line. Not stored: numbers start at 0 again when the cluster recovers from its disks.
     #[serde(skip)]
     line: Option<u64>,
-    /// The line has an X-ray button.
+    /// Whether the line has an X-ray button.
     #[serde(skip)]
     has_xray: bool,
 }
@@ -66,13 +66,13 @@ enum Stream {
     Typed,
 }
 
-/// The name of the value that holds what a lesson's lab showed.
+/// The key of the value that holds a lab's screen.
 pub fn screen_key(lab: &str) -> String {
     format!("screen:{lab}")
 }
 
 impl Screen {
-    /// Reads what was stored for a lab.
+    /// Parses a stored screen, if it belongs to this lab.
     pub(super) fn read(text: &str, place: &Place) -> Option<Screen> {
         let mut screen: Screen =
             serde_json::from_str(text).ok().filter(|screen: &Screen| screen.lab == place.number)?;
@@ -80,7 +80,7 @@ impl Screen {
         Some(screen)
     }
 
-    /// Takes what terminals print.
+    /// Appends terminal output.
     pub(super) fn hear(&mut self, chunks: &[TerminalChunk]) {
         for chunk in chunks {
             let Ok(index) = usize::try_from(chunk.terminal) else { continue };
@@ -132,7 +132,7 @@ impl Screen {
         (0..).zip(&self.terminals).flat_map(|(terminal, pieces)| pieces.iter().map(move |piece| (terminal, piece)))
     }
 
-    /// Notes who leads.
+    /// Records the partitions whose leader is not the preferred one.
     pub(super) fn see(&mut self, view: &LabView) {
         let partitions = view.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |row| (topic, row)));
         let moved = partitions.filter_map(|(topic, row)| {
@@ -144,7 +144,7 @@ impl Screen {
         self.moved = moved;
     }
 
-    /// What the store must do, if anything is new and it is time.
+    /// Returns a write for the store if the screen has changed and the write interval has elapsed.
     pub(super) fn take_op(&mut self, place: &Place, now_ms: i64) -> Option<StoreOp> {
         if !self.changed || now_ms.saturating_sub(self.written_ms) < WRITE_EVERY_MS {
             return None;
@@ -155,7 +155,7 @@ impl Screen {
         Some(StoreOp::Put { key: screen_key(&place.lab), value })
     }
 
-    /// The text, for terminals.
+    /// The text as terminal chunks.
     pub(super) fn chunks(&self) -> Vec<TerminalChunk> {
         let chunk = |(terminal, piece): (u32, &Piece)| {
             let stream = match piece.stream {
@@ -169,7 +169,7 @@ impl Screen {
     }
 }
 
-/// Leaves out a line that was not finished: most often a prompt, and there will be another.
+/// Removes an unfinished last line. It is usually a prompt, which the new shell prints again.
 fn end_line(pieces: &mut Vec<Piece>) {
     while let Some(last) = pieces.last_mut() {
         if let Some(end) = last.text.rfind('\n') {
@@ -180,7 +180,7 @@ fn end_line(pieces: &mut Vec<Piece>) {
     }
 }
 
-/// Leaves the last lines.
+/// Trims a terminal's text to the size limits, retaining the end.
 fn cut(pieces: &mut Vec<Piece>) {
     let (mut lines, mut bytes) = (0, 0);
     for at in (0..pieces.len()).rev() {

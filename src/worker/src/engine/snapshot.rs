@@ -1,5 +1,5 @@
-//! The lab and all that was seen of it, at one moment. Serves the engine, which goes back with it; invariant: everything goes back together, and the run stays
-//! one that replays: its journal goes back as well.
+//! A snapshot of a lab together with its lesson and screen state, for rewinding. All parts are restored together,
+//! including the journal, so the run remains replayable.
 
 use super::{Engine, playback::Playback, screen::Screen};
 use ottla_lab::{
@@ -9,7 +9,7 @@ use ottla_lab::{
 use ottla_lesson::{Patience, Session};
 use ottla_world::{JournalEntry, Time};
 
-/// A moment of a lab.
+/// The state of a lab and its page at one point in time.
 #[derive(Clone, Debug)]
 pub(super) struct Snapshot {
     pub(super) lab: Lab,
@@ -21,7 +21,7 @@ pub(super) struct Snapshot {
 }
 
 impl Snapshot {
-    /// Lets the run go on as it did: with these inputs, up to a time.
+    /// Replays these inputs and runs up to `until`.
     pub(super) fn follow(&mut self, inputs: &[JournalEntry<LabInput>], until: Time) {
         for entry in inputs {
             self.lab.run_until(entry.at);
@@ -36,7 +36,7 @@ impl Snapshot {
         }
     }
 
-    /// Lets the recorded run pass, up to a time.
+    /// Plays the recorded inputs up to `until`.
     pub(super) fn pass(&mut self, until: Time) {
         while let Some(at) = self.playback.next_at().filter(|at| *at <= until) {
             self.lab.run_until(at);
@@ -46,7 +46,7 @@ impl Snapshot {
         self.hear();
     }
 
-    /// Takes what the terminals print; everything else was told when it happened.
+    /// Records terminal output and discards the other output, which was sent when it first happened.
     fn hear(&mut self) {
         self.screen.hear(&self.lab.take_chunks());
         self.screen.mark(&self.lab.take_marks());
@@ -55,7 +55,7 @@ impl Snapshot {
 }
 
 impl Engine {
-    /// What is shown, to come back to.
+    /// Takes a snapshot of the state that is shown.
     pub(super) fn snapshot(&self) -> Snapshot {
         Snapshot {
             lab: self.lab.clone(),
@@ -67,7 +67,7 @@ impl Engine {
         }
     }
 
-    /// Shows another moment; gives the one that was shown.
+    /// Switches to another snapshot and returns the one that was shown.
     pub(super) fn show(&mut self, other: Snapshot) -> Snapshot {
         (self.last_running, self.last_goals, self.last_missed) = (Vec::new(), Vec::new(), Vec::new());
         (self.waits, self.last_view, self.last_status) = (None, LabView::default(), None);
@@ -81,7 +81,7 @@ impl Engine {
         }
     }
 
-    /// What was stored is of another run from now on.
+    /// Makes the next batch store everything, because the stored data belongs to another run.
     pub(super) fn keep_anew(&mut self) {
         self.run_writer.start_over();
         match &mut self.keeper {

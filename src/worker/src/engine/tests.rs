@@ -1,4 +1,4 @@
-//! Tests of the engine as the page uses it, without a page.
+//! Tests of the engine through the page's messages, without a browser.
 
 use super::*;
 use crate::store::memory::MemoryStore;
@@ -35,7 +35,7 @@ fn records_survive_a_reload_of_the_page() {
         "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 3 --replication-factor 3",
         3000,
     );
-    // A lab that is left is opened as it was, though all nodes start at once.
+    // A reopened lab has the same leaders, although all nodes restart at once.
     let leaders = |engine: &Engine| engine.lab().view().topics.iter().map(|t| t.partitions.clone()).collect::<Vec<_>>();
     let led = leaders(&engine).concat().iter().map(|row| row.leader).collect::<Vec<_>>();
     store.take(engine.take_batch(1));
@@ -65,7 +65,7 @@ fn records_survive_a_reload_of_the_page() {
     assert!(text.contains("1\n2\n3\n") && text.contains("Processed a total of 3 messages"), "{text}");
     store.take(engine.take_batch(3));
     assert_eq!(store.open("sandbox").unwrap().1.disks, engine.lab().disk_contents());
-    // The reload is a part of the run: played again from its very beginning, it comes to the same.
+    // The reload is part of the run, so a replay from the beginning reaches the same state.
     let journal = engine.lab().journal();
     assert!(journal.header.lab.get("disks").is_none(), "{}", journal.header.lab);
     let again = Lab::replay(&journal).unwrap();
@@ -81,7 +81,7 @@ fn a_lab_goes_on_with_the_cluster_it_was_kept_with() {
     engine.keep_at(store.fresh("acks"));
     store.take(engine.take_batch(1));
     let (_, mut kept) = store.open("acks").unwrap();
-    // As if today's lesson had been written for another cluster.
+    // Simulate a lesson whose cluster configuration has changed since the lab was saved.
     kept.meta.config.settings.insert("num.partitions".to_owned(), "7".to_owned());
     let mut again = Engine::open(Some("acks"), Some(&kept)).unwrap();
     assert!(
@@ -93,7 +93,7 @@ fn a_lab_goes_on_with_the_cluster_it_was_kept_with() {
     assert_eq!(again.lab().config(), &kept.meta.config);
 }
 
-/// What an idle cluster costs the browser's disk.
+/// Limits how much an idle cluster writes to the browser's storage.
 #[test]
 fn an_idle_cluster_stores_little() {
     let mut store = MemoryStore::default();
@@ -236,7 +236,7 @@ fn pictures_of_many_replicas_come_less_often_and_hold_their_last_records_only() 
     assert_eq!(last(pictures[1]), last(&all));
     let most = |view: &LabView| view.brokers.iter().flat_map(|b| &b.replicas).map(|r| r.cells.len()).max();
     assert!(most(pictures[1]) == Some(1) && most(&all) > Some(1));
-    // What the page looks at comes whole, and at once.
+    // An inspected partition is sent immediately, in full detail.
     let fullest = all.brokers[0].replicas.iter().max_by_key(|replica| replica.cells.len()).unwrap();
     let looked_at = vec![format!("t-{}", fullest.partition)];
     let messages = engine.handle_request(&InspectRequest::Look(looked_at).into());

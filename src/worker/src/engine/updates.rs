@@ -6,12 +6,12 @@ use ottla_lesson::GoalState;
 use ottla_view::messages::{ClusterUpdate, GoalRow, LessonUpdate, SessionUpdate, TerminalUpdate, Update};
 
 impl Engine {
-    /// What is new for the page: text at once, pictures and goals now and then.
+    /// Collects the updates for the page: terminal text immediately, views and goals at intervals.
     pub(super) fn news(&mut self, elapsed_us: u64) -> Vec<Update> {
         let is_past = self.times.is_away();
         let lines = if is_past { Vec::new() } else { self.untold() };
         let mut all = if lines.is_empty() { Vec::new() } else { vec![SessionUpdate::Run(lines).into()] };
-        // Before the text: whoever sees a typed line come back knows what came of it.
+        // Send this before the text, so that the page knows a typed line's effect when it sees the echo.
         let running = self.lab.running();
         if running != self.last_running {
             self.last_running.clone_from(&running);
@@ -28,7 +28,7 @@ impl Engine {
             self.screen.mark(&marks);
             all.push(TerminalUpdate::Marks(marks).into());
         }
-        // All that was told when it happened.
+        // In the history, these were already sent when they happened.
         if !is_past {
             all.extend(editing.into_iter().map(TerminalUpdate::Edit).map(Update::from));
             if !events.is_empty() {
@@ -59,7 +59,7 @@ impl Engine {
         if self.waits != self.waits_for() {
             self.waits = self.waits_for();
             if self.waits.is_some() {
-                // Nobody knows for how long: what was written is kept first, as before a pause.
+                // The pause may be long, so flush the disks first, as for a manual pause.
                 self.sync();
             }
             all.push(self.clock_message());

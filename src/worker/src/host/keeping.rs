@@ -1,7 +1,7 @@
-//! Writing what the engine wants kept, and what to do when the browser refuses.
+//! Writes the engine's batches to the browser's storage and handles failures.
 //!
-//! Serves the host. Invariants: lists are written in their order; one that failed is written again before any other; what
-//! was given up is made good by a whole new state, never by a gap. A trouble that passes is nobody's business.
+//! Transactions are written in order, and a failed one is retried before any other. If writes are abandoned, the next
+//! batch stores the full state, so there is never a gap. Transient errors are retried and not reported.
 
 use super::{Host, Shared, now_ms};
 use crate::store::{Batch, Store, StoreError, StoreOp};
@@ -10,23 +10,23 @@ use ottla_view::messages::{Notice, SessionUpdate};
 use std::{collections::VecDeque, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 
-/// Real time between two batches, in milliseconds.
+/// The real time between two batches, in milliseconds.
 const KEEP_EVERY_MS: f64 = 300.0;
-/// With so many bytes waiting virtual time stands still.
+/// The size of the write backlog, in bytes, above which virtual time pauses.
 const MOST_WAITING_BYTES: usize = 48 << 20;
-/// How long a trouble may last before it is told, in milliseconds.
+/// How long a storage failure may last before it is reported, in milliseconds.
 const PATIENCE_MS: f64 = 8_000.0;
-/// Between two tries, in milliseconds: the first, and the longest.
+/// The initial and maximum retry backoff, in milliseconds.
 const RETRY_MS: (u32, u32) = (100, 10_000);
-/// After the storage was full, in milliseconds.
+/// The retry delay after a quota error, in milliseconds.
 const RETRY_FULL_MS: f64 = 30_000.0;
 
-/// The storage, and what waits for it.
+/// The storage connection and its write queue.
 #[derive(Default)]
 pub(super) struct Keeping {
-    /// `None`: not open; where `writer` is known, it is opened again.
+    /// `None` while closed. It is reopened on the next write if `writer` is set.
     store: Option<Rc<Store>>,
-    /// The number that lets this worker write. `None`: nothing is kept.
+    /// The token that allows this worker to write, or `None` if nothing is saved.
     writer: Option<u64>,
     waiting: VecDeque<(u32, Vec<StoreOp>)>,
     writing: bool,
@@ -41,12 +41,12 @@ struct Trouble {
 }
 
 impl Keeping {
-    /// Whether virtual time had better wait.
+    /// Whether the backlog is so large that virtual time should pause.
     pub(super) fn is_behind(&self) -> bool {
         self.trouble.is_none() && self.waiting_bytes() > MOST_WAITING_BYTES
     }
 
-    /// Whether something is still on its way to the storage.
+    /// Whether a write is in progress and the storage is not failing.
     pub(super) fn is_writing(&self) -> bool {
         self.writing && self.trouble.is_none()
     }
@@ -68,7 +68,7 @@ impl Keeping {
     }
 }
 
-/// The storage, opened if it is not open.
+/// Returns the store, opening it if necessary.
 pub(super) async fn store(host: &Shared) -> Result<Rc<Store>, StoreError> {
     if let Some(store) = host.borrow().keeping.store.clone() {
         return Ok(store);
@@ -78,7 +78,7 @@ pub(super) async fn store(host: &Shared) -> Result<Rc<Store>, StoreError> {
     Ok(store)
 }
 
-/// The storage with the right to write it.
+/// Returns the store and the writer token, claiming the storage if necessary.
 pub(super) async fn writer(host: &Shared) -> Result<(Rc<Store>, u64), StoreError> {
     let store = store(host).await?;
     let known = host.borrow().keeping.writer;
@@ -90,12 +90,12 @@ pub(super) async fn writer(host: &Shared) -> Result<(Rc<Store>, u64), StoreError
     Ok((store, writer))
 }
 
-/// Closes a connection that failed: the next use opens another.
+/// Drops a failed connection, so that the next use opens a new one.
 pub(super) fn disconnect(host: &Shared) {
     host.borrow_mut().keeping.store = None;
 }
 
-/// Another tab keeps the lab from now on; this one's goes on in memory.
+/// Gives up the storage to another tab. This tab's lab continues in memory.
 pub(super) fn release(shared: &Shared) {
     let mut host = shared.borrow_mut();
     host.keeping = Keeping { writing: host.keeping.writing, ..Keeping::default() };
@@ -107,7 +107,7 @@ pub(super) fn release(shared: &Shared) {
     }
 }
 
-/// Brings all that stands in page caches to the disks and the disks to the storage: the person may leave.
+/// Flushes the page caches to the simulated disks and saves the disks, because the user may close the page.
 pub(super) fn flush(shared: &Shared) {
     if let Some(engine) = &mut shared.borrow_mut().engine
         && engine.keeper().is_some()
@@ -118,7 +118,7 @@ pub(super) fn flush(shared: &Shared) {
     write(shared);
 }
 
-/// Now and then takes what is new and writes it.
+/// Collects and writes a batch if the interval has elapsed.
 pub(super) fn keep(shared: &Shared, now: f64) {
     let mut host = shared.borrow_mut();
     if now - host.keeping.last_keep_ms < KEEP_EVERY_MS || host.keeping.writer.is_none() {
@@ -131,7 +131,7 @@ pub(super) fn keep(shared: &Shared, now: f64) {
 }
 
 fn collect(host: &mut Host) {
-    // While the storage is in trouble nothing piles up: a whole state makes it good afterwards.
+    // Do not queue more while the storage is failing. A later batch includes the changes.
     if host.keeping.writer.is_none() || host.keeping.trouble.is_some() && !host.keeping.waiting.is_empty() {
         return;
     }
@@ -145,7 +145,7 @@ fn collect(host: &mut Host) {
     }
 }
 
-/// Writes what waits, one list after the other.
+/// Writes the queued transactions in order.
 fn write(shared: &Shared) {
     let mut host = shared.borrow_mut();
     if host.keeping.writing || host.keeping.waiting.is_empty() || host.keeping.writer.is_none() {
@@ -182,12 +182,12 @@ fn fine(shared: &Shared) {
     }
 }
 
-/// Makes the best of a list that was not written, and waits a while.
+/// Handles a failed transaction, then waits before the next attempt.
 async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<StoreOp>) {
     let wait_ms = {
         let mut host = shared.borrow_mut();
         if host.keeping.writer.is_none() {
-            return; // released while it was being written
+            return; // the storage was released during the write
         }
         match error {
             StoreError::Lost => {
@@ -216,12 +216,12 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
     };
     TimeoutFuture::new(wait_ms).await;
     if shared.borrow().keeping.writer.is_none() {
-        // Emptied: whoever owned it may claim it again.
+        // The storage was cleared, so its previous owner may claim it again.
         drop(writer(shared).await);
     }
 }
 
-/// Nothing that waits will be written: the next batch is a whole state. `all`: not even the chunks are there.
+/// Discards the queue, so that the next batch stores the full state. `all` means that the stored chunks are lost too.
 fn give_up(host: &mut Host, list: Vec<StoreOp>, all: bool) {
     let lists: Vec<_> = std::mem::take(&mut host.keeping.waiting).into_iter().map(|(_, list)| list).collect();
     if let Some(engine) = &mut host.engine {
@@ -229,7 +229,8 @@ fn give_up(host: &mut Host, list: Vec<StoreOp>, all: bool) {
     }
 }
 
-/// Notes a trouble, tells it once it has lasted; how long to wait before the next try.
+/// Records a failure and reports it once it has lasted `patience_ms`. Returns the backoff before the next attempt, in
+/// milliseconds.
 fn trouble(host: &mut Host, notice: Notice, patience_ms: f64) -> u32 {
     let now = now_ms();
     let trouble = host.keeping.trouble.get_or_insert(Trouble { since_ms: now, told: false, next_wait_ms: RETRY_MS.0 });

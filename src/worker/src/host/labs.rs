@@ -1,5 +1,5 @@
-//! The labs that are kept: listed, downloaded, deleted, opened again, taken from a file. Serves the host; invariant: it needs no
-//! running engine, so that a lab which ends every engine can still be saved and deleted.
+//! Lists, downloads, deletes, reopens and imports saved labs. This does not need a running engine, so a lab that always
+//! crashes the engine can still be downloaded and deleted.
 
 use super::{
     Shared,
@@ -20,10 +20,10 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File};
 
-/// So many bytes of a file are read at once.
+/// The number of bytes per read of a file.
 const SLICE_BYTES: f64 = 4_194_304.0;
 
-/// Does what the window asks for, then tells which labs there are.
+/// Handles a request from the window, then sends the list of saved labs.
 pub(super) fn answer(host: &Shared, request: LabsRequest) {
     flush(host);
     let shared = host.clone();
@@ -96,7 +96,7 @@ fn go_and_open(shared: &Shared, wish: Wish) {
     opening::open(shared, wish);
 }
 
-/// Puts the file together from the pieces as they stand: damaged ones, too.
+/// Builds a lab file from the stored pieces as they are, even if they are damaged.
 async fn download(shared: &Shared, key: &str) -> Result<(), StoreError> {
     let (store, key) = (store(shared).await?, known(key)?);
     let labs = store.labs().await?;
@@ -132,13 +132,13 @@ async fn download(shared: &Shared, key: &str) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Opens the lab in a file that the window handed over.
+/// Opens the lab in a file that the window passed in.
 pub(super) fn open_file(host: &Shared, file: File) {
     let shared = host.clone();
     spawn_local(async move {
         match read_file(&file).await {
             Ok((lab, kept)) => {
-                // Where no lab was ever opened here there is none that another tab could keep.
+                // If this worker has never opened a lab, assume that no other tab owns the storage.
                 let owns_storage = shared.borrow().wish.as_ref().is_none_or(|wish| wish.owns_storage);
                 let lesson = (lab != "sandbox").then_some(lab);
                 go_and_open(&shared, Wish { given: Some(kept), ..Wish::new(lesson, owns_storage) });

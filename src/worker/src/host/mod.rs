@@ -1,7 +1,7 @@
-//! The engine in the worker: a timer that moves time, the window's messages, and the browser's storage.
+//! Hosts the engine in the worker: the tick timer, the window's messages and the browser's storage.
 //!
-//! Serves `lib.rs` in the worker. Invariant: what the engine wants kept is written in order and one list at a time; virtual
-//! time waits for the storage rather than running away from it.
+//! The engine's batches are written in order, one transaction at a time. Virtual time pauses if the storage falls
+//! behind.
 
 mod keeping;
 mod labs;
@@ -24,7 +24,7 @@ use web_sys::{Blob, BlobPropertyBag};
 
 /// Real time between two ticks, in milliseconds.
 const TICK_MS: u32 = 33;
-/// A page of a wasm program's memory.
+/// The size of a wasm memory page.
 const PAGE_BYTES: usize = 64 << 10;
 
 struct Host {
@@ -32,14 +32,14 @@ struct Host {
     engine: Option<Engine>,
     keeping: Keeping,
     opening: bool,
-    /// The lab that is open, or was to be.
+    /// The request for the lab that is open or being opened.
     wish: Option<Wish>,
-    /// Asked for while another lab was being opened: the newest wish counts.
+    /// A request that arrived while another lab was being opened. Only the latest is retained.
     next: Option<Wish>,
     last_tick_ms: f64,
-    /// When the lab was asked for; the first one as soon as there was a worker.
+    /// When the lab was requested. For the first lab, this is when the worker started.
     asked_ms: f64,
-    /// The previous engine crashed, and no lab has been opened since.
+    /// Whether the previous engine crashed and no lab has been opened since.
     after_crash: bool,
 }
 
@@ -55,7 +55,7 @@ impl Host {
     }
 }
 
-/// Answers the window for as long as the worker lives.
+/// Serves the window's messages for the lifetime of the worker.
 pub fn start() {
     port::serve(|port| {
         let host = Rc::new(RefCell::new(Host {
@@ -81,7 +81,7 @@ pub fn start() {
     });
 }
 
-/// Milliseconds of the browser's steady clock.
+/// The browser's monotonic clock, in milliseconds.
 fn now_ms() -> f64 {
     let scope: web_sys::DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     scope.performance().expect_throw("a worker has a clock").now()
@@ -131,7 +131,7 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         }
         SessionRequest::Reset => {
             let wish = host.borrow().wish.clone().unwrap_or_default();
-            // A sandbox begins again as it was made.
+            // A sandbox is reset with its current configuration.
             let sandbox = host
                 .borrow()
                 .engine
@@ -170,7 +170,7 @@ fn is_step_start_lost(host: &Shared, step: Option<u32>) -> bool {
     host.borrow().engine.as_ref().is_some_and(|engine| engine.is_step_start_lost(step))
 }
 
-/// Offers the lab as a folder for a real cluster.
+/// Offers the lab for download as a ZIP file for a real cluster.
 fn export(host: &Host) {
     let Some(engine) = &host.engine else { return };
     let archive = match engine.lab().export() {
@@ -201,7 +201,7 @@ fn download(host: &Host, path: String) {
     }
 }
 
-/// Plays a recorded run instead of the lab, which stays kept as it is.
+/// Plays a recorded run in place of the lab. The saved lab is not changed.
 fn open_run(host: &Shared, opened: Result<(Engine, Option<Arrival>), String>) {
     keeping::flush(host);
     let mut host = host.borrow_mut();

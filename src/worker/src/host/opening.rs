@@ -1,5 +1,5 @@
-//! Opening a lab: as it was kept, or afresh. Serves the host; invariant: what can't be read is neither thrown away nor written
-//! over: a lab that is damaged is set aside, and while the storage itself fails nothing is written at all.
+//! Opens a saved lab or creates a new one. Unreadable data is never deleted or overwritten: a damaged lab is set aside,
+//! and nothing is written while the storage itself is failing.
 
 use super::{
     Host, Shared,
@@ -21,7 +21,7 @@ use wasm_bindgen_futures::spawn_local;
 
 /// The name of the lab without a lesson.
 const SANDBOX: &str = "sandbox";
-/// How often a reading that failed is tried, and what is waited before the second, in milliseconds.
+/// The number of attempts for a read, and the backoff before the first retry in milliseconds.
 const TRIES: u32 = 5;
 const FIRST_WAIT_MS: u32 = 60;
 /// A replay that takes longer is abandoned, and the cluster recovers from its stored disks.
@@ -29,16 +29,16 @@ const REPLAY_BUDGET_MS: f64 = 3_000.0;
 /// Of a longer gap between two checks only this much counts: the worker was loading code, or was suspended.
 const MAX_REPLAY_GAP_MS: f64 = 200.0;
 
-/// A lab to be opened.
+/// A request to open a lab.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Wish {
     pub lesson: Option<String>,
     pub owns_storage: bool,
-    /// Not as it was kept.
+    /// Whether to ignore the saved lab and start a new one.
     pub afresh: bool,
-    /// As it stood in a file.
+    /// A lab imported from a file.
     pub given: Option<Kept>,
-    /// What the sandbox consists of.
+    /// The sandbox's configuration.
     pub sandbox: LabConfig,
 }
 
@@ -52,19 +52,19 @@ impl Wish {
     }
 }
 
-/// What was found of a lab.
+/// The result of looking up a lab in the store.
 #[derive(Default)]
 struct Found {
-    /// `None`: nothing is to be written.
+    /// Where to save the lab, or `None` if nothing may be written.
     place: Option<Place>,
     kept: Option<Kept>,
     values: RunValues,
     notice: Option<Notice>,
 }
 
-/// Opens a lab: from the storage if it may and can, afresh otherwise.
+/// Opens a lab from the storage if that is allowed and possible, and creates a new one otherwise.
 pub(super) fn open(host: &Shared, wish: Wish) {
-    // What the last one still has to say to the storage.
+    // Save the previous lab's pending changes.
     flush(host);
     {
         let mut host = host.borrow_mut();
@@ -149,7 +149,7 @@ fn begin(host: &mut Host, mut engine: Engine, found: Found) {
     host.engine = Some(engine);
 }
 
-/// Waits until what was given to the storage stands there: the next lab may be the same.
+/// Waits for pending writes to finish, because the next lab may be the same one.
 async fn settle(shared: &Shared) {
     for _ in 0..200 {
         if !shared.borrow().keeping.is_writing() {
@@ -159,7 +159,7 @@ async fn settle(shared: &Shared) {
     }
 }
 
-/// Looks for the lab, several times if the storage fails: browsers do that for a moment.
+/// Looks up the lab, retrying on errors because browsers' storage fails transiently.
 async fn find(shared: &Shared, wish: &Wish) -> Found {
     let mut wait_ms = FIRST_WAIT_MS;
     for tries in 1.. {
@@ -184,7 +184,7 @@ async fn try_find(shared: &Shared, wish: &Wish) -> Result<Found, StoreError> {
         return Ok(Found { place: Some(place), ..Found::default() });
     };
     if wish.given.is_some() {
-        // The lab that a file takes the place of is not lost.
+        // Set aside the lab that the file replaces, so that it is not lost.
         put_aside(&store, writer, &key, &text, wish.lab(), msg!(error_replaced_by_file)).await?;
         return Ok(Found { place: Some(place), ..Found::default() });
     }
@@ -195,10 +195,10 @@ async fn try_find(shared: &Shared, wish: &Wish) -> Result<Found, StoreError> {
         Ok((kept, known)) => {
             let place = match (&key, known) {
                 (LabKey::Number(number), Some(known)) => Place { number: *number, ..known },
-                // It is written in the present format, whole, before the old one goes.
+                // The lab is written completely in the current format before the old copy is deleted.
                 _ => Place { replaces: Some(key), ..place },
             };
-            // A failed read is retried: to go on without the journal would overwrite it.
+            // A failed read is retried, because continuing without the journal would overwrite it.
             let mut values = BTreeMap::new();
             for key in RunValues::keys(wish.lab()) {
                 let value = store.value(&key).await?;
@@ -221,7 +221,7 @@ fn next_number(labs: &[(LabKey, String)]) -> u32 {
     numbers.max().map_or(1, |last| last + 1)
 }
 
-/// A lab of format 1 need not be marked: the newer one counts.
+/// Marks a lab as set aside. A format 1 lab needs no mark, because any newer lab takes precedence.
 async fn put_aside(
     store: &Store,
     writer: u64,
@@ -238,7 +238,7 @@ async fn put_aside(
     }
 }
 
-/// The kept lab can be read, but not opened.
+/// Sets aside a saved lab that is readable but fails to open, and prepares a new one.
 async fn set_aside_and_begin(shared: &Shared, wish: &Wish, reason: String) -> Found {
     let aside = async {
         let (store, writer) = writer(shared).await?;
@@ -252,7 +252,7 @@ async fn set_aside_and_begin(shared: &Shared, wish: &Wish, reason: String) -> Fo
     Found { place, notice: Some(Notice::DamagedLab(reason)), ..Found::default() }
 }
 
-/// A lab from the storage, and what is known of its place. The outer error may pass; the inner one stays.
+/// Reads a lab and its location from the store. The outer error may be transient; the inner one is permanent.
 pub(super) async fn read(
     store: &Rc<Store>,
     key: &LabKey,
@@ -279,7 +279,7 @@ pub(super) async fn read(
     Ok(assembly.finish().map(|kept| (kept, Some(place))))
 }
 
-/// Opens the lab of a key instead of the one that its lesson opens now.
+/// Makes the lab with this key the one that its lesson opens, and returns the request to open it.
 pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<Wish>, StoreError> {
     let (store, writer) = (store(shared).await?, writer(shared).await?.1);
     let labs = store.labs().await?;
@@ -288,7 +288,7 @@ pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<Wis
         LabKey::First(lab) => lab.clone(),
         LabKey::Number(_) => Summary::of(text).lab,
     };
-    // Every other lab of the lesson gives way, or the newest would count.
+    // Set aside the lesson's other labs, or the newest would take precedence.
     for (other, text) in labs.iter().filter(|(other, _)| other != key) {
         let summary = Summary::of(text);
         if summary.lab == lab && summary.aside.is_none() {

@@ -1,8 +1,8 @@
-//! The store in IndexedDB: database `ottla`, with the labs' records, chunks and blocks, and named values.
+//! The store in IndexedDB: the database `ottla`, with the labs' records, chunks and blocks, and named values.
 //!
-//! Serves the worker. Invariants: only who claimed the storage last writes labs, whatever other tabs believe; a connection is
-//! closed when another tab wants to change the database, and when it is dropped. Labs of format 1 stand in stores of their
-//! own, which nothing adds to.
+//! Only the tab that claimed the storage last can write labs, regardless of what other tabs assume. A connection is
+//! closed when it is dropped or when another tab wants to upgrade the database. Format 1 labs are in separate object
+//! stores that are never added to.
 
 use crate::messages::msg;
 use std::{cell::RefCell, rc::Rc};
@@ -38,9 +38,9 @@ const FIRST_FILES: &str = "files";
 const FIRST_JOURNAL: &str = "journal";
 const FIRST: &[&str] = &[FIRST_EXTENTS, FIRST_FILES, FIRST_JOURNAL];
 
-/// The value that counts how often the storage was claimed.
+/// The key of the value that counts how often the storage was claimed.
 const OWNER: &str = "owner";
-/// So many chunks are read at once.
+/// The number of chunks per read.
 const PAGE: usize = 128;
 
 type Result<T> = std::result::Result<T, StoreError>;
@@ -49,25 +49,25 @@ type Result<T> = std::result::Result<T, StoreError>;
 #[derive(Debug)]
 pub struct Store {
     database: Database,
-    /// Whether it has the stores of format 1.
+    /// Whether the database has the object stores of format 1.
     has_first: bool,
 }
 
 impl Store {
-    /// Opens the page's database, and makes it if there is none.
+    /// Opens the site's database, creating it if necessary.
     ///
     /// # Errors
-    /// `Unavailable` where the browser keeps nothing; `Blocked` while another tab holds an older version of it.
+    /// `Unavailable` if the browser provides no storage; `Blocked` while another tab has an older version open.
     pub async fn open() -> Result<Self> {
         // Sites that share an origin have separate databases; `www/worker.js` sets the suffix.
         let suffix = js_sys::Reflect::get(&js_sys::global(), &"ottlaStorageSuffix".into()).ok();
         Self::open_named(&format!("ottla{}", suffix.and_then(|suffix| suffix.as_string()).unwrap_or_default())).await
     }
 
-    /// Opens a database of another name, for tests.
+    /// Opens a database with another name, for tests.
     ///
     /// # Errors
-    /// As [`Store::open`].
+    /// Fails like [`Store::open`].
     pub async fn open_named(name: &str) -> Result<Self> {
         let factory = Factory::new().map_err(|_| StoreError::Unavailable)?;
         let mut request = factory.open(name, Some(VERSION)).map_err(typed)?;
@@ -75,7 +75,7 @@ impl Store {
             if let Ok(database) = event.database()
                 && create(&database).is_err()
             {
-                // Without its stores the database is of no use: reading and writing will say so.
+                // The database is unusable without its object stores. Later reads and writes report the error.
                 database.close();
             }
         });
@@ -86,7 +86,7 @@ impl Store {
         request.on_blocked(move |_| drop(on_blocked.call0(&JsValue::NULL)));
         let outcome = Rc::new(RefCell::new(Some(Err(StoreError::Blocked))));
         let slot = outcome.clone();
-        // Were the request dropped while it is blocked, its late success would call a closure that is gone.
+        // If the request were dropped while blocked, a later success would call a closure that no longer exists.
         spawn_local(async move {
             let opened = request.await.map_err(typed).map(Self::of);
             if let Some(waiting) = slot.borrow_mut().as_mut() {
@@ -101,26 +101,27 @@ impl Store {
     fn of(mut database: Database) -> Self {
         database.on_version_change(|event| {
             if let Ok(database) = event.database() {
-                database.close(); // another tab upgrades or deletes it: let it
+                database.close(); // let another tab upgrade or delete it
             }
         });
         let has_first = database.store_names().iter().any(|name| name == FIRST_FILES);
         Self { database, has_first }
     }
 
-    /// Deletes a database with all that it holds.
+    /// Deletes a database and all its contents.
     ///
     /// # Errors
-    /// The browser's.
+    /// Returns the browser's error.
     pub async fn delete_named(name: &str) -> Result<()> {
         let factory = Factory::new().map_err(|_| StoreError::Unavailable)?;
         factory.delete(name).map_err(typed)?.await.map_err(typed)
     }
 
-    /// Becomes the only writer: gives the number that [`Store::commit`] wants. All earlier ones are refused from now on.
+    /// Claims the storage as its only writer and returns the token for [`Store::commit`]. All earlier tokens become
+    /// invalid.
     ///
     /// # Errors
-    /// The browser's.
+    /// Returns the browser's error.
     pub async fn claim(&self) -> Result<u64> {
         let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadWrite).map_err(typed)?;
         let owner = owner(&transaction).await.map_err(typed)?.unwrap_or(0) + 1;
@@ -130,11 +131,11 @@ impl Store {
         Ok(owner)
     }
 
-    /// Does to the lab of a number what a list says: all of it, or nothing.
+    /// Applies a list of operations to a lab atomically.
     ///
     /// # Errors
-    /// `Lost` when somebody else has claimed the storage; `Emptied` when nobody has; `Quota` when there is no room;
-    /// `Unavailable` when the connection was closed.
+    /// `Lost` if another writer has claimed the storage; `Emptied` if the storage was cleared; `Quota` if it is full;
+    /// `Unavailable` if the connection was closed.
     pub async fn commit(&self, writer: u64, lab: u32, ops: &[StoreOp]) -> Result<()> {
         if ops.is_empty() {
             return Ok(());
@@ -154,10 +155,10 @@ impl Store {
         end(transaction, asked).await
     }
 
-    /// All kept labs: where they stand, and their records' texts (in format 1 a description).
+    /// The key and record text of every saved lab. For format 1, the text is the lab's metadata.
     ///
     /// # Errors
-    /// The browser's.
+    /// Returns the browser's error.
     pub async fn labs(&self) -> Result<Vec<(LabKey, String)>> {
         let transaction = self.database.transaction(&[LABS, VALUES], TransactionMode::ReadOnly).map_err(typed)?;
         let rows = async |name: &str, query: Option<Query>, again: Option<Query>| {
@@ -182,10 +183,10 @@ impl Store {
         Ok(labs)
     }
 
-    /// Hands over each chunk of a lab, a few in memory at a time.
+    /// Calls `each` with every chunk of a lab, loading only a few at a time.
     ///
     /// # Errors
-    /// The browser's.
+    /// Returns the browser's error.
     pub async fn chunks(&self, lab: u32, mut each: impl FnMut(Uint8Array)) -> Result<()> {
         let transaction = self.database.transaction(&[CHUNKS], TransactionMode::ReadOnly).map_err(typed)?;
         let store = transaction.object_store(CHUNKS).map_err(typed)?;
@@ -204,10 +205,10 @@ impl Store {
         Ok(())
     }
 
-    /// The blocks of a lab from one number up to another, which is not among them.
+    /// The blocks of a lab with numbers in `from..to`.
     ///
     /// # Errors
-    /// The browser's.
+    /// Returns the browser's error.
     pub async fn blocks(&self, lab: u32, (from, to): (u64, u64)) -> Result<Vec<Uint8Array>> {
         let transaction = self.database.transaction(&[BLOCKS], TransactionMode::ReadOnly).map_err(typed)?;
         let store = transaction.object_store(BLOCKS).map_err(typed)?;
@@ -217,10 +218,10 @@ impl Store {
         Ok(values.into_iter().filter_map(|value| value.dyn_into().ok()).collect())
     }
 
-    /// The files of a lab of format 1.
+    /// The files of a format 1 lab.
     ///
     /// # Errors
-    /// The browser's; `Other` for what no release of this page wrote.
+    /// Returns the browser's error, or `Other` for data that no release wrote.
     pub async fn first_files(&self, lab: &str) -> Result<Vec<FirstFile>> {
         if !self.has_first {
             return Ok(Vec::new());
@@ -238,10 +239,10 @@ impl Store {
         first_files(files, extents)
     }
 
-    /// A named value.
+    /// Reads a named value.
     ///
     /// # Errors
-    /// The browser's.
+    /// Returns the browser's error.
     pub async fn value(&self, key: &str) -> Result<Option<String>> {
         let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadOnly).map_err(typed)?;
         let store = transaction.object_store(VALUES).map_err(typed)?;
@@ -257,7 +258,7 @@ impl Drop for Store {
     }
 }
 
-/// Makes the object stores that are missing.
+/// Creates the missing object stores.
 fn create(database: &Database) -> std::result::Result<(), idb::Error> {
     let there = database.store_names();
     let missing = ALL.iter().filter(|name| !there.iter().any(|old| old == *name));
@@ -269,7 +270,7 @@ async fn owner(transaction: &Transaction) -> std::result::Result<Option<u64>, id
     Ok(found.and_then(|value| value.as_string()?.parse().ok()))
 }
 
-/// Asks for one change and awaits nothing: the transaction's end tells of all.
+/// Issues the requests for one operation without awaiting them. The transaction's completion reports the result.
 fn ask(transaction: &Transaction, lab: u32, op: &StoreOp, first: bool) -> std::result::Result<(), idb::Error> {
     let store = |name| transaction.object_store(name);
     let number = |number: u64| key(&[lab.into(), (number as f64).into()]);
@@ -316,7 +317,7 @@ fn key(parts: &[JsValue]) -> JsValue {
     parts.iter().collect::<Array>().into()
 }
 
-/// All keys that begin with `parts`: lists come after numbers and texts.
+/// The range of all keys that start with `parts`. In IndexedDB, arrays sort after numbers and strings.
 fn within(parts: &[JsValue]) -> std::result::Result<Query, idb::Error> {
     let last = parts.iter().cloned().chain([Array::new().into()]).collect::<Array>();
     KeyRange::bound(&key(parts), &last, None, None).map(Query::KeyRange)
@@ -324,7 +325,7 @@ fn within(parts: &[JsValue]) -> std::result::Result<Query, idb::Error> {
 
 type Row = (JsValue, JsValue);
 
-/// Both are in the order of their keys, so that a file's extents follow each other.
+/// Joins files with their extents. Both lists are in key order, so a file's extents are adjacent.
 fn first_files(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<FirstFile>> {
     let mut extents = extents.into_iter().peekable();
     let mut whole = Vec::with_capacity(files.len());
@@ -332,7 +333,7 @@ fn first_files(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<FirstFile>> {
         let (host, path) = names(&file)?;
         let len = len.as_f64().ok_or_else(foreign)? as u64;
         let mut parts = Vec::new();
-        // An extent of a file that has no length comes before it: nobody's.
+        // Skip orphaned extents, whose file has no length entry.
         while let Some((extent, _)) = extents.peek()
             && names(extent)? <= (host.clone(), path.clone())
         {
@@ -355,7 +356,7 @@ fn names(key: &JsValue) -> Result<(String, String)> {
     Ok((text(1)?, text(2)?))
 }
 
-/// A stored value that no version of this page wrote.
+/// The error for a stored value that no release wrote.
 fn foreign() -> StoreError {
     StoreError::Other(msg!(error_storage_foreign).into())
 }

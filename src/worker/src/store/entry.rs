@@ -1,7 +1,7 @@
-//! The stored form of what happened to disks: entries, one after the other, in blocks of bytes.
+//! The stored format of disk changes: a sequence of entries, packed into blocks.
 //!
-//! Serves the keeper, which writes them, and [`super::kept`], which puts a lab together from them. Invariant: the form is
-//! frozen: a variant is never changed, new ones are added at the end.
+//! The format is frozen. Variants are never changed, and new ones are added at the end. [`super::kept`] rebuilds a lab
+//! from the entries.
 
 use std::collections::BTreeMap;
 
@@ -11,26 +11,26 @@ use serde::{Deserialize, Serialize};
 
 use super::{merge::HostChange, record::Unreadable};
 
-/// A block holds no more than this, if its entries can be divided: browsers put larger values into files of their own.
+/// The maximum size of a block with more than one entry, in bytes. Browsers move larger values into separate files.
 const BLOCK_BYTES: usize = 40_000;
-/// So many extents fit into one entry.
+/// The maximum number of chunks per entry.
 const MOST_CHUNKS: usize = 1000;
 
-/// What happened to a file.
+/// A change to a file.
 #[derive(Debug, Serialize, Deserialize)]
 enum Entry<'a> {
-    /// From byte `start` on it is these chunks, each a full extent, then `tail`, and ends there.
+    /// The file's contents from byte `start` on are replaced by these chunks, each a full extent, followed by `tail`.
     Written { host: &'a str, path: &'a str, start: u64, chunks: Vec<u128>, tail: &'a [u8] },
-    /// It is gone.
+    /// The file was removed.
     Removed { host: &'a str, path: &'a str },
-    /// It has another name.
+    /// The file was renamed.
     Renamed { host: &'a str, from: &'a str, to: &'a str },
 }
 
 /// The chunks of a lab by their hashes.
 pub type Chunks = BTreeMap<u128, Extent>;
 
-/// The changes in blocks.
+/// Encodes disk changes as blocks.
 pub fn encode(changes: &[HostChange]) -> Vec<Vec<u8>> {
     let mut blocks = vec![Vec::new()];
     let mut add = |entry: &Entry| {
@@ -65,10 +65,10 @@ fn hashes(extents: &[Extent]) -> Vec<u128> {
     extents.iter().map(Extent::hash).collect()
 }
 
-/// Does to the disks what a block says.
+/// Applies a block's entries to the disks.
 ///
 /// # Errors
-/// Bytes that are no entries, or a chunk that is not there.
+/// Fails if the block is malformed or refers to a missing chunk.
 pub fn apply(mut block: &[u8], chunks: &Chunks, disks: &mut DiskContents) -> Result<(), Unreadable> {
     while !block.is_empty() {
         let (entry, rest) = postcard::take_from_bytes::<Entry>(block).map_err(|_| Unreadable::Entry)?;

@@ -1,30 +1,30 @@
-//! Why the browser did not keep something. Serves everyone who must tell it to the learner in a plain sentence.
+//! Storage errors, with plain messages for the learner.
 
 use crate::messages::msg;
 use thiserror::Error;
 
-/// Why a store cannot be opened, read or written.
+/// An error from opening, reading or writing the store.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum StoreError {
-    /// The browser offers no storage (private mode, blocked by its settings), or took it away.
+    /// The browser provides no storage (private mode, or blocked by its settings) or has revoked it.
     #[error("{}", msg!(error_storage_unavailable))]
     Unavailable,
-    /// The browser grants no more room.
+    /// The storage quota is exceeded.
     #[error("{}", msg!(error_storage_full))]
     Quota,
     /// Another tab holds an older version of the database open.
     #[error("{}", msg!(error_storage_blocked))]
     Blocked,
-    /// A later release of the page has changed the database.
+    /// A later release has upgraded the database.
     #[error("{}", msg!(error_storage_newer))]
     Newer,
     /// Another tab has become the writer.
     #[error("{}", msg!(error_storage_taken))]
     Lost,
-    /// Somebody emptied the storage while the page was open.
+    /// The storage was cleared while the page was open.
     #[error("{}", msg!(error_storage_cleared))]
     Emptied,
-    /// The rest, in the browser's own words.
+    /// Any other error, with the browser's message.
     #[error("{}", msg!(error_storage_failed, reason = _0))]
     Other(String),
 }

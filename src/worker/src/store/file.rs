@@ -1,6 +1,5 @@
-//! A lab as one file, to be kept elsewhere and opened here or in another browser: the pieces of the storage as they stand.
-//!
-//! Serves downloads and uploads. Invariant: a file that was cut short or changed is told to be, and opens nothing.
+//! The file format for downloading a lab and opening it in any browser. It contains the stored pieces unchanged. A
+//! truncated or corrupted file is reported and not opened.
 
 use crate::messages::msg;
 use thiserror::Error;
@@ -15,14 +14,14 @@ use super::{
     record::{LabRecord, Moment, Unreadable},
 };
 
-/// What the file begins with.
+/// The file's magic bytes.
 const MAGIC: &[u8] = b"ottla-lab/2\n";
-/// No piece is larger: a chunk is 32 KiB, a block little more, a record far less.
+/// The maximum size of a piece, in bytes. A chunk is 32 KiB, a block slightly more, and a record much less.
 const MOST_PIECE_BYTES: usize = 1 << 20;
-/// Kind and length.
+/// The size of a piece's header, which holds its kind and length.
 const HEAD_BYTES: usize = 5;
 
-/// What a piece is.
+/// The kind of a piece.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Piece {
     /// The lab's record.
@@ -31,17 +30,17 @@ pub enum Piece {
     Chunk = 2,
     /// A block of entries.
     Block = 3,
-    /// The end.
+    /// The end marker.
     End = 4,
 }
 
-/// Why a file is not opened.
+/// An error from reading a lab file.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum FileError {
-    /// Something else.
+    /// The file is not a lab file.
     #[error("{}", msg!(error_file_foreign))]
     Foreign,
-    /// Not all of it.
+    /// The file is truncated.
     #[error("{}", msg!(error_file_truncated))]
     Short,
     /// It holds a lab that can't be opened.
@@ -54,13 +53,13 @@ pub fn begin() -> Vec<u8> {
     MAGIC.to_vec()
 }
 
-/// What stands before the bytes of a piece.
+/// Encodes the header of a piece.
 pub fn head(piece: Piece, len: usize) -> Vec<u8> {
     let len = u32::try_from(len).unwrap_or(u32::MAX);
     [&[piece as u8][..], &len.to_le_bytes()].concat()
 }
 
-/// The pieces of a lab of format 1, but for the end. One whose description can't be read comes with its words as they are.
+/// Converts a format 1 lab to pieces, without the end marker. Unreadable metadata is included verbatim.
 pub fn of_first(lab: &str, meta: &str, files: &[FirstFile]) -> Vec<(Piece, Vec<u8>)> {
     let disks = first::contents(files);
     let contents = || disks.iter().flat_map(|(host, files)| files.iter().map(move |file| (host, file)));
@@ -87,7 +86,7 @@ pub fn of_first(lab: &str, meta: &str, files: &[FirstFile]) -> Vec<(Piece, Vec<u
     pieces
 }
 
-/// Reads such a file piece by piece, as it comes.
+/// An incremental reader of lab files.
 #[derive(Debug, Default)]
 pub struct Reader {
     waiting: Vec<u8>,
@@ -97,7 +96,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Takes the file's next bytes.
+    /// Consumes the file's next bytes.
     ///
     /// # Errors
     /// See [`FileError`].
@@ -138,10 +137,10 @@ impl Reader {
         self.lab.as_ref().map_or("", Assembly::lab)
     }
 
-    /// The lab in the file.
+    /// Returns the lab in the file.
     ///
     /// # Errors
-    /// The file ended too soon.
+    /// Fails if the file is truncated or incomplete.
     pub fn finish(self) -> Result<Kept, FileError> {
         let lab = self.lab.filter(|_| self.ended).ok_or(FileError::Short)?;
         Ok(lab.finish()?)

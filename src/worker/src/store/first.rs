@@ -1,6 +1,7 @@
-//! Labs of format 1: whole extents of 64 KiB under the lab's name, the files' lengths, and a description without a version.
+//! Reads labs in format 1, which stored whole 64 KiB extents under the lab's name, the files' lengths, and unversioned
+//! metadata.
 //!
-//! Serves the worker. Invariant: it only reads; such a lab stays as it is until it stands in the present format, whole.
+//! This module only reads. Such a lab is left unchanged until it has been written completely in the current format.
 
 use ottla_lab::DiskContents;
 use ottla_world::Content;
@@ -10,23 +11,23 @@ use super::{
     record::{Meta, Unreadable},
 };
 
-/// Bytes in an extent of that format.
+/// The size of an extent in format 1, in bytes.
 const FIRST_EXTENT_BYTES: u64 = 65_536;
 
-/// The name under which the description of a lab was kept.
+/// The key of a lab's metadata.
 pub fn meta_key(lab: &str) -> String {
     format!("{META}{lab}")
 }
 
-/// What such names begin with.
+/// The prefix of the metadata keys.
 pub const META: &str = "lab:";
 
-/// A file of a disk, as it was kept.
+/// A stored file of a simulated disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FirstFile {
-    /// The host whose disk it is.
+    /// The host's name.
     pub host: String,
-    /// The file.
+    /// The file's path.
     pub path: String,
     /// Its length in bytes.
     pub len: u64,
@@ -35,12 +36,13 @@ pub struct FirstFile {
 }
 
 impl FirstFile {
-    /// What is missing of a file is zeros, which no checksum accepts: a broker truncates there, as after a power cut.
+    /// Assembles the file. Missing parts become zeros, which fail the checksum, so a broker truncates its log there as
+    /// after a power cut.
     fn content(&self) -> Content {
         let mut content = Content::default();
         let held =
             self.extents.iter().map(|(index, _)| index.saturating_add(1).saturating_mul(FIRST_EXTENT_BYTES)).max();
-        // Damage does not make the page ask for more memory than there were extents.
+        // A corrupt length must not allocate beyond the last stored extent.
         let len = self.len.min(held.unwrap_or(0));
         for (index, bytes) in &self.extents {
             let start = index.saturating_mul(FIRST_EXTENT_BYTES).min(len);
@@ -59,17 +61,17 @@ fn fill(content: &mut Content, len: u64) {
     }
 }
 
-/// The lab that was kept with this description and these files.
+/// Builds a lab from its stored metadata and files.
 ///
 /// # Errors
-/// A description that can't be read.
+/// Fails if the metadata is unreadable or invalid.
 pub fn read(meta: &str, files: &[FirstFile]) -> Result<Kept, Unreadable> {
     let meta: Meta = serde_json::from_str(meta).map_err(|e| Unreadable::Record(e.to_string()))?;
     meta.config.check().map_err(|e| Unreadable::Cluster(e.to_string()))?;
     Ok(Kept { meta, disks: contents(files) })
 }
 
-/// The disks that the files stood on.
+/// Groups the files into disks.
 pub fn contents(files: &[FirstFile]) -> DiskContents {
     let mut disks = DiskContents::new();
     for file in files {

@@ -1,8 +1,8 @@
-//! Decides what has to be stored of a running lab: what its disks appended, each full extent once, and now and then all of it
-//! anew, in a few blocks.
+//! Decides what to store for a running lab: the changes to its disks, each full extent only once, and periodically a
+//! compacted copy of the whole state.
 //!
-//! Serves the engine. Invariant: after each list of operations the storage holds a whole state of the lab; what only the
-//! next one needs goes ahead in lists of its own.
+//! After each transaction, the storage holds a complete state of the lab. Chunks that only the next state needs may be
+//! written first, in separate transactions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,14 +16,14 @@ use super::{
     record::{LabRecord, Meta, Moment},
 };
 
-/// So many bytes of extents go into one transaction.
+/// The maximum size of the chunks in one transaction, in bytes.
 const MOST_CHUNK_BYTES: u64 = 4 << 20;
-/// Blocks are written anew once they hold so many bytes more than twice what a fresh set held.
+/// The blocks are compacted once they exceed twice the size of the last compacted set by this many bytes.
 const SPARE_BYTES: u64 = 256 << 10;
-/// Fewer chunks are not worth a look at which of them are still needed.
+/// The number of chunks below which unused ones are not worth searching for.
 const FEW_CHUNKS: usize = 128;
 
-/// Where a lab is kept, and what it takes the place of.
+/// The location of a lab in the store, and the lab that it replaces.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
     /// Its number in the storage.
@@ -32,51 +32,51 @@ pub struct Place {
     pub lab: String,
     /// The chunks that are stored under that number.
     pub chunks: BTreeSet<u128>,
-    /// The first number no block has.
+    /// The next unused block number.
     pub next_block: u64,
-    /// What goes as soon as this lab is stored.
+    /// The lab to delete once this one is stored.
     pub replaces: Option<LabKey>,
 }
 
 impl Place {
-    /// A place at which nothing is stored yet.
+    /// A location that has no stored data yet.
     pub fn fresh(number: u32, lab: &str) -> Place {
         Place { number, lab: lab.to_owned(), chunks: BTreeSet::new(), next_block: 0, replaces: None }
     }
 }
 
-/// Lists of operations for a lab's number, each one transaction, in their order.
+/// The transactions to apply to one lab, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Batch {
     /// The lab's number.
     pub number: u32,
-    /// The lists.
+    /// The lists of operations, one per transaction.
     pub lists: Vec<Vec<StoreOp>>,
 }
 
-/// What the storage has of a lab.
+/// Tracks what the store has of a lab and produces the batches that update it.
 #[derive(Clone, Debug)]
 pub struct Keeper {
     place: Place,
-    /// The first block of the present state; `None`: the next batch stores everything.
+    /// The first block of the current state, or `None` if the next batch must store everything.
     base: Option<u64>,
     base_bytes: u64,
     block_bytes: u64,
 }
 
 impl Keeper {
-    /// Nothing of the lab's present state is stored yet.
+    /// Creates a tracker whose first batch stores the full state.
     pub fn new(place: Place) -> Keeper {
         Keeper { place, base: None, base_bytes: 0, block_bytes: 0 }
     }
 
-    /// Where the lab is kept.
+    /// The lab's location in the store.
     pub fn place(&self) -> &Place {
         &self.place
     }
 
-    /// These operations were not carried out, nor will be: the next batch stores a whole state. `emptied`: what was carried out
-    /// before them is gone, too.
+    /// Reports operations that will never be applied, so that the next batch stores the full state. `emptied` means
+    /// that earlier writes are lost too.
     pub fn start_over<'a>(&mut self, lost: impl Iterator<Item = &'a StoreOp>, emptied: bool) {
         self.base = None;
         for op in lost {
@@ -91,7 +91,7 @@ impl Keeper {
         }
     }
 
-    /// What has to be stored now, if anything has.
+    /// Builds the next batch, or returns `None` if nothing has changed.
     pub fn batch(&mut self, lab: &mut Lab, meta: Meta, saved_ms: i64) -> Option<Batch> {
         let changes = merge(lab.take_disk_changes());
         if changes.is_empty() && self.base.is_some() {
@@ -113,7 +113,7 @@ impl Keeper {
         Some(Batch { number: self.place.number, lists })
     }
 
-    /// Whether it is time to write all blocks anew and to let chunks go.
+    /// Whether the blocks should be compacted and unused chunks deleted.
     fn is_worn(&self, lab: &Lab, changes: &[HostChange]) -> bool {
         if self.block_bytes > SPARE_BYTES + 2 * self.base_bytes {
             return true;
@@ -133,7 +133,7 @@ impl Keeper {
         self.store_blocks(changes, lists);
     }
 
-    /// A fresh set of blocks for everything there is; gives its first.
+    /// Writes the full state as a new set of blocks and returns the first block's number.
     fn write_all(&mut self, disks: &DiskContents, lists: &mut Vec<Vec<StoreOp>>) -> u64 {
         let base = self.place.next_block;
         let files = || disks.iter().flat_map(|(host, files)| files.iter().map(move |(path, file)| (host, path, file)));
@@ -158,7 +158,7 @@ impl Keeper {
         base
     }
 
-    /// Chunks that the storage lacks, in lists of a bearable size.
+    /// Adds the chunks that are not stored yet, split into transactions of bounded size.
     fn store_chunks<'a>(&mut self, extents: impl Iterator<Item = &'a Extent>, lists: &mut Vec<Vec<StoreOp>>) {
         let mut list = Vec::new();
         for extent in extents {

@@ -1,6 +1,5 @@
-//! A kept lab, put together from what the store has of it.
-//!
-//! Serves the worker when it opens a lab. Invariant: a lab is whole or an error: nothing that is missing is made up.
+//! Rebuilds a saved lab from its stored pieces. The result is either a complete lab or an error; missing data is never
+//! filled in.
 
 use std::collections::BTreeSet;
 
@@ -13,16 +12,16 @@ use super::{
     record::{LabRecord, Meta, Moment, Summary, Unreadable},
 };
 
-/// A lab as it was kept.
+/// A saved lab.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
-    /// What is kept beside the disks.
+    /// The lab's metadata.
     pub meta: Meta,
-    /// The disks' flushed parts.
+    /// The flushed contents of its disks.
     pub disks: DiskContents,
 }
 
-/// Takes the pieces of a lab: its record, then all chunks, then the blocks of its present state in their order.
+/// Assembles a lab from its record, then all its chunks, then the blocks of its current state in order.
 #[derive(Debug)]
 pub struct Assembly {
     lab: String,
@@ -33,10 +32,10 @@ pub struct Assembly {
 }
 
 impl Assembly {
-    /// Begins with the record.
+    /// Starts from the lab's record.
     ///
     /// # Errors
-    /// A record that this release can't open.
+    /// Fails if this release cannot open the record.
     pub fn new(record: &str) -> Result<Assembly, Unreadable> {
         let moment = LabRecord::present(record)?;
         let lab = Summary::of(record).lab;
@@ -48,21 +47,21 @@ impl Assembly {
         &self.lab
     }
 
-    /// The numbers of the blocks that it wants: the first, and the first that it does not want.
+    /// The half-open range of block numbers that it needs.
     pub fn blocks(&self) -> (u64, u64) {
         (self.moment.from, self.moment.to)
     }
 
-    /// Takes a chunk. Its bytes are shared with other files and labs that have the same.
+    /// Adds a chunk. Its bytes are shared with identical extents in other files and labs.
     pub fn chunk(&mut self, data: impl Into<Bytes>) {
         let extent = Extent::of(data);
         self.chunks.insert(extent.hash(), extent);
     }
 
-    /// Takes the next block.
+    /// Applies the next block.
     ///
     /// # Errors
-    /// Damage.
+    /// Fails if the block is malformed or refers to a missing chunk.
     pub fn block(&mut self, data: &[u8]) -> Result<(), Unreadable> {
         self.next_block += 1;
         entry::apply(data, &self.chunks, &mut self.disks)
@@ -75,10 +74,10 @@ impl Assembly {
         all
     }
 
-    /// The lab.
+    /// Returns the assembled lab.
     ///
     /// # Errors
-    /// A block was missing.
+    /// Fails if a block is missing.
     pub fn finish(self) -> Result<Kept, Unreadable> {
         if self.next_block != self.moment.to {
             return Err(Unreadable::Entry);

@@ -1,4 +1,4 @@
-//! The store as plain maps. Serves native tests: it does with operations what the browser's database does.
+//! An in-memory store for native tests. It applies operations as the browser's database does.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,23 +15,23 @@ pub struct MemoryStore {
     pub blocks: BTreeMap<(u32, u64), Vec<u8>>,
     /// Named values.
     pub values: BTreeMap<String, String>,
-    /// Bytes that were ever written, keys not counted.
+    /// The total number of bytes written, excluding keys.
     pub written_bytes: u64,
 }
 
 impl MemoryStore {
-    /// A place for another lab.
+    /// Allocates a location for a new lab.
     pub fn fresh(&self, lab: &str) -> Place {
         Place::fresh(self.labs.keys().next_back().map_or(1, |last| last + 1), lab)
     }
 
-    /// Carries out a batch, if there is one.
+    /// Applies a batch, if there is one.
     pub fn take(&mut self, batch: Option<Batch>) {
         let Some(batch) = batch else { return };
         batch.lists.iter().flatten().for_each(|op| self.carry_out(batch.number, op));
     }
 
-    /// Carries out one operation.
+    /// Applies one operation.
     pub fn carry_out(&mut self, lab: u32, op: &StoreOp) {
         match op {
             StoreOp::Chunk { hash, data } => {
@@ -59,10 +59,10 @@ impl MemoryStore {
         }
     }
 
-    /// The lab that a lesson or the sandbox opens, and where it stands.
+    /// Loads the lab that a lesson or the sandbox opens, with its location.
     ///
     /// # Errors
-    /// It can't be read. A lab that is not there reads as a damaged record.
+    /// Fails if the lab is unreadable. A missing lab is reported as a damaged record.
     pub fn open(&self, lab: &str) -> Result<(Place, Kept), Unreadable> {
         let labs: Vec<_> = self.labs.iter().map(|(key, text)| (LabKey::Number(*key), text.clone())).collect();
         let (LabKey::Number(number), text) = current(&labs, lab).cloned().unwrap_or((LabKey::Number(0), String::new()))

@@ -1,19 +1,18 @@
-//! Leaves out of a batch what its later changes overwrite: a log that grew a hundred times is written once.
-//!
-//! Serves the keeper. Invariant: it changes how much is written, never what is there afterwards.
+//! Coalesces the disk changes of a batch, so that a log with a hundred appends is written once. The resulting contents
+//! are always the same.
 
 use std::{collections::BTreeMap, sync::Arc};
 
 use bytes::{Bytes, BytesMut};
 use ottla_world::{DiskChange, EXTENT_BYTES, Extent};
 
-/// A change and the host whose disk it is of.
+/// A disk change and the name of its host.
 pub type HostChange = (String, DiskChange);
 
-/// The same changes in fewer.
+/// Merges changes into an equivalent, shorter list.
 pub fn merge(changes: Vec<HostChange>) -> Vec<HostChange> {
     let mut kept: Vec<Option<HostChange>> = Vec::with_capacity(changes.len());
-    // Where the last writing of a file stands, if nothing else happened to that name since.
+    // The index of each file's last write, unless the file has been removed or renamed since.
     let mut written: BTreeMap<(String, Arc<str>), usize> = BTreeMap::new();
     for (host, change) in changes {
         let name = (host.clone(), change.path().clone());
@@ -42,7 +41,7 @@ pub fn merge(changes: Vec<HostChange>) -> Vec<HostChange> {
     kept.into_iter().flatten().collect()
 }
 
-/// Makes one change of two that follow each other, if they can be told as one.
+/// Merges `then` into the preceding write `before`. Returns `false` if they cannot be combined.
 fn join(before: &mut DiskChange, then: &DiskChange) -> bool {
     let DiskChange::Written { start, extents, tail, .. } = before else { return false };
     let DiskChange::Written { start: later, extents: more, tail: rest, .. } = then else { return false };

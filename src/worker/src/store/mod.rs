@@ -1,9 +1,10 @@
-//! What the page keeps in the browser: labs, and named values.
+//! The browser storage for labs and named values.
 //!
-//! Serves the worker. A running lab's [`Keeper`] says what is to be stored, as plain data; [`Store`] does it in IndexedDB, and
-//! [`Assembly`] puts a lab together again. Everything but the database is tested natively. Invariants: a list of operations
-//! is one transaction, all or nothing; after each of them the storage holds a whole state of the lab; what can't be read is
-//! never written over.
+//! A running lab's [`Keeper`] produces the operations as plain data, [`Store`] applies them to IndexedDB, and
+//! [`Assembly`] rebuilds a lab. Everything except the database is tested natively.
+//!
+//! Each list of operations is one atomic transaction, after which the storage holds a complete state of the lab.
+//! Unreadable data is never overwritten.
 
 #[cfg(target_arch = "wasm32")]
 mod database;

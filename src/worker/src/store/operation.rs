@@ -1,62 +1,60 @@
-//! The changes of the store, as data.
-//!
-//! Serves the keeper, which wants them, and [`super::Store`], which carries them out: each list is one transaction.
+//! Store operations as plain data. [`super::Store`] applies each list as one transaction.
 
 use bytes::Bytes;
 
-/// One change of what is kept.
+/// One change to the store.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum StoreOp {
-    /// The lab has this chunk: a full extent, by its hash.
+    /// Stores a chunk, which is a full extent keyed by its hash.
     Chunk {
         /// Its hash.
         hash: u128,
         /// Its bytes.
         data: Bytes,
     },
-    /// Chunks that no state of the lab needs any more.
+    /// Deletes chunks that no state of the lab needs any more.
     DropChunks(Vec<u128>),
-    /// A block of entries.
+    /// Stores a block of entries.
     Block {
-        /// Its place.
+        /// Its number.
         number: u64,
         /// Its bytes.
         data: Vec<u8>,
     },
-    /// The blocks before this one are gone.
+    /// Deletes the lab's older blocks.
     DropBlocks {
-        /// The first that stays.
+        /// The first block to retain.
         before: u64,
     },
-    /// The lab's record.
+    /// Stores the lab's record.
     Record(String),
-    /// Another lab is gone, whole.
+    /// Deletes another lab completely.
     DropLab(LabKey),
-    /// A named value, of no lab.
+    /// Stores a named value, which is independent of the lab's number.
     Put {
         /// Its name.
         key: String,
         /// The value.
         value: String,
     },
-    /// A named value is gone.
+    /// Deletes a named value.
     Delete {
         /// Its name.
         key: String,
     },
 }
 
-/// Where a kept lab stands in the storage.
+/// The key of a saved lab.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabKey {
-    /// Kept in format 1, under its own name.
+    /// A format 1 lab, keyed by its name.
     First(String),
-    /// Kept since, under a number.
+    /// A lab in a later format, keyed by its number.
     Number(u32),
 }
 
 impl LabKey {
-    /// The key as the window names it.
+    /// Formats the key for the window.
     pub fn to_text(&self) -> String {
         match self {
             LabKey::First(lab) => format!("first/{lab}"),
@@ -64,7 +62,7 @@ impl LabKey {
         }
     }
 
-    /// The key that the window named.
+    /// Parses a key from the window.
     pub fn parse(text: &str) -> Option<LabKey> {
         match text.strip_prefix("first/") {
             Some(lab) => Some(LabKey::First(lab.to_owned())),

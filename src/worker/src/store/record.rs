@@ -1,7 +1,7 @@
-//! What is said of a kept lab beside its disks, and how labs of any release are told apart.
+//! The metadata record of a saved lab, and how labs from any release are identified.
 //!
-//! Serves the keeper and whoever lists labs. Invariant: `format`, `lab`, `aside`, `saved_ms` and `bytes` mean the same in every format to
-//! come, so that an older page can list, set aside and delete a lab that it can't open, and loses no field of it.
+//! `format`, `lab`, `aside`, `saved_ms` and `bytes` must mean the same in all future formats, so that an older page can
+//! list, set aside and delete a lab that it cannot open without losing any of its fields.
 
 use crate::messages::msg;
 use std::collections::BTreeSet;
@@ -13,33 +13,34 @@ use thiserror::Error;
 
 use super::LabKey;
 
-/// The format that this release writes. 1 had whole extents, a lab's name as its key, and no record.
+/// The format that this release writes. Format 1 stored whole extents, used the lab's name as the key, and had no
+/// record.
 pub const FORMAT: u32 = 2;
 
-/// Why a kept lab can't be opened.
+/// The reason that a saved lab cannot be opened.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum Unreadable {
-    /// A record that is none.
+    /// The record is malformed.
     #[error("{}", msg!(error_lab_metadata, reason = _0))]
     Record(String),
-    /// Kept by a later release.
+    /// A later release saved it, in this format.
     #[error("{}", msg!(error_lab_newer, format = _0))]
     Newer(u64),
-    /// Out of bounds, or with something in it that this release does not know.
+    /// The configuration is invalid or has fields that this release does not know.
     #[error("{}", msg!(error_lab_cluster, reason = _0))]
     Cluster(String),
-    /// Part of the disks.
+    /// A block of disk changes is damaged or missing.
     #[error("{}", msg!(error_lab_disk_damaged))]
     Entry,
-    /// Part of the disks.
+    /// A chunk of the disks is missing.
     #[error("{}", msg!(error_lab_disk_missing))]
     Chunk,
 }
 
-/// What is kept beside the disks.
+/// The lab state that is saved in addition to the disks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Meta {
-    /// What the lab was made from.
+    /// The lab's configuration.
     pub config: LabConfig,
     /// Virtual time, in microseconds.
     pub now_us: u64,
@@ -49,21 +50,21 @@ pub struct Meta {
     pub goals: BTreeSet<String>,
 }
 
-/// A state of a lab that can be opened: its blocks of entries, by number, the last one not among them.
+/// A saved state of a lab, made of the blocks `from..to`.
 ///
-/// A lab may have several of them, and several labs may share chunks: nothing here speaks of one only.
+/// The format allows a lab to have several states, and several labs to share chunks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Moment {
     /// The first block.
     pub from: u64,
-    /// The first block that is not its.
+    /// The block after the last one.
     pub to: u64,
-    /// The rest of it.
+    /// The state's metadata.
     #[serde(flatten)]
     pub meta: Meta,
 }
 
-/// The record of a kept lab.
+/// The record of a saved lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LabRecord {
     /// [`FORMAT`].
@@ -72,33 +73,33 @@ pub struct LabRecord {
     pub release: String,
     /// The lesson's id, or `sandbox`.
     pub lab: String,
-    /// Why it is not the one that its lesson opens.
+    /// The reason that it was set aside, so that its lesson does not open it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub aside: Option<String>,
-    /// When it was written, in milliseconds since 1970.
+    /// When it was written, in milliseconds since the Unix epoch.
     pub saved_ms: i64,
-    /// Bytes in its files.
+    /// The total size of its files, in bytes.
     pub bytes: u64,
-    /// Its states, the present one last.
+    /// Its states, with the current one last.
     pub moments: Vec<Moment>,
 }
 
 impl LabRecord {
-    /// The record of a lab in its present state.
+    /// Creates a record with a single state.
     pub fn new(lab: &str, saved_ms: i64, bytes: u64, moment: Moment) -> LabRecord {
         let (lab, release) = (lab.to_owned(), ENGINE_VERSION.to_owned());
         LabRecord { format: FORMAT, release, lab, aside: None, saved_ms, bytes, moments: vec![moment] }
     }
 
-    /// Its stored form.
+    /// Serializes the record.
     pub fn to_text(&self) -> String {
         serde_json::to_string(self).expect("a record has string keys only")
     }
 
-    /// The present state in a record's stored form.
+    /// Parses a stored record and returns its current state.
     ///
     /// # Errors
-    /// What this release can't open, and why.
+    /// Fails if this release cannot open the record.
     pub fn present(text: &str) -> Result<Moment, Unreadable> {
         let damaged = |error: serde_json::Error| Unreadable::Record(error.to_string());
         let value: Value = serde_json::from_str(text).map_err(damaged)?;
@@ -114,21 +115,21 @@ impl LabRecord {
     }
 }
 
-/// What can be said of a kept lab of any release.
+/// The fields that a saved lab from any release has.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
-    /// The lesson's id, or `sandbox`; empty where not even that can be read.
+    /// The lesson's id, or `sandbox`. Empty if it is unreadable.
     pub lab: String,
-    /// Why it is not the one that its lesson opens.
+    /// The reason that it was set aside, so that its lesson does not open it.
     pub aside: Option<String>,
-    /// When it was written, in milliseconds since 1970.
+    /// When it was written, in milliseconds since the Unix epoch.
     pub saved_ms: i64,
-    /// Bytes in its files.
+    /// The total size of its files, in bytes.
     pub bytes: u64,
 }
 
 impl Summary {
-    /// Reads what every release writes.
+    /// Reads the fields that every release writes.
     pub fn of(text: &str) -> Summary {
         let value: Value = serde_json::from_str(text).unwrap_or_default();
         Summary {
@@ -140,7 +141,7 @@ impl Summary {
     }
 }
 
-/// The lab that a lesson or the sandbox opens, of all that are kept: the newest that was not set aside.
+/// The saved lab that a lesson or the sandbox opens: the newest that was not set aside.
 pub fn current<'a>(labs: &'a [(LabKey, String)], lab: &str) -> Option<&'a (LabKey, String)> {
     let numbered = labs.iter().rev().find(|(key, text)| {
         let summary = Summary::of(text);
@@ -149,7 +150,7 @@ pub fn current<'a>(labs: &'a [(LabKey, String)], lab: &str) -> Option<&'a (LabKe
     numbered.or_else(|| labs.iter().find(|(key, _)| *key == LabKey::First(lab.to_owned())))
 }
 
-/// The record with a reason why its lesson does not open it, or without one. What it holds else stays, known here or not.
+/// Sets or clears a record's `aside` reason. All other fields are preserved, including unknown ones.
 pub fn set_aside(text: &str, lab: &str, reason: Option<&str>) -> String {
     let mut value = match serde_json::from_str(text) {
         Ok(Value::Object(record)) => record,

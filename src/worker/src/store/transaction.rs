@@ -1,7 +1,8 @@
-//! Transactions of IndexedDB, and the browser's errors in our words.
+//! IndexedDB transactions and error conversion for [`super::Store`].
 //!
-//! Serves [`super::Store`]. Three rules keep it from hanging or tearing: a transaction awaits nothing but its own end or its
-//! own requests; its end is listened to before it can come; what fails is aborted, for a dropped transaction commits.
+//! Three rules prevent hangs and partial writes. A transaction awaits only its own requests or its own completion. The
+//! completion handlers are installed before it can complete. A failed transaction is aborted explicitly, because a
+//! dropped one commits.
 
 use crate::messages::msg;
 use idb::Transaction;
@@ -12,16 +13,18 @@ use web_sys::{DomException, IdbTransaction};
 
 use super::StoreError;
 
-/// The end of a transaction in which `asked` was asked for: committed, or rolled back and the reason.
+/// Waits for a transaction to commit or roll back. `asked` is the result of issuing its requests; an error there aborts
+/// it.
 pub async fn end(transaction: Transaction, asked: Result<(), idb::Error>) -> Result<(), StoreError> {
     let inner = IdbTransaction::from(transaction);
-    // Listened to before it can come. `abort` also tells of requests that failed and of a quota met at the commit.
+    // Install the handlers before the transaction can end. `abort` also fires for failed requests and for a quota
+    // error at commit.
     let ended = Promise::new(&mut |resolve, reject| {
         inner.set_oncomplete(Some(&resolve));
         inner.set_onabort(Some(&reject));
     });
     let sent = match asked {
-        // A dropped transaction would commit the half. An abort that fails comes too late: it has ended already.
+        // A dropped transaction would commit partially. If the abort fails, the transaction has already ended.
         Err(error) => {
             drop(inner.abort());
             Err(typed(error))
@@ -37,7 +40,7 @@ pub async fn end(transaction: Transaction, asked: Result<(), idb::Error>) -> Res
     }
 }
 
-/// idb's errors carry the browser's own inside.
+/// Converts an `idb` error, using the browser's exception inside it if there is one.
 pub fn typed(error: idb::Error) -> StoreError {
     use idb::Error as E;
     let exception = match &error {

@@ -208,7 +208,7 @@ fn the_journal_and_the_progress_are_written_with_the_record() {
     for name in ["run:acks", "resume:acks"] {
         assert!(with_record.iter().any(|op| matches!(op, StoreOp::Put { key, .. } if key == name)), "{name}");
     }
-    // That batch never reaches the store; the next one makes up for it.
+    // That batch never reaches the store, so the next one has to include its changes.
     tab.engine.writes_failed(lists.iter().flatten(), false);
     tab.save();
     let hash = tab.hash();

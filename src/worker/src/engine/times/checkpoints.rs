@@ -1,5 +1,5 @@
-//! Moments of a run from which any other is soon reached. Serves the past; invariant: there are never more than a fixed number of them, fewer where
-//! they have taken their room, close together for what was just now and further apart with age.
+//! The checkpoints from which any point of a run can be replayed quickly. Their number is bounded and shrinks under
+//! memory pressure. Recent checkpoints are dense, and older ones are further apart.
 
 use super::step_starts::KnownStepStart;
 use crate::engine::snapshot::Snapshot;
@@ -7,30 +7,33 @@ use ottla_lab::Lab;
 use ottla_world::Time;
 use std::rc::Rc;
 
-/// Events between two new checkpoints: a browser runs so many in a few hundredths of a second.
+/// The number of events between new checkpoints. A browser replays this many in a few hundredths of a second.
 const EVENTS_BETWEEN: u64 = 1_000;
-/// The most that are kept, and those of a run that was left. One of a small cluster takes a third of a megabyte.
+/// The maximum number of checkpoints for the open run and for an inactive branch. A small cluster's checkpoint takes a
+/// third of a megabyte.
 const MOST: usize = 150;
 const MOST_LEFT: usize = 16;
-/// The program's memory may grow to so many bytes with a whole past. Beyond that a past gets sparser as long as memory still grows, down to so few.
+/// The memory size, in bytes, above which each further growth thins out the checkpoints, and the number at which that
+/// stops.
 const ROOM_BYTES: usize = 128 << 20;
 const FEWEST: usize = 24;
-/// And to so many bytes with all but a few of them: that is the budget of a day.
+/// The memory budget for a day of use, in bytes, and the number of checkpoints that remain above it.
 const BUDGET_BYTES: usize = 192 << 20;
 const LAST_FEW: usize = 8;
-/// A way from a checkpoint to a moment is long if it takes more virtual time than this.
+/// The virtual time above which a replay from a checkpoint creates intermediate ones, in milliseconds.
 const LONG_MS: u64 = 60_000;
-/// Where time runs faster than this, in thousandths of real time, there are more events between them, up to so many times as many: to keep one takes longer than a
-/// tick of real time has room for.
+/// The speed, in thousandths of real time, above which checkpoints are spaced further apart, and the maximum factor.
+/// Taking one costs more than a tick can spare at such speeds.
 const FAST: u32 = 10_000;
 const MOST_SPARSE: u32 = 20;
 
-/// The checkpoints of a run, oldest first. Runs share those that they have in common.
+/// The checkpoints of a run, oldest first. Branches share those from their common history.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
     all: Vec<Rc<Snapshot>>,
     most: usize,
-    /// Moments on the last long way into the past: whoever looks there looks around. They go when the run goes on.
+    /// Intermediate checkpoints from the last long replay, because the user is likely to visit nearby times. They are
+    /// dropped when the run continues.
     way: Vec<Rc<Snapshot>>,
     /// Where the steps of the lesson started, oldest first. These are never thinned out.
     pub(super) step_starts: Vec<KnownStepStart>,
@@ -43,13 +46,14 @@ impl Default for Checkpoints {
 }
 
 impl Checkpoints {
-    /// Whether so much has happened since the newest one that the next is due, at a speed in thousandths of real time. What nobody has seen begin has no past.
+    /// Whether enough events have run for the next checkpoint at this speed, in thousandths of real time. Always
+    /// `false` before the first checkpoint is added.
     pub(super) fn is_due(&self, lab: &Lab, speed: u32) -> bool {
         let between = EVENTS_BETWEEN * u64::from((speed / FAST).clamp(1, MOST_SPARSE));
         self.all.last().is_some_and(|last| events(lab).saturating_sub(events(&last.lab)) >= between)
     }
 
-    /// Keeps a moment.
+    /// Adds a checkpoint.
     pub(super) fn add(&mut self, mut snapshot: Snapshot) {
         snapshot.lab.stop_tracking_disks();
         self.way.clear();
@@ -57,7 +61,7 @@ impl Checkpoints {
         self.thin(self.most);
     }
 
-    /// The program's memory has grown to so many bytes.
+    /// Thins out the checkpoints if the worker's memory has grown beyond its limit.
     pub(super) fn grew(&mut self, bytes: usize) {
         if bytes > ROOM_BYTES {
             let fewest = if bytes > BUDGET_BYTES { LAST_FEW } else { FEWEST };
@@ -66,7 +70,7 @@ impl Checkpoints {
         }
     }
 
-    /// The run was left: it is seldom looked at.
+    /// Thins out the checkpoints of a run that has become an inactive branch, which is rarely visited.
     pub(super) fn leave(&mut self) {
         self.way.clear();
         self.thin(MOST_LEFT);
@@ -78,12 +82,12 @@ impl Checkpoints {
         }
     }
 
-    /// When the run begins.
+    /// The time of the first checkpoint.
     pub(super) fn begin(&self) -> Option<Time> {
         self.all.first().map(|first| first.lab.now())
     }
 
-    /// The newest one that is no later than a time and has no more than so many inputs behind it.
+    /// The newest checkpoint that is not after `at` and has applied at most `inputs` inputs.
     pub(super) fn before(&self, at: Time, inputs: usize) -> Option<&Snapshot> {
         let fits = |snapshot: &&Rc<Snapshot>| snapshot.lab.now() <= at && snapshot.lab.entries().len() <= inputs;
         let step_starts = self.step_starts.iter().filter_map(|(_, snapshot)| snapshot.as_ref());
@@ -91,7 +95,8 @@ impl Checkpoints {
         all.max_by_key(|one| (one.lab.now(), one.lab.entries().len())).map(|found| &**found)
     }
 
-    /// A run as it was at a time, with so many of its inputs done. Of a long way there it keeps moments that are the closer together the closer they are to its end.
+    /// Reconstructs the run at time `at` with `inputs` inputs applied. A long replay saves intermediate checkpoints,
+    /// which get denser toward `at`.
     pub(super) fn moment(&mut self, newest: &Lab, at: Time, inputs: usize) -> Option<Snapshot> {
         let (mut moment, mut way) = (self.before(at, inputs)?.clone(), Vec::new());
         while at.millis_since(moment.lab.now()) > LONG_MS {
@@ -108,7 +113,7 @@ impl Checkpoints {
         Some(moment)
     }
 
-    /// Leaves those through which a lab went.
+    /// Retains only the checkpoints that are in this lab's history.
     pub(super) fn keep_those_of(&mut self, lab: &Lab) {
         self.way.clear();
         self.all.retain(|one| one.lab.now() <= lab.now() && lab.entries().starts_with(one.lab.entries()));
@@ -116,7 +121,7 @@ impl Checkpoints {
     }
 }
 
-/// Lets a run go on as it did, up to a time and with so many of its inputs.
+/// Replays a snapshot up to time `at` with `inputs` inputs applied.
 fn go_on(moment: &mut Snapshot, newest: &Lab, at: Time, inputs: usize) {
     let done = moment.lab.entries().len();
     moment.follow(&newest.entries()[done..inputs], at);
@@ -126,7 +131,8 @@ fn events(lab: &Lab) -> u64 {
     lab.world().events()
 }
 
-/// Of checkpoints at these places the one whose room is smallest for its age. The first and the last stay.
+/// The index of the checkpoint to drop: the one whose gap is smallest relative to its age. The first and last are never
+/// chosen.
 fn spare(places: &[u64]) -> usize {
     let now = places.last().copied().unwrap_or(0);
     let room = |at: usize| (u128::from(places[at + 1] - places[at - 1]), u128::from(now - places[at] + 1));
@@ -172,7 +178,7 @@ mod tests {
         let gaps: Vec<u64> = places.windows(2).map(|pair| (pair[1] - pair[0]) / EVENTS_BETWEEN).collect();
         assert_eq!((places.len(), places[0]), (MOST, 0));
         assert!(gaps.iter().rev().take(4).all(|gap| *gap <= 2), "{gaps:?}");
-        // Wherever one looks, the way from the checkpoint before is short for the time since.
+        // For any point in time, the distance from the previous checkpoint is small relative to its age.
         let now = places[MOST - 1];
         let far = places.windows(2).filter(|pair| (pair[1] - pair[0]) * 2 > now - pair[0] + 2 * EVENTS_BETWEEN);
         assert_eq!(far.count(), 0, "{gaps:?}");

@@ -1,5 +1,5 @@
-//! What will happen? Looks ahead in copies of the lab, and makes a question of what it finds. Serves the past; invariants: the lab itself is not touched, the right answer is what
-//! does happen if nobody does anything, and the wrong ones are what could have.
+//! Generates "What will happen?" predictions by running clones of the lab ahead, without changing the lab itself. The
+//! correct answer is what happens without further input, and the wrong answers are plausible alternatives.
 
 use super::Engine;
 use ottla_lab::{
@@ -12,16 +12,16 @@ use ottla_view::{
 };
 use ottla_world::{Pid, ProcessState};
 
-/// So far it looks ahead, and in such steps, in milliseconds of virtual time.
+/// The look-ahead limit and step size, in milliseconds of virtual time.
 const AHEAD_MS: u64 = 60_000;
 const STEP_MS: u64 = 250;
-/// Records that are held back for less are on their way, in microseconds.
+/// Records that become readable sooner than this are just replicating and not worth a question, in microseconds.
 const HELD_US: u64 = 1_000_000;
-/// Other seeds whose outcomes are offered as well.
+/// The number of other seeds whose outcomes are offered as answers.
 const OTHERS: u64 = 2;
 
 impl Engine {
-    /// Asks about what comes next, if it is worth a question.
+    /// Generates a question about what happens next, if there is a suitable one.
     pub(in crate::engine) fn guess(&mut self) -> Update {
         HistoryUpdate::Question(question(&self.lab).map(Box::new)).into()
     }
@@ -36,13 +36,13 @@ fn question(lab: &Lab) -> Option<Question> {
         .or_else(|| answered(deserted(lab, &view)))
 }
 
-/// With the answer, and others that could have been; `None` if nothing comes of it soon.
+/// Adds the correct answer and alternatives to a question. Returns `None` if nothing happens soon.
 fn answered(lab: &Lab, asked: Question) -> Option<Question> {
     let (next, then_us) = ahead(lab.clone(), &asked)?;
     if asked.asks == Guess::Readable && then_us < lab.now().as_micros() + HELD_US {
         return None;
     }
-    // How it could be as well: as it is with other chances, and with whoever is there.
+    // Alternatives come from the outcomes with other seeds and from the question's own candidates.
     let with_other_chances = (1..=OTHERS).filter_map(|seed| {
         let mut other = lab.clone();
         other.apply(&LabInput::Reseed { seed });
@@ -59,7 +59,7 @@ fn answered(lab: &Lab, asked: Question) -> Option<Question> {
     (answers.len() > 1).then_some(Question { answers, right, then_us, ..asked })
 }
 
-/// A partition whose leader is not there, and nobody has taken over yet.
+/// Asks about a partition whose leader is down and has no successor yet.
 fn orphan(view: &LabView) -> Option<Question> {
     let is_down = |id: i32| view.brokers.iter().any(|broker| broker.id == id && broker.state != NodeState::Running);
     let (topic, row) = partitions(view).find(|(_, row)| row.leader.is_some_and(is_down))?;
@@ -68,7 +68,7 @@ fn orphan(view: &LabView) -> Option<Question> {
     Some(Question { topic: topic.to_owned(), partition: row.partition, old, answers, ..Question::default() })
 }
 
-/// The controller that leads is not there, and no other one does yet.
+/// Asks about the next active controller while there is none.
 fn headless(view: &LabView) -> Option<Question> {
     let asked = Question { asks: Guess::Controller, ..Question::default() };
     if view.znodes.is_some() || asked.value(view).is_some() {
@@ -78,7 +78,7 @@ fn headless(view: &LabView) -> Option<Question> {
     Some(Question { answers: running.map(|card| Some(card.id.into())).chain([None]).collect(), ..asked })
 }
 
-/// A partition with records that readers don't get yet.
+/// Asks about a partition with records above the high watermark.
 fn held_back(view: &LabView) -> Option<Question> {
     partitions(view).find_map(|(topic, row)| {
         let strip = view.led(topic, row).filter(|strip| strip.high_watermark < strip.log_end_offset)?;
@@ -88,7 +88,7 @@ fn held_back(view: &LabView) -> Option<Question> {
     })
 }
 
-/// A partition whose reader has got more than its group has committed, and is gone or about to be.
+/// Asks about a partition whose consumer is ahead of the committed offset and has left or is about to.
 fn deserted(lab: &Lab, view: &LabView) -> Option<Question> {
     let groups = view.groups.iter().flat_map(|group| group.past.iter().map(move |past| (group, past)));
     groups.filter_map(|(group, past)| left_behind(group, past)).find_map(|(hold, reader)| {
@@ -104,7 +104,7 @@ fn deserted(lab: &Lab, view: &LabView) -> Option<Question> {
     })
 }
 
-/// The last one who has read a partition for a group, if it got more than is committed.
+/// The group's last consumer of a partition, if its position is ahead of the committed offset.
 fn left_behind<'v>(group: &'v GroupRow, past: &OffsetsPast) -> Option<(&'v HoldRow, LastReader)> {
     let is_it = |hold: &&HoldRow| hold.topic == past.topic && hold.partition == past.partition;
     let hold = group.holds.iter().rev().filter(is_it).find(|hold| hold.began.is_some())?;
@@ -115,7 +115,7 @@ fn left_behind<'v>(group: &'v GroupRow, past: &OffsetsPast) -> Option<(&'v HoldR
     (committed.or(hold.began) < Some(read_to)).then_some((hold, reader))
 }
 
-/// Whether a member has given its partition up, or is silent: stopped, or at work for longer than it may be.
+/// Whether a member has lost its partition or is about to: it is stopped, or would exceed `max.poll.interval.ms`.
 fn is_leaving(lab: &Lab, view: &LabView, hold: &HoldRow) -> bool {
     let stands = |pid| lab.world().process_info(pid).is_none_or(|info| info.state == ProcessState::Stopped);
     let card = view.clients.iter().find(|card| card.pid == hold.pid);
@@ -131,7 +131,8 @@ fn partitions(view: &LabView) -> impl Iterator<Item = (&str, &PartitionRow)> {
     topics.flat_map(|topic| topic.partitions.iter().map(|row| (topic.name.as_str(), row)))
 }
 
-/// How it is next if nobody does anything, and when; `None` where nothing changes for long.
+/// Runs ahead without input until the value in question changes. Returns the new value and its time, or `None` if it
+/// does not change within the limit.
 fn ahead(mut lab: Lab, asked: &Question) -> Option<(Option<i64>, u64)> {
     lab.stop_tracking_disks();
     let until = lab.now().plus_millis(AHEAD_MS);

@@ -1,5 +1,5 @@
-//! The runs that were left, as they are kept with a lab: what was done in each, to be played again once somebody wants to see it. Serves the past; invariants: together they
-//! are small, and a lab opens as well without them.
+//! Saves a lab's inactive branches as journals, which are replayed on demand. Their total size is bounded, and the lab
+//! also opens without them.
 
 use super::{Engine, Times, others::Asleep, step_starts::LessonProgress};
 use crate::engine::files::upload_allowance;
@@ -14,24 +14,24 @@ use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The most bytes of all of them; the newest ones are kept.
+/// The maximum total size of the stored journals, in bytes. The oldest branches are dropped first.
 const MOST_BYTES: usize = 400_000;
 
-/// The name of the value that holds the runs of a lab that were left.
+/// The key of the value that holds a lab's inactive branches.
 pub fn left_key(lab: &str) -> String {
     format!("left:{lab}")
 }
 
-/// All of them, as they are stored.
+/// The stored form of all inactive branches.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct KeptRuns {
-    /// The lab's number: its lesson may have got another one since.
+    /// The lab's number. Its lesson may have another lab by now.
     lab: u32,
     /// Oldest first.
     runs: Vec<KeptLeft>,
 }
 
-/// One of them.
+/// The stored form of one branch.
 #[derive(Debug, Serialize, Deserialize)]
 struct KeptLeft {
     acknowledged: u64,
@@ -47,7 +47,7 @@ impl Times {
         self.others.store_again();
     }
 
-    /// What the store must do, if a run was left since, or one was forgotten.
+    /// Returns a write for the store if a branch was added or removed.
     pub(in crate::engine) fn take_op(&mut self, place: &Place) -> Option<StoreOp> {
         let all = self.others.news()?;
         let limit = MOST_BYTES + upload_allowance(all.iter().map(|run| run.journal.entries.as_slice()));
@@ -67,7 +67,7 @@ impl Times {
 }
 
 impl Engine {
-    /// The lab was kept, and these are the runs that it had left. What can't be read is no matter.
+    /// Loads the saved branches of a reopened lab. Unreadable data is ignored.
     pub fn recall_left(&mut self, text: &str) {
         let number = self.keeper.as_ref().map(|keeper| keeper.place().number);
         let kept = serde_json::from_str::<KeptRuns>(text).ok().filter(|kept| Some(kept.lab) == number);
@@ -78,7 +78,7 @@ impl Engine {
         self.times.others.recall(runs.collect());
     }
 
-    /// The runs that were left, for a page that has just been opened.
+    /// The list of inactive branches, for a page that has just opened.
     pub(in crate::engine) fn left_runs(&self) -> Option<Update> {
         (!self.times.others.is_empty()).then(|| self.other_runs())
     }
@@ -101,7 +101,8 @@ impl Engine {
         self.times.others.journal(self.times.twin.as_ref()?.id)
     }
 
-    /// Another run is about to be seen from this time on: it is played again if it is known by what was done only, or from a later time.
+    /// Prepares another branch to be shown from time `from` on. It is replayed if it has only a journal, or no
+    /// checkpoint that early.
     pub(super) fn wake(&mut self, run: u32, from: Time) {
         let Some((journal, end, progress)) = self.times.others.unknown(run, from) else { return };
         match self.played(&journal, end, &progress) {
@@ -110,7 +111,7 @@ impl Engine {
         }
     }
 
-    /// The same of the run that goes on.
+    /// Replays the open run if it has no checkpoint at or before `from`.
     pub(super) fn remember(&mut self, from: Time) {
         let lab = self.newest();
         if self.times.checkpoints.begin().is_none_or(|begin| begin <= from) || lab.starts_from_disks() {

@@ -1,4 +1,5 @@
-//! What a run's line of time tells. Serves the past; invariant: bounded; what people did and what was lost goes last, and the page always has the same list.
+//! The entries of a run's timeline. The list is bounded, with user inputs and lost records evicted last, and the page's
+//! copy is always updated to match.
 
 use crate::engine::files::for_timeline;
 use ottla_lab::{Lab, protocol::*};
@@ -9,29 +10,29 @@ use ottla_view::{
 use ottla_world::{JournalEntry, Time};
 use std::collections::BTreeMap;
 
-/// The most moments that are kept.
+/// The maximum number of entries.
 const MOST: usize = 2_000;
-/// So many stay when there are too many.
+/// The number of entries that remain after thinning.
 const LEFT: usize = 1_500;
-/// A program that goes on complaining is told once in so much time, in microseconds.
+/// The minimum interval between warnings from one terminal, in microseconds.
 const COMPLAINT_US: u64 = 5_000_000;
 
-/// The moments of a run, oldest first.
+/// The timeline of a run, oldest entry first.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Line {
-    /// Nothing before that is told: the lesson was set up.
+    /// The end of the lesson's setup. Earlier entries are not recorded.
     from_us: u64,
     moments: Vec<Moment>,
-    /// Those that the page does not have.
+    /// The entries that have not been sent to the page yet.
     untold: Vec<Moment>,
-    /// The page has those of another run, or more than there are.
+    /// Whether the page needs the whole list, because its copy is from another run or has removed entries.
     anew: bool,
     complained_us: BTreeMap<u32, u64>,
-    /// Lost records that are told, by where they began, and when.
+    /// The time of each recorded loss, by topic, partition and first offset.
     lost_us: BTreeMap<(String, i32, i64), u64>,
 }
 
-/// Whether it is something that a person does, and would take back.
+/// Whether an input is a user action that can be undone.
 pub(in crate::engine) fn is_deed(input: &LabInput) -> bool {
     match input {
         LabInput::Type { .. }
@@ -57,12 +58,12 @@ pub(in crate::engine) fn is_deed(input: &LabInput) -> bool {
 }
 
 impl Line {
-    /// A run that its person begins at this time.
+    /// Creates a timeline that starts at `from`.
     pub(super) fn new(from: Time) -> Line {
         Line { from_us: from.as_micros(), anew: true, ..Line::default() }
     }
 
-    /// Something is about to be done to the lab.
+    /// Records an input that is about to be applied.
     pub(super) fn does(&mut self, lab: &Lab, input: &LabInput) {
         if !is_deed(input) {
             return;
@@ -76,14 +77,14 @@ impl Line {
         self.add(lab.now().as_micros(), Told::Did { input: for_timeline(input), reads });
     }
 
-    /// The cluster told this.
+    /// Records the interesting events among these event log lines.
     pub(super) fn happened(&mut self, events: &[EventLine]) {
         for event in events.iter().filter(|event| event.interesting) {
             self.add(event.at_us, Told::Happened(Box::new(event.clone())));
         }
     }
 
-    /// Terminals show this.
+    /// Records the warnings and errors in terminal output.
     pub(super) fn printed(&mut self, now: Time, chunks: &[TerminalChunk]) {
         let now_us = now.as_micros();
         for chunk in chunks.iter().filter(|chunk| chunk.severity.is_some_and(Severity::is_log_line)) {
@@ -98,7 +99,7 @@ impl Line {
         }
     }
 
-    /// The ledger has these entries.
+    /// Records new losses from the ledger.
     pub(super) fn booked(&mut self, now_us: u64, ledger: &LedgerRow) {
         for entry in ledger.entries.iter().filter(|entry| entry.kind == LedgerEntryKind::Lost) {
             let (topic, partition) = (&entry.topic, entry.partition);
@@ -123,7 +124,7 @@ impl Line {
         }
     }
 
-    /// Lets the oldest of the rest go before what people did and what was lost.
+    /// Removes the oldest entries, evicting events and warnings before user inputs and losses.
     fn thin(&mut self) {
         let mut spare = self.moments.len() - LEFT;
         let is_spare = |moment: &Moment| matches!(moment.what, Told::Happened(_) | Told::Complained { .. });
@@ -136,7 +137,7 @@ impl Line {
         self.anew = true;
     }
 
-    /// The run is one that has just these inputs, and goes no further than this.
+    /// Truncates the timeline to a run that ends at `now` and has these inputs.
     pub(super) fn cut(&mut self, now: Time, entries: &[JournalEntry<LabInput>]) {
         let now_us = now.as_micros();
         let done = |at_us: u64, input: &LabInput| {
@@ -152,17 +153,17 @@ impl Line {
         self.anew = true;
     }
 
-    /// The page needs all of it.
+    /// Makes the next update send the whole timeline.
     pub(super) fn tell_anew(&mut self) {
         self.anew = true;
     }
 
-    /// What has happened since a time.
+    /// The entries from `at_us` on.
     pub(super) fn since(&self, at_us: u64) -> Vec<Moment> {
         self.moments.iter().filter(|moment| moment.at_us >= at_us).cloned().collect()
     }
 
-    /// What the page does not know yet.
+    /// Takes the timeline update for the page, if there is one.
     pub(super) fn news(&mut self) -> Option<Update> {
         let untold = std::mem::take(&mut self.untold);
         if std::mem::take(&mut self.anew) {

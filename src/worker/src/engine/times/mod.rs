@@ -1,7 +1,7 @@
-//! The past of a lab, and the other runs that it had. Serves the engine; invariants: what runs on is never changed by a look at the past, and what is done there
-//! begins a run of its own.
+//! The history of a lab and its other branches. Viewing the history never changes the open run, and an input in the
+//! past starts a new branch.
 //!
-//! Between two checkpoints the run is played again: it is a seed and what was done.
+//! A point between two checkpoints is reconstructed by replay, since the seed and the inputs determine the run.
 
 mod checkpoints;
 mod guess;
@@ -24,29 +24,29 @@ use ottla_view::{
 };
 use ottla_world::{JournalEntry, Time};
 
-/// The runs of a lab.
+/// The history and branches of a lab.
 #[derive(Debug, Default)]
 pub(super) struct Times {
-    /// Of the run that goes on.
+    /// The checkpoints of the open run.
     checkpoints: Checkpoints,
     line: Line,
-    /// The newest moment of the run that goes on, while another one is shown.
+    /// The newest state of the open run, while an earlier one is shown.
     away: Option<Away>,
     others: Others,
     twin: Option<Twin>,
 }
 
-/// What waits while the past is looked at.
+/// The state that is set aside while the history is shown.
 #[derive(Debug)]
 struct Away {
     newest: Box<Snapshot>,
-    /// Time ran.
+    /// Whether the clock was playing.
     is_playing: bool,
     undone: bool,
 }
 
 impl Times {
-    /// Whether the past is looked at.
+    /// Whether the history is shown.
     pub(super) fn is_away(&self) -> bool {
         self.away.is_some()
     }
@@ -56,7 +56,7 @@ impl Times {
         self.away.as_mut().map(|away| &mut *away.newest)
     }
 
-    /// Up to when the past can be watched.
+    /// The time of the newest state, while the history is shown.
     pub(super) fn until(&self) -> Option<Time> {
         self.away.as_ref().map(|away| away.newest.lab.now())
     }
@@ -66,50 +66,50 @@ impl Times {
         self.twin.is_some()
     }
 
-    /// The other run goes as far as this one.
+    /// Advances the compared run to `until`.
     pub(super) fn pass_twin(&mut self, until: Time) {
         if let Some(twin) = &mut self.twin {
             twin.shown.pass(until);
         }
     }
 
-    /// The program's memory has grown to so many bytes.
+    /// Reports that the worker's memory has grown to `bytes`.
     pub(super) fn grew(&mut self, bytes: usize) {
         self.checkpoints.grew(bytes);
     }
 
-    /// Something is about to be done to the lab.
+    /// Records an input that is about to be applied.
     pub(super) fn does(&mut self, lab: &Lab, input: &LabInput) {
         self.line.does(lab, input);
     }
 
-    /// The cluster told this.
+    /// Records event log lines on the timeline.
     pub(super) fn happened(&mut self, events: &[EventLine]) {
         self.line.happened(events);
     }
 
-    /// Terminals show this; what they did in the past was told then.
+    /// Records terminal output on the timeline, unless it is a replay of the history.
     pub(super) fn printed(&mut self, now: Time, chunks: &[TerminalChunk]) {
         if !self.is_away() {
             self.line.printed(now, chunks);
         }
     }
 
-    /// This was seen.
+    /// Records a view's lost records on the timeline, unless the history is shown.
     pub(super) fn booked(&mut self, view: &LabView) {
         if !self.is_away() {
             self.line.booked(view.now_us, &view.ledger);
         }
     }
 
-    /// What the line of time has to tell that is new.
+    /// Takes the timeline update for the page, if there is one.
     pub(super) fn news(&mut self) -> Option<Update> {
         self.line.news()
     }
 }
 
 impl Engine {
-    /// What a page asks for that has to do with time.
+    /// Handles the page's messages about history, branches, predictions and sharing.
     pub(super) fn go_through_time(&mut self, message: &HistoryRequest) -> Vec<Update> {
         match message {
             HistoryRequest::Visit { at_us } => self.visit(*at_us),
@@ -126,7 +126,8 @@ impl Engine {
         }
     }
 
-    /// The person comes to the lab as it is: what was before is not told. A run that was played through begins where it began.
+    /// Starts the history at the current state, so that earlier events do not appear. A replayed run already has its
+    /// history.
     pub(super) fn begin_times(&mut self) {
         if self.times.checkpoints.begin().is_some() {
             return;
@@ -135,21 +136,21 @@ impl Engine {
         self.times.checkpoints.add(self.snapshot());
     }
 
-    /// The run was played to its end.
+    /// Adopts the final state and the history of a replay.
     pub(super) fn was_played(&mut self, player: Player) {
         let Player { moment, checkpoints, line, .. } = player;
         drop(self.show(moment));
         self.times = Times { checkpoints, line, ..Times::default() };
     }
 
-    /// Time has passed: now and then a checkpoint is kept.
+    /// Takes a checkpoint if one is due.
     pub(super) fn pass_times(&mut self) {
         if !self.times.is_away() && self.times.checkpoints.is_due(&self.lab, self.clock.speed()) {
             self.times.checkpoints.add(self.snapshot());
         }
     }
 
-    /// The run that goes on, as far as it went.
+    /// The newest state of the open run.
     pub(super) fn newest(&self) -> &Lab {
         self.times.away.as_ref().map_or(&self.lab, |away| &away.newest.lab)
     }
@@ -165,7 +166,7 @@ impl Engine {
         self.times.away.as_ref().map_or(self.clock.is_playing(), |away| away.is_playing)
     }
 
-    /// Shows the lab as it was.
+    /// Shows the lab as it was at `at_us`.
     pub(super) fn visit(&mut self, at_us: u64) -> Vec<Update> {
         let Some(begin) = self.times.checkpoints.begin() else { return Vec::new() };
         let at = Time::from_micros(at_us).max(begin);
@@ -179,7 +180,7 @@ impl Engine {
         moment.map(|moment| self.look_at(moment, false)).unwrap_or_default()
     }
 
-    /// Shows the lab just before the last thing that a person did, seen from the moment that is shown.
+    /// Rewinds to just before the last user action that precedes the moment shown.
     pub(super) fn undo(&mut self) -> Vec<Update> {
         let done = self.lab.entries().iter().rposition(|entry| is_deed(&entry.input));
         let Some(inputs) = done else { return Vec::new() };
@@ -187,7 +188,7 @@ impl Engine {
         moment.map(|moment| self.look_at(moment, true)).unwrap_or_default()
     }
 
-    /// The run that goes on as it was at a time, with so many of its inputs done.
+    /// Reconstructs the open run at time `at` with `inputs` inputs applied.
     fn moment(&mut self, at: Time, inputs: usize) -> Option<Snapshot> {
         let Times { checkpoints, away, .. } = &mut self.times;
         checkpoints.moment(away.as_ref().map_or(&self.lab, |away| &away.newest.lab), at, inputs)
@@ -213,7 +214,7 @@ impl Engine {
         all
     }
 
-    /// Shows the newest moment again, as it was left.
+    /// Returns to the newest state of the open run.
     pub(super) fn back_now(&mut self) -> Vec<Update> {
         let Some(away) = self.times.away.take() else { return Vec::new() };
         drop(self.show(*away.newest));
@@ -223,7 +224,7 @@ impl Engine {
         all
     }
 
-    /// Something is about to be done: in the past it begins a run of its own.
+    /// Starts a new branch if an input is about to be applied in the past.
     pub(super) fn begin_run(&mut self) -> Vec<Update> {
         let Some(away) = self.times.away.take() else { return Vec::new() };
         self.playback.leave();
@@ -232,7 +233,7 @@ impl Engine {
         self.begun()
     }
 
-    /// A run of its own begins, at the moment that is shown.
+    /// Starts a new branch at the moment that is shown.
     fn part(&mut self) -> Vec<Update> {
         if self.times.is_away() {
             return self.begin_run();
@@ -253,12 +254,12 @@ impl Engine {
         all
     }
 
-    /// No run is shown beside this one any more.
+    /// Ends the side-by-side comparison.
     pub(super) fn leave_twin(&mut self) -> Option<Update> {
         self.times.twin.take().map(|_| Update::History(HistoryUpdate::Compared(None)))
     }
 
-    /// The run that went on is one of the others from now on; the lab that is shown goes on.
+    /// Makes the previously open run an inactive branch and continues from the lab that is shown.
     pub(super) fn leave_run(&mut self, newest: Snapshot) {
         let (checkpoints, line) = (self.times.checkpoints.clone(), self.times.line.clone());
         self.times.others.add(newest, checkpoints, line);
@@ -267,7 +268,7 @@ impl Engine {
         self.keep_anew();
     }
 
-    /// The line of time and the other runs, for a page that knows neither.
+    /// The messages with the whole timeline and the list of other branches.
     pub(super) fn tell_runs(&mut self) -> Vec<Update> {
         self.times.line.tell_anew();
         let line = self.times.line.news();
@@ -278,7 +279,7 @@ impl Engine {
         HistoryUpdate::OtherRuns(self.times.others.rows(self.newest())).into()
     }
 
-    /// Goes on with another run.
+    /// Switches to another branch.
     pub(super) fn go_on_with(&mut self, run: u32) -> Vec<Update> {
         self.wake(run, Time::MAX);
         let Some(other) = self.times.others.take(run) else { return Vec::new() };
@@ -297,26 +298,26 @@ impl Engine {
         all.extend(self.tell_runs());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));
-        // It was kept by another version, and played by this one.
+        // The branch may have been saved by another version and replayed by this one.
         let other_version = self.playback.other_version.take();
         all.extend(other_version.map(|version| Update::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))));
         all
     }
 
-    /// Forgets another run.
+    /// Deletes another branch.
     pub(super) fn drop_run(&mut self, run: u32) -> Vec<Update> {
         drop(self.times.others.take(run));
         vec![self.other_runs()]
     }
 }
 
-/// How many inputs a run had before its person did anything at a time or later.
+/// The number of inputs before the first user action at or after `at`.
 fn until_deed(lab: &Lab, at: Time) -> usize {
     let entries = lab.entries();
     entries.iter().position(|entry| entry.at >= at && is_deed(&entry.input)).unwrap_or(entries.len())
 }
 
-/// What people did in a run.
+/// The user actions among a run's inputs.
 fn deeds(entries: &[JournalEntry<LabInput>]) -> impl Iterator<Item = &JournalEntry<LabInput>> {
     entries.iter().filter(|entry| is_deed(&entry.input))
 }

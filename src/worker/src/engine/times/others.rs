@@ -1,4 +1,4 @@
-//! Runs that were left. Serves the past; invariant: there are few of them, and the oldest goes first.
+//! The inactive branches of a lab. Their number is bounded, and the oldest is dropped first.
 
 use super::{
     checkpoints::Checkpoints,
@@ -14,21 +14,21 @@ use ottla_lab::{Lab, LabJournal};
 use ottla_view::{Moment, OtherRun, Told};
 use ottla_world::Time;
 
-/// The most that are kept.
+/// The maximum number of inactive branches.
 const MOST: usize = 6;
 
-/// The runs that were left, oldest first.
+/// The inactive branches, oldest first.
 #[derive(Debug, Default)]
 pub(super) struct Others {
-    /// From an earlier visit to the page.
+    /// Branches from an earlier page load that have not been replayed yet.
     asleep: Vec<Asleep>,
     all: Vec<Other>,
     next: u32,
-    /// They are not stored as they are.
+    /// Whether the branches have changed since they were stored.
     changed: bool,
 }
 
-/// A run that was left, known by what was done in it.
+/// An inactive branch that exists only as a journal.
 #[derive(Clone, Debug)]
 pub(super) struct Asleep {
     pub(super) id: u32,
@@ -38,7 +38,7 @@ pub(super) struct Asleep {
     pub(super) progress: LessonProgress,
 }
 
-/// A run that was left.
+/// An inactive branch with its state in memory.
 #[derive(Debug)]
 pub(super) struct Other {
     id: u32,
@@ -48,7 +48,7 @@ pub(super) struct Other {
 }
 
 impl Others {
-    /// Keeps a run and returns its number.
+    /// Adds a branch and returns its id.
     pub(super) fn add(&mut self, mut newest: Snapshot, mut checkpoints: Checkpoints, line: Line) -> u32 {
         newest.lab.stop_tracking_disks();
         checkpoints.leave();
@@ -69,13 +69,13 @@ impl Others {
         self.asleep.is_empty() && self.all.is_empty()
     }
 
-    /// These were kept, oldest first.
+    /// Loads saved branches, oldest first.
     pub(super) fn recall(&mut self, runs: Vec<Asleep>) {
         self.next = runs.last().map_or(0, |run| run.id);
         self.asleep = runs;
     }
 
-    /// They are written with the next batch, changed or not.
+    /// Makes the next batch write the branches even if they are unchanged.
     pub(super) fn store_again(&mut self) {
         self.changed = true;
     }
@@ -85,7 +85,7 @@ impl Others {
         self.all.iter().find(|other| other.id == id).map(|other| other.newest.lab.journal())
     }
 
-    /// All that can be played again, if they are others than were stored.
+    /// All replayable branches, if they have changed since they were stored.
     pub(super) fn news(&mut self) -> Option<Vec<Asleep>> {
         if !std::mem::take(&mut self.changed) {
             return None;
@@ -99,7 +99,7 @@ impl Others {
         Some(self.asleep.iter().cloned().chain(awake).collect())
     }
 
-    /// What was done in a run of which nothing else is known from this time on, and its end.
+    /// The journal, end time and progress of a branch that must be replayed before it can be shown from `from` on.
     pub(super) fn unknown(&self, id: u32, from: Time) -> Option<(LabJournal, Time, LessonProgress)> {
         if let Some(run) = self.asleep.iter().find(|run| run.id == id) {
             return Some((run.journal.clone(), end(&run.journal), run.progress.clone()));
@@ -110,7 +110,7 @@ impl Others {
         (!is_known).then(|| (LabJournal { header: newest.lab.header(), entries }, newest.lab.now(), other.progress()))
     }
 
-    /// Such a run was played.
+    /// Stores the result of replaying a branch.
     pub(super) fn wakes(&mut self, id: u32, player: Player) {
         let Player { moment: newest, mut checkpoints, line, .. } = player;
         checkpoints.leave();
@@ -123,7 +123,7 @@ impl Others {
         }
     }
 
-    /// Takes one out.
+    /// Removes a branch and returns it if it is in memory.
     pub(super) fn take(&mut self, id: u32) -> Option<Other> {
         self.changed = true;
         self.asleep.retain(|run| run.id != id);
@@ -131,25 +131,26 @@ impl Others {
         Some(self.all.remove(place))
     }
 
-    /// A run as it was at a time, with what was done by then; later ones are its end.
+    /// Reconstructs a branch at time `at`, including the inputs at that time. A time after its end gives its final
+    /// state.
     pub(super) fn moment(&mut self, id: u32, at: Time) -> Option<Snapshot> {
         let other = self.all.iter_mut().find(|other| other.id == id)?;
         let at = at.min(other.newest.lab.now());
         other.moment(at, other.newest.lab.entries().partition_point(|entry| entry.at <= at))
     }
 
-    /// The same, before a person did anything at that time.
+    /// Reconstructs a branch at time `at`, before any user action at that time.
     pub(super) fn moment_before(&mut self, id: u32, at: Time) -> Option<Snapshot> {
         let other = self.all.iter_mut().find(|other| other.id == id)?;
         other.moment(at, until_deed(&other.newest.lab, at))
     }
 
-    /// What a page shows of one.
+    /// The view of one branch.
     pub(super) fn row(&self, id: u32, newest: &Lab) -> Option<OtherRun> {
         self.rows(newest).into_iter().find(|row| row.id == id)
     }
 
-    /// What a page shows of them beside the run that goes on.
+    /// The views of all branches, described relative to the open run.
     pub(super) fn rows(&self, newest: &Lab) -> Vec<OtherRun> {
         let asleep = self.asleep.iter().map(|run| run.row(newest));
         asleep.chain(self.all.iter().map(|other| other.row(newest))).collect()

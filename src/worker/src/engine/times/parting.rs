@@ -1,5 +1,5 @@
-//! Where and how another run differs from the one that goes on. Serves their names and their comparison; invariant: it is read off what both are made of, so it
-//! holds whichever of them goes on, and after a reload.
+//! Finds where and how another branch differs from the open run, for naming and comparing them. It uses only their
+//! configurations and inputs, so the result is valid whichever branch is open, and after a reload.
 
 use super::deeds;
 use crate::engine::files::for_timeline;
@@ -9,7 +9,7 @@ use ottla_world::{JournalEntry, Time};
 
 type Deed<'a> = &'a JournalEntry<LabInput>;
 
-/// The first difference.
+/// The first difference between two runs.
 #[derive(Debug)]
 pub(super) struct Parting {
     pub(super) from_us: u64,
@@ -18,7 +18,7 @@ pub(super) struct Parting {
 }
 
 impl Parting {
-    /// Of a run with this configuration, these inputs and this end.
+    /// Compares a run that has this configuration, these inputs and this end time with `newest`.
     pub(super) fn of(config: &LabConfig, entries: &[JournalEntry<LabInput>], end: Time, newest: &Lab) -> Parting {
         let [mine, theirs] = [entries, newest.entries()].map(|all| deeds(all).collect::<Vec<_>>());
         let (same, (did, unlike)) = match configured(config, newest.config()) {
@@ -42,7 +42,8 @@ fn configured(mine: &LabConfig, theirs: &LabConfig) -> Option<Unlike> {
         .or_else(|| (mine.seed != theirs.seed).then_some(Unlike::Chance))
 }
 
-/// Of the deeds from the first that differs. Only a run that has all the others, for as long as it lasts, has moved or left out one.
+/// Classifies the difference, given the user actions from the first that differs. An action counts as moved or omitted
+/// only if the run has all the other actions up to its end.
 fn done<'a>(mine: &[Deed<'a>], theirs: &[Deed<'a>], end: Time) -> (Option<Deed<'a>>, Unlike) {
     let only = |these: &[Deed<'a>], those: &[Deed<'a>]| -> Vec<Deed<'a>> {
         let is_there = |deed: Deed<'_>| {

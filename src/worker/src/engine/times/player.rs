@@ -14,7 +14,7 @@ use ottla_view::{
 use ottla_world::{JournalEntry, Time};
 use std::{collections::VecDeque, rc::Rc};
 
-/// Virtual time between two looks at the lab's output.
+/// The virtual time between two polls of the lab's output, in milliseconds.
 const LOOK_MS: u64 = 1_000;
 /// Checkpoints are as close together as at this speed, in thousandths of real time.
 const CHECKPOINT_SPEED: u32 = 1_000;

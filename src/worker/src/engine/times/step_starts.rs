@@ -55,7 +55,7 @@ impl Position {
     }
 }
 
-/// A step start with its snapshot, if this engine has been there.
+/// A step start with its snapshot, if this engine instance has one.
 pub(super) type KnownStepStart = (StepStart, Option<Rc<Snapshot>>);
 
 impl Engine {

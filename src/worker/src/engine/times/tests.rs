@@ -1,4 +1,5 @@
-//! Tests of the past: each moment is the one that was, and nothing that is looked at or begun there changes the run that goes on.
+//! Tests of the history: rewinding reproduces each state exactly, and neither viewing nor branching changes the
+//! original run.
 
 use super::*;
 use crate::store::memory::MemoryStore;
@@ -21,7 +22,7 @@ pub(super) fn pass(engine: &mut Engine, ms: u64) -> Vec<Update> {
     (0..ms / 100).flat_map(|_| engine.advance(100_000)).collect()
 }
 
-/// An engine in which something was done, and what the lab was at some moments.
+/// Runs a few commands. Returns the engine and the time and state hash at several points.
 fn played(seed: u64) -> (Engine, Vec<(u64, u64)>) {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
@@ -50,13 +51,13 @@ fn going_back_and_forward_again_gives_the_same_lab() {
     for seed in [3, 4] {
         let (mut engine, moments) = played(seed);
         let newest = moments.last().unwrap().1;
-        // Of each four moments one is that in which the next line is typed.
+        // Sample one of each four points, avoiding the one at which the next line is typed.
         for (_, (at_us, hash)) in moments.iter().enumerate().filter(|(nth, _)| nth % 4 == 2).rev() {
             let answer = engine.handle_request(&HistoryRequest::Visit { at_us: *at_us }.into());
             assert!(matches!(answer[0], Update::History(HistoryUpdate::Visiting { at_us: at, .. }) if at == *at_us));
             assert_eq!(engine.lab().state_hash(), *hash, "seed {seed}, {at_us}");
         }
-        // Watched from the beginning, the run ends where it was left.
+        // Playback from the beginning ends at the newest state.
         engine.handle_request(&HistoryRequest::Visit { at_us: 0 }.into());
         engine.handle_request(&ClockRequest::Speed(10_000).into());
         engine.handle_request(&ClockRequest::Play.into());
@@ -170,7 +171,7 @@ fn other_runs_are_there_again_after_a_reload() {
     engine.handle_request(&HistoryRequest::GoOnWith { run: after.id }.into());
     assert_eq!(engine.lab().state_hash(), moments.last().unwrap().1, "it goes on as it was left");
 
-    // Played by another version than the one that kept it, it may go another way, and says so.
+    // A branch saved by another version may diverge, so the page gets a notice.
     let older = store.values["left:sandbox"].replace(ottla_lab::ENGINE_VERSION, "0.0.9");
     store.values.insert("left:sandbox".into(), older);
     let (mut engine, rows) = open(&store);
@@ -178,7 +179,7 @@ fn other_runs_are_there_again_after_a_reload() {
     let notice = Notice::OtherVersion("0.0.9".into());
     assert!(told.contains(&SessionUpdate::Notice(notice).into()), "{told:?}");
 
-    // Both can be seen side by side from where they parted, which was before the reload.
+    // The branches can be compared from where they diverged, which was before the reload.
     let (mut engine, rows) = open(&store);
     let answer = engine.handle_request(&HistoryRequest::Compare { run: Some(rows[0].id) }.into());
     assert!(matches!(answer[0], Update::History(HistoryUpdate::Compared(Some(_)))), "{:?}", answer[0]);
@@ -292,7 +293,7 @@ fn the_same_run_with_one_thing_changed_stands_beside_it() {
             |message| matches!(message, Update::History(HistoryUpdate::Beside(view)) if view.now_us == engine.lab().now().as_micros())
         )
     );
-    // Both go on in step from where they are looked at, and stand at the end.
+    // Both runs play in lockstep from the visited time and pause at the end.
     engine.handle_request(&HistoryRequest::Visit { at_us: differs_us }.into());
     engine.handle_request(&ClockRequest::Play.into());
     let seen = pass(&mut engine, 60_000);
@@ -303,7 +304,7 @@ fn the_same_run_with_one_thing_changed_stands_beside_it() {
     let back = engine.handle_request(&HistoryRequest::Compare { run: None }.into());
     assert_eq!(back[..2], [Update::History(HistoryUpdate::Compared(None)), Update::History(HistoryUpdate::BackNow)]);
     assert_eq!(engine.lab().state_hash(), hash, "neither look has changed the run");
-    // Another run goes on while two are compared, or one is asked for that is gone: the page looks at one again.
+    // Switching branches, or asking for a deleted one, ends the comparison.
     engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
     let gone = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
     assert!(gone.contains(&HistoryUpdate::Compared(None).into()) && !engine.times.is_compared());
@@ -321,7 +322,7 @@ fn the_same_run_with_one_thing_changed_stands_beside_it() {
     );
 }
 
-/// Pauses with these things done, asks, and watches.
+/// Types these lines, requests a prediction, and checks its answer against what then happens.
 fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
     let mut engine = Engine::open(Some("acks"), None).unwrap();
     engine.initial_updates();
@@ -356,7 +357,7 @@ fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
         Guess::Leader => leader().map(i64::from),
         Guess::Readable => strip().map(|strip| strip.high_watermark),
         Guess::Controller => view.controllers.iter().find(|card| card.role == "Leader").map(|card| card.id.into()),
-        // What its own frames say, of the newest process that reads it.
+        // The first fetch offset of the newest consumer, taken from its own frames.
         Guess::Again => {
             let mut began = engine.lab().activity().story().began().iter();
             began.rfind(|((_, topic, _), _)| *topic == question.topic).map(|(_, offset)| *offset)
@@ -421,7 +422,7 @@ fn who_looks_at_what_was_long_ago_can_look_around_there() {
     while engine.lab().now().as_millis() < 1_800_000 {
         engine.advance(100_000);
     }
-    // Where the run has least that was kept.
+    // Find the time that is furthest from a checkpoint.
     let nearest =
         |engine: &Engine, at: Time| at.millis_since(engine.times.checkpoints.before(at, usize::MAX).unwrap().lab.now());
     let times = (1..60).map(|half| Time::from_millis(half * 30_000));

@@ -1,5 +1,5 @@
-//! The same run once more with one thing changed, and both side by side. Serves the past; invariant: both are at the same time of their own, and neither changes by being
-//! looked at.
+//! What-if runs: replays the open run with one change and compares the two side by side. Both are shown at the same
+//! virtual time, and viewing them changes neither.
 
 use super::{Engine, line::is_deed, player::Player, until_deed};
 use crate::engine::snapshot::Snapshot;
@@ -10,20 +10,21 @@ use ottla_view::{
 };
 use ottla_world::{JournalEntry, Time};
 
-/// Two runs are compared at most so often, each to its own end, and at least so far apart, in microseconds.
+/// The maximum number of samples in a comparison, and the minimum interval between them in microseconds. Each run is
+/// sampled up to its own end.
 const MOST_LOOKS: u64 = 300;
 const LOOK_US: u64 = 200_000;
 
-/// The run beside the one that goes on, while both are shown.
+/// The run that is shown beside the open one in a comparison.
 #[derive(Debug)]
 pub(in crate::engine) struct Twin {
     pub(super) id: u32,
-    /// As it is shown.
+    /// Its state at the time that is shown.
     pub(in crate::engine) shown: Snapshot,
 }
 
 impl Engine {
-    /// Plays the run that goes on once more with one thing changed.
+    /// Replays the open run with one change and adds the result as a branch.
     pub(in crate::engine) fn differently(&mut self, change: &Variation) -> Vec<Update> {
         if let Some(mut player) = self.changed(change) {
             self.copy_progress_to(&mut player);
@@ -61,7 +62,7 @@ impl Engine {
                 let place = place(*at_us, did)?;
                 let mut entry = entries.remove(place);
                 let at_us = entry.at.as_micros().saturating_add_signed(by_ms.saturating_mul(1000));
-                // Not before its person came, and not beyond the end.
+                // Clamp to the time between the end of the setup and the end of the run.
                 let begin = self.times.checkpoints.begin()?;
                 entry.at = Time::from_micros(at_us).clamp(begin, newest.now());
                 let now = entries.partition_point(|other| other.at <= entry.at);
@@ -88,7 +89,7 @@ impl Engine {
         Some(player)
     }
 
-    /// A lab that is different from its very beginning: it is set up first, as the other one was.
+    /// Replays the run on a lab with a different initial state, starting with the same setup.
     fn anew_with(&self, lab: Lab, entries: &[JournalEntry<LabInput>]) -> Option<Player> {
         let begin = self.times.checkpoints.begin()?;
         let before = entries.partition_point(|entry| entry.at <= begin && !is_deed(&entry.input));
@@ -100,7 +101,7 @@ impl Engine {
         Some(player)
     }
 
-    /// Shows another run beside the one that goes on.
+    /// Shows another branch beside the open run, or ends the comparison.
     pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<Update> {
         drop(self.leave_twin());
         let parted = run.and_then(|id| Some((id, self.times.others.row(id, self.newest())?.from_us)));
@@ -114,7 +115,7 @@ impl Engine {
             Some((Twin { id, shown }, self.comparison(id)?))
         });
         let Some((twin, comparison)) = both else {
-            // Also of a run that is gone: whoever asked for it waits no longer.
+            // Respond even if the branch no longer exists, so that the page stops waiting.
             let mut all = vec![HistoryUpdate::Compared(None).into()];
             all.extend(self.back_now());
             return all;
@@ -125,16 +126,16 @@ impl Engine {
         all
     }
 
-    /// Both runs at the same time: the other one follows.
+    /// Moves the compared run to the same time as the open one.
     pub(super) fn follow_twin(&mut self, at: Time) {
         let Some(twin) = &self.times.twin else { return };
-        // At the end of this run the other one is at its own.
+        // At the end of the open run, show the other run at its own end.
         let at = if at >= self.newest().now() { Time::MAX } else { at };
         let (id, moment) = (twin.id, self.times.others.moment(twin.id, at));
         self.times.twin = moment.map(|shown| Twin { id, shown });
     }
 
-    /// The picture of the other run.
+    /// The view of the compared run.
     pub(in crate::engine) fn beside(&self) -> Option<Update> {
         let twin = self.times.twin.as_ref()?;
         Some(HistoryUpdate::Beside(Box::new(twin.shown.lab.picture(&self.looked_at))).into())
@@ -169,7 +170,7 @@ impl Engine {
     }
 }
 
-/// Gives a setting this value where a command sets it: a topic's own would hide that of the nodes.
+/// Replaces a config's value in commands that set it, because a topic-level override would hide the brokers' value.
 fn set_in(input: &mut LabInput, key: &str, value: &str) {
     let (LabInput::Type { text, .. } | LabInput::Run { script: text, .. }) = input else { return };
     if !["kafka-topics", "kafka-configs"].iter().any(|tool| text.contains(tool)) {
@@ -185,7 +186,7 @@ fn set_in(input: &mut LabInput, key: &str, value: &str) {
     *text = changed;
 }
 
-/// What a run has cost so far.
+/// The outcome of a run so far.
 #[derive(Clone, Copy, Debug, Default)]
 struct Account {
     bill: Bill,
@@ -213,7 +214,7 @@ impl Account {
         self.bill.waited_ms = self.bill.waited_ms.max(waited_us / 1000);
     }
 
-    /// All but time, which differs with each chance.
+    /// The outcome without the waiting time, which varies with the seed.
     fn counts(&self) -> Bill {
         Bill { waited_ms: 0, ..self.bill }
     }

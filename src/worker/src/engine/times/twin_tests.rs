@@ -1,4 +1,4 @@
-//! Each kind of thing that can be changed about a run shows in its name and in its bill.
+//! Tests that each kind of what-if change appears in the branch's description and in its outcome.
 
 use super::{
     tests::{SERVER, pass, typed},
@@ -9,7 +9,7 @@ use ottla_view::{
     messages::{HistoryUpdate, InputRequest, Update},
 };
 
-/// Terminal, line, and the milliseconds after it.
+/// Plays lines, each given as its terminal, its text and the milliseconds to run afterwards.
 fn played(lesson: Option<&str>, lines: &[(u32, &str, u64)]) -> Engine {
     let mut engine = Engine::open(lesson, None).unwrap();
     engine.initial_updates();
@@ -21,7 +21,7 @@ fn played(lesson: Option<&str>, lines: &[(u32, &str, u64)]) -> Engine {
     engine
 }
 
-/// The lines with these words, and when they were typed.
+/// The typed lines that contain `words`, with their times.
 fn lines_with(engine: &Engine, words: &str) -> Vec<(u64, LabInput)> {
     let has = |input: &LabInput| matches!(input, LabInput::Type { text, .. } if text.contains(words));
     let found = engine.lab().entries().iter().filter(|entry| has(&entry.input));
