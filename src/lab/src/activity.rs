@@ -1,5 +1,5 @@
-//! What clients and brokers said to each other, read off the wire. Serves pictures, the guarantee ledger and the lessons'
-//! predicates; invariant: only frames and faults are looked at, never a broker's state.
+//! The history of a lab, built from the frames that clients and brokers exchange and from the events that they report.
+//! The diagram, the delivery ledger and lesson predicates read it.
 
 mod causes;
 mod coordination;
@@ -56,22 +56,22 @@ use talk::Talk;
 use thrown::ThrownAway;
 use writers::Writers;
 
-/// A batch that a producer was told is written.
+/// A batch that was acknowledged to its producer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Acknowledged {
-    /// When the broker was asked to write it.
+    /// When the broker received the `Produce` request.
     pub asked_at: Time,
-    /// When the producer heard of it.
+    /// When the producer received the acknowledgement.
     pub at: Time,
     /// The producer.
     pub pid: Pid,
-    /// The offset of its first record, as told.
+    /// The offset of its first record, according to the response.
     pub base_offset: i64,
-    /// How many records it holds.
+    /// The number of records.
     pub records: u32,
-    /// The batch's CRC, which the broker does not change: proof that a batch in a log is this one.
+    /// The batch's CRC. The broker does not change it, so it identifies the batch in a log.
     pub crc: u32,
-    /// The acknowledgements asked for: 1, or -1 for all.
+    /// The request's `acks`: 1, or -1 for all.
     pub acks: i16,
     /// Its size on the wire and on disk, in bytes.
     pub bytes: u64,
@@ -79,7 +79,7 @@ pub struct Acknowledged {
     pub codec: &'static str,
 }
 
-/// A record that was handed to a consumer.
+/// A record that was delivered to a consumer.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ReadRecord {
     /// The consumer.
@@ -95,22 +95,22 @@ pub struct ReadRecord {
 /// A program that was started on the laptop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
-    /// When.
+    /// When it started.
     pub at: Time,
     /// Its process.
     pub pid: Pid,
     /// Its command line.
     pub line: String,
-    /// The ports of the nodes that did not run at that moment.
+    /// The ports of the nodes that were not running when it started.
     pub down: Vec<u16>,
-    /// When it ended and with which code, once it has.
+    /// Its exit time and exit code, once it has exited.
     pub ended: Option<(Time, u8)>,
 }
 
-/// A replica that threw away the end of its log because it was not the leader's.
+/// A truncation of a replica's log where it diverged from the leader's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Truncation {
-    /// When.
+    /// When it started.
     pub at: Time,
     /// The broker.
     pub node: i32,
@@ -118,31 +118,31 @@ pub struct Truncation {
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// Its log ended here.
+    /// The log end offset before the truncation.
     pub from: i64,
-    /// It ends here now.
+    /// The log end offset after the truncation.
     pub to: i64,
 }
 
-/// A signal or power cut that hit a node, and what the node led at that moment.
+/// A signal or power cut that hit a node, with the node's leaderships at that time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeFault {
-    /// When.
+    /// When it started.
     pub at: Time,
     /// The node.
     pub node: i32,
-    /// Which fault.
+    /// The fault.
     pub fault: ottla_world::Fault,
-    /// The partitions it led, by the metadata of that moment.
+    /// The partitions that the node led, according to the metadata at that time.
     pub led: Vec<(String, i32)>,
-    /// For the active controller: its epoch.
+    /// The controller epoch, if the node was the active controller.
     pub active_epoch: Option<i32>,
 }
 
-/// So many records, batches and commands are remembered; older ones are only counted.
+/// The maximum number of records, batches and commands to store. Later ones are only counted.
 const REMEMBERED: usize = 20_000;
 
-/// Everything that was seen.
+/// The observed history of a lab.
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
     talks: BTreeMap<ConnectionId, Talk>,
@@ -173,7 +173,7 @@ pub struct Activity {
     truncations: Vec<Truncation>,
     thrown_away: ThrownAway,
     coordinated: Groups,
-    /// Who became active last, and in which epoch.
+    /// The node id and epoch of the controller that became active most recently.
     active: Option<(i32, i32)>,
     errors_seen: BTreeMap<String, u64>,
     ledger: Ledger,
@@ -181,27 +181,27 @@ pub struct Activity {
 }
 
 impl Activity {
-    /// Batches acknowledged to producers, by topic and partition, in order of the acknowledgement.
+    /// The batches acknowledged to producers, by topic and partition, in acknowledgement order.
     pub fn acknowledged(&self) -> &BTreeMap<(String, i32), Vec<Acknowledged>> {
         self.acknowledged.by_place()
     }
 
-    /// How many records were acknowledged.
+    /// The number of acknowledged records.
     pub fn acknowledged_records(&self) -> u64 {
         self.acknowledged_records
     }
 
-    /// Records handed to consumers; each once for each consumer.
+    /// The records delivered to consumers, once per consumer.
     pub fn reads(&self) -> &BTreeSet<ReadRecord> {
         self.reads.all()
     }
 
-    /// How many records were handed to consumers.
+    /// The number of records delivered to consumers.
     pub fn read_records(&self) -> u64 {
         self.read_records
     }
 
-    /// How many of them another member of the same group had fetched before.
+    /// The number of delivered records that another member of the same group had already fetched.
     pub fn fetched_again(&self) -> u64 {
         self.fetched_again
     }
@@ -216,12 +216,12 @@ impl Activity {
         &self.node_faults
     }
 
-    /// What clients were refused, waited for or never heard of.
+    /// The clients' rejected requests, topic creations and empty fetches.
     pub fn dealings(&self) -> &Dealings {
         &self.dealings
     }
 
-    /// What consumers and their groups' coordinators said to each other.
+    /// The history of consumer group membership.
     pub fn members(&self) -> &Members {
         &self.members
     }
@@ -242,42 +242,42 @@ impl Activity {
         self.routes.all()
     }
 
-    /// What became of single records.
+    /// The history of individual records.
     pub fn story(&self) -> &Story {
         &self.story
     }
 
-    /// What became of records in share groups.
+    /// The history of records in share groups.
     pub fn sharing(&self) -> &Sharing {
         &self.sharing
     }
 
-    /// Changes of the partitions of topics that are not Kafka's own, in order.
+    /// The state changes of the partitions of non-internal topics, in order.
     pub fn partition_steps(&self) -> &[PartitionStep] {
         self.partitions.steps()
     }
 
-    /// The newest lines of the event log that can be part of why something happened, in order.
+    /// The most recent events that can be part of an explanation, in order.
     pub(crate) fn past(&self) -> impl Iterator<Item = &EventLine> {
         self.events.past()
     }
 
-    /// The nodes from which a program of the laptop has not heard although it asked, or that it lost, and since when.
+    /// The nodes that are not responding to a client, or that it lost its connection to, each with the time this began.
     pub(crate) fn unheard(&self, now: Time, pid: Pid) -> Vec<(i32, Time)> {
         unheard(&self.talks, &self.dealings, now, pid)
     }
 
-    /// The controller that became active last, and its epoch.
+    /// The node id and epoch of the controller that became active most recently.
     pub fn active_controller(&self) -> Option<(i32, i32)> {
         self.active
     }
 
-    /// Ends of logs that were thrown away, in order.
+    /// The log truncations, in order.
     pub fn truncations(&self) -> &[Truncation] {
         &self.truncations
     }
 
-    /// How often clients were answered with each error, by its Kafka name.
+    /// How often clients received each error, by Kafka's error name.
     pub fn errors_seen(&self) -> &BTreeMap<String, u64> {
         &self.errors_seen
     }
@@ -290,22 +290,22 @@ impl Activity {
         &self.flights
     }
 
-    /// Records a process wrote (acknowledged) or read.
+    /// The number of records that a process has consumed, or has produced and had acknowledged.
     pub(crate) fn records_of(&self, pid: Pid) -> u64 {
         self.records_of.get(&pid).copied().unwrap_or(0)
     }
 
-    /// Where a consumer is: the next offset of each partition it read from.
+    /// A consumer's position in each partition that it has read from.
     pub(crate) fn positions_of(&self, pid: Pid) -> impl Iterator<Item = (&(String, i32), &i64)> {
         self.positions.get(&pid).into_iter().flatten()
     }
 
-    /// Whether a process sent produce and fetch requests.
+    /// Whether a process has sent `Produce` requests, and whether it has sent fetch requests.
     pub(crate) fn kind_of(&self, pid: Pid) -> (bool, bool) {
         self.kinds.get(&pid).copied().unwrap_or_default()
     }
 
-    /// Producers over time.
+    /// The producers' metrics over time.
     pub(crate) fn writers(&self) -> Vec<WriterPast> {
         self.writers.rows()
     }
@@ -315,17 +315,17 @@ impl Activity {
         self.lags.of(group)
     }
 
-    /// What a group has committed of a partition.
+    /// A group's committed offset for a partition.
     pub(crate) fn committed(&self, group: &str, place: &(String, i32)) -> Option<i64> {
         self.lags.committed(group, place)
     }
 
-    /// The groups as their coordinators have them, or had them last, by id.
+    /// The groups by id, as their current or last coordinator has them.
     pub(crate) fn coordinated(&self, world: &World, cluster: &Cluster) -> BTreeMap<String, Coordinated> {
         self.coordinated.now(world, cluster)
     }
 
-    /// What a broker threw away of a partition's log a moment ago.
+    /// The batches that a broker recently truncated from a partition's log.
     pub(crate) fn thrown_away(&self, now: Time, node: i32, partition: &str) -> Vec<Batch> {
         self.thrown_away.of(now, node, partition)
     }
@@ -339,7 +339,7 @@ impl Activity {
         self.talks.values().filter(|t| t.client == pid).map(|t| t.server).collect()
     }
 
-    /// Looks at what is looked at from time to time.
+    /// Takes the periodic samples that are due.
     fn poll(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         self.partitions.poll(world, cluster);
         if matches!(event, TraceEvent::Exited { pid, .. } if self.positions.contains_key(pid)) {
@@ -350,7 +350,7 @@ impl Activity {
         self.writers.poll(world, self.kinds.iter().filter(|(_, kind)| kind.0).map(|(pid, _)| *pid));
     }
 
-    /// Takes in one thing that happened; the lines for the event log that it is worth.
+    /// Records a trace event and returns the event log lines that it produces.
     pub(crate) fn observe(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) -> Vec<EventLine> {
         self.poll(world, cluster, event);
         match event {
@@ -367,7 +367,7 @@ impl Activity {
             TraceEvent::Opened { connection, client, server, .. } => {
                 let from_laptop = world.process_info(*client).is_some_and(|info| cluster.node_of(info) == LAPTOP);
                 let node = cluster.kafka_server(*server);
-                // What others say to each other is not Kafka's protocol.
+                // Other servers do not use Kafka's protocol.
                 if let Some(node) = node {
                     self.dealings.meet(*client, node);
                     self.talks.insert(*connection, Talk::new((*client, *server), from_laptop, Some(node)));
@@ -434,7 +434,7 @@ impl Activity {
         self.node_faults.push(NodeFault { at, node, fault: fault.clone(), led, active_epoch });
     }
 
-    /// A node said what happened.
+    /// Records a fact that a node reported.
     fn noted(&mut self, at: Time, cluster: &Cluster, node: i32, fact: &Fact) {
         match fact {
             Fact::Decided(_) => self.partitions.expect(at),

@@ -1,9 +1,9 @@
-//! An ordered map in blocks. Serves what a lab remembers; invariant: clones share each block until one of them changes it, so that a
-//! checkpoint of a lab costs only what has changed since the one before.
+//! An ordered map stored in copy-on-write blocks. Clones share a block until one of them modifies it, so a checkpoint
+//! of a lab costs only what changed since the previous one.
 
 use std::{collections::VecDeque, ops::RangeInclusive, sync::Arc};
 
-/// A new block begins behind so many elements.
+/// The number of entries after which an append starts a new block.
 const BLOCK: usize = 64;
 
 /// A map from `K` to `V`. No block is empty.
@@ -20,22 +20,22 @@ impl<K, V> Default for Blocks<K, V> {
 }
 
 impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
-    /// How many there are.
+    /// Returns the number of entries.
     pub(crate) fn len(&self) -> usize {
         self.len
     }
 
-    /// All of them, in the order of their keys.
+    /// Iterates over the entries in key order.
     pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = (K, &V)> {
         self.blocks.iter().flat_map(|block| block.iter()).map(|(key, value)| (*key, value))
     }
 
-    /// The same without their keys.
+    /// Iterates over the values in key order.
     pub(crate) fn values(&self) -> impl DoubleEndedIterator<Item = &V> {
         self.iter().map(|(_, value)| value)
     }
 
-    /// Those whose keys are in a range.
+    /// Iterates over the entries whose keys are in a range.
     pub(crate) fn range(&self, keys: RangeInclusive<K>) -> impl Iterator<Item = (K, &V)> {
         let (first, last) = keys.into_inner();
         let behind = self.blocks.range(self.block_of(&first)..).flat_map(|block| block.iter());
@@ -43,7 +43,7 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
         here.map(|(key, value)| (*key, value))
     }
 
-    /// The value of a key, to be changed.
+    /// Returns a mutable reference to the value of a key.
     pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         let at = self.block_of(key);
         let block = self.blocks.get_mut(at)?;
@@ -51,7 +51,7 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
         Some(&mut Arc::make_mut(block)[at].1)
     }
 
-    /// Puts other values in the place of those in a range for which there are any.
+    /// Replaces each value in a range of keys for which `other` returns a new one.
     pub(crate) fn change(&mut self, keys: RangeInclusive<K>, mut other: impl FnMut(K, &V) -> Option<V>) {
         let from = self.block_of(keys.start());
         for block in self.blocks.range_mut(from..).take_while(|block| block[0].0 <= *keys.end()) {
@@ -66,7 +66,7 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
         }
     }
 
-    /// Adds one with a key that is not there yet.
+    /// Inserts an entry. The key must not be present yet.
     pub(crate) fn insert(&mut self, key: K, value: V) {
         self.len += 1;
         let at = self.block_of(&key).min(self.blocks.len().saturating_sub(1));
@@ -83,7 +83,7 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
         }
     }
 
-    /// Takes out the first one.
+    /// Removes and returns the first entry.
     pub(crate) fn pop_first(&mut self) -> Option<(K, V)> {
         let block = Arc::make_mut(self.blocks.front_mut()?);
         let first = block.remove(0);
@@ -94,7 +94,7 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
         Some(first)
     }
 
-    /// The first block that ends at a key or behind it.
+    /// The index of the first block whose last key is at least `key`.
     fn block_of(&self, key: &K) -> usize {
         self.blocks.partition_point(|block| block.last().is_some_and(|(last, _)| last < key))
     }
@@ -105,7 +105,7 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
-    /// As a map of the standard library, with keys that mostly grow; clones stay as they were.
+    /// Compares with `BTreeMap`, using mostly increasing keys, and checks that clones do not change.
     #[test]
     fn it_is_a_map() {
         let (mut blocks, mut map) = (Blocks::default(), BTreeMap::new());

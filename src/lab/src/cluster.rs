@@ -1,5 +1,5 @@
-//! The nodes of a lab: hosts, ports, and how each is started, again and again. Serves the lab; invariant: a node keeps
-//! its host and disk for the whole run, only its process comes and goes.
+//! The nodes of a lab: their hosts and ports, and how they are started and restarted. A node has the same host and disk
+//! for the whole run; only its process is replaced.
 
 use crate::{
     LabConfig, installation,
@@ -15,14 +15,14 @@ use ottla_world::{Fault, HostId, Pid, Process, ProcessInfo, ProcessState, Rng, S
 use ottla_zookeeper as zookeeper;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a node is.
+/// The role of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum NodeKind {
-    /// It holds partitions.
+    /// A broker, which stores partitions.
     Broker,
-    /// It is a voter of the metadata quorum.
+    /// A KRaft controller, which is a voter in the metadata quorum.
     Controller,
-    /// It keeps what brokers of old agree on.
+    /// A ZooKeeper server, which stores the metadata of older Kafka versions.
     ZooKeeper,
 }
 
@@ -33,7 +33,7 @@ pub(crate) struct Node {
     pub(crate) port: u16,
     pub(crate) pid: Option<Pid>,
     stopping: bool,
-    /// What a person started it with; it may have both roles.
+    /// The configuration of a server that the user started. Such a server may be both broker and controller.
     plan: Option<Box<ServerPlan>>,
     /// For a node of the lab's configuration: what it read from a file at its last start. `None` if it started with the defaults.
     loaded: Option<Box<ServerPlan>>,
@@ -54,7 +54,7 @@ impl Node {
         self.plan.is_none()
     }
 
-    /// Its port in a role; none if it does not have it.
+    /// The node's port for a role, or `None` if it does not have that role.
     pub(crate) fn port_as(&self, kind: NodeKind) -> Option<u16> {
         match (&self.plan, kind) {
             (None, _) => (self.kind == kind).then_some(self.port),
@@ -65,19 +65,19 @@ impl Node {
     }
 }
 
-/// Where the output of a server goes that nobody sits before.
+/// The output file of a server that runs as a daemon.
 const DAEMON_LOG: &str = "logs/kafkaServer.out";
 const ZOOKEEPER_LOG: &str = "logs/zookeeper.out";
 /// ZooKeeper's main class.
 pub(crate) const ZOOKEEPER_MAIN: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-/// How long a node takes to start again, in microseconds: a JVM does not come up at once.
+/// The startup delay of a node, in microseconds. It models the JVM's startup time.
 const RESTART_US: u64 = 1_000_000;
-/// Of brokers that were cut off ZooKeeper still remembers the sessions. Until these are over (`zookeeper.session.timeout.ms`) such a broker can't
-/// register, and ends: so it waits for so long.
+/// The startup delay of a ZooKeeper-mode broker after an unclean shutdown, in microseconds. Until its old session
+/// expires (`zookeeper.session.timeout.ms`), the broker would fail to register and exit.
 const OLD_SESSIONS_US: u64 = 21_000_000;
 
-/// Hosts and nodes.
+/// The hosts and nodes of a lab.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     config: LabConfig,
@@ -114,7 +114,7 @@ impl Cluster {
         Cluster { config: config.clone(), cluster_id, laptop, nodes }
     }
 
-    /// The hosts that share a budget for their files: those with records.
+    /// The hosts that share the disk budget: the laptop and the brokers.
     pub(crate) fn budgeted(&self) -> Vec<HostId> {
         let brokers = self.nodes.values().filter(|node| node.kind == NodeKind::Broker).map(|node| node.host);
         let hosts: BTreeSet<HostId> = [self.laptop].into_iter().chain(brokers).collect();
@@ -126,7 +126,7 @@ impl Cluster {
         &self.config
     }
 
-    /// Which Kafka it is.
+    /// The Kafka version.
     pub fn version(&self) -> KafkaVersion {
         self.config.version
     }
@@ -146,13 +146,13 @@ impl Cluster {
         if id == 0 { Some(self.laptop) } else { self.nodes.get(&id).map(|n| n.host) }
     }
 
-    /// The node on a host; 0 for the laptop.
+    /// The id of the node on a host, or 0 for the laptop.
     pub fn node_on(&self, host: HostId) -> i32 {
         let on_host = |n: &Node| n.host == host && host != self.laptop;
         self.nodes.iter().find(|(_, n)| on_host(n)).map_or(0, |(id, _)| *id)
     }
 
-    /// The node that a process is, or on whose host it runs; [`LAPTOP`] for a program of the laptop.
+    /// The node that a process belongs to or runs on, or [`LAPTOP`] for a program on the laptop.
     pub fn node_of(&self, info: &ProcessInfo) -> i32 {
         let is_node = self.nodes.iter().find(|(_, n)| n.pid == Some(info.pid));
         match is_node {
@@ -162,7 +162,7 @@ impl Cluster {
         }
     }
 
-    /// The node that a process is, if it speaks Kafka's protocol.
+    /// The node id of a process, if it is a broker or controller.
     pub(crate) fn kafka_server(&self, pid: Pid) -> Option<i32> {
         let is_it = |node: &Node| node.pid == Some(pid) && node.kind != NodeKind::ZooKeeper;
         self.nodes.iter().find(|(_, node)| is_it(node)).map(|(id, _)| *id)
@@ -174,13 +174,13 @@ impl Cluster {
         plan.map_or_else(|| format!("node-{id}"), |plan| plan.log_dir.clone())
     }
 
-    /// What a node's `server.properties` says.
+    /// The properties in a node's `server.properties`.
     pub(crate) fn settings(&self, id: i32) -> BTreeMap<String, String> {
         let plan = self.nodes.get(&id).and_then(|node| node.plan.as_ref().or(node.loaded.as_ref()));
         plan.map_or_else(|| self.config.broker_settings(id), |plan| plan.properties.clone())
     }
 
-    /// The cluster's id; of servers that a person starts, the one their directories were formatted with.
+    /// The cluster id. If the user starts the servers, this is the id that their log directories were formatted with.
     pub(crate) fn cluster_id(&self) -> &str {
         let mut plans = self.nodes.values().filter_map(|node| node.plan.as_ref());
         plans.next().filter(|_| self.config.is_bare()).map_or(&self.cluster_id, |plan| &plan.cluster_id)
@@ -191,25 +191,25 @@ impl Cluster {
         self.nodes.get(&id)?.pid.filter(|pid| world.is_alive(*pid))
     }
 
-    /// A broker's state, to look at.
+    /// The state of a live broker.
     pub fn broker<'w>(&self, world: &'w World, id: i32) -> Option<&'w BrokerNode> {
         let pid = self.pid(world, id)?;
         world.process(pid).or_else(|| world.process::<ServerNode>(pid)?.broker())
     }
 
-    /// A controller's state, to look at.
+    /// The state of a live controller.
     pub fn controller<'w>(&self, world: &'w World, id: i32) -> Option<&'w ControllerNode> {
         let pid = self.pid(world, id)?;
         world.process(pid).or_else(|| world.process::<ServerNode>(pid)?.controller())
     }
 
-    /// A ZooKeeper server's state, to look at.
+    /// The state of a live ZooKeeper server.
     pub fn zookeeper<'w>(&self, world: &'w World, id: i32) -> Option<&'w zookeeper::ServerNode> {
         let pid = self.pid(world, id)?;
         world.process(pid).or_else(|| Some(world.process::<ZooKeeperServer>(pid)?.server()))
     }
 
-    /// How a node is.
+    /// Whether a node is running, stopping, paused, down or without power.
     pub fn state(&self, world: &World, id: i32) -> NodeState {
         let Some(node) = self.nodes.get(&id) else { return NodeState::Down };
         let info = node.pid.and_then(|pid| world.processes().find(|info| info.pid == pid));
@@ -222,7 +222,7 @@ impl Cluster {
         }
     }
 
-    /// Starts every node: those first without which the others can't work.
+    /// Starts all nodes, ZooKeeper servers and controllers first.
     pub(crate) fn start_all(&mut self, world: &mut World) {
         installation::install(world, self);
         let mut ids: Vec<i32> = self.ids(NodeKind::ZooKeeper).chain(self.ids(NodeKind::Controller)).collect();
@@ -236,17 +236,18 @@ impl Cluster {
         }
     }
 
-    /// With ZooKeeper the first broker that is up becomes the controller. People start them one after the other, and so does a lab.
+    /// The startup delay of a node. With ZooKeeper, the first broker to start becomes the controller, so the other
+    /// brokers start later, as they would if started by hand.
     fn delay_us(&self, id: i32) -> u64 {
         let is_later = self.config.version.has_zookeeper() && self.config.broker_ids().skip(1).any(|later| later == id);
         if is_later { RESTART_US } else { 0 }
     }
 
-    /// Does something to a node; what makes no sense (pausing what is down) does nothing.
+    /// Applies an action to a node. An action that does not apply, such as pausing a node that is down, has no effect.
     pub(crate) fn act(&mut self, world: &mut World, id: i32, action: NodeAction) {
         let Some(host) = self.nodes.get(&id).map(|n| n.host) else { return };
         if action == NodeAction::PowerCut && host == self.laptop {
-            // The terminals would go, too.
+            // This would also kill the terminals.
             return;
         }
         let signal = |signal| match self.pid(world, id) {
@@ -328,8 +329,8 @@ impl Cluster {
         (node.loaded, node.start_error, node.stopping) = (Some(Box::new(plan.clone())), None, false);
     }
 
-    /// Takes in a server that a person starts on the laptop as this process. One whose id another server has that lives goes its
-    /// way without the picture: the controller refuses it.
+    /// Registers a server that the user started on the laptop as process `pid`. If a live server already has its id,
+    /// the new one runs but is not shown in the diagram; the controller rejects it.
     pub(crate) fn adopt(&mut self, world: &mut World, plan: &ServerPlan, pid: Option<Pid>) {
         plan.ports().for_each(|port| world.assign_port(port, self.laptop));
         let known = self.nodes.get(&plan.id);
@@ -341,7 +342,7 @@ impl Cluster {
         self.nodes.insert(plan.id, Node { pid, plan: Some(plan), ..Node::new(kind, self.laptop, port) });
     }
 
-    /// Starts the servers again that a person had started before the power went.
+    /// Restarts the servers that the user had started before the power cut.
     pub(crate) fn resume(&mut self, world: &mut World) {
         for plan in ServerPlan::kept((self.config.version, &self.cluster_id), world.disk(self.laptop)) {
             self.adopt(world, &plan, None);
@@ -380,7 +381,7 @@ impl Cluster {
     fn zookeeper_config(&self, id: i32) -> zookeeper::ServerConfig {
         let servers: Vec<_> = self.config.zookeepers().collect();
         let port = self.nodes[&id].port;
-        // They call themselves 1, 2, 3….
+        // ZooKeeper's own server ids are 1, 2, 3 and so on.
         let own_id = |id: i32| id.unsigned_abs() - 20;
         let member = |(id, [_, quorum_port, election_port]): &(i32, [u16; 3])| zookeeper::Member {
             id: own_id(*id),
@@ -394,7 +395,7 @@ impl Cluster {
                 KafkaVersion::V3_9 | KafkaVersion::V4_3 => zookeeper::Release::V3_8,
             },
             members: if servers.len() > 1 { servers.iter().map(member).collect() } else { Vec::new() },
-            // Whoever learns asks all of them.
+            // Allow all four-letter commands, so that learners can try them.
             commands: vec!["*".to_owned()],
             ..zookeeper::ServerConfig::new(own_id(id), port, format!("node-{id}"))
         }

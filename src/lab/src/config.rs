@@ -1,5 +1,5 @@
-//! What a lab is made of. Serves journals, lessons and transcripts; invariant: the stored form is this file's own,
-//! every field has a default, and bounds are checked before a world is built.
+//! The configuration of a lab, as used in journals, lessons and transcripts. This file defines the stored format. Every
+//! field has a default, and bounds are checked before a world is built.
 
 use crate::messages::msg;
 use ottla_wire::KafkaVersion;
@@ -7,35 +7,38 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
 use thiserror::Error;
 
-/// A lab's description. Node ids: brokers 1, 2, 3… (or as `ids` says) on ports 9092, 9093…; controllers 11, 12… on ports
-/// 9192, 9193…, unless `base_port` says otherwise. Of a version with ZooKeeper there are ZooKeeper servers in the controllers' place: 21, 22…
-/// on ports 2181, 2182…, or 110 above the brokers'.
+/// The configuration of a lab.
+///
+/// Brokers have ids 1, 2, 3… (or those in `ids`) and ports 9092, 9093…. Controllers have ids 11, 12… and ports 9192,
+/// 9193…. `base_port` shifts the ports. A ZooKeeper-based version has ZooKeeper servers instead of controllers, with
+/// ids 21, 22… and ports 2181, 2182…, or 110 above the brokers' ports if `base_port` is set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LabConfig {
-    /// Which Kafka it is.
+    /// The Kafka version.
     #[serde(skip_serializing_if = "is_latest", with = "version_text")]
     pub version: KafkaVersion,
-    /// How many brokers, 1 to 9; 0, with no controllers either, for a machine on which nothing runs yet.
+    /// The number of brokers, 1 to 9. With 0 brokers and 0 controllers, the lab is a machine with no servers running
+    /// yet.
     pub brokers: u32,
-    /// The brokers' ids, if they are not 1, 2, 3…: as many as there are brokers, 100 and above.
+    /// Custom broker ids, one per broker, from 100 to 999. If empty, the ids are 1, 2, 3….
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ids: Vec<i32>,
     /// The values of `broker.rack`, assigned to the brokers in turn. Empty if the brokers have no racks.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub racks: Vec<String>,
-    /// How many controllers, 1 to 5, or how many ZooKeeper servers.
+    /// The number of controllers or ZooKeeper servers, 1 to 5.
     pub controllers: u32,
-    /// The port of the first broker; the others follow, and the controllers 100 above.
+    /// The first broker's port. The other brokers use the following ports, and the controllers start 100 higher.
     #[serde(skip_serializing_if = "is_usual_port")]
     pub base_port: u16,
     /// The seed of all random streams.
     pub seed: u64,
-    /// The wall clock at the start, in milliseconds since 1970.
+    /// The wall-clock time at the start, in milliseconds since the Unix epoch.
     pub start_ms: i64,
-    /// Settings of every node, as in `server.properties`.
+    /// Properties for every node, as in `server.properties`.
     pub settings: BTreeMap<String, String>,
-    /// Services that run beside the cluster from the start, as their command lines: `ledger serve`.
+    /// The command lines of services that start with the cluster, such as `ledger serve`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub services: Vec<String>,
     /// Whether each broker runs in a Docker container that publishes the broker's port. The terminals are outside the containers.
@@ -46,9 +49,9 @@ pub struct LabConfig {
     pub external_listener: Option<crate::ExternalListener>,
 }
 
-/// ZooKeeper's port for clients, for followers and for votes; the second server has the next ones.
+/// The client, quorum and election ports of the first ZooKeeper server. Each further server adds one.
 const ZOOKEEPER_PORTS: [u16; 3] = [2181, 2888, 3888];
-/// The same where brokers have not their usual ports: so far above theirs.
+/// The offsets of ZooKeeper's ports from a non-default `base_port`.
 const ZOOKEEPERS_ABOVE: [u16; 3] = [110, 120, 130];
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks so")]
@@ -56,32 +59,32 @@ fn is_latest(version: &KafkaVersion) -> bool {
     *version == KafkaVersion::default()
 }
 
-/// A version as people write it.
+/// Serializes a Kafka version as text, such as `"2.8"`.
 pub mod version_text {
     use super::{Deserialize, Deserializer, KafkaVersion, Serializer};
     use serde::de::Error;
 
-    /// Writes it.
+    /// Serializes a version.
     ///
     /// # Errors
-    /// The writer's own.
+    /// Returns the serializer's error.
     #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks so")]
     pub fn serialize<S: Serializer>(version: &KafkaVersion, to: S) -> Result<S::Ok, S::Error> {
         to.serialize_str(version.as_str())
     }
 
-    /// Reads it.
+    /// Deserializes a version.
     ///
     /// # Errors
-    /// No such version.
+    /// Fails if the version is unknown.
     pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<KafkaVersion, D::Error> {
         String::deserialize(from)?.parse().map_err(D::Error::custom)
     }
 }
 
-/// Kafka's own port.
+/// Kafka's default port.
 const USUAL_PORT: u16 = 9092;
-/// The controllers' ports begin so far above the brokers'.
+/// The offset of the controllers' ports from the brokers'.
 const CONTROLLERS_ABOVE: u16 = 100;
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks so")]
@@ -108,24 +111,24 @@ impl Default for LabConfig {
     }
 }
 
-/// Why a lab can't be made or can't do something.
+/// An error from creating or replaying a lab.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LabError {
-    /// Out of bounds.
+    /// The number of brokers or controllers is out of range.
     #[error("{}", msg!(error_size, brokers, controllers))]
     Size {
-        /// As asked for.
+        /// The requested number of brokers.
         brokers: u32,
-        /// As asked for.
+        /// The requested number of controllers.
         controllers: u32,
     },
-    /// The ports.
+    /// The base port is out of range.
     #[error("{}", msg!(error_port, port = _0))]
     Port(u16),
-    /// The brokers' ids.
+    /// The broker ids are invalid.
     #[error("{}", msg!(error_broker_ids))]
     Ids,
-    /// A service.
+    /// A service is unknown.
     #[error("{}", msg!(error_service, service = _0, known = ottla_shell::SERVICES.join(", ")))]
     Service(String),
     /// A journal that this engine can't replay.
@@ -137,7 +140,7 @@ pub enum LabError {
 }
 
 impl LabConfig {
-    /// A lab of a version, with as many controllers or ZooKeeper servers as one usually has there.
+    /// The default configuration for a Kafka version, with its usual number of controllers or ZooKeeper servers.
     pub fn of(version: KafkaVersion) -> LabConfig {
         let usual = LabConfig::default();
         LabConfig { version, controllers: if version.has_zookeeper() { 1 } else { usual.controllers }, ..usual }
@@ -164,7 +167,7 @@ impl LabConfig {
         if self.ids.is_empty() || as_many { Ok(()) } else { Err(LabError::Ids) }
     }
 
-    /// Whether nothing runs before somebody starts it.
+    /// Whether the lab has no servers until the user starts them.
     pub fn is_bare(&self) -> bool {
         (self.brokers, self.controllers) == (0, 0)
     }
@@ -185,7 +188,7 @@ impl LabConfig {
         11..=10 + if self.version.has_zookeeper() { 0 } else { self.controllers as i32 }
     }
 
-    /// The ZooKeeper servers with their ports: for clients, followers and votes.
+    /// The ZooKeeper servers' ids with their client, quorum and election ports.
     pub fn zookeepers(&self) -> impl Iterator<Item = (i32, [u16; 3])> + use<> {
         let count = if self.version.has_zookeeper() { self.controllers as u16 } else { 0 };
         let first = match self.base_port {
@@ -213,7 +216,7 @@ impl LabConfig {
         settings
     }
 
-    /// The settings of every node: those of this lab over those that every lab has.
+    /// The properties of every node: the defaults for all labs, overridden by this lab's settings.
     pub fn node_settings(&self) -> BTreeMap<String, String> {
         let replicas = self.brokers.min(3).to_string();
         let mut all: BTreeMap<String, String> = [
@@ -233,7 +236,7 @@ impl LabConfig {
             all.retain(|name, _| !name.starts_with("share."));
             all.insert("zookeeper.connect".to_owned(), zookeepers.join(","));
         }
-        // Later versions ask for no more replicas in sync than there are.
+        // Later versions cap the minimum ISR at the replication factor.
         if self.version == KafkaVersion::V2_8 && self.brokers == 1 {
             all.insert("transaction.state.log.min.isr".to_owned(), replicas);
         }

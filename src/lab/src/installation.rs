@@ -113,7 +113,7 @@ fn identity(cluster: &Cluster, id: i32) -> Vec<(String, String)> {
     lines
 }
 
-/// A value of a property file, as `java.util.Properties` reads it.
+/// Escapes a value for `java.util.Properties`.
 pub(crate) fn property_value(value: &str) -> String {
     let mut out = String::new();
     for unit in value.encode_utf16() {

@@ -27,7 +27,7 @@ use ottla_world::{
 };
 use std::collections::BTreeMap;
 
-/// A lab. `Clone` is a checkpoint.
+/// A simulated cluster with its terminals and journal. Cloning a lab creates a checkpoint.
 #[derive(Clone, Debug)]
 pub struct Lab {
     pub(crate) world: World,
@@ -39,19 +39,19 @@ pub struct Lab {
     pub(crate) metric_history: MetricHistory,
     origin: Origin,
     entries: Vec<JournalEntry<LabInput>>,
-    /// The terminals a person sees; index is the number in inputs and views.
+    /// The user's terminals. Inputs and views refer to them by index.
     pub(crate) terminals: Vec<TerminalId>,
     chunks: Vec<TerminalChunk>,
     events: Vec<EventLine>,
-    /// What scripts wrote, until somebody takes it.
+    /// Script output that has not been taken yet.
     written: BTreeMap<Stream, Vec<u8>>,
     printed: BTreeMap<Stream, u64>,
     exits: BTreeMap<Pid, u8>,
     stopped_at_interesting: bool,
     is_astray: bool,
-    /// Files that somebody wants to edit, until a host shows them.
+    /// Requests to edit a file that the host has not taken yet.
     editing: Vec<Editing>,
-    /// An empty list that keeps its room from one event to the next.
+    /// A scratch buffer, reused between events to avoid allocations.
     trace: Vec<TraceEvent>,
     /// The shells of the terminals.
     pub(crate) shells: Vec<Pid>,
@@ -63,25 +63,25 @@ enum Stream {
     Capture(CaptureId),
 }
 
-/// The longest a cluster may take to come up, in milliseconds of virtual time.
+/// The maximum time for a cluster to become ready, in milliseconds of virtual time.
 const SETTLE_LIMIT_MS: u64 = 30_000;
-/// How often that is looked at, in milliseconds of virtual time.
+/// The interval between readiness checks, in milliseconds of virtual time.
 const SETTLE_LOOK_MS: u64 = 20;
 
 impl Lab {
-    /// A fresh lab whose nodes start now.
+    /// Creates a lab and starts its nodes.
     ///
     /// # Errors
-    /// Out of bounds.
+    /// Fails if the configuration is invalid.
     pub fn new(config: LabConfig) -> Result<Lab, LabError> {
         Lab::reopen(config, DiskContents::new(), Time::ZERO)
     }
 
-    /// A lab whose disks hold what an earlier run left, going on at its time: all nodes start from their logs, as after
-    /// a power cut.
+    /// Creates a lab from the disks of an earlier run, at virtual time `start`. All nodes recover from their logs, as
+    /// after a power cut.
     ///
     /// # Errors
-    /// Out of bounds.
+    /// Fails if the configuration is invalid.
     pub fn restore(config: LabConfig, disks: &DiskFiles, start: Time) -> Result<Lab, LabError> {
         let contents = |files: &BTreeMap<String, Vec<u8>>| {
             files.iter().map(|(path, data)| (path.as_str().into(), data.as_slice().into())).collect()
@@ -90,10 +90,10 @@ impl Lab {
         Lab::reopen(config, disks, start)
     }
 
-    /// As [`Lab::restore`], from contents that it shares.
+    /// Like [`Lab::restore`], but shares the disk contents instead of copying them.
     ///
     /// # Errors
-    /// Out of bounds.
+    /// Fails if the configuration is invalid.
     pub fn reopen(config: LabConfig, disks: DiskContents, start: Time) -> Result<Lab, LabError> {
         config.check()?;
         let start_ms = config.start_ms.saturating_add_unsigned(start.as_millis());
@@ -137,18 +137,18 @@ impl Lab {
         })
     }
 
-    /// Whether a run that is played again has come to something else than it had: another version made it.
+    /// Whether a replay has diverged from the original run, which means that another version recorded it.
     pub fn is_astray(&self) -> bool {
         self.is_astray
     }
 
-    /// These inputs were before its own, and all of it began there.
+    /// Prepends the inputs of an earlier run and adopts its origin.
     pub(crate) fn begin_with(&mut self, mut entries: Vec<JournalEntry<LabInput>>, origin: Origin) {
         entries.append(&mut self.entries);
         (self.entries, self.origin) = (entries, origin);
     }
 
-    /// Virtual time.
+    /// The current virtual time.
     pub fn now(&self) -> Time {
         self.world.now()
     }
@@ -163,28 +163,28 @@ impl Lab {
         &self.cluster
     }
 
-    /// The world, to look at.
+    /// The simulated world.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// The journal's entries from a place on, in their stored form.
+    /// Serializes the journal entries from index `from` on.
     pub fn journal_lines(&self, from: usize) -> Vec<String> {
         let line = |entry| serde_json::to_string(entry).expect("inputs have string keys only");
         self.entries.iter().skip(from).map(line).collect()
     }
 
-    /// What was done so far, and when.
+    /// The journal entries so far.
     pub fn entries(&self) -> &[JournalEntry<LabInput>] {
         &self.entries
     }
 
-    /// Whether the newest line of the event log is one to stop at.
+    /// Whether the last step logged an event that is worth pausing at.
     pub fn last_event_is_interesting(&self) -> bool {
         self.stopped_at_interesting
     }
 
-    /// What the lab was made from.
+    /// The lab's configuration.
     pub fn config(&self) -> &LabConfig {
         &self.origin.config
     }
@@ -193,7 +193,7 @@ impl Lab {
         &self.origin
     }
 
-    /// Lets the next event happen if it is due by `limit`; false if none was.
+    /// Runs the next event if it is due by `limit`. Returns `false` if none was.
     pub fn step(&mut self, limit: Time) -> bool {
         self.metric_history.sample_due(&self.world, &self.cluster, limit);
         let happened = self.world.step(limit);
@@ -201,18 +201,18 @@ impl Lab {
         happened
     }
 
-    /// Lets everything happen up to `time`.
+    /// Runs all events up to `time`.
     pub fn run_until(&mut self, time: Time) {
         while self.step(time) {}
         self.world.run_until(time);
     }
 
-    /// Lets so many milliseconds pass.
+    /// Advances virtual time by `ms` milliseconds.
     pub fn run_for_ms(&mut self, ms: u64) {
         self.run_until(self.now().plus_millis(ms));
     }
 
-    /// Lets time pass until all brokers that run are registered and unfenced; false if they do not get there.
+    /// Runs until all running brokers are registered and unfenced. Returns `false` on timeout.
     pub fn settle(&mut self) -> bool {
         let limit = self.now().plus_millis(SETTLE_LIMIT_MS);
         while !self.is_settled() {
@@ -224,41 +224,41 @@ impl Lab {
         true
     }
 
-    /// Whether the node's process is there.
+    /// Whether the node's process is alive.
     pub fn node_is_alive(&self, node: i32) -> bool {
         self.cluster.pid(&self.world, node).is_some()
     }
 
-    /// What clients and brokers said to each other, as far as it is kept.
+    /// The recorded history of clients and brokers.
     pub fn activity(&self) -> &Activity {
         &self.activity
     }
 
-    /// Whether the run begins with what an earlier one had left on its disks.
+    /// Whether the run starts from the disks of an earlier one.
     pub fn starts_from_disks(&self) -> bool {
         self.origin.has_disks()
     }
 
-    /// What the run starts from, as a journal has it.
+    /// The journal header, which describes the run's initial state.
     pub fn header(&self) -> JournalHeader {
         self.origin.header()
     }
 
-    /// The run so far, up to now.
+    /// The journal of the run up to the current time.
     pub fn journal(&self) -> LabJournal {
         let mut entries = self.entries.clone();
         entries.push(JournalEntry { at: self.now(), input: LabInput::Mark });
         LabJournal { header: self.origin.header(), entries }
     }
 
-    /// A digest of everything: the same after a replay.
+    /// A hash of the entire state. A replay produces the same hash.
     #[cfg(feature = "digest")]
     pub fn state_hash(&self) -> u64 {
         self.world.state_hash()
     }
 }
 
-/// Starts what runs beside the cluster, on the laptop, as if somebody had started it there long ago.
+/// Starts the configured services on the laptop, as background processes.
 fn start_services(world: &mut World, cluster: &Cluster, config: &LabConfig) {
     for line in &config.services {
         let mut words = line.split_whitespace().map(str::to_owned);

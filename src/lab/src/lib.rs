@@ -1,7 +1,7 @@
-//! One running world for a learner: a cluster, terminals, faults, a journal, and views of all of it.
+//! A simulated cluster for one learner, with terminals, faults, a journal and views.
 //!
-//! Serves the hosts (page worker, native binary, tests) and the lessons. Invariant: the cluster changes only by
-//! [`LabInput`]s, which a person could type or cause and which stand in the journal; views only read.
+//! The web worker, the native binary, tests and lessons all use this crate. The cluster changes only through
+//! [`LabInput`]s, which represent user actions and are recorded in the journal. Views are read-only.
 
 mod activity;
 mod blocks;
@@ -40,7 +40,7 @@ pub use activity::{
     PartitionAt, PartitionStep, ReadRecord, RecordSeen, Refusal, Remembered, Retired, RetiredBy, Sampled, Samples,
     Sharing, Story, TimeAsked, Truncation, Waited,
 };
-/// Other names of what share groups do.
+/// Aliases of the share group types.
 pub use activity::{AcknowledgeType as Judgement, AcknowledgedRecord as Judged, AcquiredRecord as Lent};
 pub use cluster::{Cluster, NodeKind};
 pub use cluster_spec::{MANAGED_SETTINGS, SpecError, check_spec, config_from_spec};

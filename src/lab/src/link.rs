@@ -1,7 +1,7 @@
-//! A run that fits into an address: what it started from, what was done, and a moment of it. Serves "Share" and `ottla replay`; invariants: versioned and bounded,
-//! nothing in it acts outside the lab, and text in it is text.
+//! Encodes a run in a URL: its initial state, its inputs and a point in time. "Share" and `ottla replay` use it. The
+//! format is versioned and bounded. A link cannot act outside the lab, and its text is never interpreted as markup.
 //!
-//! The form: `1.`, then base64 (for addresses) of gzip of lines: a line of JSON about the link, and the journal.
+//! A link is `1.` followed by URL-safe base64 of gzipped text: one line of JSON metadata, then the journal.
 
 use crate::{Lab, LabJournal, messages::msg};
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
@@ -10,43 +10,43 @@ use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-/// What a link begins with.
+/// The version prefix of a link.
 const FORM: &str = "1.";
-/// Longer addresses are cut by what people send them with.
+/// The maximum length of a link, in characters. Mail and chat programs truncate longer URLs.
 const MOST_LETTERS: usize = 16_000;
-/// What they may unfold to, in bytes.
+/// The maximum decompressed size, in bytes.
 const MOST_BYTES: u64 = 1 << 20;
-/// A run this long is a file: whoever opens it would wait.
+/// The maximum duration of a run, in milliseconds. A longer one would be slow to open and has to be shared as a file.
 const MOST_MS: u64 = 2 * 3_600_000;
-/// Letters of what its sender says, at most.
+/// The maximum length of the sender's message, in characters.
 const MOST_SAID: usize = 500;
 
-/// A run, and a moment to look at.
+/// A shared run and the point in time to show.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// The run, to its newest moment.
+    /// The complete run.
     pub journal: LabJournal,
-    /// The moment, in microseconds.
+    /// The virtual time to show, in microseconds.
     pub at_us: u64,
-    /// The lesson that stands beside it.
+    /// The lesson to open with the run.
     pub lesson: Option<String>,
-    /// What its sender says.
+    /// The sender's message.
     pub says: String,
 }
 
-/// Why there is no link, or none that can be opened.
+/// An error from creating or parsing a link.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LinkError {
-    /// Too much was done in the run, or it lasts too long.
+    /// The run has too many inputs or lasts too long.
     #[error("{}", msg!(error_link_too_long))]
     TooLong,
-    /// Its disks would have to stand in it.
+    /// The run starts from saved disks, which do not fit in a link.
     #[error("{}", msg!(error_link_stored_disks))]
     FromDisks,
-    /// A later version made it.
+    /// The link has a newer format version.
     #[error("{}", msg!(error_link_newer))]
     LaterForm,
-    /// Something is missing, or was changed.
+    /// The link is truncated or corrupted.
     #[error("{}", msg!(error_link_damaged, reason = _0))]
     Damaged(String),
 }
@@ -69,10 +69,10 @@ fn is_too_long(journal: &LabJournal) -> bool {
 }
 
 impl Link {
-    /// The end of an address.
+    /// Encodes the link as text for a URL.
     ///
     /// # Errors
-    /// The run is too long.
+    /// Fails if the run is too long.
     pub fn to_text(&self) -> Result<String, LinkError> {
         self.encode(None)
     }
@@ -94,10 +94,10 @@ impl Link {
         if link.len() > MOST_LETTERS { Err(LinkError::TooLong) } else { Ok(link) }
     }
 
-    /// Reads the end of an address.
+    /// Parses the encoded part of a URL.
     ///
     /// # Errors
-    /// It is no link, or none that this version can read.
+    /// Fails if the text is not a link that this version can read.
     pub fn parse(text: &str) -> Result<Link, LinkError> {
         Link::parse_comparison(text).map(|(link, _)| link)
     }
@@ -134,10 +134,10 @@ impl Link {
 }
 
 impl Lab {
-    /// The run so far as the end of an address, with a moment to look at.
+    /// Encodes the run so far as a link that opens at time `at`.
     ///
     /// # Errors
-    /// The run is too long, or went on from kept disks.
+    /// Fails if the run is too long or starts from saved disks.
     pub fn link(&self, at: Time, lesson: Option<String>, says: &str) -> Result<String, LinkError> {
         self.comparison_link(None, at, lesson, says)
     }

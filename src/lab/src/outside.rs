@@ -1,6 +1,5 @@
-//! The lab's door for programs outside of it, such as real Kafka clients. Serves hosts with sockets; invariant: who comes this
-//! way stands where the lab's own clients stand and reaches the nodes' listeners, nothing else. What comes in does not stand
-//! in the journal.
+//! The entry point for programs outside the simulation, such as real Kafka clients. They connect from the same host as
+//! the lab's own clients and can reach only the nodes' listeners. Their traffic is not recorded in the journal.
 
 use crate::{FaultOrder, Lab, NodeKind, protocol::NodeState};
 use bytes::Bytes;
@@ -12,7 +11,7 @@ use std::collections::BTreeSet;
 const LARGEST_ZOOKEEPER_REQUEST: i32 = 0xfffff;
 
 impl Lab {
-    /// The nodes that take connections now, with their ports.
+    /// The id and port of each node that currently accepts connections.
     pub fn listening_nodes(&self) -> impl Iterator<Item = (i32, u16)> {
         self.cluster.nodes.iter().flat_map(|(id, node)| {
             // A broker with a host of its own may have several listeners.
@@ -22,13 +21,13 @@ impl Lab {
         })
     }
 
-    /// Whether the node at a port is a ZooKeeper server, which takes words in plain text beside frames.
+    /// Whether the node at a port is a ZooKeeper server, which accepts four-letter commands as well as frames.
     pub fn takes_words_at(&self, port: u16) -> bool {
         self.cluster.nodes.values().any(|node| node.port == port && node.kind == NodeKind::ZooKeeper)
     }
 
-    /// The largest request that the node at a port takes (`socket.request.max.bytes`, ZooKeeper's `jute.maxbuffer`): who announces a larger one
-    /// is cut off.
+    /// The maximum request size of the node at a port, in bytes (`socket.request.max.bytes`, or ZooKeeper's
+    /// `jute.maxbuffer`). A client that announces a larger request is disconnected.
     pub fn largest_request_at(&self, port: u16) -> i32 {
         if self.takes_words_at(port) {
             return LARGEST_ZOOKEEPER_REQUEST;
@@ -54,22 +53,23 @@ impl Lab {
         self.world.close_outside(connection);
     }
 
-    /// What reached the outside since the last call.
+    /// Takes the inputs for outside connections since the last call.
     pub fn take_outside(&mut self) -> Vec<Input> {
         self.world.take_outside()
     }
 
-    /// How many frames of a connection from outside wait for their node: while there are some, a host should not read more.
+    /// The number of frames from an outside connection that its node has not processed yet. A host should stop reading
+    /// the socket while there are any.
     pub fn unread_outside(&self, connection: ConnectionId) -> usize {
         let brokers = self.cluster.ids(NodeKind::Broker).filter_map(|id| self.cluster.broker(&self.world, id));
         let queued: usize = brokers.map(|broker| broker.queued_requests(connection)).sum();
         queued + self.world.unread_outside(connection) as usize
     }
 
-    /// Carries out the words of a `fault` command; what to say about it.
+    /// Runs a `fault` command with these arguments and returns its output.
     ///
     /// # Errors
-    /// What is wrong with them, or why it makes no sense now.
+    /// Fails if the arguments are invalid or do not apply in the current state.
     pub fn fault(&mut self, words: &[&str]) -> Result<String, String> {
         let order = FaultOrder::parse(words)?;
         let said = self.obey(&order);
@@ -77,12 +77,12 @@ impl Lab {
         said
     }
 
-    /// Whether all brokers that run are registered and unfenced, and know which topics there are.
+    /// Whether all running brokers are registered, unfenced and have loaded the metadata.
     pub fn is_ready(&self) -> bool {
         self.is_settled()
     }
 
-    /// What brokers say of settings in their metadata that ask for something that is not here.
+    /// The brokers' notices about configs in their metadata that require unsupported features.
     pub fn notices(&self) -> BTreeSet<String> {
         let brokers = self.cluster.ids(NodeKind::Broker).filter_map(|id| self.cluster.broker(&self.world, id));
         brokers.flat_map(|broker| broker.notices()).collect()

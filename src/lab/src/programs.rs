@@ -1,5 +1,5 @@
-//! Client programs that have ended. Serves the picture, which names them after their end; invariant: only programs that had a card, and only
-//! the newest.
+//! The client programs that exited most recently, so that the diagram can still name them. Only programs that had a
+//! card in the diagram are included.
 
 use crate::{
     Cluster,
@@ -8,10 +8,10 @@ use crate::{
 use ottla_world::{Pid, ProcessInfo, TraceEvent, World};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// So many are remembered.
+/// The maximum number of exited programs to store.
 const MOST: usize = 40;
 
-/// Programs with a Kafka client. Checkpoints share what is not changed afterwards.
+/// The programs that have a Kafka client. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Programs {
     running: Arc<BTreeMap<Pid, EndedClient>>,
@@ -19,22 +19,22 @@ pub(crate) struct Programs {
 }
 
 impl Programs {
-    /// Those that have ended, oldest first.
+    /// The programs that have exited, oldest first.
     pub(crate) fn ended(&self) -> &[EndedClient] {
         &self.ended
     }
 
-    /// Takes in one thing that happened.
+    /// Records a trace event.
     pub(crate) fn observe(&mut self, world: &World, cluster: &Cluster, shells: &[Pid], event: &TraceEvent) {
         match event {
             TraceEvent::Opened { client, server, .. } if is_node(world, cluster, *server) => {
                 self.meet(world, cluster, shells, *client);
             }
-            // Who finds no broker at all complains of that.
+            // A client that cannot reach any broker opens no connection, but it prints an error.
             TraceEvent::Printed { pid, .. } if !self.running.contains_key(pid) && has_client(world, *pid) => {
                 self.meet(world, cluster, shells, *pid);
             }
-            // Another program may take the place of one in its process.
+            // `Started` for a known process means that another program has replaced it.
             TraceEvent::Started { pid, .. } | TraceEvent::Exited { pid, .. } if self.running.contains_key(pid) => {
                 let ended = Arc::make_mut(&mut self.ended);
                 ended.extend(Arc::make_mut(&mut self.running).remove(pid));
@@ -56,7 +56,7 @@ impl Programs {
     }
 }
 
-/// Whether it is a program of the laptop, not a server.
+/// Whether a process is a program on the laptop rather than a server.
 pub(crate) fn is_program(cluster: &Cluster, info: &ProcessInfo) -> bool {
     info.host == cluster.laptop() && cluster.node_of(info) == LAPTOP
 }

@@ -1,4 +1,4 @@
-//! What travels between a lab and those who look at it: inputs one way, views the other. The types stand in a crate of their own, so
-//! that a window needs no engine.
+//! The inputs that a lab accepts and the views that it returns. The types are defined in a separate crate, so that the
+//! window does not depend on the engine.
 
 pub use ottla_view::*;

@@ -1,5 +1,5 @@
-//! Journals of labs: how a run is stored and run again. Serves `ottla replay`, the page and bug reports; invariant: a
-//! replay ends in the same state hash, natively and in wasm.
+//! Stores a run as a journal and replays it, for `ottla replay`, the site and bug reports. A replay ends with the same
+//! state hash, natively and in wasm.
 
 use crate::{DiskContents, Lab, LabConfig, LabError, messages::msg, protocol::LabInput};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
@@ -12,17 +12,17 @@ pub use ottla_world::ENGINE_VERSION;
 /// A journal of a lab's inputs.
 pub type LabJournal = Journal<LabInput>;
 
-/// The most bytes of disks that a journal can hold: more would make a file that nobody can open again.
+/// The maximum size of the disks embedded in a journal, in bytes. A larger file would be too big to open again.
 const MOST_DISK_BYTES: u64 = 24 << 20;
 
 const TOO_LARGE: &str = msg!(error_disks_too_large);
 
-/// What a run starts from: its description and, where it goes on from kept disks, their flushed parts.
+/// The initial state of a run: its configuration and, if it starts from saved disks, their flushed contents.
 #[derive(Clone, Debug)]
 pub(crate) struct Origin {
     pub(crate) config: LabConfig,
     start: Time,
-    /// Shared with the disks themselves; `None` where they are more than a journal can hold.
+    /// Shared with the disks themselves. `None` if they are too large for a journal.
     disks: Option<DiskContents>,
     digest: u64,
 }
@@ -38,7 +38,7 @@ struct StoredOrigin {
     /// Host name, then path, then content in base64.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     disks: BTreeMap<String, BTreeMap<String, String>>,
-    /// The run went on from disks that were too large to stand here.
+    /// Whether the run started from disks that were too large to embed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     without_disks: bool,
 }
@@ -50,7 +50,7 @@ impl Origin {
         Origin { config, start, disks: (bytes <= MOST_DISK_BYTES).then_some(disks), digest }
     }
 
-    /// Whether there was something on its disks.
+    /// Whether the run starts with non-empty disks.
     pub(crate) fn has_disks(&self) -> bool {
         self.disks.as_ref().is_none_or(|disks| !disks.is_empty())
     }
@@ -76,7 +76,7 @@ impl Origin {
     }
 }
 
-/// A number that tells these disks from others.
+/// A hash of the disks' contents.
 pub(crate) fn digest(disks: &DiskContents) -> u64 {
     let mut all = Vec::new();
     for (host, files) in disks.iter().filter(|(_, files)| !files.is_empty()) {
@@ -106,10 +106,10 @@ impl StoredOrigin {
 }
 
 impl Lab {
-    /// A lab that starts from what this one started from, but for a change of its description.
+    /// Creates a lab with the same initial state as this one, after applying `change` to the configuration.
     ///
     /// # Errors
-    /// Out of bounds after the change, or what it started from was too much to be kept.
+    /// Fails if the changed configuration is invalid, or if the initial disks were too large to retain.
     pub fn again(&self, change: impl FnOnce(&mut LabConfig)) -> Result<Lab, LabError> {
         let Origin { config, start, disks, .. } = self.origin();
         let disks = disks.clone().ok_or_else(|| LabError::Journal(TOO_LARGE.to_owned()))?;
@@ -118,8 +118,9 @@ impl Lab {
         Lab::reopen(config, disks, *start)
     }
 
-    /// The lab was kept, and this is its run up to then: it goes on with this one, so that the disks need not stand in a journal. A run of another lab, or of a version
-    /// that can't be read, is no matter: then it begins where it was opened.
+    /// Makes a reopened lab continue the saved journal `run`, so that the disks need not be embedded in its journal. If
+    /// `run` is unreadable or belongs to another lab or version, it is ignored and the journal starts where the lab was
+    /// reopened.
     pub fn went_on_from(&mut self, run: &str) {
         let Ok(mut run) = LabJournal::parse(run) else { return };
         let Ok(before) = serde_json::from_value::<StoredOrigin>(run.header.lab.clone()) else { return };
@@ -128,17 +129,17 @@ impl Lab {
         if before.config != config || before.without_disks || run.header.other_version().is_some() {
             return;
         }
-        // What was done at last may not have been kept.
+        // The last inputs may be newer than the saved disks.
         run.entries.retain(|entry| entry.at <= start);
         run.entries.push(JournalEntry { at: start, input: LabInput::Reopened { disks: digest } });
         self.begin_with(run.entries, Origin::new(config, Time::from_micros(before.start_us), disks));
     }
 
-    /// The lab of a journal before its first input. Where another version made it ([`JournalHeader::other_version`]) the run may go
-    /// another way.
+    /// Creates a journal's lab in its state before the first input. If another version recorded the journal
+    /// ([`JournalHeader::other_version`]), the run may diverge.
     ///
     /// # Errors
-    /// A header that is no lab, or a lab out of bounds.
+    /// Fails if the header does not describe a lab, the configuration is invalid, or the initial disks are missing.
     pub fn begin(journal: &LabJournal) -> Result<Lab, LabError> {
         let origin: StoredOrigin = serde_json::from_value(journal.header.lab.clone())
             .map_err(|e| LabError::Journal(journal.header.blame(1, &e).to_string()))?;
@@ -149,10 +150,10 @@ impl Lab {
         Lab::reopen(origin.config, disks, Time::from_micros(origin.start_us))
     }
 
-    /// Runs a journal again, to the time of its last entry.
+    /// Replays a journal up to its last entry.
     ///
     /// # Errors
-    /// As of [`Lab::begin`].
+    /// Fails like [`Lab::begin`].
     pub fn replay(journal: &LabJournal) -> Result<Lab, LabError> {
         let mut lab = Lab::begin(journal)?;
         for entry in &journal.entries {

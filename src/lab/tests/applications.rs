@@ -1,5 +1,5 @@
-//! Applications on a real cluster: what a crash between processing and commit does to effects outside Kafka. Serves the lessons on
-//! delivery; invariant: everything is done by commands that a person could type.
+//! Tests of the sample applications on a full cluster: how a crash between processing and committing affects the
+//! systems outside Kafka. They back the lessons on delivery guarantees and use only commands that a user could type.
 
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
 use ottla_shell::LedgerServer;
@@ -14,7 +14,7 @@ fn lab() -> Lab {
     lab
 }
 
-/// Runs a script to its end: its exit code and what it printed.
+/// Runs a script to completion and returns its exit code and output.
 fn run(lab: &mut Lab, script: &str) -> (u8, String) {
     let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
     let limit = lab.now().plus_millis(120_000);
@@ -23,7 +23,7 @@ fn run(lab: &mut Lab, script: &str) -> (u8, String) {
     (lab.exit_code(&spawned).expect(script), stdout + &stderr)
 }
 
-/// How often each order is booked.
+/// How often each order is in the ledger.
 fn booked(lab: &Lab) -> String {
     let pids = lab.world().processes().map(|info| info.pid);
     let ledger = pids.filter_map(|pid| lab.world().process::<LedgerServer>(pid)).next().expect("a ledger");
@@ -34,7 +34,7 @@ fn booked(lab: &Lab) -> String {
 
 #[test]
 fn a_crash_repeats_or_loses_what_was_not_committed_or_not_done() {
-    // How it is called; how often each order is booked after the crash; and after a second run to the end.
+    // The arguments, each order's count in the ledger after the crash, and the counts after a second, complete run.
     let cases = [
         ("--commit after --crash-at before-commit", "111111", "222222"),
         ("--commit after --crash-at after-processing:3", "111000", "222111"),
@@ -87,8 +87,8 @@ fn what_is_no_order_stops_the_processor_or_is_kept_elsewhere() {
     );
 }
 
-/// What a crash between reading and committing leaves in the output: how often each of the six orders is there, for readers of committed
-/// records.
+/// Crashes the processor before it commits, and returns how often a `read_committed` consumer finds each of the six
+/// orders in the output.
 fn piped(lab: &mut Lab, how: &str) -> String {
     let pipe = "stream-processor --from orders --to copies";
     let (code, said) = run(lab, &format!("{pipe} {how}"));
@@ -112,7 +112,7 @@ fn a_transaction_with_offsets_makes_the_output_equal_the_input_wherever_it_crash
     let mut repeated = Vec::new();
     for point in points {
         for record in [3, 6] {
-            // Two records a poll: some transactions are over when it dies, some are not begun.
+            // With two records per poll, some transactions are complete at the crash and some have not started.
             let polls = "--property max.poll.records=2";
             let with = |guarantee| format!("{polls} --guarantee {guarantee} --crash-at {point}:{record}");
             assert_eq!(piped(&mut fresh.clone(), &with("exactly-once")), "111111", "{point}:{record}");
@@ -143,7 +143,7 @@ fn counts_come_back_from_their_changelog() {
     let (_, said) = run(&mut lab, &format!("timeout -s INT 20 {count}"));
     assert!(said.contains("counts restored from streams-counts-changelog: 2 changes"), "{said}");
     let last: Vec<&str> = said.lines().filter(|line| line.contains(" -> counts-0@")).collect();
-    // Six orders of three customers, in turn: the second of each is counted by the second instance.
+    // Six orders rotate through three customers, and the second instance counts each customer's second order.
     assert!(last.len() == 4 && last[3].ends_with("cleo 2") && last[0].ends_with("cleo 1"), "{said}");
 }
 
@@ -157,7 +157,7 @@ fn who_works_for_longer_than_a_session_stays_in_its_group() {
         ("exact", "stream-processor --from orders --to exact-out --id exact --guarantee exactly-once"),
     ];
     for (_, application) in applications {
-        // The other orders of the poll wait in the client: it has nothing to ask brokers for.
+        // The other fetched orders are buffered in the client, so it sends no further fetches.
         let script = format!("{application} --work-ms 8000 --property max.poll.records=1");
         lab.apply(&LabInput::Run { script, stdin: None });
     }

@@ -1,4 +1,4 @@
-//! A lab comes up: controllers elect a leader, brokers register and are unfenced.
+//! Tests of cluster startup: the controllers elect a leader, and the brokers register and are unfenced.
 
 use ottla_lab::{Lab, LabConfig};
 use ottla_wire::KafkaVersion;
@@ -30,7 +30,7 @@ fn followers_have_the_records_and_the_high_watermark() {
     assert_eq!(view.ledger.acknowledged, 3);
 }
 
-/// ZooKeeper keeps the session of a broker that was cut off, and another life of it can't register before that is over.
+/// After an unclean shutdown, a broker cannot register again until its old ZooKeeper session has expired.
 #[test]
 fn a_kept_cluster_with_zookeeper_comes_up_again() {
     let mut lab = Lab::new(LabConfig { brokers: 2, ..LabConfig::of(KafkaVersion::V2_8) }).unwrap();

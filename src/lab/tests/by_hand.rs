@@ -1,4 +1,4 @@
-//! Servers started by hand on a machine where nothing runs: the same engine, from configuration files.
+//! Tests of servers that the user starts from configuration files on an empty machine.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -10,13 +10,13 @@ fn bare() -> Lab {
     Lab::new(LabConfig { brokers: 0, controllers: 0, ..LabConfig::default() }).unwrap()
 }
 
-/// Runs a script to its end; exit code, standard output, standard error.
+/// Runs a script to completion and returns its exit code, standard output and standard error.
 fn run(lab: &mut Lab, script: &str) -> (Option<u8>, String, String) {
     let input = LabInput::Run { script: script.to_owned(), stdin: None };
     let spawned = lab.apply(&input).unwrap();
     let limit = lab.now().plus_millis(60_000);
     while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    // What else happens at this moment comes first, as in a replay.
+    // Run the other events of this instant first, as a replay does.
     lab.run_until(lab.now());
     let (out, err) = lab.take_output(&spawned);
     (lab.exit_code(&spawned), out, err)
@@ -155,7 +155,7 @@ fn an_old_cluster_begins_with_zookeeper() {
     );
 }
 
-/// As `config/server.properties` of Kafka 2.8 has it.
+/// Kafka 2.8's `config/server.properties` sets `broker.id=0`.
 #[test]
 fn a_broker_may_have_the_number_0() {
     let mut lab = bare_beside_zookeeper();
@@ -226,7 +226,7 @@ fn zookeeper_applies_its_limits_and_refuses_unsupported_settings() {
     assert!(create(2000).contains("ConnectionLoss for /n2000"));
 }
 
-/// A lab of 2.8 with ZooKeeper and broker 0.
+/// A Kafka 2.8 lab with ZooKeeper and broker 0.
 fn with_one_broker() -> Lab {
     let mut lab = bare_beside_zookeeper();
     assert_eq!(run(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties").0, Some(0));
@@ -260,7 +260,7 @@ fn an_old_broker_waits_as_long_as_its_file_says() {
     };
     let alone = "kafka-server-start.sh config/server.properties --override zookeeper.connection.timeout.ms=3000";
     assert!((3..6).contains(&seconds(&mut bare_beside_zookeeper(), alone)));
-    // The controller stands still, so leave to stop is asked for as often as allowed.
+    // The controller is paused, so the broker uses up all its controlled shutdown retries.
     let stop = |retries: u32, backoff_ms: u32| {
         let mut lab = with_one_broker();
         let patience = format!(

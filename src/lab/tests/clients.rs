@@ -1,5 +1,5 @@
-//! Producer, consumer and admin client against real brokers and a real controller: what a record goes through, and what
-//! clients do when brokers die. Serves the whole engine as its first proof that clients and servers understand each other.
+//! End-to-end tests of the producer, consumer and admin client against the real broker and controller: the path of a
+//! record, and how clients behave when brokers die.
 
 use bytes::Bytes;
 use ottla_broker::{BrokerConfig, BrokerNode};
@@ -12,13 +12,13 @@ use ottla_world::{Context, Fault, HostId, Input, Pid, Process, Signal, SpawnSpec
 use std::any::Any;
 use std::collections::BTreeMap;
 
-/// The clients of a test in one process, with what they said.
+/// A process that hosts a test's clients and collects their events.
 #[derive(Clone, Debug, Default)]
 struct Tool {
     producer: Option<Producer>,
     consumer: Option<Consumer>,
     admin: Option<Admin>,
-    /// Records to send, by milliseconds.
+    /// The records to send, each with its send time in milliseconds.
     script: Vec<(u64, ProducerRecord)>,
     questions: Vec<AdminRequest>,
     close_at_ms: Option<u64>,
@@ -112,7 +112,7 @@ fn spec(process: impl Process + 'static, host: HostId) -> SpawnSpec {
 }
 
 impl Cluster {
-    /// Up for ten seconds.
+    /// Starts the cluster and runs it for ten seconds.
     fn start() -> Cluster {
         let mut world = World::new(WorldConfig::default());
         let cluster_id = "MkU3OEVBNTcwNTJENDM2Qg".to_owned();
@@ -167,7 +167,7 @@ impl Cluster {
         self.world.cause(&Fault::Signal { pid: self.brokers[&broker], signal: Signal::Kill });
     }
 
-    /// Asks, and waits for the answer.
+    /// Sends an admin request and waits for the response.
     fn ask(&mut self, question: AdminRequest, seconds: u64) -> Result<AdminResponse, JavaError> {
         let admin = Some(Admin::new(&settings(&[])).unwrap());
         let pid = self.run(Tool { admin, questions: vec![question], ..Tool::default() });

@@ -1,5 +1,5 @@
-//! A lab as a folder: what `records.tsv` has is what a consumer of committed records reads, however the log came about, and committed
-//! offsets stay at their records.
+//! Tests of exports: `records.tsv` contains exactly what a `read_committed` consumer reads, whatever the log's history,
+//! and committed offsets point to the same records.
 
 use ottla_lab::{
     KafkaVersion, Lab, LabConfig,
@@ -15,7 +15,7 @@ fn lab() -> Lab {
     lab
 }
 
-/// Runs a script to its end; what it printed.
+/// Runs a script to completion and returns its output.
 fn run(lab: &mut Lab, script: &str, stdin: Option<&str>) -> String {
     let spawned = lab.spawn_script(script, stdin);
     for _ in 0..600 {
@@ -32,7 +32,7 @@ fn file(lab: &Lab, name: &str) -> String {
     String::from_utf8(files.into_iter().find(|file| file.name == name).expect("it is there").data).unwrap()
 }
 
-/// The values of a topic in the folder.
+/// The exported values of a topic.
 fn exported(lab: &Lab, topic: &str) -> Vec<String> {
     let records = file(lab, "records.tsv");
     let lines = records.lines().map(|line| line.split('\t').collect::<Vec<_>>());

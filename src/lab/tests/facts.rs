@@ -1,4 +1,4 @@
-//! What happened is data: no name that a person gives changes what an event means, and what did not happen in time is told as well.
+//! Tests of typed events: user-chosen names never change an event's meaning, and timeouts are reported as events too.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -32,10 +32,10 @@ fn create(lab: &mut Lab, topic: &str, options: &str) {
     run(lab, &format!("kafka-topics.sh {SERVER} --create --topic {topic} {options}"));
 }
 
-/// When, on which node, whether it is one to stop at, and what happened.
+/// An event's time, node, `interesting` flag and content.
 type Line = (u64, Option<i32>, bool, Happened);
 
-/// A life with losses, of a topic that is called so; the events, without its name.
+/// Runs a scenario that loses records on a topic with this name. Returns the events with the name removed.
 fn life(name: &str) -> (Vec<Line>, [u64; 3]) {
     let mut lab = lab();
     create(&mut lab, name, "--replica-assignment 2:3:1");
@@ -62,7 +62,7 @@ fn life(name: &str) -> (Vec<Line>, [u64; 3]) {
 
 #[test]
 fn names_change_nothing() {
-    // As long as each other, so that frames take as long.
+    // The names have equal length, so that frames take equally long.
     let [plain, tricky] = ["plain-name-of-a-topic.", "leader.truncated-0-epo"].map(life);
     assert_eq!(plain.1[..2], [3, 1]);
     assert_eq!(plain.1, tricky.1);

@@ -1,5 +1,5 @@
-//! What a person breaks has the consequences it has on Kafka: full and failing disks stop their node, clocks that are off
-//! show in timestamps, lossy links are slow and lose nothing, and everything can be mended.
+//! Tests that faults have the same consequences as in Kafka: a full or failing disk stops its node, clock skew shows in
+//! timestamps, a lossy link is slow but loses no data, and every fault can be healed.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -51,10 +51,10 @@ fn a_broker_whose_disk_is_full_or_fails_stops_and_another_leads() {
         assert_eq!(state(&lab, 2), NodeState::Down, "{action:?}");
         assert!(leader(&lab).is_some_and(|id| id != 2), "{action:?}");
         let said: Vec<String> = lab.take_events().into_iter().map(|event| event.text).collect();
-        // Its copy of the metadata log stands on that disk as well: whichever write comes first ends it.
+        // Its replica of the metadata log is on the same disk, so whichever write comes first stops the broker.
         let reasons = ["Shutdown broker because all log dirs in node-2 have failed", "ERROR Encountered fatal fault"];
         assert!(said.iter().any(|text| reasons.iter().any(|reason| text.starts_with(reason))), "{said:?}");
-        // It can't come back before the disk is well.
+        // It cannot restart until the disk is healed.
         node(&mut lab, 2, NodeAction::Start);
         lab.run_for_ms(15_000);
         assert_eq!(state(&lab, 2), NodeState::Down, "{action:?}");
@@ -98,13 +98,13 @@ fn a_clock_that_is_off_shows_in_append_timestamps() {
     assert!((3_600_000..3_660_000).contains(&(stamp - wall_ms)), "{stamp} {wall_ms}");
 }
 
-/// While a laptop sleeps the timers of all programs on it stand still, and only the wall clock goes on.
+/// While a laptop sleeps, the timers of all its programs are suspended and only the wall clock advances.
 #[test]
 fn after_a_sleep_records_are_taken_and_nobody_has_waited() {
     const SLEPT_MS: i64 = 7_200_000;
     let mut lab = lab();
     let write = format!("echo a | kafka-console-producer.sh {SERVER} --topic t");
-    // Clients whose clocks go on while those of the brokers stand come from the future.
+    // If only the clients' clocks advance, the brokers see timestamps in the future.
     (1..=3).for_each(|id| node(&mut lab, id, NodeAction::SkewClock(-SLEPT_MS)));
     assert!(run(&mut lab, &write).contains("InvalidTimestampException"));
     (1..=3).for_each(|id| node(&mut lab, id, NodeAction::SkewClock(0)));

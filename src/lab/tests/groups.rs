@@ -1,5 +1,5 @@
-//! Groups of consumers while things break, whichever protocol they speak: in the end every partition has one member, and nothing that was
-//! written is left unread. Serves both group protocols; invariant: everything is done by commands and faults that a person could cause.
+//! Tests of consumer groups under faults, with both group protocols. In the end every partition must have exactly one
+//! owner and every record must be consumed. The tests use only commands and faults that a user could cause.
 
 use ottla_lab::{
     Lab, LabConfig, Spawned,
@@ -8,7 +8,7 @@ use ottla_lab::{
 use std::collections::BTreeSet;
 
 const SERVER: &str = "--bootstrap-server localhost:9092,localhost:9093,localhost:9094";
-/// What consumers are started with, for each way to share partitions.
+/// A consumer setting for each rebalance protocol: eager, cooperative and KIP-848.
 const WAYS: [&str; 3] = [
     "session.timeout.ms=10000",
     "partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor",
@@ -42,7 +42,7 @@ impl Scene {
         assert_eq!(self.lab.exit_code(&spawned), Some(0), "{script}: {:?}", self.lab.take_output(&spawned));
     }
 
-    /// Sixty more records, over all partitions.
+    /// Produces sixty more records, spread over all partitions.
     fn write(&mut self) {
         let first = self.written + 1;
         self.written += 60;
@@ -63,7 +63,7 @@ impl Scene {
         self.lab.view().groups.into_iter().find(|group| group.id == "g").expect("a group")
     }
 
-    /// Waits until so many members have all partitions and all is read; at most two minutes.
+    /// Waits up to two minutes until this many members own all partitions and all records are consumed.
     fn settles(&mut self, members: usize, partitions: usize) {
         for _ in 0..120 {
             self.lab.run_for_ms(1000);
@@ -83,7 +83,7 @@ impl Scene {
     }
 }
 
-/// Plays a scene with members of each kind, once they share the partitions.
+/// Runs a scenario with each rebalance protocol, once the group is stable.
 fn with_each_way(members: usize, play: impl Fn(&mut Scene)) {
     let mut fresh = Lab::new(LabConfig::default()).unwrap();
     assert!(fresh.settle());

@@ -1,4 +1,5 @@
-//! The guarantee ledger in worlds that lose, repeat and reorder records where Kafka allows it: each is counted with its reason.
+//! Tests of the delivery ledger in runs that lose, duplicate and reorder records where Kafka permits it. Each case must
+//! be counted with its cause.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -57,7 +58,7 @@ fn acknowledged_durable_and_readable_go_up_one_after_the_other() {
     produce(&mut lab, "seq 5", "");
     let all = row(&lab);
     assert_eq!((all.by_all, all.by_leader, all.durable, all.readable, all.lost), (5, 0, 5, 5, 0));
-    // Cut off from its followers the leader answers acks=1 alone.
+    // Cut off from its followers, the leader still acknowledges writes with `acks=1`.
     for follower in [1, 3] {
         fault(&mut lab, &format!("link 2 {follower} cut"));
     }
@@ -94,7 +95,7 @@ fn a_killed_leader_takes_with_it_what_it_alone_acknowledged() {
     for piece in wanted {
         assert!(found.any(|text| text.contains(piece)), "{piece} in {texts:?}");
     }
-    // The events of the cluster name their lines in the event log.
+    // Cluster events refer to their lines in the event log.
     let lines = lab.take_events();
     for event in entry.events.iter().filter(|event| event.line.is_some()) {
         let line = &lines[event.line.unwrap() as usize];
@@ -111,7 +112,8 @@ fn an_unclean_election_is_named_and_a_clean_one_loses_nothing() {
     fault(&mut lab, "kill leader t 0");
     lab.run_for_ms(15_000);
     assert_eq!((row(&lab).lost, row(&lab).readable), (0, 5));
-    // Broker 3 leads alone now and takes more, with acks=all; then the one that was not in sync is all there is.
+    // Broker 3 is now alone in the ISR and accepts more records with `acks=all`. Then only the out-of-sync replica is
+    // left.
     produce(&mut lab, "seq 4", "");
     assert_eq!(row(&lab).by_all, 9);
     fault(&mut lab, "kill 3");

@@ -1,5 +1,5 @@
-//! What pictures say of programs, records, brokers and groups while things come and go. Serves the page; invariant: what a picture says was
-//! seen on the wire, lies on a disk, or is held by a program.
+//! Tests of how views show programs, records, brokers and groups as they change. Everything in a view must come from
+//! the wire, a disk or a program's own state.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -20,7 +20,7 @@ fn start(lab: &mut Lab, script: &str) -> ottla_lab::Spawned {
     lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap()
 }
 
-/// Runs a script to its end.
+/// Runs a script to completion.
 fn run(lab: &mut Lab, script: &str) {
     let spawned = start(lab, script);
     let limit = lab.now().plus_millis(180_000);
@@ -33,7 +33,7 @@ fn replica(lab: &Lab, broker: i32, partition: i32) -> Option<ReplicaStrip> {
     card.replicas.into_iter().find(|replica| (replica.topic.as_str(), replica.partition) == ("t", partition))
 }
 
-/// Value and whether its writer was told, of each record.
+/// Each record's value and whether it was acknowledged.
 fn told(cells: &[RecordCell]) -> Vec<(&str, bool)> {
     cells.iter().map(|cell| (cell.value.as_deref().unwrap_or_default(), cell.confirmed)).collect()
 }
@@ -53,7 +53,7 @@ fn a_program_is_one_thing_from_its_first_picture_on() {
         ("stream-processor --from t --to copies --count-by-key".to_owned(), ClientKind::Processor, "t", "copies"),
         ("order-processor --topic t".to_owned(), ClientKind::Consumer, "t", ""),
         ("order-processor --topic t --on-error dead-letter".to_owned(), ClientKind::Processor, "t", "t-dead-letters"),
-        // Nobody listens there.
+        // Nothing listens on this port.
         ("kafka-topics.sh --bootstrap-server localhost:9999 --list".to_owned(), ClientKind::Admin, "", ""),
         ("kcat -b localhost:9092 -C -t t".to_owned(), ClientKind::Consumer, "t", ""),
         ("sleep 9 | kcat -b localhost:9092 -P -t t".to_owned(), ClientKind::Producer, "", "t"),
@@ -97,7 +97,7 @@ fn records_tell_who_wrote_them_and_who_was_told() {
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(15_000);
     run(&mut lab, &write("new", "all"));
-    // The old answer was for another record with the same offset.
+    // The earlier acknowledgement was for another record at the same offset.
     assert_eq!(told(&replica(&lab, 3, 0).unwrap().cells), [("kept", true), ("new", true)]);
     assert_eq!(told(&replica(&lab, 2, 0).unwrap().cells), [("kept", true), ("lost", true), ("waits", false)]);
 
@@ -121,7 +121,7 @@ fn an_answer_is_for_what_the_broker_made_of_the_batch() {
     let cells = replica(&lab, 2, 0).unwrap().cells;
     assert_eq!(told(&cells), [("1", true), ("2", true), ("3", true)]);
     assert!(cells.iter().all(|cell| cell.writer.is_some()));
-    // It is the same batch for the next leader, too.
+    // The next leader's copy is recognized as the same batch.
     lab.run_for_ms(2000);
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(15_000);
@@ -135,7 +135,7 @@ fn programs_are_named_after_their_end() {
     lab.apply(&LabInput::OpenTerminal);
     let text = "echo a | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t".to_owned();
     lab.apply(&LabInput::Type { terminal: 0, text });
-    // Nobody listens there: it has a client all the same.
+    // Nothing listens on this port, but the program still has a client.
     let text = "timeout 5 kafka-console-consumer.sh --bootstrap-server localhost:9999 --topic t".to_owned();
     lab.apply(&LabInput::Type { terminal: 0, text });
     lab.run_for_ms(10_000);
@@ -190,7 +190,7 @@ fn a_group_outlives_its_coordinator() {
     states.dedup();
     assert_eq!(states, [UNAVAILABLE, "Stable"]);
     assert_ne!(group(&lab).coordinator, before.coordinator);
-    // One that was deleted is gone.
+    // A deleted group disappears from the view.
     run(&mut lab, "kill -9 $(jps | grep ConsoleConsumer | cut -d ' ' -f 1)");
     lab.run_for_ms(60_000);
     run(&mut lab, &format!("kafka-consumer-groups.sh {SERVER} --delete --group g"));
@@ -207,7 +207,7 @@ fn readers_of_committed_records_end_before_an_open_transaction() {
     let setting = "--entity-type groups --entity-name g --add-config share.isolation.level=read_committed";
     run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter {setting}"));
     start(&mut lab, &format!("kafka-console-share-consumer.sh {SERVER} --topic t --group g"));
-    // kcat takes 1024 bytes at a time: the first line fills them up.
+    // kcat reads 1024 bytes at a time, so the first line pads the input to that size.
     start(
         &mut lab,
         "(seq -s ' ' 1000 | cut -c 1-1021; echo 3; sleep 30) | kcat -b localhost:9092 -P -t t -X transactional.id=x",

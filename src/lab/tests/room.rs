@@ -1,4 +1,4 @@
-//! Disks that are full since memory is: what brokers do then, and how a person gets on.
+//! Tests of exceeding the disk budget: how brokers behave, and how the user recovers.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -21,7 +21,7 @@ fn brokers_fill_up_controllers_do_not_and_a_deleted_topic_makes_room() {
     lab.settle();
     run(&mut lab, "kafka-topics.sh SERVERS --create --topic big --replication-factor 3", 3000);
     let perf = "kafka-producer-perf-test.sh SERVERS --topic big --record-size 1000 --throughput -1 --num-records";
-    // Three copies of six megabytes fit, for they are kept once.
+    // Three replicas of six megabytes fit, because identical data is stored once.
     let text = run(&mut lab, &format!("{perf} 6000"), 10_000);
     assert!(text.contains("6000 records sent"), "{text}");
     assert!((1..=3).all(|node| lab.node_is_alive(node)));

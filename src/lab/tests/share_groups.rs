@@ -1,9 +1,9 @@
-//! Share groups on a real cluster: what became of records outlives the brokers that knew it. Serves KIP-932; invariant: everything is done by
-//! commands that a person could type.
+//! Tests of share groups (KIP-932) on a full cluster: the state of records survives broker failures. They use only
+//! commands that a user could type.
 
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
 
-/// Runs a script to its end: what it printed.
+/// Runs a script to completion and returns its output.
 fn run(lab: &mut Lab, script: &str) -> String {
     let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
     let limit = lab.now().plus_millis(180_000);
@@ -27,10 +27,11 @@ fn what_became_of_records_outlives_the_brokers_that_knew_it() {
     let setting = "--entity-type groups --entity-name printers --add-config share.auto.offset.reset=earliest";
     run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter {setting}"));
     run(&mut lab, &format!("seq 2 | kafka-console-producer.sh {SERVER} --topic jobs"));
-    // The second record was lent, too, and came back.
+    // The second record was also acquired, and then released.
     assert_eq!(consume(&mut lab, "--max-messages 1"), "Delivery:1 1, ");
     assert_eq!(consume(&mut lab, "--max-messages 1 --release"), "Delivery:2 2, ");
-    // One after the other: whoever led the partition, or kept its state, has read it from a log since.
+    // Restart each broker in turn, so that the partition leader and the share coordinator both reload their state from
+    // a log.
     for broker in 1..=3 {
         run(&mut lab, &format!("fault kill {broker}; sleep 15; fault start {broker}; sleep 15"));
     }

@@ -1,20 +1,20 @@
-//! How long things take on the virtual clock, as a table: what the settings say, within a tenth (`kafka-semantics.md` section
-//! 3, `observed/failures.md` Durations). Serves everybody who tells a learner to wait.
+//! A table test of how long operations take in virtual time. Each must be within 10% of what the configuration implies.
+//! Lessons rely on these durations when they ask the learner to wait.
 //!
-//! What was measured on real machines with the start of a process in it is taken without that start.
+//! Measurements from real machines are used without the process startup time.
 
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{LabInput, LabView, NodeAction},
 };
 
-/// The topic's partitions: one led by each broker.
+/// The topic's replica assignment, with one partition led by each broker.
 const PARTITIONS: [&str; 3] = ["1:2:3", "2:3:1", "3:1:2"];
 const STEP_MS: u64 = 10;
-/// What a node's process takes to start, in milliseconds.
+/// The startup time of a node's process, in milliseconds.
 const JVM_MS: u64 = 1000;
 
-/// What is waited for, of broker 2.
+/// The state of broker 2 to wait for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Until {
     /// It leads nothing and is in no ISR.
@@ -23,7 +23,7 @@ enum Until {
     Back,
     /// Its process has ended.
     Ended,
-    /// It is in no ISR of a partition that another leads.
+    /// It has left the ISR of every partition that another broker leads.
     Lagging,
 }
 
@@ -39,8 +39,8 @@ impl Until {
     }
 }
 
-/// One row: settings beside the defaults, what is done to broker 2 before, what is done then, what is waited for, and how
-/// many milliseconds that takes by the settings, at least and at most.
+/// One case: config overrides, preparatory actions on broker 2, the measured action, the state to wait for, and the
+/// minimum and maximum duration in milliseconds.
 struct Row {
     what: &'static str,
     settings: &'static [(&'static str, &'static str)],
@@ -60,7 +60,7 @@ fn lab(settings: &[(&str, &str)]) -> Lab {
     );
     lab.spawn_script(&create, None);
     lab.run_for_ms(5000);
-    // Somebody writes the whole time, so that who stops fetching falls behind.
+    // Produce continuously, so that a follower that stops fetching falls behind.
     let write = "for i in $(seq 1000); do echo $i:x; sleep 0.2; done | kafka-console-producer.sh --topic t \
                  --request-required-acks 1 --bootstrap-server localhost:9092 \
                  --property parse.key=true --property key.separator=:";
@@ -69,7 +69,8 @@ fn lab(settings: &[(&str, &str)]) -> Lab {
     lab
 }
 
-/// Milliseconds from `action` until it shows, when that is done `phase_ms` after the clock's last even second.
+/// The milliseconds until the row's action takes effect. `phase_ms` delays the action, to vary its timing relative to
+/// periodic events.
 fn takes(row: &Row, phase_ms: u64) -> u64 {
     let mut lab = lab(row.settings);
     for action in row.before {

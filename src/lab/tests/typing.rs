@@ -5,7 +5,7 @@ use ottla_lab::{
     protocol::{LabInput, Severity},
 };
 
-/// Lines that take no time are done at one moment: none may need the stack of those before.
+/// Lines that take no time all run at one instant, and must not grow the call stack.
 #[test]
 fn thousands_of_lines_are_typed_ahead() {
     let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
@@ -20,7 +20,8 @@ fn thousands_of_lines_are_typed_ahead() {
     for _ in 0..5_000 {
         type_line("((++n))");
     }
-    // The shell of a terminal begins anew when it has ended, a line that is not finished waits for the next, and a wrong one is refused.
+    // A terminal's shell restarts after it exits, an incomplete line waits for the next, and an invalid line is
+    // rejected.
     for line in ["exit", "echo \\", "# nothing", ")"] {
         (0..2_000).for_each(|_| type_line(line));
     }
@@ -31,7 +32,7 @@ fn thousands_of_lines_are_typed_ahead() {
     assert!(said.contains("still here\n"), "{}", &said[said.len().saturating_sub(300)..]);
 }
 
-/// A column is as wide as what was typed, and `format!` knows no width beyond 65,535.
+/// A column is as wide as its typed content, but `format!` supports widths only up to 65,535.
 #[test]
 fn tools_print_very_wide_columns() {
     let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();

@@ -1,4 +1,5 @@
-//! Why? For each kind of trouble that lessons cause: real commands, a real fault, and the question. The chain of causes has to begin with that fault.
+//! Tests of *Why?* for each kind of problem that lessons cause, using real commands and faults. The chain of causes
+//! must lead back to the injected fault.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -7,13 +8,15 @@ use ottla_lab::{
 
 const SERVER: &str = "--bootstrap-server localhost:9092";
 
-/// A trouble and how it comes about.
+/// A problem and the steps that cause it.
 struct Case {
     name: &'static str,
-    /// `$` runs a command to its end, `&` starts one, `~` lets seconds pass. `kafka-…` gets its `--bootstrap-server`.
+    /// `$` runs a command to completion, `&` starts one, and `~` waits for some seconds. `kafka-…` tools get
+    /// `--bootstrap-server` added.
     story: &'static str,
     asks: fn(&Lab) -> Trouble,
-    /// The causes in the words of the event log, newest first. `*` stands for any number of others, `N` for the number of a process.
+    /// The expected causes as event log text, newest first. `*` matches any number of other causes, and `N` a process
+    /// id.
     chain: &'static [&'static str],
 }
 
@@ -294,7 +297,7 @@ const CASES: &[Case] = &[
     },
 ];
 
-/// What would have helped, and in which of the cases; in all others nothing is known to.
+/// The expected setting suggestion for each case that has one. The other cases must have none.
 const INSTEAD: &[(&str, &str)] = &[
     ("a record that only a leader of its own had", "acks=all"),
     ("a record that an old copy never got", "min.insync.replicas=2"),
@@ -325,7 +328,7 @@ fn play(lab: &mut Lab, story: &str) {
     }
 }
 
-/// `kafka-topics` stands for the tool with its server.
+/// Expands a word such as `kafka-topics` to the tool with its `--bootstrap-server`.
 fn tool(word: &str, line: &str) -> String {
     let is_tool = word.starts_with("kafka-") && !line.contains(&format!("-f {word}"));
     match (is_tool, line.contains("--bootstrap-server")) {
@@ -348,7 +351,7 @@ fn complaint(lab: &Lab, of: &str) -> Trouble {
     )
 }
 
-/// The program whose command line has these words.
+/// The process id of the program whose command line contains these words.
 fn program(lab: &Lab, words: &str) -> u32 {
     let commands = lab.activity().commands();
     let is_it = |line: &str| line.contains(words) && !line.starts_with("bash") && !line.starts_with('(');
@@ -360,7 +363,7 @@ fn idle(lab: &Lab) -> u32 {
     view.clients.iter().find(|client| client.group.is_some() && client.positions.is_empty()).unwrap().pid
 }
 
-/// Whether a text is like a pattern, in which `*` is anything and `N` a number.
+/// Whether a text matches a pattern in which `*` is anything and `N` is a number.
 fn is_like(text: &str, pattern: &str) -> bool {
     let text: Vec<&str> = text.split(' ').map(|word| if word.parse::<u32>().is_ok() { "N" } else { word }).collect();
     let pattern: Vec<&str> =

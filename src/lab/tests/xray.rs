@@ -1,4 +1,4 @@
-//! What commands did, as it is shown: their frames, the differences they made, and the session as a script.
+//! Tests of command traces: their frames, their changes to the cluster, and the session script.
 
 use ottla_lab::{
     Lab, LabConfig,
@@ -15,7 +15,7 @@ fn lab() -> Lab {
     lab
 }
 
-/// Types a line and lets time pass; the number of the line.
+/// Types a line, runs for `ms` milliseconds, and returns the line's number.
 fn say(lab: &mut Lab, terminal: u32, text: &str, ms: u64) -> u64 {
     lab.take_chunks();
     lab.apply(&LabInput::Type { terminal, text: text.into() });
@@ -55,7 +55,7 @@ fn a_created_topic_was_asked_for_and_is_there() {
     let answer = opened.answer.unwrap();
     let name = find(&answer.fields, "Name").unwrap();
     assert_eq!(name.value, "\"orders\"");
-    // The bytes of the field: a length, then the letters.
+    // The field's bytes are a length followed by the characters.
     assert_eq!(&answer.hex[name.start as usize * 2 + 2..name.end as usize * 2], "6f7264657273");
     assert!(find(&answer.fields, "TopicId").unwrap().value.ends_with(" (orders)"));
 
@@ -95,7 +95,7 @@ fn what_a_fault_changes_comes_later() {
     );
 }
 
-/// Each answer to each tool can be read to its end.
+/// Every response to every tool can be decoded completely.
 #[test]
 fn every_frame_of_many_tools_is_understood() {
     let mut lab = lab();

@@ -1,30 +1,30 @@
-//! What came of what. Serves whoever asks why something happened; invariant: a cause is an earlier line of the event log whose fact fits,
-//! the newest of several, and where none is certain there is none.
+//! Links each event to its cause. The cause is the most recent earlier event whose fact matches. If no cause is
+//! certain, the event has none.
 
 use crate::protocol::{Change, EventLine, Fault, FaultKind, Happened, PartitionChange, QuorumRole, Reason};
 use std::{collections::VecDeque, sync::Arc};
 
-/// So many lines that something may come of are remembered.
+/// The maximum number of candidate causes to store.
 const LINES: usize = 200;
-/// What comes of a decision or a late member comes within this time, in microseconds.
+/// The maximum delay between a controller decision or a member timeout and its effects, in microseconds.
 const SOON_US: u64 = 10_000_000;
 
-/// Nobody is missed for an answer that comes a little later, in milliseconds.
+/// The link delay below which a node still counts as reachable, in milliseconds.
 const LATE_MS: u64 = 1000;
 
-/// The newest lines that something may come of. Checkpoints share what is not changed afterwards.
+/// The most recent events that can cause later ones. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Causes(Arc<VecDeque<EventLine>>);
 
 impl Causes {
-    /// The number of the line that tells why this happened.
+    /// Returns the id of the event that caused `line`.
     pub(super) fn of(&self, line: &EventLine) -> Option<u64> {
         let since_us = line.at_us.saturating_sub(patience_us(&line.what));
         let mut recent = self.0.iter().rev().take_while(|before| before.at_us >= since_us);
         recent.find(|before| came_of(line, before)).map(|before| before.id)
     }
 
-    /// Something may come of this.
+    /// Stores `line` if it can cause later events.
     pub(super) fn remember(&mut self, line: &EventLine) {
         let nothing_comes_of_it = matches!(
             line.what,
@@ -49,7 +49,7 @@ impl Causes {
     }
 }
 
-/// How far back the cause may lie, in microseconds.
+/// How far back to search for the cause, in microseconds.
 fn patience_us(what: &Happened) -> u64 {
     match what {
         Happened::SessionOver { allowed_ms: ms, .. } | Happened::FollowerLate { behind_ms: ms, .. } => {
@@ -60,7 +60,8 @@ fn patience_us(what: &Happened) -> u64 {
         | Happened::Rebalanced { .. }
         | Happened::Quorum { .. }
         | Happened::ControllerActive { .. } => SOON_US,
-        // A log is cut off when its broker is back, a write refused while too few are in sync.
+        // No limit: a log is truncated when its broker returns, and a write is rejected for as long as the ISR is too
+        // small.
         _ => u64::MAX,
     }
 }
@@ -99,13 +100,13 @@ fn came_of(line: &EventLine, before: &EventLine) -> bool {
     }
 }
 
-/// Whether a server ends when this is done to it.
+/// Whether this fault makes a server exit.
 fn ends(what: FaultKind) -> bool {
     use FaultKind::{DiskFails, DiskFull, Killed, PowerLost, Signalled, ToldToStop};
     matches!(what, Killed | ToldToStop | PowerLost | Signalled(_) | DiskFull | DiskFails)
 }
 
-/// Whether a node is not heard by another because of this.
+/// Whether the event `before` makes `node` unreachable from `by`.
 fn silences(before: &EventLine, node: i32, by: Option<i32>) -> bool {
     match &before.what {
         Happened::Ended { .. } => before.node == Some(node),
@@ -119,7 +120,7 @@ fn silences(before: &EventLine, node: i32, by: Option<i32>) -> bool {
     }
 }
 
-/// Where a fault of a link leads, and whether all arrives there as it should.
+/// Returns the destination of a link fault and whether the link is healthy afterwards.
 pub(crate) fn link(what: FaultKind) -> Option<(i32, bool)> {
     match what {
         FaultKind::LinkCut { to } => Some((to, false)),

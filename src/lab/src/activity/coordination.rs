@@ -1,5 +1,5 @@
-//! Reads what members say to their groups' coordinators, in both protocols. Serves the members' history; invariant: what can't be
-//! decoded is passed over.
+//! Tracks the requests that members send to their group coordinator, in both the classic and the consumer protocol.
+//! Messages that cannot be decoded are skipped.
 
 use super::{
     Activity,
@@ -10,7 +10,7 @@ use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
 use ottla_world::{Pid, Time};
 use std::collections::BTreeSet;
 
-/// Offsets that wait for the answer to their commit.
+/// The offsets of a commit that is waiting for its response.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Committing {
     group: String,
@@ -18,7 +18,7 @@ pub(super) struct Committing {
 }
 
 impl Activity {
-    /// Takes in a request; offsets of a commit are given back, to wait for their answer.
+    /// Records a request. For an offset commit, returns the offsets so that they can be matched with the response.
     pub(super) fn group_request(&mut self, at: Time, pid: Pid, body: &RequestKind) -> Option<Committing> {
         let group = match body {
             RequestKind::JoinGroup(r) => {
@@ -76,7 +76,7 @@ impl Activity {
         None
     }
 
-    /// Takes in the answer to a request of a member, or to a commit.
+    /// Records the response to a membership request or an offset commit.
     pub(super) fn group_response(&mut self, who: (Time, Pid), committing: Option<&Committing>, body: &ResponseKind) {
         let error = match body {
             ResponseKind::JoinGroup(r) => r.error_code,
@@ -95,7 +95,7 @@ impl Activity {
         };
         match ErrorCode::from_code(error) {
             ErrorCode::None => {}
-            // The first answer to every newcomer (KIP-394).
+            // Every new member gets this response first (KIP-394).
             ErrorCode::MemberIdRequired => return,
             error => return self.members.refused(who, error.name()),
         }

@@ -1,4 +1,5 @@
-//! What clients were refused, waited for or never heard of. Serves lessons; invariant: read off the clients' own frames.
+//! The clients' rejected requests, topic creations and empty fetches, taken from their own frames. Lesson predicates
+//! read them.
 
 use super::{members::Place, shown::Shown};
 use crate::blocks::Blocks;
@@ -8,14 +9,14 @@ use std::{
     sync::Arc,
 };
 
-/// Something that a client asked for and was refused.
+/// A client request that a broker rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// When the client heard of it.
+    /// When the client received the error.
     pub at: Time,
     /// The client.
     pub pid: Pid,
-    /// What was asked: `Produce`, `CreateTopics`.
+    /// The API, such as `Produce` or `CreateTopics`.
     pub api: &'static str,
     /// The topic.
     pub topic: String,
@@ -23,43 +24,43 @@ pub struct Refusal {
     pub error: String,
 }
 
-/// A topic that a client asked for.
+/// A `CreateTopics` request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Creation {
-    /// When a broker was asked.
+    /// When the broker received the request.
     pub at: Time,
     /// The client.
     pub pid: Pid,
     /// The topics.
     pub topics: Vec<String>,
-    /// When an answer came, if one did.
+    /// When the response arrived, if it did.
     pub answered: Option<Time>,
 }
 
-/// A consumer that asked for what lies at a high watermark, and was given nothing.
+/// A fetch at the high watermark that returned no records.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waited {
-    /// When it last was given nothing.
+    /// When the last empty response arrived.
     pub at: Time,
     /// The consumer that waited.
     pub pid: Pid,
 }
 
-/// A producer that began with a `transactional.id`.
+/// A producer that initialized with a `transactional.id`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Named {
-    /// When.
+    /// When the broker received `InitProducerId`.
     pub(crate) at: Time,
     /// Its process.
     pub(crate) pid: Pid,
-    /// The id.
+    /// The `transactional.id`.
     pub(crate) id: String,
 }
 
-/// So many refusals, creations and places are remembered.
+/// The maximum number of entries in each collection.
 const REMEMBERED: usize = 2000;
 
-/// Everything of that kind. Checkpoints share what is not changed afterwards.
+/// The history of client requests. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub struct Dealings {
     refusals: Arc<Vec<Refusal>>,
@@ -73,17 +74,17 @@ pub struct Dealings {
 }
 
 impl Dealings {
-    /// What was refused, in order.
+    /// The rejected requests, in order.
     pub fn refusals(&self) -> &[Refusal] {
         &self.refusals
     }
 
-    /// Topics asked for, in order.
+    /// The `CreateTopics` requests, in order.
     pub fn creations(&self) -> &[Creation] {
         &self.creations
     }
 
-    /// Where consumers were last given nothing, by partition and high watermark.
+    /// The last empty fetch for each partition and high watermark.
     pub fn waits(&self) -> &BTreeMap<Place, BTreeMap<i64, Waited>> {
         self.all_waits.get(|| {
             let mut all = BTreeMap::<_, BTreeMap<_, _>>::new();
@@ -97,55 +98,55 @@ impl Dealings {
         })
     }
 
-    /// The nodes that have answered a client.
+    /// The nodes that have responded to a client.
     pub fn answered(&self, pid: Pid) -> impl Iterator<Item = i32> {
         self.answered.get(&pid).into_iter().flatten().copied()
     }
 
-    /// The topics that clients asked for and were told that they are not there.
+    /// The topics for which each client received `UNKNOWN_TOPIC_OR_PARTITION` in a metadata response.
     pub fn unknown(&self) -> &BTreeMap<Pid, BTreeSet<String>> {
         &self.unknown
     }
 
-    /// Producers that began with a `transactional.id`, in order.
+    /// The producers that initialized with a `transactional.id`, in order.
     pub(crate) fn named(&self) -> &[Named] {
         &self.named
     }
 
-    /// A producer begins with a `transactional.id`.
+    /// Records that a producer initialized with a `transactional.id`.
     pub(super) fn name(&mut self, at: Time, pid: Pid, id: String) {
         if self.named.len() < REMEMBERED {
             Arc::make_mut(&mut self.named).push(Named { at, pid, id });
         }
     }
 
-    /// The nodes to which a client had a connection and has none now, and since when.
+    /// The nodes that a client has lost its connection to, each with the time of the disconnect.
     pub(super) fn left(&self, pid: Pid) -> impl Iterator<Item = (i32, Time)> {
         self.left.get(&pid).into_iter().flatten().map(|(node, at)| (*node, *at))
     }
 
-    /// A client's connection to a node ended.
+    /// Records that a client's connection to a node closed.
     pub(super) fn leave(&mut self, at: Time, pid: Pid, node: i32) {
         if self.left.len() < REMEMBERED || self.left.contains_key(&pid) {
             Arc::make_mut(&mut self.left).entry(pid).or_default().entry(node).or_insert(at);
         }
     }
 
-    /// A client has a connection to a node.
+    /// Records that a client connected to a node.
     pub(super) fn meet(&mut self, pid: Pid, node: i32) {
         if self.left.get(&pid).is_some_and(|nodes| nodes.contains_key(&node)) {
             Arc::make_mut(&mut self.left).entry(pid).or_default().remove(&node);
         }
     }
 
-    /// A client has ended: it misses nobody.
+    /// Removes the lost connections of a client that has exited.
     pub(super) fn forget(&mut self, pid: Pid) {
         if self.left.contains_key(&pid) {
             Arc::make_mut(&mut self.left).remove(&pid);
         }
     }
 
-    /// A client was told that there is no such topic.
+    /// Records that a client received `UNKNOWN_TOPIC_OR_PARTITION` for a topic.
     pub(super) fn is_unknown(&mut self, pid: Pid, topic: &str) {
         let known = self.unknown.get(&pid);
         let is_new = known.is_none_or(|topics| topics.len() < REMEMBERED && !topics.contains(topic));
@@ -154,7 +155,7 @@ impl Dealings {
         }
     }
 
-    /// A node has answered a client.
+    /// Records that a node responded to a client.
     pub(super) fn answer(&mut self, pid: Pid, node: i32) {
         Arc::make_mut(&mut self.answered).entry(pid).or_default().insert(node);
     }
@@ -177,7 +178,7 @@ impl Dealings {
         }
     }
 
-    /// A consumer was given nothing at the high watermark.
+    /// Records an empty fetch at the high watermark.
     pub(super) fn wait(&mut self, at: Time, pid: Pid, place: &Place, high_watermark: i64) {
         if !self.waits.contains_key(place) {
             self.waits.insert(place.clone(), Blocks::default());

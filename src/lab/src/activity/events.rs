@@ -1,4 +1,4 @@
-//! Lines of the event log. Serves people who want to know what happened; invariant: one compact line a thing, made from a fact.
+//! Builds the event log, with one compact line per event, generated from its fact.
 
 use super::{Remembered, causes::Causes, happened};
 use crate::{
@@ -10,24 +10,24 @@ use ottla_fact::Fact;
 use ottla_world::{Fault, HostId, Pid, Signal, Time, TraceEvent, World};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// What clients do again and again is told so often at most, in milliseconds.
+/// The minimum interval between identical client events, in milliseconds.
 const AGAIN_MS: u64 = 1000;
-/// So many things that clients do are told apart.
+/// The maximum number of distinct client events that the rate limit tracks.
 const APART: usize = 1000;
 
-/// So many lines are remembered for whoever asks why.
+/// The maximum number of events to store for explanations.
 const REMEMBERED: usize = 3000;
 
-/// The event log as it grows.
+/// The event log.
 #[derive(Clone, Debug)]
 pub(super) struct Events {
     /// The id of the next line.
     next: u64,
     new: Vec<EventLine>,
     causes: Causes,
-    /// When the same was last told of a client or group.
+    /// When each rate-limited message was last logged.
     told: BTreeMap<String, Time>,
-    /// The newest lines that can be part of why something happened.
+    /// The most recent events that can be part of an explanation.
     past: Remembered<Arc<EventLine>>,
 }
 
@@ -44,12 +44,12 @@ impl Default for Events {
 }
 
 impl Events {
-    /// The newest lines that can be part of why something happened, in order.
+    /// The most recent events that can be part of an explanation, in order.
     pub(super) fn past(&self) -> impl Iterator<Item = &EventLine> {
         self.past.iter().map(Arc::as_ref)
     }
 
-    /// Something happened.
+    /// Logs an event.
     pub(super) fn tell(&mut self, at: Time, node: Option<i32>, what: Happened, text: String) {
         let interesting = what.is_interesting();
         let (id, at_us) = (self.next, at.as_micros());
@@ -66,7 +66,7 @@ impl Events {
         self.next += 1;
     }
 
-    /// Something happened that clients may do many times a second: the same is told once a second.
+    /// Logs an event that clients may cause many times a second. Identical messages are logged at most once a second.
     pub(super) fn tell_seldom(&mut self, at: Time, node: Option<i32>, what: Happened, text: String) {
         if self.told.get(&text).is_some_and(|last| at < last.plus_millis(AGAIN_MS)) {
             return;
@@ -78,7 +78,7 @@ impl Events {
         self.tell(at, node, what, text);
     }
 
-    /// What is seen from outside, if it is worth a line.
+    /// Logs a trace event if it belongs in the event log.
     pub(super) fn watch(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         match event {
             TraceEvent::Note { at, pid, note } if !crate::severity::describes_output(note) => {
@@ -107,13 +107,13 @@ impl Events {
         }
     }
 
-    /// The lines since the last call.
+    /// Takes the lines logged since the last call.
     pub(super) fn take(&mut self) -> Vec<EventLine> {
         std::mem::take(&mut self.new)
     }
 }
 
-/// The node that this process is.
+/// Returns the node whose server is this process.
 fn node_running(cluster: &Cluster, pid: Pid) -> Option<i32> {
     cluster.nodes.iter().find(|(_, n)| n.pid == Some(pid)).map(|(id, _)| *id)
 }

@@ -1,9 +1,9 @@
-//! Frames under way. Serves the marks on links; invariant: what has arrived is forgotten.
+//! The frames in flight, which the diagram draws on links. Frames that have arrived are dropped.
 
 use ottla_world::{Pid, Time};
 use std::collections::VecDeque;
 
-/// A frame that left and has not arrived yet.
+/// A frame that has been sent and has not arrived yet.
 #[derive(Clone, Debug)]
 pub(crate) struct FrameOnWay {
     pub(crate) sent: Time,
@@ -14,7 +14,7 @@ pub(crate) struct FrameOnWay {
     pub(crate) is_response: bool,
 }
 
-/// The frames under way; the newest of them if there are very many.
+/// The frames in flight. Above a limit, the oldest are dropped.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Flights(VecDeque<FrameOnWay>);
 

@@ -1,25 +1,25 @@
-//! Groups as their coordinators had them last. Serves the picture while a coordinator is gone and the next one has not loaded its groups;
-//! invariant: a group is forgotten only when a coordinator that has loaded its partition does not know it.
+//! The last known state of each group, so that the diagram can show it during a coordinator failover. A group is
+//! removed only when a coordinator has loaded its partition and does not have the group.
 
 use crate::{Cluster, NodeKind};
 use ottla_broker::{BrokerNode, GroupView};
 use ottla_world::{Time, World};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// How often they are looked at, in milliseconds.
+/// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 200;
 
-/// A group, and who coordinates it.
+/// A group and its coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Coordinated {
-    /// The broker; the last one if none does now.
+    /// The coordinator's broker id, or the last coordinator's if there is none now.
     pub(crate) by: i32,
-    /// Nobody can answer for it: what is known of it is what its last coordinator knew.
+    /// Whether the group has no coordinator. Its state is then the last coordinator's.
     pub(crate) is_lost: bool,
     pub(crate) group: GroupView,
 }
 
-/// All groups, as they were seen last. Checkpoints share what is not changed afterwards.
+/// The last known state of all groups. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Groups {
     look_at: Time,
@@ -27,7 +27,7 @@ pub(super) struct Groups {
 }
 
 impl Groups {
-    /// Looks at the groups, if it is time.
+    /// Samples the groups if the interval has elapsed.
     pub(super) fn poll(&mut self, world: &World, cluster: &Cluster) {
         if world.now() < self.look_at {
             return;
@@ -39,10 +39,10 @@ impl Groups {
         }
     }
 
-    /// The groups as they are, those without a coordinator as they were.
+    /// Returns the current groups, with the last known state for those that have no coordinator.
     pub(super) fn now(&self, world: &World, cluster: &Cluster) -> BTreeMap<String, Coordinated> {
         let brokers = || cluster.ids(NodeKind::Broker).filter_map(|id| Some((id, cluster.broker(world, id)?)));
-        // A broker that stood still may believe that it coordinates what another one does by now.
+        // A broker that was paused may still consider itself the coordinator after another has taken over.
         let epoch = |group: &str, by: i32| cluster.broker(world, by).and_then(|broker| broker.coordinates(group));
         let mut all: BTreeMap<String, Coordinated> = BTreeMap::new();
         for (by, group) in brokers().flat_map(|(id, broker)| broker.groups().into_iter().map(move |group| (id, group)))

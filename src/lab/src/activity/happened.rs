@@ -1,5 +1,5 @@
-//! The engine's facts as the window gets them. Serves the event log; invariant: nothing is made up here and nothing is read out of a
-//! sentence, and a line of the log stays small however many partitions changed at once.
+//! Converts the engine's facts to the events that the window receives. The conversion adds no information and parses no
+//! text. An event stays small however many partitions change at once.
 
 use crate::protocol::{
     Change, Fault as Done, FaultKind, Happened, LAPTOP, Missed, PartitionChange, QuorumRole, Reason,
@@ -7,10 +7,10 @@ use crate::protocol::{
 use ottla_fact::{self as fact, BrokerFact, ControllerFact, Decision, Fact, LogFact, MemberFact, QuorumFact, RoleName};
 use ottla_world::{Fault, HostId, Signal};
 
-/// So many changes of one decision are told.
+/// The maximum number of changes reported for one controller decision.
 const CHANGES: usize = 100;
 
-/// What a broker or controller said.
+/// Converts a fact that a broker or controller reported.
 pub(super) fn of(fact: &Fact) -> Happened {
     match fact {
         Fact::Log(name, what) => of_log(name.topic.clone(), name.partition, what),
@@ -110,7 +110,7 @@ fn of_change(change: &fact::Change) -> Option<Change> {
     })
 }
 
-/// A fault. `node` finds the node on a host; `hit` is the node that a signal went to, if it was one.
+/// Converts a fault. `node` maps a host to its node; `hit` is the node that a signal was sent to, if any.
 pub(super) fn of_fault(fault: &Fault, hit: Option<i32>, node: impl Fn(HostId) -> i32) -> Done {
     let on = |host: &HostId, what| Done { node: node(*host), pid: None, what };
     match fault {

@@ -1,5 +1,5 @@
-//! How far groups were behind, over virtual time. Serves plots; invariant: ends are the leaders' high watermarks, committed
-//! offsets the coordinators', and without a group nothing is looked at.
+//! Consumer lag over virtual time, for charts. End offsets are the leaders' high watermarks, and committed offsets come
+//! from the coordinators. Nothing is sampled if there is no group.
 
 use super::{
     samples::{Sampled, Samples},
@@ -14,9 +14,9 @@ use ottla_broker::BrokerNode;
 use ottla_world::{Pid, Time, World};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// How often that is looked at, in milliseconds.
+/// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 200;
-/// Partitions of groups that are followed.
+/// The maximum number of (group, partition) pairs to track.
 const MOST: usize = 100;
 
 impl Sampled for OffsetsAt {
@@ -25,13 +25,13 @@ impl Sampled for OffsetsAt {
     }
 }
 
-/// Who reads for which group, and how far each has fetched.
+/// Each consumer's group and fetch positions.
 pub(super) struct Readers<'a> {
     pub(super) groups: &'a BTreeMap<Pid, String>,
     pub(super) positions: &'a BTreeMap<Pid, BTreeMap<(String, i32), i64>>,
 }
 
-/// All groups' offsets over time. Checkpoints share what is not changed afterwards.
+/// The offsets of all groups over time. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lags {
     look_at: Time,
@@ -39,12 +39,12 @@ pub(super) struct Lags {
 }
 
 impl Lags {
-    /// Somebody who may have read is gone: how far that was is looked at once more.
+    /// Makes the next poll take a sample, to capture the final position of a consumer that has exited.
     pub(super) fn look_now(&mut self) {
         self.look_at = Time::ZERO;
     }
 
-    /// Looks at the groups, if it is time.
+    /// Samples the groups if the interval has elapsed.
     pub(super) fn poll(&mut self, world: &World, cluster: &Cluster, readers: &Readers<'_>) {
         let now = world.now();
         if now < self.look_at {
@@ -73,7 +73,7 @@ impl Lags {
         }
     }
 
-    /// What a group had committed of a partition when that was last looked at.
+    /// A group's committed offset for a partition, as of the last sample.
     pub(super) fn committed(&self, group: &str, place: &(String, i32)) -> Option<i64> {
         self.past.get(&(group.to_owned(), place.0.clone(), place.1))?.last()?.committed
     }

@@ -1,6 +1,7 @@
-//! What consumers and their groups' coordinators said to each other: who joined, was given which partitions, gave them up. Serves the
-//! picture of rebalances and lessons; invariant: a member has what it was told to have, from the answer on, until it says or shows
-//! that it has it no more.
+//! The history of consumer groups: joins, assignments and revocations. The rebalance diagram and lesson predicates read
+//! it.
+//!
+//! A member owns a partition from the response that assigns it until the member revokes it or evidently loses it.
 
 use super::remembered::Remembered;
 use bytes::Bytes;
@@ -10,54 +11,54 @@ use std::{
     sync::Arc,
 };
 
-/// A topic and a partition, as the lab's public functions name it.
+/// A topic and partition, in the form that the lab's public functions use.
 pub(crate) type Place = (String, i32);
 
-/// Something that happened between a member and its group.
+/// A timestamped event of a group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberStep {
-    /// When: requests as they reached the broker, answers as they reached the member.
+    /// When the request reached the broker, or the response reached the member.
     pub at: Time,
     /// The member's process.
     pub pid: Pid,
     /// The group.
     pub group: String,
-    /// What.
+    /// The event.
     pub what: MemberDeed,
 }
 
-/// What can happen between a member and its group.
+/// An event in the life of a group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MemberDeed {
-    /// It was taken in, in this generation (or member epoch).
+    /// The member joined in this generation (or member epoch).
     Joined {
         /// The generation.
         generation: i32,
         /// Its `group.instance.id`.
         instance: Option<String>,
     },
-    /// It was refused, with this error's Kafka name.
+    /// A request failed with the error of this Kafka name.
     Refused(String),
-    /// It said that it leaves.
+    /// The member left the group.
     Left,
-    /// Its process ended, with this exit code.
+    /// The member's process exited with this code.
     Ended(u8),
-    /// It committed this offset of a partition.
+    /// The member committed an offset: topic, partition and offset.
     Committed(String, i32, i64),
-    /// It had no position in a partition, or none that the log still has, and asked where to begin.
+    /// The member had no valid position in a partition and reset its offset with `ListOffsets`.
     Reset {
         /// The topic.
         topic: String,
         /// The partition.
         partition: i32,
-        /// What it asked for: a time in milliseconds since 1970, -2 for the beginning, -1 for the end.
+        /// The requested timestamp: milliseconds since the Unix epoch, -2 for earliest or -1 for latest.
         timestamp_ms: i64,
     },
-    /// The offset it asked for is not in the log.
+    /// A fetch failed with `OFFSET_OUT_OF_RANGE`.
     OutOfRange(String, i32),
 }
 
-/// A stretch of time during which one member had a partition.
+/// A period during which one member owned a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hold {
     /// The group.
@@ -68,63 +69,63 @@ pub struct Hold {
     pub partition: i32,
     /// The member's process.
     pub pid: Pid,
-    /// Since when.
+    /// When the partition was assigned.
     pub from: Time,
-    /// Until when; `None` if it has it now.
+    /// When the member lost the partition, or `None` if it still owns it.
     pub to: Option<Time>,
-    /// The first record that it asked for; `None` before that.
+    /// The first offset that the member fetched, or `None` before its first fetch.
     pub began: Option<i64>,
 }
 
 /// A group's new generation, or group epoch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Generation {
-    /// When the first member heard of it.
+    /// When the first member learned of it.
     pub at: Time,
     /// The group.
     pub group: String,
-    /// Its number.
+    /// The generation id or group epoch.
     pub number: i32,
-    /// How partitions are assigned, such as `range`; empty in groups of the new protocol.
+    /// The assignor, such as `range`. Empty for groups that use the consumer protocol (KIP-848).
     pub assignor: String,
 }
 
-/// A member as its own requests show it.
+/// A group member's state, derived from its own requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Member {
     /// The group.
     pub group: String,
     /// Its `group.instance.id`.
     pub instance: Option<String>,
-    /// What its coordinator calls it; empty before it has a name.
+    /// The member id. Empty until the coordinator assigns one.
     pub id: String,
-    /// After how much silence the coordinator gives it up, in milliseconds, as it asked for; 0 if the coordinator decides.
+    /// The session timeout that the member requested, in milliseconds, or 0 if the coordinator sets it.
     pub session_timeout_ms: u64,
     /// Its generation or member epoch; -1 before it has one.
     pub generation: i32,
-    /// When a heartbeat of it last reached the coordinator.
+    /// When its last heartbeat reached the coordinator.
     pub heartbeat: Option<Time>,
-    /// The partitions it has.
+    /// The partitions that it owns.
     pub held: BTreeSet<Place>,
 }
 
-/// How often a consumer asked for records.
+/// Statistics of a consumer's fetch requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fetching {
-    /// When first.
+    /// The time of the first fetch.
     pub first: Time,
-    /// When last.
+    /// The time of the last fetch.
     pub last: Time,
-    /// How many requests that were.
+    /// The number of fetch requests.
     pub requests: u64,
 }
 
-/// So many steps are remembered.
+/// The maximum number of member events to store.
 const STEPS: usize = 20_000;
-/// So many stretches and generations are remembered; older ones are forgotten.
+/// The maximum number of ownership periods and of generations to store. The oldest are dropped.
 const HOLDS: usize = 2000;
 
-/// Everything of that kind. Checkpoints share what is not changed afterwards.
+/// The membership history of all groups. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug)]
 pub struct Members {
     steps: Remembered<MemberStep>,
@@ -147,12 +148,12 @@ impl Default for Members {
 }
 
 impl Members {
-    /// What happened, in order.
+    /// The member events, in order.
     pub fn steps(&self) -> &Remembered<MemberStep> {
         &self.steps
     }
 
-    /// Who had which partition when, in the order of the beginnings.
+    /// The ownership periods, ordered by start time.
     pub fn holds(&self) -> &[Hold] {
         &self.holds
     }
@@ -162,12 +163,12 @@ impl Members {
         &self.generations
     }
 
-    /// A member as it is, or was when its process ended.
+    /// A member's current state, or its last state if its process has exited.
     pub fn of(&self, pid: Pid) -> Option<&Member> {
         self.members.get(&pid)
     }
 
-    /// How often each consumer, member or not, asked for records.
+    /// The fetch statistics of each consumer, whether or not it is in a group.
     pub fn fetching(&self) -> &BTreeMap<Pid, Fetching> {
         &self.fetching
     }
@@ -187,7 +188,8 @@ impl Members {
         }
     }
 
-    /// It asks to join and keeps these partitions meanwhile: none in an eager rebalance, its own in a cooperative one.
+    /// Records a join request. `kept` are the partitions that the member still owns meanwhile: none in an eager
+    /// rebalance, its current ones in a cooperative rebalance.
     pub(super) fn joins(
         &mut self,
         (at, pid): (Time, Pid),
@@ -200,7 +202,7 @@ impl Members {
         self.has(at, pid, kept);
     }
 
-    /// Its coordinator calls it so.
+    /// Records the member id that the coordinator assigned.
     pub(super) fn is_called(&mut self, pid: Pid, id: &str) {
         if self.members.get(&pid).is_some_and(|member| member.id != id)
             && let Some(member) = Arc::make_mut(&mut self.members).get_mut(&pid)
@@ -209,12 +211,12 @@ impl Members {
         }
     }
 
-    /// The process of a member, by what its coordinator calls it.
+    /// Looks up a member's process by member id.
     pub(crate) fn called(&self, id: &str) -> Option<Pid> {
         self.members.iter().find(|(_, member)| member.id == id).map(|(pid, _)| *pid)
     }
 
-    /// It is in a generation; the group, if nobody was in that one before.
+    /// Records that a member joined a generation. Returns the group if the generation is new.
     pub(super) fn joined(&mut self, (at, pid): (Time, Pid), number: i32, assignor: &str) -> Option<String> {
         let member = Arc::make_mut(&mut self.members).get_mut(&pid)?;
         if member.generation == number {
@@ -236,7 +238,7 @@ impl Members {
         is_new.then_some(group)
     }
 
-    /// It has these partitions from now on.
+    /// Sets the partitions that a member owns from now on.
     pub(super) fn has(&mut self, at: Time, pid: Pid, places: BTreeSet<Place>) {
         let Some(member) = self.members.get(&pid) else { return };
         if member.held == places {
@@ -267,21 +269,21 @@ impl Members {
         let surplus = holds.len().saturating_sub(HOLDS);
         holds.drain(..surplus);
         let members = Arc::make_mut(&mut self.members);
-        // Who was given up without a word does not know it yet; the partition is another's all the same.
+        // An expired member does not know yet that it lost the partition, but the new owner has it regardless.
         for other in robbed.into_iter().filter(|other| *other != pid) {
             members.entry(other).or_default().held.retain(|place| !new.contains(place));
         }
         members.entry(pid).or_default().held = places;
     }
 
-    /// A heartbeat reached the coordinator.
+    /// Records that a heartbeat reached the coordinator.
     pub(super) fn beat(&mut self, at: Time, pid: Pid) {
         if let Some(member) = Arc::make_mut(&mut self.members).get_mut(&pid) {
             member.heartbeat = Some(at);
         }
     }
 
-    /// It was refused; what makes it no member any more takes its partitions.
+    /// Records an error response. An error that ends the membership also clears the member's partitions.
     pub(super) fn refused(&mut self, (at, pid): (Time, Pid), error: &str) {
         self.step(at, pid, MemberDeed::Refused(error.to_owned()));
         if matches!(error, "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "ILLEGAL_GENERATION" | "FENCED_MEMBER_EPOCH") {
@@ -289,36 +291,36 @@ impl Members {
         }
     }
 
-    /// It leaves.
+    /// Records that a member left its group.
     pub(super) fn leaves(&mut self, at: Time, pid: Pid) {
         self.step(at, pid, MemberDeed::Left);
         self.has(at, pid, BTreeSet::new());
     }
 
-    /// Its process ended.
+    /// Records that a member's process exited.
     pub(super) fn ended(&mut self, at: Time, pid: Pid, code: u8) {
         self.step(at, pid, MemberDeed::Ended(code));
         self.has(at, pid, BTreeSet::new());
     }
 
-    /// It asked where to begin.
+    /// Records an offset reset.
     pub(super) fn resets(&mut self, (at, pid): (Time, Pid), place: &Place, timestamp_ms: i64) {
         self.step(at, pid, MemberDeed::Reset { topic: place.0.clone(), partition: place.1, timestamp_ms });
     }
 
-    /// What it asked for is not in the log.
+    /// Records an `OFFSET_OUT_OF_RANGE` error.
     pub(super) fn out_of_range(&mut self, (at, pid): (Time, Pid), place: &Place) {
         self.step(at, pid, MemberDeed::OutOfRange(place.0.clone(), place.1));
     }
 
-    /// A fetch of its reached a broker.
+    /// Records that a fetch request reached a broker.
     pub(super) fn fetches(&mut self, at: Time, pid: Pid) {
         let fetching =
             Arc::make_mut(&mut self.fetching).entry(pid).or_insert(Fetching { first: at, last: at, requests: 0 });
         (fetching.last, fetching.requests) = (at, fetching.requests + 1);
     }
 
-    /// It asks for the records of a partition from an offset on.
+    /// Records the offset of a member's first fetch from a partition that it owns.
     pub(super) fn reads_from(&mut self, pid: Pid, place: (&str, i32), offset: i64) {
         let is_it =
             |hold: &Hold| hold.pid == pid && hold.to.is_none() && (hold.topic.as_str(), hold.partition) == place;
@@ -327,7 +329,7 @@ impl Members {
         }
     }
 
-    /// An offset is committed.
+    /// Records an offset commit.
     pub(super) fn committed(&mut self, (at, pid): (Time, Pid), group: &str, place: Place, offset: i64) {
         self.steps.push(MemberStep {
             at,
@@ -344,7 +346,7 @@ pub(super) fn assigned(assignment: &Bytes) -> BTreeSet<Place> {
     partitions.into_iter().map(|p| (p.topic, p.partition)).collect()
 }
 
-/// The partitions that a member says it keeps while it joins.
+/// The owned partitions in a member's subscription.
 pub(super) fn kept(subscription: &Bytes) -> BTreeSet<Place> {
     let partitions = ottla_client::owned_partitions(subscription).unwrap_or_default();
     partitions.into_iter().map(|p| (p.topic, p.partition)).collect()
@@ -366,7 +368,8 @@ mod tests {
         members.joins((at(0), a), "g", (None, 45_000), BTreeSet::new());
         members.joined((at(1), a), 1, "range");
         members.has(at(2), a, places(&[0, 1]));
-        // A cooperative rebalance: the first one keeps what it has, and loses one partition to the second.
+        // A cooperative rebalance: the first member keeps its partitions while rejoining, then loses one to the
+        // second.
         members.joins((at(3), b), "g", (None, 45_000), BTreeSet::new());
         members.joins((at(4), a), "g", (None, 45_000), places(&[0, 1]));
         members.joined((at(5), a), 2, "cooperative-sticky");

@@ -1,12 +1,12 @@
-//! The partitions' histories: every change of leader, in-sync replicas and replicas that the controllers committed. Serves
-//! lessons; invariant: an idle cluster is not looked at, and what is noted is committed metadata.
+//! The history of each partition: every change of leader, ISR or replicas that the controllers committed. Only
+//! committed metadata is recorded, and an idle cluster is not polled.
 
 use crate::{Cluster, views};
 use ottla_controller::{MetadataImage, image::PartitionState};
 use ottla_world::{Time, World};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// A partition's state, as the metadata had it.
+/// A partition's state in the metadata at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionAt {
     /// Its leader; `None` if it had none.
@@ -19,39 +19,40 @@ pub struct PartitionAt {
     pub isr: Vec<i32>,
     /// Eligible leader replicas (KIP-966).
     pub elr: Vec<i32>,
-    /// The last known leader, once nobody is in sync.
+    /// The last known leader, once the ISR is empty.
     pub last_known: Vec<i32>,
     /// Replicas that a reassignment was adding.
     pub adding: Vec<i32>,
-    /// Replicas that a reassignment was taking away.
+    /// Replicas that a reassignment was removing.
     pub removing: Vec<i32>,
 }
 
-/// A change of a partition.
+/// A change of a partition's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionStep {
-    /// When it was seen: with the next event after the commit, in a quiet cluster half a second later.
+    /// When the change was observed: at the next event after the commit, which in an idle cluster is half a second
+    /// later.
     pub at: Time,
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// How it was; `None` if it is new.
+    /// The previous state, or `None` for a new partition.
     pub before: Option<PartitionAt>,
-    /// How it is.
+    /// The new state.
     pub after: PartitionAt,
     /// The brokers that were fenced.
     pub fenced: Vec<i32>,
 }
 
-/// A controller decides, the quorum commits: for so long after a decision the metadata are looked at, in milliseconds.
+/// How long to poll the metadata after a controller decision, so that the quorum can commit it, in milliseconds.
 const WATCH_MS: u64 = 3000;
-/// How often, in milliseconds.
+/// The polling interval, in milliseconds.
 const LOOK_MS: u64 = 5;
-/// So many changes are remembered.
+/// The maximum number of changes to store.
 const REMEMBERED: usize = 20_000;
 
-/// All partitions' histories. Checkpoints share what is not changed afterwards.
+/// The history of all partitions. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Partitions {
     steps: Arc<Vec<PartitionStep>>,
@@ -68,13 +69,13 @@ impl Partitions {
         &self.steps
     }
 
-    /// A controller has decided something.
+    /// Starts polling after a controller decision.
     pub(super) fn expect(&mut self, at: Time) {
         self.look_at = Some(at.plus_millis(LOOK_MS));
         self.until = at.plus_millis(WATCH_MS);
     }
 
-    /// Looks at the metadata, if it is time.
+    /// Reads the metadata if a poll is due.
     pub(super) fn poll(&mut self, world: &World, cluster: &Cluster) {
         let now = world.now();
         if self.look_at.is_none_or(|at| now < at) {

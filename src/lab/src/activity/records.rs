@@ -1,11 +1,12 @@
-//! Which batches were acknowledged, and which records were read. Serves goals and *Why?*; invariant: a clone shares or repeats next to nothing of it, since a
-//! lab's past consists of clones. Whoever wants all of it as one collection has that made.
+//! The acknowledged batches and the delivered records, for lesson goals and *Why?*.
+//!
+//! Checkpoints are clones, so the data is either shared or compact. The full collections are built on demand.
 
 use super::{Acknowledged, REMEMBERED, ReadRecord, remembered::Remembered, shown::Shown};
 use ottla_world::Pid;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most batches that are remembered, of all partitions.
+/// The maximum number of batches to store, across all partitions.
 const BATCHES: usize = 5 * REMEMBERED;
 
 /// Batches that were acknowledged to their producers.
@@ -30,7 +31,7 @@ impl Written {
         self.batches.push(((place.0.to_owned(), place.1), batch));
     }
 
-    /// By topic and partition, in order of the acknowledgement.
+    /// The batches by topic and partition, in acknowledgement order.
     pub(super) fn by_place(&self) -> &BTreeMap<(String, i32), Vec<Acknowledged>> {
         self.by_place.get(|| {
             let mut all = BTreeMap::<_, Vec<_>>::new();
@@ -42,7 +43,7 @@ impl Written {
     }
 }
 
-/// Records that were handed to consumers: for each consumer and partition the first and the last of those in a row.
+/// The records delivered to consumers, as ranges of consecutive offsets per consumer and partition.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handed {
     runs: BTreeMap<(Pid, String, i32), BTreeMap<i64, i64>>,
@@ -51,7 +52,7 @@ pub(super) struct Handed {
 }
 
 impl Handed {
-    /// Takes in a record; whether it is one more. There is an end to what is remembered.
+    /// Adds a record. Returns `false` if it is already present or the limit is reached.
     pub(super) fn insert(&mut self, pid: Pid, (topic, partition): &(String, i32), offset: i64) -> bool {
         if self.len >= REMEMBERED {
             return false;
@@ -69,7 +70,7 @@ impl Handed {
         true
     }
 
-    /// Each once for each consumer.
+    /// All delivered records, once per consumer.
     pub(super) fn all(&self) -> &BTreeSet<ReadRecord> {
         self.all.get(|| {
             let runs = self.runs.iter().flat_map(|(place, runs)| runs.iter().map(move |run| (place, run)));

@@ -1,5 +1,5 @@
-//! What brokers refuse to take from programs. Serves the programs' cards; invariant: read off the answers that the programs got, and what is taken
-//! at a later attempt is soon no refusal any more.
+//! The last rejected write of each producer, taken from the responses that it received. The diagram shows it on the
+//! client's card. A rejection expires soon after a later write succeeds.
 
 use super::Activity;
 use ottla_wire::{ErrorCode, ResponseKind};
@@ -9,25 +9,26 @@ use std::{
     sync::Arc,
 };
 
-/// So long a refusal is seen although something was taken since: a program may write to several brokers of which one refuses, in milliseconds.
+/// How long a rejection stays visible despite later successful writes, in milliseconds. A producer may write to several
+/// brokers of which only one rejects.
 const SEEN_MS: u64 = 2000;
-/// So many programs are remembered.
+/// The maximum number of producers to track.
 const REMEMBERED: usize = 1000;
 
-/// What was refused to a program last.
+/// A producer's last rejected write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Refused {
-    /// With which error.
+    /// The error.
     pub(crate) error: ErrorCode,
-    /// The topics that it wanted to write to.
+    /// The topics that it tried to write to.
     pub(crate) topics: BTreeSet<String>,
-    /// When.
+    /// When the error arrived.
     pub(crate) at: Time,
-    /// Something was taken since.
+    /// Whether a write has succeeded since.
     is_past: bool,
 }
 
-/// The last refusal of each program. Checkpoints share what is not changed afterwards.
+/// The last rejection of each producer. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Refusals(Arc<BTreeMap<Pid, Refused>>);
 
@@ -55,7 +56,8 @@ impl Refusals {
     }
 }
 
-/// Whether an answer means that something is not wanted. A new leader, a batch that came before its predecessor: clients deal with that by themselves.
+/// Whether an error counts as a rejection. Errors that clients handle themselves, such as a leader change or an
+/// out-of-order batch, do not.
 pub(super) fn is_refusal(error: ErrorCode) -> bool {
     use ErrorCode::{
         DuplicateSequenceNumber, NotEnoughReplicas, NotEnoughReplicasAfterAppend, OutOfOrderSequenceNumber,
@@ -69,7 +71,7 @@ pub(super) fn is_refusal(error: ErrorCode) -> bool {
 }
 
 impl Activity {
-    /// A program had an answer about what it writes to a topic.
+    /// Records the result of a `Produce` request for one topic.
     pub(super) fn write_answered(&mut self, who: (Time, Pid), topic: &str, code: i16) {
         match ErrorCode::from_code(code) {
             ErrorCode::None => self.refusals.take(who.1),
@@ -78,7 +80,7 @@ impl Activity {
         }
     }
 
-    /// A program had an answer about its transaction.
+    /// Records the response to a transaction request.
     pub(super) fn transaction_answered(&mut self, who: (Time, Pid), body: &ResponseKind) {
         let code = match body {
             ResponseKind::InitProducerId(r) => r.error_code,
@@ -104,7 +106,7 @@ impl Activity {
         }
     }
 
-    /// What brokers refuse to take from a program, or refused until it ended.
+    /// Returns a producer's current rejection, or the one in effect when it exited.
     pub(crate) fn refused_to(&self, now: Time, pid: Pid) -> Option<&Refused> {
         self.refusals.of(now, pid)
     }

@@ -1,53 +1,52 @@
-//! A list that is added to at its end and is cheap to clone. Serves what a lab remembers; invariant: full chunks are shared between
-//! clones, so that a checkpoint copies one chunk at most.
+//! An append-only list that is cheap to clone. Clones share all full chunks, so a checkpoint copies at most one chunk.
 
 use std::sync::Arc;
 
-/// Elements of a chunk.
+/// The number of elements per chunk.
 const CHUNK: usize = 256;
 
-/// A list that grows up to a bound.
+/// An append-only list with a maximum length.
 #[derive(Clone, Debug)]
 pub struct Remembered<T> {
     full: Vec<Arc<[T]>>,
     last: Vec<T>,
     most: usize,
-    /// Beyond the bound the oldest make room; otherwise nothing more is taken.
+    /// Whether a full list evicts its oldest elements. Otherwise it ignores new ones.
     forgets: bool,
 }
 
 impl<T> Remembered<T> {
-    /// An empty list that takes so many elements.
+    /// Creates an empty list that accepts at most `most` elements.
     pub(super) fn up_to(most: usize) -> Remembered<T> {
         Remembered { full: Vec::new(), last: Vec::new(), most, forgets: false }
     }
 
-    /// An empty list that keeps about so many of the newest elements.
+    /// Creates an empty list that retains roughly the `most` newest elements.
     pub(super) fn newest(most: usize) -> Remembered<T> {
         Remembered { forgets: true, ..Remembered::up_to(most) }
     }
 
-    /// How many there are.
+    /// Returns the number of elements.
     pub fn len(&self) -> usize {
         self.full.len() * CHUNK + self.last.len()
     }
 
-    /// Whether there is none.
+    /// Returns `true` if the list has no elements.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// All of them, oldest first.
+    /// Iterates over the elements, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         self.full.iter().flat_map(|chunk| chunk.iter()).chain(&self.last)
     }
 
-    /// Whether nothing more is taken.
+    /// Whether the list has reached its maximum length.
     pub(super) fn is_full(&self) -> bool {
         self.len() >= self.most
     }
 
-    /// Adds one, if there is room.
+    /// Appends an element, unless the list is full and does not evict.
     pub(super) fn push(&mut self, one: T) {
         if self.is_full() {
             if !self.forgets || self.full.is_empty() {

@@ -10,29 +10,30 @@ use std::{collections::BTreeMap, sync::Arc};
 pub struct Complaint {
     /// When it was printed.
     pub at: Time,
-    /// By whom.
+    /// The process that printed it.
     pub pid: Pid,
     /// The line, cut to 400 characters.
     pub line: String,
     /// What went wrong, as the program reported it.
     pub cause: Cause,
-    /// The nodes from which the program had not heard then although it had asked, and since when.
+    /// The nodes that were not responding to the program at that time, each with the time this began.
     pub(crate) unheard: Vec<(i32, Time)>,
 }
 
-/// Lines that differ in numbers only are of one kind: so many of a kind are remembered, the others counted.
+/// The maximum number of lines to store per kind; the rest are only counted. Lines that differ only in digits are of
+/// the same kind.
 const OF_A_KIND: u64 = 20;
-/// So many kinds of a program are told apart; what it says else is of one kind.
+/// The maximum number of kinds per program. All further lines count as one kind.
 const KINDS: usize = 100;
-/// So many lines are remembered. Those of the programs that said something first make room.
+/// The maximum number of lines to store. The lines of the oldest program are evicted first.
 const REMEMBERED: usize = 10_000;
-/// Characters kept of a line.
+/// The maximum length of a stored line, in characters.
 const TEXT: usize = 400;
 
-/// How often a program said what, by kind.
+/// The number of lines that a program printed, by kind.
 type Kinds = BTreeMap<String, u64>;
 
-/// All of them. Checkpoints share what is not changed afterwards.
+/// The warnings and errors of all programs. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Said {
     lines: Arc<Vec<Complaint>>,
@@ -67,7 +68,7 @@ impl Said {
         }
     }
 
-    /// How often the program has said this by now, whatever the numbers in it.
+    /// Counts a line and returns how often the program has printed it, ignoring digits.
     fn count(&mut self, pid: Pid, line: &str) -> u64 {
         let kinds = Arc::make_mut(&mut self.kinds).entry(pid).or_default();
         let mut kind: String = line.chars().filter(|c| !c.is_ascii_digit()).collect();

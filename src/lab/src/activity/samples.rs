@@ -1,18 +1,18 @@
-//! A value over virtual time, in little room. Serves plots; invariant: never more than so many samples, the newest the finest,
-//! and of those that are merged the greatest stays, so that a peak is never lost. Clones share what is not changed afterwards.
+//! A compact time series for charts. It holds a bounded number of samples, and the newest have the highest resolution.
+//! Merging two samples retains the greater, so peaks are never lost. Clones are copy-on-write.
 
 use crate::protocol::Series;
 use ottla_world::Time;
 use std::sync::Arc;
 
-/// The most samples that are kept; when there are more, two that are close together for their age become one.
+/// The maximum number of samples. Above it, the two that are closest relative to their age are merged.
 const MOST: usize = 160;
-/// What changes faster than this is one sample, in milliseconds.
+/// The finest resolution, in milliseconds. Faster changes overwrite the last sample.
 const FINEST_MS: u64 = 50;
 
-/// What can be sampled.
+/// A value that can be stored in a time series.
 pub trait Sampled: Clone + PartialEq {
-    /// Of two samples that are merged the greater one stays.
+    /// The value to compare when two samples are merged. The greater one is retained.
     fn height(&self) -> i64;
 }
 
@@ -39,7 +39,7 @@ impl<T> Default for Samples<T> {
 }
 
 impl<T: Sampled> Samples<T> {
-    /// The value is this from now on; the same one again costs nothing.
+    /// Sets the value from `at` on. An unchanged value adds no sample.
     pub fn push(&mut self, at: Time, value: T) {
         if self.0.last().is_some_and(|(_, last)| *last == value) {
             return;
@@ -54,26 +54,26 @@ impl<T: Sampled> Samples<T> {
         }
     }
 
-    /// What it is now.
+    /// The current value.
     pub fn last(&self) -> Option<&T> {
         self.0.last().map(|(_, value)| value)
     }
 
-    /// All of them, oldest first.
+    /// Iterates over the samples, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &(Time, T)> {
         self.0.iter()
     }
 }
 
 impl Samples<i64> {
-    /// As a line of a plot.
+    /// Converts the samples to a chart series.
     pub fn series(&self, name: impl Into<String>) -> Series {
         Series { name: name.into(), points: self.iter().map(|(at, value)| (at.as_micros(), Some(*value))).collect() }
     }
 }
 
-/// Makes one of the two neighbours that lie closest together, measured by how long ago they were: so what is twice as old is half as
-/// fine.
+/// Merges the two adjacent samples that are closest relative to their age, so that data twice as old has half the
+/// resolution.
 fn thin_out<T: Sampled>(all: &mut Vec<(Time, T)>, now: Time) {
     let closeness = |n: &usize| {
         let (from, to) = (all[*n].0.as_micros(), all[*n + 2].0.as_micros());
@@ -110,7 +110,7 @@ mod tests {
         let points: Vec<_> = samples.iter().copied().collect();
         assert!(points.len() <= MOST && points.is_sorted_by_key(|(at, _)| *at));
         assert!(points.iter().any(|(_, value)| *value == 1_000_000));
-        // What is older is coarser, and no stretch is long for its age.
+        // Older data is coarser, and no gap is large relative to its age.
         let (now, times) = (999_900, points.iter().map(|(at, _)| at.as_millis()).collect::<Vec<_>>());
         assert!(times.windows(2).all(|pair| (pair[1] - pair[0]) * 6 <= now - pair[0] + 1000), "{times:?}");
         let newest: Vec<_> = points.iter().rev().take(20).map(|(at, _)| at.as_millis()).collect();

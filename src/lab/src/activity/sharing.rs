@@ -1,5 +1,5 @@
-//! What share groups' members acquired, and how they acknowledged it (KIP-932). Serves lessons; invariant: read off the members' own
-//! frames, and bounded.
+//! A bounded history of the records that share group members acquired and acknowledged (KIP-932), taken from the
+//! members' own frames.
 
 use super::{Activity, remembered::Remembered};
 use ottla_wire::{RequestKind, Uuid, messages::ShareFetchResponse};
@@ -9,7 +9,7 @@ use std::{collections::BTreeMap, sync::Arc};
 /// A record that a member of a share group acquired.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AcquiredRecord {
-    /// When the member had it.
+    /// When the member received it.
     pub at: Time,
     /// The member.
     pub pid: Pid,
@@ -21,25 +21,25 @@ pub struct AcquiredRecord {
     pub partition: i32,
     /// The record's offset.
     pub offset: i64,
-    /// How often it was handed out, this time included.
+    /// The delivery count, including this delivery.
     pub deliveries: i16,
 }
 
-/// What a member says became of a record (Kafka's `AcknowledgeType`).
+/// How a member acknowledged a record (Kafka's `AcknowledgeType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AcknowledgeType {
-    /// It is done with.
+    /// The record was processed successfully.
     Accepted,
-    /// Somebody else may have it.
+    /// The record is available for another delivery.
     Released,
-    /// Nobody shall have it.
+    /// The record cannot be processed and is not delivered again.
     Rejected,
 }
 
-/// A record that a member of a share group acknowledged, one way or another.
+/// A record that a share group member accepted, released or rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AcknowledgedRecord {
-    /// When the broker was told.
+    /// When the broker received the acknowledgement.
     pub at: Time,
     /// The member.
     pub pid: Pid,
@@ -51,29 +51,29 @@ pub struct AcknowledgedRecord {
     pub partition: i32,
     /// The record's offset.
     pub offset: i64,
-    /// What became of it.
+    /// How the record was acknowledged.
     pub acknowledge_type: AcknowledgeType,
 }
 
-/// Who had a record of a share group last.
+/// The last delivery of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dealt {
     /// The member.
     pub pid: Pid,
-    /// What it said became of the record, if it has said so.
+    /// How the member acknowledged the record, if it has.
     pub acknowledge_type: Option<AcknowledgeType>,
 }
 
-/// A partition as a group reads it: group, topic, partition.
+/// A group, topic and partition.
 pub(super) type GroupPartition = (String, String, i32);
 
-/// So many of each are remembered.
+/// The maximum number of acquired records and of acknowledged records to store.
 const REMEMBERED: usize = 20_000;
-/// Of so many partitions it is remembered who had which record last, and of so many records of each.
+/// The maximum number of partitions, and of records per partition, whose last delivery is stored.
 const PLACES: usize = 200;
 const DEALT: usize = 64;
 
-/// Everything of that kind.
+/// The history of all share groups.
 #[derive(Clone, Debug)]
 pub struct Sharing {
     acquired: Remembered<AcquiredRecord>,
@@ -102,17 +102,17 @@ impl Sharing {
         &self.acknowledged
     }
 
-    /// Another name of [`Sharing::acquired`].
+    /// An alias of [`Sharing::acquired`].
     pub fn lent(&self) -> &Remembered<AcquiredRecord> {
         self.acquired()
     }
 
-    /// Another name of [`Sharing::acknowledged`].
+    /// An alias of [`Sharing::acknowledged`].
     pub fn judged(&self) -> &Remembered<AcknowledgedRecord> {
         self.acknowledged()
     }
 
-    /// Who had the newest records of a partition last, by offset.
+    /// The last delivery of each of a partition's newest records, by offset.
     pub fn dealt(&self, group: &str, topic: &str, partition: i32) -> impl Iterator<Item = (i64, Dealt)> {
         let place = (group.to_owned(), topic.to_owned(), partition);
         self.dealt.get(&place).into_iter().flatten().map(|(offset, dealt)| (*offset, *dealt))
@@ -138,7 +138,7 @@ impl Sharing {
         }
     }
 
-    /// Records of a batch with the types of their acknowledgements, or one type for all of them.
+    /// Records an acknowledgement batch. `types` has one entry per record, or a single entry for all of them.
     pub(super) fn acknowledge(&mut self, first: AcknowledgedRecord, last: i64, types: &[i8]) {
         for (index, offset) in (first.offset..=last).enumerate() {
             let acknowledge_type = match types.get(index).or(types.first().filter(|_| types.len() == 1)) {
@@ -158,7 +158,7 @@ impl Sharing {
 }
 
 impl Activity {
-    /// Takes in a request of a share group's member.
+    /// Records a request from a share group member.
     pub(super) fn share_request(&mut self, at: Time, pid: Pid, body: &RequestKind) {
         match body {
             RequestKind::ShareGroupHeartbeat(heartbeat) => {
@@ -187,7 +187,7 @@ impl Activity {
         }
     }
 
-    /// Batches of records that a member acknowledged.
+    /// Records a member's acknowledgement batches.
     fn acknowledged_by<'a>(
         &mut self,
         (at, pid): (Time, Pid),
@@ -206,7 +206,7 @@ impl Activity {
         }
     }
 
-    /// Records that a member acquired.
+    /// Records the acquired records in a `ShareFetch` response.
     pub(super) fn acquired_by(&mut self, (at, pid): (Time, Pid), fetch: ShareFetchResponse) {
         let group = self.groups.get(&pid).cloned().unwrap_or_default();
         for topic in fetch.responses {

@@ -1,14 +1,14 @@
-//! What many clones hold in parts, as one collection for those who want it so. Serves what a lab remembers; invariant: it is made when somebody asks for it, and a
-//! clone has none.
+//! A lazily built cache that is not copied when its owner is cloned. It presents data that checkpoints store in shared
+//! parts as one collection.
 
 use std::sync::OnceLock;
 
-/// A collection that may have been made.
+/// A lazily built collection. A clone starts empty.
 #[derive(Debug)]
 pub(super) struct Shown<T>(OnceLock<T>);
 
 impl<T> Shown<T> {
-    /// The collection; `make` makes it if it is not there.
+    /// Returns the collection, building it with `make` on first use.
     pub(super) fn get(&self, make: impl FnOnce() -> T) -> &T {
         self.0.get_or_init(make)
     }

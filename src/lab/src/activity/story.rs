@@ -1,5 +1,5 @@
-//! What became of single records: written, handed to consumers, asked for by time, deleted. Serves lessons; invariant: read
-//! off the clients' own frames (and, for segments that went, from what the brokers say), and bounded.
+//! A bounded history of individual records: produced, delivered, looked up by timestamp and deleted. It is taken from
+//! the clients' own frames, except for segment deletions, which the brokers report.
 
 use super::remembered::Remembered;
 use ottla_fact::{Because, DeletedSegment, PartitionName};
@@ -7,10 +7,10 @@ use ottla_records::{Batch, Limits, Record, TimestampType};
 use ottla_world::{Pid, Time};
 use std::collections::BTreeMap;
 
-/// A record, as it was written or handed to a consumer.
+/// A record that was produced, or delivered to a consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordSeen {
-    /// When its producer or consumer had the answer.
+    /// When the producer or consumer received the response.
     pub at: Time,
     /// The producer or consumer.
     pub pid: Pid,
@@ -24,78 +24,78 @@ pub struct RecordSeen {
     pub key: Option<String>,
     /// Its value as text, cut to 40 characters; empty for a tombstone.
     pub value: String,
-    /// It has no value: in a compacted topic it deletes its key.
+    /// Whether the value is null. In a compacted topic, such a record deletes its key.
     pub is_tombstone: bool,
-    /// Its timestamp, in milliseconds since 1970.
+    /// Its timestamp, in milliseconds since the Unix epoch.
     pub timestamp_ms: i64,
     /// Whether the broker set the timestamp (`LogAppendTime`).
     pub append_time: bool,
 }
 
-/// A client asked which offset belongs to a time.
+/// A `ListOffsets` lookup by timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeAsked {
-    /// When it was answered.
+    /// When the response arrived.
     pub at: Time,
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// The time, in milliseconds since 1970.
+    /// The requested timestamp, in milliseconds since the Unix epoch.
     pub timestamp_ms: i64,
     /// The offset of the first record at or after it; `None` if there is none.
     pub offset: Option<i64>,
 }
 
-/// A client had the beginning of a log deleted.
+/// A successful `DeleteRecords` request for one partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deletion {
-    /// When it was answered.
+    /// When the response arrived.
     pub at: Time,
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// The log begins here now.
+    /// The new log start offset.
     pub low_watermark: i64,
 }
 
-/// Why a segment went.
+/// The reason that a segment was deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RetiredBy {
     /// `retention.ms`.
     Time,
     /// `retention.bytes`.
     Size,
-    /// It lay before the log start offset.
+    /// The segment was below the log start offset.
     LogStart,
 }
 
-/// A segment that a broker let go.
+/// A segment that a broker deleted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Retired {
-    /// When.
+    /// When it was deleted.
     pub at: Time,
     /// The topic.
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// The segment's first offset.
+    /// The segment's base offset.
     pub base_offset: i64,
-    /// Why.
+    /// The reason.
     pub by: RetiredBy,
 }
 
-/// So many records, and of the rest each, are remembered.
+/// The maximum number of entries in each list.
 const REMEMBERED: usize = 20_000;
-/// Consumers and partitions of which the first offset is remembered.
+/// The maximum number of (consumer, partition) pairs whose first fetch offset is stored.
 const BEGINNINGS: usize = 2000;
-/// Records of larger batches are not looked at when they are written, in bytes: people write small ones.
+/// The size of the largest produced batch whose records are stored, in bytes. Typed records make small batches.
 const SMALL_BATCH_BYTES: u64 = 16_384;
-/// Characters kept of a key or value.
+/// The maximum length of a stored key or value, in characters.
 const TEXT: usize = 40;
 
-/// Everything of that kind.
+/// The history of individual records.
 #[derive(Clone, Debug)]
 pub struct Story {
     written: Remembered<RecordSeen>,
@@ -120,32 +120,32 @@ impl Default for Story {
 }
 
 impl Story {
-    /// Records of small batches that producers were told are written, in order of the answers.
+    /// The acknowledged records of small batches, in acknowledgement order.
     pub fn written(&self) -> &Remembered<RecordSeen> {
         &self.written
     }
 
-    /// Records handed to consumers, each once for each consumer, in order.
+    /// The records delivered to consumers, once per consumer, in order.
     pub fn handed(&self) -> &Remembered<RecordSeen> {
         &self.handed
     }
 
-    /// The offset that each consumer asked for first, of each partition it was handed records of.
+    /// Each consumer's first fetch offset in each partition that it received records from.
     pub fn began(&self) -> &BTreeMap<(Pid, String, i32), i64> {
         &self.began
     }
 
-    /// Offsets that were asked for by time, in order.
+    /// The lookups by timestamp, in order.
     pub fn times(&self) -> &Remembered<TimeAsked> {
         &self.times
     }
 
-    /// Beginnings of logs that clients had deleted, in order.
+    /// The successful `DeleteRecords` requests, in order.
     pub fn deletions(&self) -> &Remembered<Deletion> {
         &self.deletions
     }
 
-    /// Segments that brokers let go; each replica does it for itself.
+    /// The deleted segments. Each replica deletes its own, so a segment appears once per replica.
     pub fn retired(&self) -> &Remembered<Retired> {
         &self.retired
     }
@@ -157,7 +157,7 @@ impl Story {
         let Ok(records) = batch.records(&Limits::default()) else { return };
         let seen = records.iter().map(|record| {
             let mut seen = seen((at, pid), (topic, partition), batch, record);
-            // A producer counts from 0; the broker moved the batch to its place.
+            // The producer's offsets start at 0; the broker assigns the real base offset.
             seen.offset = base + (record.offset - batch.header.base_offset);
             seen
         });
@@ -176,7 +176,7 @@ impl Story {
         }
     }
 
-    /// An answer to "which offset at this time?"; negative times are Kafka's names for beginning, end and the like.
+    /// Records a `ListOffsets` response. Negative timestamps mean earliest, latest and so on, and are ignored.
     pub(super) fn time(&mut self, at: Time, place: (&str, i32), timestamp_ms: i64, offset: i64) {
         if timestamp_ms >= 0 {
             let (topic, partition) = (place.0.to_owned(), place.1);
@@ -190,7 +190,7 @@ impl Story {
         self.deletions.push(Deletion { at, topic, partition, low_watermark });
     }
 
-    /// A broker let segments go.
+    /// Records that a broker deleted segments.
     pub(super) fn retire(&mut self, at: Time, name: &PartitionName, segments: &[DeletedSegment]) {
         for segment in segments {
             let by = match segment.because {

@@ -1,5 +1,5 @@
-//! One connection's requests and answers. Serves the activity; invariant: an answer is understood by the request it
-//! belongs to, and what can't be decoded is passed over, never trusted.
+//! Tracks the requests and responses on one connection. A response is decoded using its request's API key and version.
+//! Frames that cannot be decoded are skipped.
 
 use super::{Acknowledged, Activity, Refusal, coordination::Committing, refused::is_refusal};
 use crate::{ledger::Talked, messages::msg, protocol::Happened};
@@ -18,26 +18,26 @@ pub(super) struct Talk {
     pub(super) client: Pid,
     pub(super) server: Pid,
     from_laptop: bool,
-    /// The node that serves it.
+    /// The server's node id.
     node: Option<i32>,
-    /// The same, until it has answered.
+    /// The server's node id, until its first response.
     unheard: Option<i32>,
-    /// By correlation id, in the order in which they were asked: answers come in that order.
+    /// The pending requests with their correlation ids, in the order sent. Responses arrive in the same order.
     waiting: VecDeque<(i32, Asked)>,
-    /// What is fetched, by topic and partition: a fetch of a session, and its answer, name only what changed (KIP-227).
+    /// The partitions being fetched. Within a fetch session, requests and responses list only what changed (KIP-227).
     readings: BTreeMap<(String, i32), Reading>,
 }
 
-/// A partition that is fetched.
+/// The fetch state of one partition.
 #[derive(Clone, Copy, Debug)]
 struct Reading {
-    /// From here.
+    /// The fetch offset.
     offset: i64,
-    /// As it was told last, -1 before.
+    /// The high watermark in the last response, or -1 before the first.
     high_watermark: i64,
 }
 
-/// What an answer is waited for.
+/// A request that is waiting for its response.
 #[derive(Clone, Debug)]
 struct Asked {
     api_key: i16,
@@ -47,26 +47,26 @@ struct Asked {
     /// When it reached the broker.
     at: Time,
     acks: i16,
-    /// Produce: topic, partition, batches.
+    /// For `Produce`: the topic, partition and batches.
     written: Vec<(String, i32, Bytes)>,
-    /// ListOffsets: topic and partition to the time asked for.
+    /// For `ListOffsets`: the requested timestamp of each partition.
     times: BTreeMap<(String, i32), i64>,
-    /// Commits: group and offsets.
+    /// For an offset commit: the group and offsets.
     committing: Option<Committing>,
 }
 
 impl Asked {
-    /// What was to be written to a partition.
+    /// The batches that the request contains for a partition.
     fn batches(&self, place: (&str, i32)) -> impl Iterator<Item = Batch> {
         let written = self.written.iter().filter(move |(topic, partition, _)| (topic.as_str(), *partition) == place);
         written.flat_map(|(_, _, bytes)| Batches::new(bytes.clone()).map_while(Result::ok))
     }
 }
 
-/// So many requests may wait on one connection; older ones are forgotten.
+/// The maximum number of pending requests per connection. The oldest are dropped.
 const MOST_WAITING: usize = 1000;
 
-/// Brokers answer sooner, if only to say that there is nothing, in milliseconds.
+/// The time within which a healthy broker responds, even to an empty fetch, in milliseconds.
 const ANSWER_MS: u64 = 1000;
 
 impl Talk {
@@ -91,7 +91,8 @@ impl Talk {
         self.waiting.remove(at).map(|(_, asked)| asked)
     }
 
-    /// The node, if a program of the laptop waits for its answer for longer than brokers take, and since when.
+    /// If a client on the laptop has an overdue request on this connection, returns the node and the time the request
+    /// was sent.
     pub(super) fn is_silent(&self, now: Time) -> Option<(i32, Time)> {
         let takes_long = |asked: &Asked| {
             [ApiKey::JoinGroup as i16, ApiKey::SyncGroup as i16].contains(&asked.api_key)
@@ -101,17 +102,17 @@ impl Talk {
         Some((self.node.filter(|_| self.from_laptop)?, since))
     }
 
-    /// The node that a program of the laptop speaks to.
+    /// The server's node id, if the client runs on the laptop.
     pub(super) fn node(&self) -> Option<i32> {
         self.node.filter(|_| self.from_laptop)
     }
 
-    /// What a response's frame answers; it is not waited for any more.
+    /// Removes and returns the pending request that a response frame belongs to.
     fn answered(&mut self, frame: &Bytes) -> Option<Asked> {
         ottla_wire::peek_correlation_id(frame).and_then(|id| self.take(id))
     }
 
-    /// The API of a frame sent from one end, and whether it is an answer; -1 if unknown.
+    /// Returns the API key of a frame sent by `from` (-1 if unknown) and whether the frame is a response.
     pub(super) fn api_of(&mut self, at: Time, from: Pid, frame: &Bytes) -> (i16, bool) {
         if from == self.client {
             let Some((api_key, version, correlation_id)) = ottla_wire::peek_api(frame) else { return (-1, false) };
@@ -140,7 +141,7 @@ impl Activity {
     pub(super) fn delivered(&mut self, at: Time, connection: ConnectionId, from: Pid, frame: &Bytes) {
         let Some(talk) = self.talks.get_mut(&connection) else { return };
         if !talk.from_laptop {
-            // What nodes say to each other is counted as under way and not read.
+            // Frames between nodes are tracked while in flight but not decoded.
             if from != talk.client {
                 talk.answered(frame);
             }
@@ -325,7 +326,7 @@ impl Activity {
                 }
             }
         }
-        // Who has read all there is to be read, and got nothing more.
+        // Partitions where the consumer is at the high watermark and received no records.
         let waits = talk.readings.iter().filter(|(place, r)| r.offset == r.high_watermark && !got.contains(*place));
         waits.for_each(|(place, reading)| self.dealings.wait(at, talk.client, place, reading.high_watermark));
     }
@@ -339,7 +340,7 @@ impl Activity {
 
     fn write_refused(&mut self, (at, pid): (Time, Pid), node: Option<i32>, topic: &str, code: i16) {
         let error = ErrorCode::from_code(code);
-        // Of too few replicas the broker speaks itself.
+        // The broker reports `NOT_ENOUGH_REPLICAS` itself.
         if !matches!(error, ErrorCode::None | ErrorCode::NotEnoughReplicas) {
             let (topic, error, pid) = (topic.to_owned(), error.name().to_owned(), pid.0);
             let text = msg!(event_produce_rejected, pid, topic, error);
@@ -371,8 +372,8 @@ impl Activity {
         }
     }
 
-    /// `hidden` are the aborted transactions that the answer names, by first offset and producer: a consumer that reads committed
-    /// records only does not hand their records out.
+    /// Records the batches of a fetch response. `hidden` are the aborted transactions that the response lists, as first
+    /// offset and producer id. A `read_committed` consumer does not deliver their records.
     fn read(
         &mut self,
         (at, pid): (Time, Pid),

@@ -1,5 +1,5 @@
-//! How producers fared over virtual time. Serves plots; invariant: what is plotted is the difference of a producer's own counters
-//! between two looks, and a producer that has ended keeps its lines, to be compared with the next one.
+//! Producer metrics over virtual time, for charts. Each point is the difference of the producer's own counters between
+//! two samples. The series of a producer that has exited remain, for comparison with the next one.
 
 use super::samples::Samples;
 use crate::protocol::WriterPast;
@@ -7,12 +7,12 @@ use ottla_client::ProducerMetrics;
 use ottla_world::{Pid, Time, World};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// How often that is looked at, in milliseconds.
+/// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 1000;
-/// So many producers are remembered.
+/// The maximum number of producers to track.
 const MOST: usize = 8;
 
-/// One producer.
+/// The metrics of one producer.
 #[derive(Clone, Debug, Default)]
 struct Writer {
     name: String,
@@ -22,7 +22,7 @@ struct Writer {
     latency_ms: Samples<Option<i64>>,
 }
 
-/// All of them, by process. Checkpoints share what is not changed afterwards.
+/// The metrics of all producers, by process. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Writers {
     look_at: Time,
@@ -31,7 +31,7 @@ pub(super) struct Writers {
 }
 
 impl Writers {
-    /// Looks at these producers, if it is time.
+    /// Samples these producers if the interval has elapsed.
     pub(super) fn poll(&mut self, world: &World, producers: impl Iterator<Item = Pid>) {
         let now = world.now();
         if now < self.look_at {
@@ -51,7 +51,7 @@ impl Writers {
         }
     }
 
-    /// A process has ended: its lines end.
+    /// Ends the series of a process that has exited.
     pub(super) fn ended(&mut self, at: Time, pid: Pid) {
         if self.all.contains_key(&pid)
             && let Some(writer) = Arc::make_mut(&mut self.all).get_mut(&pid)
@@ -61,7 +61,7 @@ impl Writers {
         }
     }
 
-    /// All producers, in the order in which they began.
+    /// All producers, in start order.
     pub(super) fn rows(&self) -> Vec<WriterPast> {
         let points = |line: &Samples<Option<i64>>| line.iter().map(|(at, value)| (at.as_micros(), *value)).collect();
         let row = |(pid, writer): (&Pid, &Writer)| WriterPast {
@@ -88,7 +88,7 @@ impl Writer {
     }
 }
 
-/// The tool and its process, as `kafka-console-producer 23`.
+/// The tool's name and process id, such as `kafka-console-producer 23`.
 fn name(world: &World, pid: Pid) -> String {
     let command = world.process_info(pid).map_or("", |info| info.command.as_str());
     let tool = command.split_whitespace().next().unwrap_or_default();

@@ -1,18 +1,18 @@
-//! The folder as one ZIP file, which every system opens. Serves the page; invariant: nothing is compressed and no time is noted, so the
-//! same files give the same bytes.
+//! Packs an export into a ZIP file for download. There is no compression and no timestamp, so the same files give the
+//! same bytes.
 
 use super::ExportedFile;
 use ottla_records::crc32;
 
 /// The name of the folder in the archive.
 const FOLDER: &str = "ottla-lab/";
-/// "Made by" Unix, so that the mode of a file counts; version 2.0 of the format.
+/// "Version made by": Unix, so that file modes apply, and version 2.0 of the format.
 const MADE_BY: u16 = 3 << 8 | 20;
 const NEEDED: u16 = 20;
-/// 1980-01-01, the first day that the format knows.
+/// 1980-01-01, the earliest date in the ZIP format.
 const DAY: u16 = 1 << 5 | 1;
 
-/// An archive with one folder that holds these files. Together they are far below the four gibibytes that the format has room for.
+/// Builds a ZIP archive with these files in one folder. Exports are far below the format's limit of 4 GiB.
 pub fn archive(files: &[ExportedFile]) -> Vec<u8> {
     let mut out = Vec::with_capacity(files.iter().map(|file| file.data.len() + 256).sum());
     let mut index = Vec::new();
@@ -26,7 +26,7 @@ pub fn archive(files: &[ExportedFile]) -> Vec<u8> {
         index.extend(b"PK\x01\x02");
         index.extend(MADE_BY.to_le_bytes());
         index.extend(&both);
-        // No comment, first disk, no attributes of its own kind.
+        // No comment, disk 0, no internal attributes.
         index.extend([0; 6]);
         let mode: u32 = if file.name.ends_with(".sh") { 0o100_755 } else { 0o100_644 };
         index.extend((mode << 16).to_le_bytes());
@@ -43,11 +43,11 @@ pub fn archive(files: &[ExportedFile]) -> Vec<u8> {
     out
 }
 
-/// What stands in a file's own header and in the index alike, from the version to the length of extra fields.
+/// The fields that the local file header and the central directory share, from the version to the extra field length.
 fn both(file: &ExportedFile) -> Vec<u8> {
     let len = (file.data.len() as u32).to_le_bytes();
     let mut out = Vec::new();
-    // Version, no flags, stored as it is, midnight, day.
+    // Version, no flags, no compression, time (midnight), date.
     [NEEDED, 0, 0, 0, DAY].iter().for_each(|field| out.extend(field.to_le_bytes()));
     out.extend(crc32(&file.data).to_le_bytes());
     out.extend([len, len].concat());

@@ -1,5 +1,5 @@
-//! The lab's servers as a real cluster has them. Serves `docker-compose.yml` and the script; invariant: the real cluster is of today, so where a
-//! lab has ZooKeeper servers it has controllers.
+//! Maps the lab's servers to those of a real cluster, for `docker-compose.yml` and `load.sh`. The real cluster runs
+//! current Kafka, so ZooKeeper servers become controllers.
 
 use super::{
     readme::Differences,
@@ -15,11 +15,11 @@ pub(super) struct Node {
     pub(super) broker: Option<u16>,
     /// Its port for the quorum, if it is a controller.
     pub(super) controller: Option<u16>,
-    /// Its `server.properties`, without what says who and where it is.
+    /// Its `server.properties`, without the properties for its identity, addresses and directories.
     pub(super) settings: BTreeMap<String, String>,
 }
 
-/// Settings of a machine, not of a cluster.
+/// Properties that are specific to one machine.
 const OWN: &[&str] = &[
     "advertised.listeners",
     "broker.id",
@@ -36,12 +36,12 @@ const OWN: &[&str] = &[
     "process.roles",
 ];
 
-/// All servers, by their ids.
+/// All servers, ordered by id.
 pub(super) fn nodes(lab: &Lab, differences: &mut Differences) -> Vec<Node> {
     let a_broker = lab.cluster.ids(NodeKind::Broker).next();
     let node = |(id, node): (&i32, &crate::cluster::Node)| {
         let zookeeper = node.port_as(NodeKind::ZooKeeper);
-        // A ZooKeeper server's own file says nothing that a controller knows.
+        // A ZooKeeper server's properties do not apply to a controller, so use a broker's.
         let mut settings = lab.cluster.settings(a_broker.filter(|_| zookeeper.is_some()).unwrap_or(*id));
         settings.retain(|key, _| !OWN.contains(&key.as_str()) && !key.starts_with("zookeeper."));
         Node {

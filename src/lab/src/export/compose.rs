@@ -1,5 +1,5 @@
-//! `docker-compose.yml`: the lab's servers, each a container of Kafka's official image. Invariant: all containers share one network, as
-//! if they ran on one machine, so that every address is the one it is in the lab, inside and outside.
+//! Generates `docker-compose.yml`, with one container of the official Kafka image per server. All containers share one
+//! network namespace, so every address is the same as in the lab, both inside and outside the containers.
 
 use super::{brokers::Node, text};
 use crate::{Cluster, messages::msg};
@@ -39,7 +39,7 @@ fn common(nodes: &[Node]) -> BTreeMap<String, String> {
     common
 }
 
-/// The machine on which a person types; it has the network.
+/// Writes the service that the user runs commands in. It owns the shared network.
 fn laptop(out: &mut String, nodes: &[Node]) {
     _ = write!(out, "  # {}\n  laptop:\n    image: ", msg!(export_compose_shell));
     out.push_str(IMAGE);

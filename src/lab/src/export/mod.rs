@@ -1,5 +1,7 @@
-//! A lab as a folder for a real cluster: `docker-compose.yml`, a script that fills the cluster with Kafka's own tools, the records, and
-//! what differs. Serves `ottla export` and the page; invariant: the same lab gives the same bytes, and what is read of it is read only.
+//! Exports a lab as a folder for a real cluster: `docker-compose.yml`, a script that loads the cluster using Kafka's
+//! own tools, the records, and a list of differences. `ottla export` and the site use it.
+//!
+//! Exporting does not modify the lab, and the same lab gives the same bytes.
 
 mod archive;
 mod brokers;
@@ -17,29 +19,30 @@ use crate::{Lab, messages::msg, views::metadata};
 use readme::Differences;
 use thiserror::Error;
 
-/// The most bytes of records in a folder: all that a learner types, and a file that an editor still opens.
+/// The maximum size of the exported records, in bytes: enough for anything a learner types, and small enough to open in
+/// an editor.
 pub const MOST_EXPORTED_BYTES: usize = 64 << 20;
 
-/// A file of the folder.
+/// A file of an export.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExportedFile {
     /// Its name.
     pub name: &'static str,
-    /// What it holds.
+    /// Its contents.
     pub data: Vec<u8>,
 }
 
-/// Why there is nothing to take along.
+/// An error from exporting a lab.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ExportError {
-    /// Nobody lives who knows the topics.
+    /// No live node has the cluster metadata.
     #[error("{}", msg!(export_nothing_runs))]
     NothingRuns,
 }
 
 impl Lab {
-    /// The folder: brokers, settings, topics, records and committed offsets, for a cluster of real Kafka. Of a lab with more than
-    /// [`MOST_EXPORTED_BYTES`] of records the newest of each partition.
+    /// Exports the brokers, configuration, topics, records and committed offsets for a real Kafka cluster. If the
+    /// records exceed [`MOST_EXPORTED_BYTES`], only the newest of each partition are included.
     ///
     /// # Errors
     /// [`ExportError::NothingRuns`].
@@ -47,7 +50,7 @@ impl Lab {
         self.export_within(MOST_EXPORTED_BYTES)
     }
 
-    /// The same with room for so many bytes of records.
+    /// Exports the lab with at most `bytes` bytes of records.
     ///
     /// # Errors
     /// [`ExportError::NothingRuns`].

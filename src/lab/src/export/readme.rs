@@ -1,4 +1,4 @@
-//! `README.txt`: how the folder is used, and all that differs from the lab. Invariant: whatever could not be taken along is named here.
+//! Generates `README.txt`, which explains how to use the export and lists everything that could not be exported.
 
 use super::{
     brokers::{Node, broker_ids},
@@ -11,10 +11,10 @@ use std::fmt::Write as _;
 /// The heading of the README's last section.
 pub(super) const DIFFERENCES: &str = msg!(export_differences);
 
-/// So many partitions are named of those that share a difference.
+/// The maximum number of partitions to list for one difference.
 const NAMED: usize = 12;
 
-/// What is not in the real cluster as it was in the lab.
+/// The differences between the lab and the exported cluster.
 #[derive(Debug, Default)]
 pub(super) struct Differences {
     unreadable: Vec<String>,
@@ -25,14 +25,14 @@ pub(super) struct Differences {
 }
 
 impl Differences {
-    /// A sentence of its own.
+    /// Adds a difference as a complete sentence.
     pub(super) fn say(&mut self, sentence: String) {
         if !self.others.contains(&sentence) {
             self.others.push(sentence);
         }
     }
 
-    /// No disk has the partition.
+    /// Records that no disk has the partition.
     pub(super) fn unreadable(&mut self, topic: &str, partition: i32) {
         self.unreadable.push(format!("{topic}-{partition}"));
     }

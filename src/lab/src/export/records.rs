@@ -1,6 +1,7 @@
-//! A partition's records as lines of `records.tsv`. Serves the folder; invariant: what consumers may count on is there, in order, and
-//! nothing else: no records of aborted or open transactions, none that a new leader could lose. The newest come first where there is
-//! no room for all.
+//! Converts a partition's records to lines of `records.tsv`.
+//!
+//! Only committed records are exported, in order: none from aborted or open transactions, and none that a leader change
+//! could lose. If they do not all fit, the newest are preferred.
 
 use super::text::field;
 use crate::{Cluster, Lab};
@@ -11,42 +12,42 @@ use ottla_records::{Batch, BatchHeader, Batches, Limits};
 use ottla_world::{Disk, World};
 use std::{borrow::Cow, collections::VecDeque};
 
-/// Bytes read at once.
+/// The number of bytes per read.
 const CHUNK_BYTES: u64 = 1 << 20;
-/// A batch that unpacks to more is left out.
+/// Decompression limits. A batch that exceeds them is omitted.
 const LIMITS: Limits = Limits { max_decompressed_bytes: 16 << 20, max_records: 1 << 20, max_headers: 1 << 20 };
 
-/// What is taken of a partition.
+/// The exported records of one partition.
 #[derive(Debug, Default)]
 pub(super) struct Taken {
-    /// Its lines.
+    /// The lines for `records.tsv`.
     pub(super) lines: Vec<u8>,
-    /// How many records these are.
+    /// The number of records.
     pub(super) count: i64,
-    /// Where the lab had them: the first offset there, the place here, and how many follow each other in both.
+    /// Runs of consecutive records: the first offset in the lab, the first offset in the export, and the length.
     runs: Vec<(i64, i64, i64)>,
-    /// Records for which there was no room.
+    /// The number of records that did not fit.
     pub(super) left_out: u64,
-    /// Records of transactions whose end is not decided.
+    /// The number of records in open transactions.
     pub(super) undecided: u64,
-    /// The greatest time stamp, and until when retention keeps all of them.
+    /// The largest timestamp, and the time at which retention would first delete a record.
     pub(super) newest: Option<i64>,
     pub(super) kept_until: Option<i64>,
 }
 
 impl Taken {
-    /// Where the record stands here that had this offset, or the next one that is there.
+    /// Maps an offset in the lab to the exported offset of that record, or of the next exported record.
     pub(super) fn place_of(&self, offset: i64) -> i64 {
         let run = self.runs.iter().rev().find(|(first, ..)| *first <= offset);
         run.map_or(0, |(first, place, count)| place + (offset - first).min(*count))
     }
 
-    /// Whether every record has the offset it had.
+    /// Whether every record has the same offset as in the lab.
     pub(super) fn has_same_offsets(&self) -> bool {
         self.runs.iter().all(|(first, place, _)| first == place)
     }
 
-    /// Puts what a batch has behind the others.
+    /// Appends the records of a batch.
     fn add(&mut self, batch: Lines) {
         self.lines.extend(batch.text);
         for offset in batch.offsets {
@@ -65,7 +66,7 @@ struct Lines {
     offsets: Vec<i64>,
 }
 
-/// A replica that is read: its leader's while one lives, else the one that knows most, as its disk has it.
+/// The replica to export: the leader if it is alive, otherwise the most up-to-date replica on disk.
 pub(super) struct Replica<'w> {
     disk: Cow<'w, Disk>,
     log: PartitionLog,
@@ -88,12 +89,12 @@ impl<'w> Replica<'w> {
         replicas.max_by_key(|replica| (replica.log.latest_epoch(), replica.end))
     }
 
-    /// What its log takes on the disk.
+    /// The size of its log on disk, in bytes.
     pub(super) fn size_bytes(&self) -> u64 {
         self.log.size_bytes()
     }
 
-    /// Its records, as far as their lines take no more than `room` bytes.
+    /// Exports the newest records whose lines fit in `room` bytes.
     pub(super) fn take(&self, topic: &str, partition: i32, room: usize, now_ms: i64) -> Taken {
         let aborted = self.log.aborted_transactions(self.log.log_start_offset(), self.end);
         let mut taken = Taken::default();
@@ -121,7 +122,8 @@ impl<'w> Replica<'w> {
         taken
     }
 
-    /// The headers of the last batches that take no more than `room` bytes together; the records of the others are counted.
+    /// Returns the headers of the last batches that fit in `room` bytes. Adds the number of earlier records to
+    /// `left_out`.
     fn headers(&self, room: usize, left_out: &mut u64) -> VecDeque<BatchHeader> {
         let (mut headers, mut bytes) = (VecDeque::new(), 0);
         let mut offset = self.log.log_start_offset();
@@ -158,7 +160,7 @@ impl<'w> Replica<'w> {
         begun.is_some_and(|first| first <= header.base_offset)
     }
 
-    /// None if it can't be unpacked.
+    /// Converts a batch to lines. Returns `None` if it cannot be decoded.
     fn lines(&self, topic: &str, partition: i32, batch: &Batch, now_ms: i64, taken: &mut Taken) -> Option<Lines> {
         let mut lines = Lines { text: Vec::new(), offsets: Vec::new() };
         let config = self.log.config();
@@ -197,7 +199,7 @@ fn is_aborted(aborted: &[AbortedTransaction], header: &BatchHeader) -> bool {
     header.is_transactional() && aborted.iter().any(holds)
 }
 
-/// A replica whose broker does not run: what its log holds is what it would lead with.
+/// Opens a replica from its broker's disk. The whole log is included, as it would be if that broker became the leader.
 fn at_rest<'w>(world: &'w World, cluster: &Cluster, node: i32, topic: &str, partition: i32) -> Option<Replica<'w>> {
     let log_dir = cluster.log_dir(node);
     let dir = format!("{log_dir}/{topic}-{partition}");

@@ -1,5 +1,6 @@
-//! `load.sh`: what `load.sh` beside this file defines, called for one lab. Invariant: names and values of people are quoted arguments,
-//! or lines of a here-document that holds only `key=value` and numbers.
+//! Generates `load.sh`: the functions from the `load.sh` next to this file, followed by the calls for one lab.
+//! User-supplied names and values appear only as quoted arguments, or in here-documents of `key=value` lines and
+//! numbers.
 
 use super::{
     brokers::{Node, broker_ids},
@@ -13,9 +14,9 @@ use ottla_broker::{GroupKind, GroupView};
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use std::{collections::BTreeMap, fmt::Write as _};
 
-/// The functions.
+/// The script's function definitions.
 const HEAD: &str = include_str!("load.sh");
-/// What would refuse or delete records while they are written: set when all are there.
+/// Topic configs that could reject or delete records during loading. They are set afterwards.
 const LATE: &[&str] = &[
     "cleanup.policy",
     "max.compaction.lag.ms",
@@ -26,7 +27,7 @@ const LATE: &[&str] = &[
     "retention.bytes",
     "retention.ms",
 ];
-/// Kafka's own limit for a batch; a smaller one is set late.
+/// Kafka's default `max.message.bytes`. A smaller limit is set after loading.
 const USUAL_BATCH_BYTES: u64 = 1_048_588;
 
 pub(super) fn write(
@@ -57,7 +58,8 @@ pub(super) fn write(
     out
 }
 
-/// A command that reads these lines. None of them can be the end: all hold `=`, a comma, or a topic's name and no blank.
+/// Writes a command with a here-document. No line can match the delimiter: each contains `=` or a comma, or is a topic
+/// name, which has no spaces.
 fn here(out: &mut String, command: &str, lines: &str) {
     if !lines.is_empty() {
         _ = write!(out, "{command} <<'THE END'\n{lines}THE END\n");
@@ -66,7 +68,7 @@ fn here(out: &mut String, command: &str, lines: &str) {
 
 fn is_early(key: &str, value: &str) -> bool {
     let is_small = key == "max.message.bytes" && value.trim().parse().is_ok_and(|bytes: u64| bytes < USUAL_BATCH_BYTES);
-    // `kafka-topics` splits at the sign and trims.
+    // `kafka-topics` splits at `=` and trims the value.
     let is_plain = !value.is_empty() && !value.contains('=') && value.trim() == value;
     is_plain && !is_small && !LATE.contains(&key)
 }
@@ -101,7 +103,7 @@ fn settings<'a>(out: &mut String, command: &str, settings: impl Iterator<Item = 
     here(out, command, &lines);
 }
 
-/// Dynamic settings of brokers, groups and clients' metrics.
+/// Writes the dynamic configs of brokers, groups and client metrics.
 fn others(out: &mut String, lab: &Lab, image: &MetadataImage, differences: &mut Differences) {
     for resource in image.configured_resources() {
         let command = match resource {
@@ -130,7 +132,7 @@ fn others(out: &mut String, lab: &Lab, image: &MetadataImage, differences: &mut 
     }
 }
 
-/// Whether a fresh cluster has the setting: Kafka writes it where eligible leader replicas are kept.
+/// Whether a new cluster already has this config. Kafka sets it when eligible leader replicas are enabled.
 fn is_given(resource: &ConfigResource, key: &str, value: &str) -> bool {
     (resource, key, value) == (&ConfigResource::DefaultBroker, "min.insync.replicas", "1")
 }
@@ -156,7 +158,7 @@ fn quotas(out: &mut String, image: &MetadataImage, differences: &mut Differences
     }
 }
 
-/// Committed offsets, at the same records.
+/// Writes the committed offsets, translated so that they point to the same records.
 fn groups(out: &mut String, lab: &Lab, topics: &[Topic], differences: &mut Differences) {
     let brokers = lab.cluster.ids(NodeKind::Broker).filter_map(|id| lab.cluster.broker(&lab.world, id));
     let groups: BTreeMap<String, GroupView> =

@@ -1,9 +1,9 @@
-//! How text of people stands in the folder's files. Serves all of them; invariant: whatever a key, a value or a group's name holds, a
-//! reader of the file gets it back byte for byte, and nothing of it is read as a command, a line or a column.
+//! Escaping for the exported files. Any key, value or group name is read back byte for byte, and no part of it can be
+//! interpreted as a command, line break or column separator.
 
 pub(super) use crate::installation::property_value as property;
 
-/// A field of `records.tsv`: `\N` for none; control characters and what is no UTF-8 are escaped.
+/// Writes a field of `records.tsv`. Null is `\N`; control characters and invalid UTF-8 are escaped.
 pub(super) fn field(out: &mut Vec<u8>, bytes: Option<&[u8]>) {
     let Some(bytes) = bytes else { return out.extend_from_slice(br"\N") };
     for chunk in bytes.utf8_chunks() {
@@ -32,17 +32,18 @@ fn escape(out: &mut Vec<u8>, bytes: &[u8]) {
     bytes.iter().for_each(|byte| out.extend_from_slice(format!("\\x{byte:02x}").as_bytes()));
 }
 
-/// A value of the environment in `docker-compose.yml`: Kafka's image makes a property of it, and Compose itself reads `$`.
+/// Escapes an environment value in `docker-compose.yml`. The Kafka image turns it into a property, and Compose
+/// interpolates `$`.
 pub(super) fn environment(value: &str) -> String {
     yaml(&property(value)).replace('$', "$$")
 }
 
-/// A string in double quotes, of letters that [`property`] leaves.
+/// Quotes the output of [`property`] as a YAML string.
 fn yaml(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""))
 }
 
-/// The name of the variable by which Kafka's image takes a setting.
+/// The environment variable that the Kafka image maps to this property.
 pub(super) fn variable(key: &str) -> String {
     let name = key.to_uppercase().replace('_', "__").replace('-', "___").replace('.', "_");
     format!("KAFKA_{name}")

@@ -1,4 +1,5 @@
-//! The topics with what is taken of them. Serves the folder; invariant: partitions share the room so that small ones are whole.
+//! Collects the topics and their records for an export. Partitions share the size budget so that small ones are
+//! exported completely.
 
 use super::{
     readme::Differences,
@@ -9,7 +10,7 @@ use crate::Lab;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use std::collections::BTreeMap;
 
-/// Kafka makes these by itself.
+/// Internal topics, which Kafka creates itself.
 const INTERNAL: &[&str] = &["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
 pub(super) struct Topic {
@@ -23,7 +24,7 @@ pub(super) struct Partition {
     pub(super) taken: Taken,
 }
 
-/// All topics by name, with no more than `room` bytes of records.
+/// Collects all topics in name order, with at most `room` bytes of records.
 pub(super) fn all(lab: &Lab, image: &MetadataImage, room: usize, differences: &mut Differences) -> Vec<Topic> {
     let mut taken = records(lab, image, room, differences);
     let topic = |topic: &ottla_controller::image::TopicImage| Topic {
@@ -59,7 +60,7 @@ fn records(
             }
         }
     }
-    // The small ones first: what they leave is for the others.
+    // Smallest first, so that their unused budget goes to the larger ones.
     replicas.sort_by(|a, b| (a.0, a.1, a.2).cmp(&(b.0, b.1, b.2)));
     let (now_ms, count) = (lab.world.wall_ms(lab.cluster.laptop()), replicas.len());
     let mut all = BTreeMap::new();
@@ -72,7 +73,7 @@ fn records(
     all
 }
 
-/// `records.tsv`.
+/// Builds `records.tsv`.
 pub(super) fn lines(topics: Vec<Topic>) -> Vec<u8> {
     let mut lines = b"# topic\tpartition\ttimestamp\tkey\tvalue\tname and value of each header; \\N is null\n".to_vec();
     topics.into_iter().flat_map(|topic| topic.partitions).for_each(|partition| lines.extend(partition.taken.lines));

@@ -1,5 +1,5 @@
-//! What a person breaks and mends. Serves the lab's inputs and the `fault` command; invariant: what is wrong is read from the
-//! world itself, so that no second book can disagree with it.
+//! Injects and heals faults, for lab inputs and the `fault` command. Active faults are always read from the world, so
+//! there is no second copy that could disagree with it.
 
 mod obey;
 mod order;
@@ -33,7 +33,8 @@ impl Lab {
         self.cluster.act(&mut self.world, node, action);
     }
 
-    /// Changes one direction of a link between two nodes; 0 is the laptop. Nothing happens if there is no such node.
+    /// Changes one direction of a link between two nodes, where 0 is the laptop. Does nothing if either node does not
+    /// exist.
     pub(crate) fn change_link(&mut self, from_node: i32, to_node: i32, action: LinkAction) {
         let (Some(from), Some(to)) = (self.cluster.host(from_node), self.cluster.host(to_node)) else { return };
         if from == to {
@@ -50,7 +51,7 @@ impl Lab {
         faults.iter().for_each(|fault| self.world.cause(fault));
     }
 
-    /// What makes a link well again: the loss ends before what was held back goes out.
+    /// The changes that heal a link. Packet loss ends before the delayed data is released.
     fn link_cures(&mut self, from: HostId, to: HostId) -> Vec<Fault> {
         let link = self.world.link(from, to);
         let (lossy, losing) = (link.loss_percent > 0, link.lose_next > 0);
@@ -61,7 +62,7 @@ impl Lab {
         cures
     }
 
-    /// Ends every fault that is in effect.
+    /// Heals all active faults.
     pub(crate) fn heal_all(&mut self) {
         self.record_fault(LabInput::HealAll);
         for row in self.link_rows() {
@@ -84,7 +85,7 @@ impl Lab {
         }
     }
 
-    /// The links that are not as they should be.
+    /// The links that are cut, slow or lossy.
     pub(crate) fn link_rows(&self) -> Vec<LinkRow> {
         let faulty = self.world.links().filter(|(.., l)| l.cut || l.extra_us > 0 || l.loss_percent > 0);
         let row = |(from, to, link): (HostId, HostId, &ottla_world::Link)| LinkRow {
@@ -97,7 +98,7 @@ impl Lab {
         faulty.map(row).collect()
     }
 
-    /// What is wrong with a node's host.
+    /// The disk and clock faults of a node's host.
     pub(crate) fn host_faults(&self, node: i32) -> HostFaults {
         let Some(host) = self.cluster.host(node) else { return HostFaults::default() };
         let disk = self.world.disk(host);

@@ -1,5 +1,5 @@
-//! The `fault` command's host side: orders are carried out, or refused with a reason. Serves the terminal; invariant: what it
-//! does is what a [`LabInput`] of the same meaning does; the typed line stands in the journal, so nothing else has to.
+//! The host side of the `fault` command, which applies a request or rejects it with a reason. A request has the same
+//! effect as the equivalent [`LabInput`]. Only the typed line is written to the journal.
 
 use super::order::{FaultOrder, HELP, Whom};
 use crate::{
@@ -12,7 +12,8 @@ use ottla_shell::{START_SERVER, START_ZOOKEEPER};
 use ottla_world::Pid;
 
 impl Lab {
-    /// Answers what a process asks of the lab: exit code and text; none for one that goes on as a server.
+    /// Handles a process's request to the lab. Returns the exit code and output, or `None` if the process continues as
+    /// a server.
     pub(crate) fn answer_question(&mut self, pid: Pid, words: &[String]) -> Option<(u8, String)> {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match words.as_slice() {
@@ -34,7 +35,7 @@ impl Lab {
         })
     }
 
-    /// Carries out an order; what to say about it.
+    /// Applies a parsed `fault` command and returns its output.
     pub(crate) fn obey(&mut self, order: &FaultOrder) -> Result<String, String> {
         let inputs = self.inputs_of(order)?;
         let nothing = inputs.contains(&LabInput::HealAll) && self.list_faults() == NOTHING;
@@ -84,10 +85,10 @@ impl Lab {
         self.metric_history.mark(self.world.now(), text);
     }
 
-    /// The inputs that an order means now; none for one that only asks.
+    /// Resolves a `fault` command to lab inputs. A query resolves to none.
     ///
     /// # Errors
-    /// Nobody of that name, or nothing that would change, with what is there.
+    /// Fails if the target does not exist or the command would have no effect. The message describes the current state.
     pub fn inputs_of(&self, order: &FaultOrder) -> Result<Vec<LabInput>, String> {
         match order {
             FaultOrder::Help | FaultOrder::List => Ok(Vec::new()),
@@ -111,10 +112,10 @@ impl Lab {
         }
     }
 
-    /// The node that is meant.
+    /// Resolves a fault's target to a node id.
     ///
     /// # Errors
-    /// There is none, with those that are.
+    /// Fails if there is no such node. The message lists those that exist.
     pub fn find(&self, whom: &Whom) -> Result<i32, String> {
         match whom {
             Whom::Node(id) if self.cluster.nodes.contains_key(id) => Ok(*id),

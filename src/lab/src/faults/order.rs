@@ -1,5 +1,5 @@
-//! What can be broken, in words: the grammar of the `fault` command. Serves the terminal and lessons; invariant: every error
-//! says what is allowed in that place.
+//! The parser of the `fault` command, used by terminals and lessons. Every error message says what is allowed at that
+//! position.
 
 use crate::{
     messages::msg,
@@ -9,16 +9,16 @@ use crate::{
 /// The output of `fault --help`.
 pub const HELP: &str = msg!(fault_help);
 
-/// What an order begins with.
+/// The subcommands of `fault`.
 pub const ACTIONS: &str = "kill, stop, start, pause, resume, power-cut, link, disk, clock, list, heal";
 const LINK_ACTIONS: &str = "cut, one-way, slow DURATION, lossy PERCENT, lose NUMBER, heal";
 const DISK_ACTIONS: &str = "slow DURATION, full, failing, well";
-/// The longest delay that can be asked for: a day.
+/// The maximum delay, one day, in milliseconds.
 const MAX_MS: u64 = 86_400_000;
-/// The furthest a clock can be off: a year.
+/// The maximum clock skew, one year, in milliseconds.
 const MAX_SKEW_MS: u64 = 365 * MAX_MS;
 
-/// Whom a fault is for.
+/// The target of a fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Whom {
     /// A node, by id.
@@ -29,35 +29,35 @@ pub enum Whom {
     Controller,
 }
 
-/// What somebody wants broken or mended.
+/// A parsed `fault` command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FaultOrder {
-    /// Something for a node, its disk or its clock.
+    /// An action on a node, its disk or its clock.
     Node(Whom, NodeAction),
-    /// Something for the link from one node to another (0: the laptop), perhaps for the way back too.
+    /// An action on the link from one node to another, where 0 is the laptop.
     Link {
-        /// From this node.
+        /// The source node.
         from: i32,
-        /// To this node.
+        /// The destination node.
         to: i32,
-        /// What.
+        /// The action.
         action: LinkAction,
-        /// Both directions.
+        /// Whether the action applies to both directions.
         both: bool,
     },
-    /// What is broken now?
+    /// Lists the active faults.
     List,
-    /// Mend everything.
+    /// Heals all faults.
     HealAll,
-    /// How is this used?
+    /// Prints the usage.
     Help,
 }
 
 impl FaultOrder {
-    /// Reads the words behind `fault`.
+    /// Parses the arguments of `fault`.
     ///
     /// # Errors
-    /// What is wrong, and what is allowed there.
+    /// Returns a message that says what is wrong and what is allowed there.
     pub fn parse(words: &[&str]) -> Result<FaultOrder, String> {
         let Some((action, rest)) = words.split_first() else {
             return Err(msg!(fault_missing_action, actions = ACTIONS));
@@ -161,7 +161,7 @@ fn clock(words: &[&str]) -> Result<FaultOrder, String> {
     Ok(FaultOrder::Node(whom, NodeAction::SkewClock(skew_ms)))
 }
 
-/// A duration with its unit, in milliseconds; a zero needs none.
+/// Parses a duration such as `5s` into milliseconds. Zero needs no unit.
 fn millis(text: &str, most_ms: u64) -> Result<u64, String> {
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);

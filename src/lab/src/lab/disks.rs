@@ -4,23 +4,24 @@ use super::Lab;
 use ottla_world::{Content, DiskChange};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// Files of hosts by host name and path.
+/// File contents by host name and path.
 pub type DiskFiles = BTreeMap<String, BTreeMap<String, Vec<u8>>>;
 
-/// The same with contents that are shared, not copied.
+/// File contents by host name and path, shared instead of copied.
 pub type DiskContents = BTreeMap<String, BTreeMap<Arc<str>, Content>>;
 
-/// What the files of brokers and clients may take together, in bytes of memory: more than learners bring, and a browser's tab
-/// can hold it. Equal pieces count once, so a topic's replicas cost as much as one of them.
+/// The total memory that the files of brokers and clients may use, in bytes: more than learners need, and little enough
+/// for a browser tab. Identical extents count once, so a topic's replicas cost as much as one.
 pub const DISK_BUDGET_BYTES: u64 = 1_200_000_000;
 
-/// What a broker writes besides the records of its clients: without that it could not even start to delete a topic.
+/// Whether a file holds anything other than clients' records. A broker must be able to write these even to start
+/// deleting a topic.
 pub(super) fn is_vital(path: &str) -> bool {
     !path.ends_with(".log") || path.contains("/__")
 }
 
 impl Lab {
-    /// Lets the files of brokers and clients take so many bytes; `None`: as many as there is memory.
+    /// Sets the disk budget of brokers and clients, in bytes. `None` removes the limit.
     pub fn set_disk_budget(&mut self, bytes: Option<u64>) {
         match bytes {
             Some(bytes) => self.world.set_disk_budget(self.cluster.budgeted(), bytes, is_vital),
@@ -28,21 +29,21 @@ impl Lab {
         }
     }
 
-    /// Starts to record what reaches the disks, for a host that keeps them.
+    /// Starts recording disk changes, for a host that persists them.
     pub fn track_disks(&mut self) {
         for host in self.world.hosts() {
             self.world.disk_mut(host).track_changes();
         }
     }
 
-    /// Records nothing any more: nobody keeps the disks.
+    /// Stops recording disk changes.
     pub fn stop_tracking_disks(&mut self) {
         for host in self.world.hosts() {
             self.world.disk_mut(host).stop_tracking();
         }
     }
 
-    /// The flushed parts of all disks, shared.
+    /// The flushed contents of all disks, without copying them.
     pub fn disk_contents(&self) -> DiskContents {
         let contents = |host| self.world.disk(host).durable_contents().map(|(p, c)| (p.clone(), c)).collect();
         let all = self.world.hosts().map(|host| (self.world.host_name(host).to_owned(), contents(host)));
@@ -54,12 +55,12 @@ impl Lab {
         self.world.hosts().any(|host| self.world.disk(host).is_dirty())
     }
 
-    /// Bytes in all files of all disks.
+    /// The total size of all files on all disks, in bytes.
     pub fn disk_bytes(&self) -> u64 {
         self.world.hosts().map(|host| self.world.disk(host).used_bytes()).sum()
     }
 
-    /// What reached the disks since the last call, with the host's name.
+    /// Takes the disk changes since the last call, each with its host's name.
     pub fn take_disk_changes(&mut self) -> Vec<(String, DiskChange)> {
         let mut all = Vec::new();
         for host in self.world.hosts() {

@@ -10,9 +10,9 @@ use crate::{
 use ottla_world::{Fault, JournalEntry, Pid, Signal, SpawnSpec, Stdio, TerminalId};
 
 impl Lab {
-    /// Does something to the lab; it stands in the journal. The script that `Run` started, if it was one.
+    /// Applies an input and records it in the journal. For `Run`, returns the spawned script.
     ///
-    /// What else happens at this moment comes first, as in a replay.
+    /// Other events that are due at this instant run first, as in a replay.
     pub fn apply(&mut self, input: &LabInput) -> Option<Spawned> {
         self.run_until(self.world.now());
         self.entries.push(JournalEntry { at: self.world.now(), input: input.clone() });
@@ -88,7 +88,7 @@ impl Lab {
         None
     }
 
-    /// As [`Lab::reopen`] does with what was kept of a lab; the run goes on.
+    /// Restarts the lab from its flushed disks, as [`Lab::reopen`] does, while continuing the same run.
     fn lose_power_and_start(&mut self, digest: u64) {
         let disks = self.disk_contents();
         let is_astray = self.is_astray || replay::digest(&disks) != digest;
@@ -99,7 +99,7 @@ impl Lab {
     }
 
     fn start_load(&mut self, load: &Load) {
-        // A journal may hold anything: settings that the client refuses start nothing.
+        // A journal is untrusted: if the client rejects the configuration, nothing starts.
         let Ok(process) = load.process() else { return };
         let (host, command) = (self.cluster.laptop(), format!("{} {}", process.name(), load.name()));
         let spec = SpawnSpec { process, host, stdio: Stdio::null(), command, reads_stdin: false, delay_us: 0 };

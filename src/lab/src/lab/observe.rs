@@ -12,7 +12,8 @@ use crate::{
 use ottla_world::{Fd, Note, Pid, Sink, TraceEvent};
 
 impl Lab {
-    /// Stops to look at what happens: no event log, no ledger, no terminals' text. What happens is the same, only faster.
+    /// Disables tracing, and with it the event log, the ledger and terminal output. The simulation behaves the same but
+    /// runs faster.
     pub fn be_quiet(&mut self) {
         self.world.unwatch();
         self.activity = Activity::default();
@@ -22,27 +23,27 @@ impl Lab {
         self.events.clear();
     }
 
-    /// Looks at what happens from now on, as a lab does from its start.
+    /// Enables tracing again. A new lab has it enabled.
     pub fn be_loud(&mut self) {
         self.world.watch();
     }
 
-    /// What terminals show since the last call.
+    /// Takes the terminal output since the last call.
     pub fn take_chunks(&mut self) -> Vec<TerminalChunk> {
         std::mem::take(&mut self.chunks)
     }
 
-    /// Commands that can be looked through, since the last call.
+    /// Takes the commands whose traces have become available since the last call.
     pub fn take_marks(&mut self) -> Vec<CommandMark> {
         self.xray.take_marks()
     }
 
-    /// Files that somebody wanted to edit since the last call. Each editor waits for [`LabInput::Edited`].
+    /// Takes the edit requests since the last call. Each editor waits for [`LabInput::Edited`].
     pub fn take_editing(&mut self) -> Vec<Editing> {
         std::mem::take(&mut self.editing)
     }
 
-    /// Lines of the event log since the last call.
+    /// Takes the event log lines since the last call.
     pub fn take_events(&mut self) -> Vec<EventLine> {
         std::mem::take(&mut self.events)
     }

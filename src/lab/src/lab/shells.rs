@@ -14,7 +14,7 @@ use ottla_shell::{
 };
 use ottla_world::{CaptureId, Pid, Process, Signal, Sink, Source, SpawnSpec, Stdio, TerminalId};
 
-/// A script that was started.
+/// A handle to a spawned script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spawned {
     pid: Pid,
@@ -40,7 +40,8 @@ impl Lab {
         SpawnSpec { process, host: self.cluster.laptop(), stdio, command, reads_stdin: true, delay_us: 0 }
     }
 
-    /// Starts `bash -c script` with its streams kept apart; standard input is the text, or closed.
+    /// Starts `bash -c script`, capturing standard output and standard error separately. Standard input is `stdin`, or
+    /// closed.
     pub fn spawn_script(&mut self, script: &str, stdin: Option<&str>) -> Spawned {
         let (stdout, stderr) = (self.world.new_capture(), self.world.new_capture());
         let stdin = stdin.map_or(Source::Null, |text| Source::Bytes(text.as_bytes().to_vec().into()));
@@ -49,7 +50,7 @@ impl Lab {
         Spawned { pid, terminal: None, stdout: Some(stdout), stderr }
     }
 
-    /// Starts `bash -c script` in a terminal of its own; standard error is kept apart.
+    /// Starts `bash -c script` in a new terminal, capturing standard error separately.
     pub fn spawn_in_terminal(&mut self, script: &str) -> Spawned {
         let terminal = self.world.add_terminal();
         let stderr = self.world.new_capture();
@@ -63,14 +64,14 @@ impl Lab {
         Spawned { pid, terminal: Some(terminal), stdout: None, stderr }
     }
 
-    /// Starts a program of the host's own on the laptop, without streams; it does not stand in the journal.
+    /// Starts a host-provided process on the laptop, without standard streams. This is not recorded in the journal.
     pub fn spawn_process(&mut self, process: Box<dyn Process>) -> Pid {
         let (host, command) = (self.cluster.laptop(), process.name().to_owned());
         let spec = SpawnSpec { process, host, stdio: Stdio::null(), command, reads_stdin: false, delay_us: 0 };
         self.world.spawn(spec)
     }
 
-    /// What a script printed since the last call: standard output and standard error.
+    /// Takes a script's standard output and standard error since the last call.
     pub fn take_output(&mut self, spawned: &Spawned) -> (String, String) {
         let mut take = |stream| {
             let bytes = self.written.remove(&stream).unwrap_or_default();
@@ -79,18 +80,18 @@ impl Lab {
         (take(spawned.stdout_stream()), take(Stream::Capture(spawned.stderr)))
     }
 
-    /// How many bytes it printed so far.
+    /// The total number of bytes that a script has printed.
     pub fn printed_bytes(&self, spawned: &Spawned) -> u64 {
         let of = |stream| self.printed.get(&stream).copied().unwrap_or(0);
         of(spawned.stdout_stream()) + of(Stream::Capture(spawned.stderr))
     }
 
-    /// Its exit code, once it ended.
+    /// A script's exit code, once it has exited.
     pub fn exit_code(&self, spawned: &Spawned) -> Option<u8> {
         self.exits.get(&spawned.pid).copied()
     }
 
-    /// Ends a script and its children.
+    /// Kills a script and its children.
     pub fn kill(&mut self, spawned: &Spawned) {
         let children = self.world.processes().filter(|i| i.parent == Some(spawned.pid)).map(|i| i.pid);
         let mut pids: Vec<Pid> = children.collect();
@@ -99,7 +100,7 @@ impl Lab {
         self.drain();
     }
 
-    /// What Tab offers at a terminal after this text, with the names that `view` has.
+    /// The tab completions for the text `before` in a terminal. Topic, group and server names come from `view`.
     pub fn offers(&self, terminal: u32, before: &str, view: &LabView) -> Offers {
         let shell = self.shells.get(terminal as usize).and_then(|pid| self.world.process::<Shell>(*pid));
         let known = Known {
@@ -125,26 +126,26 @@ impl Spawned {
         }
     }
 
-    /// Its process.
+    /// The script's process id.
     pub fn pid(&self) -> Pid {
         self.pid
     }
 
-    /// Types a line at its terminal, if it has one.
+    /// Types a line in the script's terminal, if it has one.
     pub fn type_line(&self, lab: &mut Lab, text: &str) {
         if let Some(id) = self.terminal {
             lab.world.type_line(id, text);
         }
     }
 
-    /// Ctrl-D.
+    /// Sends Ctrl-D.
     pub fn end_of_input(&self, lab: &mut Lab) {
         if let Some(id) = self.terminal {
             lab.world.type_end_of_input(id);
         }
     }
 
-    /// Ctrl-C.
+    /// Sends Ctrl-C.
     pub fn interrupt(&self, lab: &mut Lab) {
         if let Some(id) = self.terminal {
             lab.world.type_interrupt(id);

@@ -1,5 +1,5 @@
-//! One partition's account: what was sent to it and promised. Serves the ledger; invariant: what is remembered is bounded, and
-//! the counts are kept as things happen.
+//! The ledger's state for one partition: the batches sent to it and those acknowledged. The stored details are bounded,
+//! and the counts are updated incrementally.
 
 use super::{
     Talked,
@@ -17,18 +17,19 @@ use std::{
     sync::Arc,
 };
 
-/// So many acknowledged batches of a partition are remembered one by one.
+/// The maximum number of acknowledged batches stored individually per partition.
 pub(super) const PROMISES: usize = 2000;
-/// So many batches that were sent are remembered by their check sums.
+/// The maximum number of sent batches stored by checksum.
 const SENT: usize = 2000;
-/// So many acknowledged batches of one producer are looked at for their order: more than can be in flight.
+/// The number of a producer's recent acknowledgements that are checked for ordering. It exceeds the number that can be
+/// in flight.
 const IN_FLIGHT: usize = 32;
-/// So many producers are remembered at once.
+/// The maximum number of producers to track at once.
 const PRODUCERS: usize = 256;
-/// So many losses, duplicates and disorders of a partition are described; the rest is counted.
+/// The maximum number of losses, duplicates and reorderings described per partition. The rest are only counted.
 pub(super) const ENTRIES: usize = 30;
 
-/// Numbers of records.
+/// Record counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Counts {
     /// Acknowledged with `acks=1`.
@@ -37,7 +38,7 @@ pub(super) struct Counts {
     pub(super) by_all: u64,
     /// Sent with `acks=0`.
     pub(super) unconfirmed: u64,
-    /// Refused, and not taken at a later attempt.
+    /// Rejected, and not accepted on a retry.
     pub(super) refused: u64,
     pub(super) lost: u64,
     pub(super) out_of_order: u64,
@@ -47,9 +48,9 @@ pub(super) struct Counts {
 /// An acknowledged batch.
 #[derive(Clone, Debug)]
 pub(super) struct Promise {
-    /// Who was told.
+    /// The producer.
     pub(super) pid: Pid,
-    /// The offset behind its last record.
+    /// The offset after its last record.
     pub(super) end: i64,
     pub(super) records: u64,
     pub(super) crc: u32,
@@ -57,30 +58,30 @@ pub(super) struct Promise {
     pub(super) sequence: (i64, i16, i32),
     pub(super) acks: i16,
     pub(super) node: Option<i32>,
-    /// The broker that was asked first.
+    /// The broker that received the first attempt.
     pub(super) first_asked: Option<i32>,
     /// The leader epoch it was appended in, once it was seen in the leader's log.
     pub(super) epoch: Option<i32>,
-    /// When it was sent first, if that was seen.
+    /// When the first attempt arrived, if that was observed.
     pub(super) asked: Option<Time>,
     pub(super) told: Time,
     pub(super) lost: bool,
 }
 
 impl Promise {
-    /// Whether it is of this batch at its place in a log. If nobody sent the batch's sum, the broker has changed it: its codec, its time, or
-    /// what compaction left of it.
+    /// Whether this acknowledgement is for the batch found at its offset in a log. If no producer sent that checksum,
+    /// the broker has rewritten the batch through recompression, timestamping or compaction.
     pub(super) fn is_of(&self, header: &BatchHeader, sent: &AllSent) -> bool {
         let is_same = || self.end == header.next_offset() && self.sequence == sequence_of(header);
         self.crc == header.crc || (is_same() && find(sent, header.crc).is_none())
     }
 
-    /// When it was sent, or if that was not seen, when it was acknowledged.
+    /// When the first attempt arrived, or the time of the acknowledgement if that is unknown.
     pub(super) fn asked_at(&self) -> Time {
         self.asked.unwrap_or(self.told)
     }
 
-    /// How it was sent and acknowledged, in words. There are many promises, and few are asked for.
+    /// Describes the send and the acknowledgement. The text is built on demand because few batches ever need it.
     pub(super) fn moments(&self, base_offset: i64) -> Vec<Moment> {
         let acks = if self.acks == 1 { "acks=1" } else { "acks=all" };
         let text = msg!(event_acknowledged_at, base_offset, acks);
@@ -90,8 +91,8 @@ impl Promise {
     }
 }
 
-/// Batches that were sent, by a running number and their check sums. One looks for a sum among the newest first: what is asked for is
-/// mostly there.
+/// Sent batches, keyed by arrival order and checksum. Lookups by checksum start with the newest, where the match
+/// usually is.
 pub(super) type AllSent = Blocks<(u64, u32), Arc<Sent>>;
 
 fn find(sent: &AllSent, crc: u32) -> Option<((u64, u32), &Sent)> {
@@ -101,29 +102,30 @@ fn find(sent: &AllSent, crc: u32) -> Option<((u64, u32), &Sent)> {
 /// A batch that was sent.
 #[derive(Clone, Debug)]
 pub(super) struct Sent {
-    /// How many batches with this sum were meant: one, unless a producer sent the like again after an acknowledgement.
+    /// The number of intended batches with this checksum: one, unless a producer sent an identical batch after an
+    /// acknowledgement.
     pub(super) meant: u32,
-    /// The places where it was seen in the log.
+    /// The offsets at which it was seen in the log.
     pub(super) seen_at: Vec<i64>,
     pub(super) pid: Pid,
     pub(super) records: u64,
-    /// When it arrived first.
+    /// When the first attempt arrived.
     pub(super) asked: Time,
-    /// The broker that it reached first.
+    /// The broker that received the first attempt.
     pub(super) first_node: Option<i32>,
-    /// It came again before it was acknowledged.
+    /// Whether it was retried before it was acknowledged.
     pub(super) came_again: bool,
-    /// Its place in the order of first arrivals.
+    /// Its position in the order of first attempts.
     pub(super) order: u64,
     pub(super) acknowledged: bool,
-    /// It counts as refused.
+    /// Whether it is counted as rejected.
     pub(super) is_refused: bool,
-    /// When and where it arrived again.
+    /// The arrival time and broker of each retry.
     pub(super) again: Vec<(Time, Option<i32>)>,
 }
 
 impl Sent {
-    /// Its arrivals, in words.
+    /// Describes each attempt.
     pub(super) fn moments(&self) -> Vec<Moment> {
         let mut all = vec![arrival((self.asked, self.first_node), self.pid, self.records, false)];
         all.extend(self.again.iter().map(|again| arrival(*again, self.pid, self.records, true)));
@@ -141,27 +143,27 @@ fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bo
     Moment { at, node: Some(LAPTOP), text, line: None }
 }
 
-/// What was sent to a partition and promised of it. A lab's past consists of clones, which share each batch that has not changed since.
+/// The batches sent to one partition and their acknowledgements. Checkpoints share the batches that have not changed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Account {
     pub(super) counts: Counts,
-    /// By base offset and a running number: a lost batch and its successor stand at the same offset.
+    /// Keyed by base offset and a counter, because a lost batch and its replacement have the same offset.
     pub(super) promises: Blocks<(i64, u64), Arc<Promise>>,
-    /// Older promises that are only counted: how many records, and the offset behind the last.
+    /// Older acknowledged batches that are only counted: the number of records and their end offset.
     pub(super) folded: (u64, i64),
     pub(super) sent: AllSent,
-    /// The newest acknowledgements of each producer: order and base offset.
+    /// The arrival order and base offset of each producer's most recently acknowledged batches.
     recent: BTreeMap<Pid, VecDeque<(u64, i64)>>,
     next_number: u64,
-    /// How far the leader's log was read.
+    /// The offset up to which the leader's log has been scanned.
     pub(super) read_to: Option<i64>,
     pub(super) entries: VecDeque<Entry>,
-    /// Entries that are no longer described.
+    /// The number of entries that have been evicted.
     pub(super) forgotten_entries: u64,
 }
 
 impl Account {
-    /// A batch has arrived at a broker, perhaps not for the first time.
+    /// Records that a batch, or a retry of it, reached a broker.
     pub(super) fn asked(&mut self, by: Talked, header: &BatchHeader) {
         let records = records_of(header);
         if by.acks == 0 {
@@ -201,20 +203,20 @@ impl Account {
         self.sent.insert((order, header.crc), Arc::new(sent));
     }
 
-    /// The batch with this check sum, to be changed.
+    /// Returns a mutable reference to the sent batch with this checksum.
     pub(super) fn sent_mut(&mut self, crc: u32) -> Option<&mut Sent> {
         let (key, _) = find(&self.sent, crc)?;
         self.sent.get_mut(&key).map(Arc::make_mut)
     }
 
-    /// A producer was told that its batch is not wanted; it counts once, however often it is tried.
+    /// Records that a batch was rejected. It is counted once, however often it is retried.
     pub(super) fn refused(&mut self, header: &BatchHeader) {
         if self.sent_mut(header.crc).is_some_and(|sent| !std::mem::replace(&mut sent.is_refused, true)) {
             self.counts.refused += records_of(header);
         }
     }
 
-    /// A producer was told that its batch stands at `base_offset`.
+    /// Records that a batch was acknowledged at `base_offset`.
     pub(super) fn acknowledged(&mut self, by: Talked, base_offset: i64, header: &BatchHeader) {
         if base_offset < 0 {
             return;
@@ -257,7 +259,7 @@ impl Account {
         }
     }
 
-    /// Who wrote a batch of a log, if that is known, and whether they were told that it stands there.
+    /// Returns the producer of a batch in a log, if known, and whether the batch was acknowledged at that offset.
     pub(super) fn writer_of(&self, header: &BatchHeader) -> (Option<Pid>, bool) {
         let mut here = self.promises.range((header.base_offset, 0)..=(header.base_offset, u64::MAX));
         let promise = here.find_map(|(_, promise)| Some(promise).filter(|promise| promise.is_of(header, &self.sent)));
@@ -300,16 +302,16 @@ impl Account {
         self.entries.push_back(entry);
     }
 
-    /// A replica threw away the end of its log.
+    /// Adds a log truncation to the losses that it overlaps.
     pub(super) fn truncated(&mut self, line: &EventLine, from: i64, to: i64) {
         let hit = |entry: &&mut Entry| entry.kind == Kind::Lost && entry.first_offset < from && entry.end_offset > to;
         self.entries.iter_mut().filter(hit).for_each(|entry| entry.add(Moment::of(line)));
     }
 
-    /// How many acknowledged records that are not lost stand below `offset`.
+    /// The number of acknowledged records below `offset` that are not lost.
     pub(super) fn kept_below(&self, offset: i64) -> u64 {
         let kept = self.counts.by_leader + self.counts.by_all - self.counts.lost;
-        // What stands at or behind an offset is little: high watermarks follow log ends.
+        // Scan from the end: the high watermark trails the log end closely, so few batches are above it.
         let newest =
             self.promises.iter().rev().take_while(|((base, _), promise)| *base >= offset || promise.end > offset);
         let behind: u64 = newest.filter(|(_, promise)| !promise.lost).map(|(_, promise)| promise.records).sum();
@@ -321,13 +323,13 @@ fn sequence_of(header: &BatchHeader) -> (i64, i16, i32) {
     (header.producer_id, header.producer_epoch, header.base_sequence)
 }
 
-/// How many records a batch says it holds.
+/// The record count in a batch's header.
 pub(super) fn records_of(header: &BatchHeader) -> u64 {
     u64::from(header.records_count.max(0).unsigned_abs())
 }
 
 impl Moment {
-    /// A moment that is a line of the event log.
+    /// Converts an event log line.
     pub(super) fn of(line: &EventLine) -> Moment {
         let (at, node, text) = (Time::from_micros(line.at_us), line.node, line.text.clone());
         Moment { at, node, text, line: Some(line.id) }

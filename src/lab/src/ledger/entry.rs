@@ -1,78 +1,78 @@
-//! What went wrong with promised records, and why. Serves the ledger's readers; invariant: a loss that Kafka allows is named
-//! with what allows it, not hidden.
+//! Ledger entries: records that were lost, duplicated or reordered, and the cause. A loss that Kafka permits is still
+//! reported, with the condition that permits it.
 
 use super::{Place, account::Account};
 use crate::{PartitionStep, messages::msg};
 use ottla_world::{Pid, Time};
 
-/// So many moments of one entry are kept.
+/// The maximum number of events per entry.
 const MOMENTS: usize = 12;
-/// So far back a change of leader is looked for.
+/// The number of recent partition changes to search for the leader change.
 const STEPS: usize = 400;
 
-/// What went wrong.
+/// The kind of anomaly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// Acknowledged, and no longer in the leader's log.
     Lost,
-    /// Behind what its producer sent later.
+    /// Appended after a batch that its producer sent later.
     OutOfOrder,
-    /// In the log once more than it was meant.
+    /// In the log more often than the producer intended.
     Duplicated,
 }
 
-/// Why.
+/// The cause of an anomaly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Cause {
     /// Not known yet.
     Unknown {
-        /// Who leads now.
+        /// The new leader.
         leader: i32,
-        /// In which epoch.
+        /// Its leader epoch.
         epoch: i32,
-        /// Where its log ended.
+        /// Its log end offset at the election.
         log_end_offset: i64,
-        /// The acknowledgements that were asked for.
+        /// The request's `acks`.
         acks: i16,
-        /// Who acknowledged.
+        /// The broker that acknowledged the records.
         acknowledged_by: Option<i32>,
     },
-    /// In words.
+    /// A known cause, as text.
     Known(String),
     /// A retry without idempotence overtook or was overtaken.
     SentAgainLater,
-    /// A retry without idempotence was appended beside the first.
+    /// A retry without idempotence was appended in addition to the first attempt.
     SentAgain,
 }
 
-/// Something that happened to the records of an entry.
+/// An event in the history of an entry's records.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Moment {
     pub(super) at: Time,
     pub(super) node: Option<i32>,
     pub(super) text: String,
-    /// The line's number in the event log, if it stands there.
+    /// The id of the corresponding event log line, if there is one.
     pub(super) line: Option<u64>,
 }
 
-/// What is known of an entry's records, for whoever asks why.
+/// The details of an entry's records that an explanation needs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Known {
     /// Their producer.
     pub(crate) pid: Option<Pid>,
-    /// The broker that told it that they are written; where they were sent again, the one that was asked first.
+    /// The broker that acknowledged them. For retried records, the broker that received the first attempt.
     pub(crate) node: Option<i32>,
-    /// The acknowledgements that were asked for.
+    /// The request's `acks`.
     pub(crate) acks: i16,
-    /// When it was asked first.
+    /// When the first attempt arrived.
     pub(crate) asked: Time,
-    /// When the producer was told, or had sent them again.
+    /// The time of the acknowledgement or the retry.
     pub(crate) then: Time,
-    /// Who leads without having them, and in which epoch.
+    /// The leader that does not have the records, and its epoch.
     pub(crate) leader: Option<(i32, i32)>,
 }
 
-/// Records that something went wrong with.
+/// A range of records that were lost, duplicated or reordered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
     pub(super) known: Known,
@@ -81,7 +81,7 @@ pub(super) struct Entry {
     pub(super) end_offset: i64,
     pub(super) records: u64,
     pub(super) cause: Cause,
-    /// A leader has the records again.
+    /// Whether a later leader has the records again.
     pub(super) found_again: bool,
     pub(super) events: Vec<Moment>,
 }
@@ -93,7 +93,7 @@ impl Entry {
         Entry { known, kind, first_offset, end_offset, records, cause, found_again: false, events }
     }
 
-    /// The same entry, with what is known of its records.
+    /// Attaches the details for explanations.
     pub(super) fn with(self, known: Known) -> Entry {
         Entry { known, ..self }
     }
@@ -104,7 +104,7 @@ impl Entry {
         }
     }
 
-    /// Why, in words.
+    /// The cause, as text.
     pub(super) fn reason(&self) -> &str {
         match &self.cause {
             Cause::Known(text) => text,
@@ -120,7 +120,7 @@ impl Entry {
 }
 
 impl Account {
-    /// Finds causes of losses in the changes of the partition; false while one is still missing.
+    /// Looks for the causes of losses in the partition's recent changes. Returns `false` if one is still unknown.
     pub(super) fn explain(&mut self, place: &Place, steps: &[PartitionStep]) -> bool {
         let recent = &steps[steps.len().saturating_sub(STEPS)..];
         for entry in &mut self.entries {

@@ -1,20 +1,22 @@
-//! The guarantee ledger: what producers were promised, and what became of it. Serves the page and the lessons; invariant: a
-//! promise is what a producer was told on the wire, its proof the batch's own check sum and leader epoch in the leader's log.
+//! The delivery ledger, which compares the acknowledgements that producers received with what the logs contain.
+//! Acknowledgements are taken from the wire. A batch is identified in the leader's log by its checksum and leader
+//! epoch.
 //!
-//! What the words mean here, each for a topic's partition:
-//! - **acknowledged**: a producer got the answer that the record is written, by `acks=1` or `acks=all`; with `acks=0` nobody
-//!   promises anything, such records are counted apart as unconfirmed.
-//! - **durable**: acknowledged, in the leader's log, and known by the leader to be in the logs of `min.insync.replicas`
-//!   replicas (itself included). Kafka's durability is replication: a record may be durable and nowhere flushed.
+//! Each of these terms applies per partition:
+//! - **acknowledged**: the producer received a successful response with `acks=1` or `acks=all`. Records sent with
+//!   `acks=0` have no guarantee and are counted separately, as `unconfirmed`.
+//! - **durable**: acknowledged, in the leader's log, and known by the leader to be on `min.insync.replicas` replicas,
+//!   including itself. Kafka's durability comes from replication, so a durable record may not be flushed anywhere.
 //! - **readable**: acknowledged and below the leader's high watermark.
-//! - **lost**: acknowledged, and the log of a later leader has not got it: it ends before, or has another record there. Records
-//!   below the log start offset were deleted as asked and are not lost. If a leader has the record again, it is not lost.
-//! - **refused**: a broker said no to the batch, for another reason than that it does not lead, and has not taken it since.
-//! - **duplicated**: a batch that a producer sent (again) stands in the log more often than it was meant.
-//! - **out of order**: a batch was sent to the partition before another of the same producer and stands behind it.
+//! - **lost**: acknowledged, but a later leader's log ends before the record or has a different one at its offset.
+//!   Records below the log start offset were deleted on purpose and are not lost. A record stops being lost if a leader
+//!   has it again.
+//! - **refused**: a broker rejected the batch for a reason other than not being the leader, and no retry has succeeded.
+//! - **duplicated**: a retried batch is in the log more often than the producer intended.
+//! - **out of order**: a batch is in the log after one that the same producer sent later.
 //!
-//! It costs a few steps for each request of a producer and reads each byte of a leader's log once, and the newest part again
-//! after an election. Of each partition the newest batches are remembered one by one, older ones are counted.
+//! The ledger does little work per `Produce` request. It reads each byte of a leader's log once, and the newest part
+//! again after an election. It stores each partition's newest batches individually and only counts older ones.
 
 mod account;
 mod entry;
@@ -35,46 +37,46 @@ use std::{
     sync::Arc,
 };
 
-/// Lines of the event log that are kept to explain what happens next.
+/// The number of recent event log lines stored to explain later losses.
 const LINES: usize = 128;
 
-/// How far each group has fetched a partition, and which of its members did.
+/// Each group's highest fetch position in a partition, and the member that reached it.
 type Furthest = BTreeMap<String, (i64, Pid)>;
 
-/// Promises and what became of them.
+/// The acknowledged records and their outcomes.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
-    /// Shared with checkpoints of the lab until one of them goes on.
+    /// Shared with checkpoints, copy-on-write.
     accounts: BTreeMap<Place, Arc<Account>>,
     read: u64,
-    /// Shared in the same way.
+    /// Shared with checkpoints, copy-on-write.
     furthest: BTreeMap<Place, Arc<Furthest>>,
-    /// Where a leader's log has grown, as far as is known.
+    /// Partitions whose leader's log may have grown since the last scan.
     grown: BTreeSet<Place>,
-    /// Who leads: partitions whose new leader's log has to be compared with what was promised.
+    /// Partitions whose new leader's log has yet to be compared with the acknowledgements.
     elected: Vec<(Place, Election)>,
-    /// The newest decisions and faults of the event log.
+    /// The most recent controller decisions and faults in the event log.
     lines: Arc<VecDeque<EventLine>>,
-    /// Losses whose cause is not found yet.
+    /// Partitions with a loss whose cause is not known yet.
     unexplained: BTreeSet<Place>,
 }
 
-/// A batch that another broker acknowledged than the one that was asked first.
+/// A batch that was first sent to one broker and acknowledged by another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HandedOver {
-    /// How many records it holds.
+    /// The number of records.
     pub records: u64,
-    /// The acknowledgements asked for: 1, or -1 for all.
+    /// The request's `acks`: 1, or -1 for all.
     pub acks: i16,
-    /// The broker that was asked first.
+    /// The broker that received the first attempt.
     pub first_asked: i32,
-    /// When that was.
+    /// When the first attempt arrived.
     pub asked_at: Time,
-    /// When the producer was told that it is written.
+    /// When the producer received the acknowledgement.
     pub told_at: Time,
 }
 
-/// A broker that leads a partition from now on.
+/// The election of a partition's new leader.
 #[derive(Clone, Debug)]
 struct Election {
     node: i32,
@@ -82,7 +84,7 @@ struct Election {
     line: EventLine,
 }
 
-/// A request of a producer, or the answer to it.
+/// The context of a `Produce` request or its response.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Talked {
     /// When it arrived.
@@ -91,44 +93,46 @@ pub(crate) struct Talked {
     pub(crate) pid: Pid,
     /// The broker.
     pub(crate) node: Option<i32>,
-    /// The acknowledgements asked for.
+    /// The request's `acks`.
     pub(crate) acks: i16,
 }
 
 impl Ledger {
-    /// Acknowledged records of a topic that are in its leaders' logs no more. A partition without a leader is not judged anew.
+    /// The number of a topic's acknowledged records that are no longer in their leader's log. A partition is not
+    /// re-evaluated while it has no leader.
     pub fn lost_in(&self, topic: &str) -> u64 {
         self.accounts_of(topic).map(|account| account.counts.lost).sum()
     }
 
-    /// Records of all topics that are refused.
+    /// The number of rejected records in all topics.
     pub fn refused_records(&self) -> u64 {
         self.accounts.values().map(|account| account.counts.refused).sum()
     }
 
-    /// Records of a topic that stand in their log once more than they were sent.
+    /// The number of duplicate records in a topic.
     pub fn duplicated_in(&self, topic: &str) -> u64 {
         self.accounts_of(topic).map(|account| account.counts.duplicated).sum()
     }
 
-    /// Records of a topic that stand behind records that their producer sent later.
+    /// The number of records in a topic that were appended after records that their producer sent later.
     pub fn out_of_order_in(&self, topic: &str) -> u64 {
         self.accounts_of(topic).map(|account| account.counts.out_of_order).sum()
     }
 
-    /// The same, of records that were acknowledged with these `acks`, as far as they are remembered one by one.
+    /// The number of a topic's lost records that were acknowledged with this `acks`. Only individually stored batches
+    /// are counted.
     pub fn lost_with(&self, topic: &str, acks: i16) -> u64 {
         let promises = self.accounts_of(topic).flat_map(|account| account.promises.values());
         promises.filter(|promise| promise.lost && promise.acks == acks).map(|promise| promise.records).sum()
     }
 
-    /// Batches of a topic that a producer sent again before it had an answer, and that stand in the log as often as meant.
+    /// The number of a topic's batches that were retried before their acknowledgement and did not cause a duplicate.
     pub fn repeated_without_harm(&self, topic: &str) -> u64 {
         let sent = self.accounts_of(topic).flat_map(|account| account.sent.values());
         sent.filter(|sent| sent.came_again && (1..=sent.meant as usize).contains(&sent.seen_at.len())).count() as u64
     }
 
-    /// Batches of a topic that one broker was asked to write and another one acknowledged, and that are not lost.
+    /// A topic's batches that were first sent to one broker, were acknowledged by another, and are not lost.
     pub fn handed_over(&self, topic: &str) -> impl Iterator<Item = HandedOver> {
         let promises = self.accounts_of(topic).flat_map(|account| account.promises.values());
         promises.filter(|promise| !promise.lost && promise.first_asked != promise.node).filter_map(|promise| {
@@ -142,13 +146,14 @@ impl Ledger {
         })
     }
 
-    /// What is known of records that something went wrong with: the newest entry of that kind that begins there.
+    /// The details of the newest entry of this kind that starts at `first_offset`.
     pub(crate) fn known(&self, kind: LedgerEntryKind, place: &Place, first_offset: i64) -> Option<Known> {
         let mut entries = self.accounts.get(place)?.entries.iter().rev();
         entries.find(|entry| entry.kind.row() == kind && entry.first_offset == first_offset).map(|entry| entry.known)
     }
 
-    /// Who wrote a batch of a partition, if that is known, and whether they were told that it stands where it does.
+    /// Returns a function that gives a batch's producer, if known, and whether the batch was acknowledged at its
+    /// offset.
     pub(crate) fn writers_of(
         &self,
         topic: &str,
@@ -162,43 +167,43 @@ impl Ledger {
         self.accounts.iter().filter(move |((name, _), _)| name == topic).map(|(_, account)| &**account)
     }
 
-    /// A batch has reached a broker.
+    /// Records that a batch reached a broker.
     pub(crate) fn asked(&mut self, by: Talked, place: (&str, i32), header: &BatchHeader) {
         let place = (place.0.to_owned(), place.1);
         Arc::make_mut(self.accounts.entry(place.clone()).or_default()).asked(by, header);
         self.grown.insert(place);
     }
 
-    /// A producer was told that a batch stands at an offset.
+    /// Records that a batch was acknowledged at `base_offset`.
     pub(crate) fn acknowledged(&mut self, by: Talked, place: (&str, i32), base_offset: i64, header: &BatchHeader) {
         let place = (place.0.to_owned(), place.1);
         Arc::make_mut(self.accounts.entry(place.clone()).or_default()).acknowledged(by, base_offset, header);
         self.grown.insert(place);
     }
 
-    /// A producer was told that a batch is not wanted.
+    /// Records that a batch was rejected.
     pub(crate) fn refused(&mut self, place: (&str, i32), header: &BatchHeader) {
         if let Some(account) = self.accounts.get_mut(&(place.0.to_owned(), place.1)) {
             Arc::make_mut(account).refused(header);
         }
     }
 
-    /// Records were handed to a consumer.
+    /// Counts records delivered to a consumer.
     pub(crate) fn handed(&mut self, records: u64) {
         self.read += records;
     }
 
-    /// How far a group has fetched a partition, and which of its members did.
+    /// A group's highest fetch position in a partition, and the member that reached it.
     pub(crate) fn furthest(&self, group: &str, place: &Place) -> Option<(i64, Pid)> {
         self.furthest.get(place)?.get(group).copied()
     }
 
-    /// A member has fetched up to an offset, and none of its group further.
+    /// Records a group's new highest fetch position and the member that reached it.
     pub(crate) fn fetched(&mut self, group: &str, place: &Place, furthest: (i64, Pid)) {
         Arc::make_mut(self.furthest.entry(place.clone()).or_default()).insert(group.to_owned(), furthest);
     }
 
-    /// Takes in a line of the event log.
+    /// Processes an event log line.
     pub(crate) fn heard(&mut self, line: &EventLine) {
         match &line.what {
             Happened::Leads { topic, partition, epoch } => {
@@ -213,7 +218,7 @@ impl Ledger {
                 }
             }
             Happened::Decided { changes, .. } => {
-                // A topic made anew has nothing to do with an older one of its name.
+                // A recreated topic is unrelated to an earlier one of the same name.
                 for change in changes {
                     if let Change::TopicCreated(name) = change {
                         self.accounts.retain(|(topic, _), _| topic != name);
@@ -232,7 +237,7 @@ impl Ledger {
         }
     }
 
-    /// Looks at the leaders' logs where something has moved.
+    /// Scans the leaders' logs of partitions that had an election or an append.
     pub(crate) fn look(&mut self, world: &World, cluster: &Cluster, steps: &[PartitionStep]) {
         if !self.elected.is_empty() {
             for (place, election) in std::mem::take(&mut self.elected) {
@@ -254,7 +259,7 @@ impl Ledger {
 }
 
 impl Lab {
-    /// The ledger, now.
+    /// The delivery ledger.
     pub fn ledger(&self) -> &Ledger {
         self.activity.ledger()
     }

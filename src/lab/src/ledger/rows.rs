@@ -1,5 +1,5 @@
-//! The ledger as the page shows it. Serves views; invariant: plain data, bounded, and the cost of a view does not grow with the
-//! records that were ever written.
+//! Converts the ledger to plain data for views. The result is bounded, and its cost does not grow with the number of
+//! records ever produced.
 
 use super::{
     Ledger, Place,
@@ -9,11 +9,11 @@ use super::{
 use crate::protocol::{LedgerEntryKind, LedgerEntryRow, LedgerEventRow, LedgerPartitionRow, LedgerRow};
 use ottla_broker::PartitionView;
 
-/// So many entries go into one view, the newest.
+/// The maximum number of entries in a view. The newest are included.
 const SHOWN: usize = 60;
 
 impl Ledger {
-    /// The ledger; `leader` finds a partition's leader as that broker has it, and its `min.insync.replicas`.
+    /// Builds the ledger's view. `leader` returns the leader's own view of a partition and its `min.insync.replicas`.
     pub(crate) fn row<'v>(&self, leader: impl Fn(&str, i32) -> Option<(&'v PartitionView, i32)>) -> LedgerRow {
         let partitions: Vec<LedgerPartitionRow> = self
             .accounts
@@ -61,7 +61,7 @@ fn partition_row(place: &Place, account: &Account, leader: Option<(&PartitionVie
     }
 }
 
-/// The offset below which `min.insync.replicas` replicas have the log, as its leader knows.
+/// The offset below which at least `min.insync.replicas` replicas have the log, as far as the leader knows.
 fn durable_end(view: &PartitionView, min_isr: i32) -> Option<i64> {
     let mut ends: Vec<i64> = view.followers.values().map(|follower| follower.log_end_offset).collect();
     ends.push(view.log_end_offset);
@@ -90,7 +90,7 @@ fn entry_row(place: &Place, entry: &Entry) -> LedgerEntryRow {
 }
 
 impl Kind {
-    /// As the page has it.
+    /// Converts to the view's type.
     pub(super) fn row(self) -> LedgerEntryKind {
         match self {
             Kind::Lost => LedgerEntryKind::Lost,

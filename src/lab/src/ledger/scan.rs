@@ -1,5 +1,5 @@
-//! Reading leaders' logs: forward as they grow, and again where a new leader might differ. Serves the ledger; invariant: a log is
-//! read from its own broker's disk, each byte once for each leader.
+//! Scans leaders' logs for the ledger: incrementally as they grow, and again where a new leader's log might differ.
+//! Each log is read from its own broker's disk, each byte once per leader.
 
 use super::{
     Election, Ledger, Place,
@@ -16,13 +16,13 @@ use ottla_records::{BatchHeader, Batches};
 use ottla_world::{Disk, Time, World};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// Bytes read at once.
+/// The number of bytes per read.
 const CHUNK_BYTES: u64 = 1 << 20;
-/// So many chunks are read at one moment at most; what is beyond them is passed over.
+/// The maximum number of reads per scan. Anything beyond is skipped.
 const CHUNKS: usize = 64;
 
 impl Ledger {
-    /// Reads on in a leader's log.
+    /// Scans the batches appended to a leader's log since the last scan.
     pub(super) fn follow(&mut self, world: &World, cluster: &Cluster, place: &Place) {
         let Some(account) = self.accounts.get_mut(place).map(Arc::make_mut) else { return };
         let Some((marks, disk)) = leader_of(world, cluster, place) else { return };
@@ -35,7 +35,7 @@ impl Ledger {
         account.read_to = Some(read_to);
     }
 
-    /// Compares what was promised with the log of a new leader.
+    /// Compares the acknowledged batches with the log of a new leader.
     pub(super) fn compare(&mut self, world: &World, cluster: &Cluster, place: &Place, election: &Election) {
         let Some((marks, disk)) = replica_of(world, cluster, election.node, place) else { return };
         let Some(account) = self.accounts.get_mut(place).map(Arc::make_mut) else { return };
@@ -55,7 +55,8 @@ impl Ledger {
             promise.end > end
                 || there.is_some_and(|header| {
                     let same_epoch = promise.epoch.is_none_or(|epoch| epoch == header.partition_leader_epoch);
-                    // Compaction makes smaller batches with other sums, in their old places and epochs.
+                    // Compaction rewrites a batch with fewer records and a new checksum, but the same offsets and
+                    // epoch.
                     let whole = header.base_offset == base && header.next_offset() == promise.end;
                     let rewritten = u64::from(header.records_count.max(0).unsigned_abs()) != promise.records;
                     !same_epoch || (whole && !rewritten && !promise.is_of(header, sent))
@@ -86,7 +87,7 @@ impl Ledger {
 }
 
 impl Account {
-    /// A batch stands in the leader's log.
+    /// Records that a batch is in the leader's log.
     fn saw(&mut self, header: &BatchHeader) {
         let epoch = Some(header.partition_leader_epoch);
         self.promises.change((header.base_offset, 0)..=(header.base_offset, u64::MAX), |_, promise| {
@@ -96,7 +97,7 @@ impl Account {
         let Some(sent) = self.sent_mut(header.crc).filter(|sent| !sent.seen_at.contains(&header.base_offset)) else {
             return;
         };
-        // Mostly there is no other place.
+        // Most batches appear only once.
         sent.seen_at.reserve_exact(1);
         sent.seen_at.push(header.base_offset);
         if sent.seen_at.len() <= sent.meant as usize {
@@ -120,7 +121,7 @@ impl Account {
         self.describe(Entry::new(Kind::Duplicated, header.base_offset, records, Cause::SentAgain, events).with(known));
     }
 
-    /// The log may differ from here on: what was seen behind is seen anew.
+    /// Discards the scan results from `offset` on, because the new leader's log may differ there.
     fn read_again_from(&mut self, offset: i64) {
         if self.read_to.is_some_and(|to| to > offset) {
             self.read_to = Some(offset);
@@ -134,7 +135,7 @@ impl Account {
         }
     }
 
-    /// Promises that are only counted can be missing as well.
+    /// Counts losses among the older batches that are not stored individually.
     fn fold_lost(&mut self, log_end_offset: i64, election: &Election) {
         let (records, end) = self.folded;
         let missing = u64::try_from(end - log_end_offset).unwrap_or(0).min(records);
@@ -148,7 +149,7 @@ impl Account {
         }
     }
 
-    /// Describes lost batches, neighbours together.
+    /// Creates entries for lost batches, merging adjacent ones.
     fn describe_losses(
         &mut self,
         lost: Vec<(i64, Promise)>,
@@ -201,7 +202,8 @@ fn found_again(entries: &mut std::collections::VecDeque<Entry>, base: i64, elect
     }
 }
 
-/// Whether a line may be part of why records are lost: the partition's own elections, faults of who acknowledged them.
+/// Whether an event may help to explain a loss: a change of this partition, or a fault on a broker that acknowledged
+/// the records.
 fn tells_of(what: &Happened, place: &Place, lost: &[(i64, Promise)]) -> bool {
     match what {
         Happened::Decided { changes, .. } => changes.iter().any(|change| {
@@ -214,7 +216,7 @@ fn tells_of(what: &Happened, place: &Place, lost: &[(i64, Promise)]) -> bool {
     }
 }
 
-/// The leader's log, if a living broker believes itself to be the leader: of several the one of the newest epoch.
+/// The log of the live broker that considers itself the leader. If several do, the highest leader epoch wins.
 fn leader_of<'w>(world: &'w World, cluster: &Cluster, place: &Place) -> Option<(ReplicaMarks<'w>, &'w Disk)> {
     let nodes = cluster.nodes.keys().filter_map(|node| replica_of(world, cluster, *node, place));
     nodes.filter(|(marks, _)| marks.is_leader).max_by_key(|(marks, _)| marks.leader_epoch)

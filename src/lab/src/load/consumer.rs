@@ -1,4 +1,4 @@
-//! A program that reads, and may work on what it reads. Serves the simulator; invariant: everything that was handed to it is kept, in
+//! The simulator's consumer, which can spend time processing each poll. It stores every record that it receives, in
 //! order.
 
 use super::{Membership, membership, named};
@@ -7,27 +7,27 @@ use ottla_client::{Consumer, ConsumerEvent, JavaError, TopicPartition};
 use ottla_world::{Context, Input, Process, Time};
 use std::{any::Any, collections::BTreeMap};
 
-/// A record that was handed out.
+/// A record that `poll` returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Received {
     /// Its partition.
     pub partition: i32,
     /// Its offset.
     pub offset: i64,
-    /// Its value; empty for none.
+    /// Its value, or empty if that is null.
     pub value: Bytes,
 }
 
-/// What it does between two polls.
+/// The simulated processing between two polls.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Work {
-    /// How long it works on the records of a poll, in microseconds.
+    /// The processing time per non-empty poll, in microseconds.
     pub(super) us: u64,
-    /// From then on it only reads.
+    /// The time after which processing takes no time.
     pub(super) until: Time,
 }
 
-/// Reads a topic from its beginning, alone or as a member of a group.
+/// Consumes a topic from the beginning, with manual assignment or as a group member.
 #[derive(Clone, Debug)]
 pub struct LoadConsumer {
     name: String,
@@ -37,7 +37,7 @@ pub struct LoadConsumer {
     committed: bool,
     was_reset: bool,
     work: Work,
-    /// It works on the records of its last poll until then.
+    /// When it finishes processing the records of its last poll.
     busy_until: Option<Time>,
     was_thrown_out: bool,
     received: Vec<Received>,
@@ -84,7 +84,7 @@ impl LoadConsumer {
         &self.name
     }
 
-    /// What it reads.
+    /// The topic that it consumes.
     pub fn topic(&self) -> &str {
         &self.topic
     }
@@ -94,42 +94,42 @@ impl LoadConsumer {
         self.grouped
     }
 
-    /// Whether it reads committed records only.
+    /// Whether it uses `isolation.level=read_committed`.
     pub fn reads_committed(&self) -> bool {
         self.committed
     }
 
-    /// Whether its position was out of a log's range once, so that it went where `auto.offset.reset` says.
+    /// Whether its position was ever out of range, so that `auto.offset.reset` applied.
     pub fn was_reset(&self) -> bool {
         self.was_reset
     }
 
-    /// Its group; `None` if it reads alone.
+    /// Its group, or `None` with manual assignment.
     pub fn group(&self) -> Option<String> {
         self.consumer.group_metadata().map(|metadata| metadata.group_id)
     }
 
-    /// Whether its group gave its partitions to others, though it polls as often as it has to.
+    /// Whether it lost its partitions although it polls within `max.poll.interval.ms`.
     pub fn was_thrown_out(&self) -> bool {
         self.was_thrown_out && self.work.us < self.consumer.max_poll_interval_ms() * 1000
     }
 
-    /// What its group gave it.
+    /// Its group membership and assignment.
     pub fn membership(&self) -> Option<Membership> {
         membership(&self.consumer)
     }
 
-    /// Everything that was handed out, in order.
+    /// All records received, in order.
     pub fn received(&self) -> &[Received] {
         &self.received
     }
 
-    /// What `poll` threw first.
+    /// The first error that `poll` threw.
     pub fn failed(&self) -> Option<&JavaError> {
         self.failed.as_ref()
     }
 
-    /// Where it is in each partition it reads, as far as it knows.
+    /// Its position in each assigned partition, if known.
     pub fn positions(&self) -> BTreeMap<i32, Option<i64>> {
         let mine = self.consumer.assignment().into_iter();
         mine.map(|partition| (partition.partition, self.consumer.position(&partition))).collect()

@@ -1,5 +1,5 @@
-//! A program that reads, processes and writes in transactions. Serves the simulator; invariant: for each record that it reads it
-//! writes one with the value `partition@offset`, and both are done or neither.
+//! The simulator's transactional consume-process-produce loop. For each record consumed, it produces one with the value
+//! `partition@offset` and commits the offset in the same transaction.
 
 use super::{Load, Membership, membership, named, next_name};
 use ottla_client::{
@@ -12,11 +12,11 @@ use std::{
     collections::{BTreeMap, VecDeque},
 };
 
-/// What the program waits for.
+/// The state of the loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
     Initializing,
-    /// Records.
+    /// Waiting for records.
     Reading,
     Committing,
 }
@@ -66,7 +66,7 @@ impl LoadCopier {
         &self.name
     }
 
-    /// The same program, started again.
+    /// The load that restarts this program.
     pub fn again(&self) -> Load {
         Load::Copy {
             name: next_name(&self.name),
@@ -77,12 +77,12 @@ impl LoadCopier {
         }
     }
 
-    /// What its group gave it.
+    /// Its group membership and assignment.
     pub fn membership(&self) -> Option<Membership> {
         membership(&self.consumer)
     }
 
-    /// What the clients' methods threw, in order.
+    /// The errors that the clients threw, in order.
     pub fn thrown(&self) -> &[JavaError] {
         &self.thrown
     }
@@ -92,13 +92,14 @@ impl LoadCopier {
         self.step == Step::Reading
     }
 
-    /// Where it is in each partition it reads, as far as it knows.
+    /// Its position in each assigned partition, if known.
     pub fn positions(&self) -> BTreeMap<i32, Option<i64>> {
         let mine = self.consumer.assignment().into_iter();
         mine.map(|partition| (partition.partition, self.consumer.position(&partition))).collect()
     }
 
-    /// Ends with an exception and is started again: positions come from what is committed.
+    /// Recreates both clients, like an application that restarts after an exception. It resumes from the committed
+    /// offsets.
     fn begin_anew(&mut self, cx: &mut Context<'_>) {
         self.producer.close_now(cx);
         self.consumer.close(cx);
@@ -144,12 +145,12 @@ impl LoadCopier {
                     self.producer.commit_transaction(cx);
                 }
                 (_, Err(error)) => {
-                    // What was thrown after it belongs to a producer that is gone.
+                    // The remaining events belong to the producer that is being closed.
                     self.thrown.push(error);
                     return self.begin_anew(cx);
                 }
             }
-            // What was called just now may be done already, and nothing else would wake the program for it.
+            // The call above may have completed already, and nothing else would wake the process for it.
             events.extend(self.producer.take_transaction_events());
         }
     }
@@ -191,7 +192,7 @@ impl Process for LoadCopier {
         }
     }
     fn next_wakeup(&self) -> Option<Time> {
-        // Records that are there wait until the transaction before them is over; the member lives on.
+        // While a transaction is open, fetched records wait but heartbeats continue.
         let reads = self.step == Step::Reading;
         let consumer = if reads { self.consumer.next_poll() } else { self.consumer.next_wakeup() };
         consumer.into_iter().chain(self.producer.next_wakeup()).min()

@@ -1,5 +1,5 @@
-//! Programs that load a cluster with plain Kafka clients and remember what those told them. Serves the simulator and its
-//! journals; invariant: they use the clients as any tool does, and know nothing else of the cluster.
+//! Workloads for the simulator, which run ordinary Kafka clients and store the results. They use the clients as any
+//! tool does and have no other access to the cluster.
 
 mod consumer;
 mod copier;
@@ -16,18 +16,18 @@ pub use ottla_view::Load;
 use ottla_world::{Process, Time};
 use std::collections::BTreeMap;
 
-/// What a group gave a member.
+/// A consumer's group membership and assignment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Membership {
     /// `group.id`.
     pub group: String,
     /// The generation or member epoch.
     pub generation: i32,
-    /// Its partitions, of the only topic that it reads.
+    /// Its assigned partitions. It consumes only one topic.
     pub partitions: Vec<i32>,
 }
 
-/// What its group gave a consumer, if it is in one and has an assignment.
+/// A consumer's membership, if it is in a group and has an assignment.
 fn membership(consumer: &Consumer) -> Option<Membership> {
     let metadata = consumer.group_metadata().filter(|m| m.generation_id >= 0 && consumer.is_stable())?;
     let partitions = consumer.assignment().into_iter().map(|partition| partition.partition).collect();
@@ -36,10 +36,10 @@ fn membership(consumer: &Consumer) -> Option<Membership> {
 
 /// Starts a [`Load`].
 pub trait Program {
-    /// The program.
+    /// Creates the workload's process.
     ///
     /// # Errors
-    /// Settings that the client refuses.
+    /// Fails if the client rejects the configuration.
     fn process(&self) -> Result<Box<dyn Process>, JavaError>;
 }
 
@@ -65,12 +65,12 @@ impl Program for Load {
     }
 }
 
-/// The name of a program that is started again: its records are told from those before.
+/// The name of a restarted program, which distinguishes its records from the earlier instance's.
 fn next_name(name: &str) -> String {
     format!("{name}'")
 }
 
-/// Settings with the name as `client.id`.
+/// Returns the configuration with `client.id` set to `name`.
 fn named(settings: &BTreeMap<String, String>, name: &str) -> BTreeMap<String, String> {
     let mut all = settings.clone();
     all.insert("client.id".to_owned(), name.to_owned());

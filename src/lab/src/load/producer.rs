@@ -1,33 +1,32 @@
-//! A program that writes. Serves the simulator; invariant: its n-th record has the value `name:n`, and what it was told
-//! about each is kept.
+//! The simulator's producer. Its n-th record has the value `name:n`, and it stores the result of every send.
 
 use super::named;
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord};
 use ottla_world::{Context, Input, Process, Time};
 use std::{any::Any, collections::BTreeMap};
 
-/// More unanswered records are not sent: the program waits, as one with a small buffer does.
+/// The maximum number of pending records. At the limit the program stops sending, as if its buffer were full.
 const MOST_PENDING: u64 = 500;
 
-/// A record the producer was told is written.
+/// An acknowledged record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Acked {
-    /// The partition it went to.
+    /// Its partition.
     pub partition: i32,
     /// Its offset; -1 with `acks=0`.
     pub offset: i64,
-    /// Which of the producer's records, from 0.
+    /// The record's index among this producer's records, from 0.
     pub sequence: u64,
 }
 
-/// How fast, and until when.
+/// The send interval and the time to stop.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pace {
     pub(super) interval_us: u64,
     pub(super) until: Time,
 }
 
-/// Writes records at an even pace until its time is over, then drains.
+/// Produces records at a fixed rate until its end time, then waits for the pending ones.
 #[derive(Clone, Debug)]
 pub struct LoadProducer {
     name: String,
@@ -79,7 +78,7 @@ impl LoadProducer {
         &self.name
     }
 
-    /// Where it writes to.
+    /// The topic that it produces to.
     pub fn topic(&self) -> &str {
         &self.topic
     }
@@ -99,7 +98,7 @@ impl LoadProducer {
         self.pipelined
     }
 
-    /// Whether it turned to a leader of old ([`Producer::went_back`]).
+    /// Whether it fell back to a previous leader ([`Producer::went_back`]).
     pub fn went_back(&self) -> bool {
         self.producer.went_back()
     }
@@ -109,17 +108,17 @@ impl LoadProducer {
         self.sent
     }
 
-    /// Acknowledged records, in the order of their acknowledgements.
+    /// The acknowledged records, in acknowledgement order.
     pub fn acked(&self) -> &[Acked] {
         &self.acked
     }
 
-    /// Records that were given up, and why.
+    /// The index and error of each record that failed.
     pub fn failed(&self) -> &[(u64, JavaError)] {
         &self.failed
     }
 
-    /// Whether its time is over and every record has its answer.
+    /// Whether its end time has passed and no record is pending.
     pub fn is_drained(&self, now: Time) -> bool {
         now >= self.pace.until && self.producer.pending() == 0
     }

@@ -1,5 +1,5 @@
-//! A program that writes transactions. Serves the simulator; invariant: its n-th record has the value `name:n`, no record is sent a
-//! second time, and what it was told of each transaction's end is kept.
+//! The simulator's transactional producer. Its n-th record has the value `name:n`, and it never sends a record twice.
+//! It stores the outcome of every transaction.
 
 use super::{
     Load, named, next_name,
@@ -15,38 +15,38 @@ use std::{
 /// How a transaction ended, as far as its program knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It was not asked to commit: its records must never be seen by who reads committed ones.
+    /// No commit was requested. `read_committed` consumers must never see its records.
     Aborted,
-    /// It was asked to commit and the program does not know more: all of it is there or nothing.
+    /// A commit was requested but the result is unknown. Either all of its records are committed or none.
     Unknown,
     /// It is committed.
     Committed,
 }
 
-/// A transaction: the program's records from `first` up to, but not with, `next`.
+/// A transaction, which contains the program's records `first..next`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transaction {
-    /// The first record's number.
+    /// The index of its first record.
     pub first: u64,
-    /// The number behind the last record.
+    /// The index after its last record.
     pub next: u64,
-    /// Its end.
+    /// Its outcome.
     pub outcome: Outcome,
 }
 
-/// What the program waits for.
+/// The state of the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
     Initializing,
     /// The next transaction may begin.
     Ready,
-    /// Records are sent.
+    /// A transaction is open and records are being sent.
     Sending,
     Committing,
     Aborting,
 }
 
-/// Writes transactions at an even pace until its time is over.
+/// Produces transactions at a fixed rate until its end time.
 #[derive(Clone, Debug)]
 pub struct LoadTransactor {
     name: String,
@@ -56,7 +56,7 @@ pub struct LoadTransactor {
     size: u64,
     abort_every: u64,
     producer: Producer,
-    /// The number of the first record that this producer was given.
+    /// The index of the first record sent by the current producer instance.
     base: u64,
     step: Step,
     next_at: Option<Time>,
@@ -98,12 +98,12 @@ impl LoadTransactor {
         &self.name
     }
 
-    /// Where it writes to.
+    /// The topic that it produces to.
     pub fn topic(&self) -> &str {
         &self.topic
     }
 
-    /// The same program, started again: its `transactional.id` fences this one.
+    /// The load that restarts this program. It has the same `transactional.id`, so it fences this instance.
     pub fn again(&self) -> Load {
         Load::Transact {
             name: next_name(&self.name),
@@ -121,28 +121,28 @@ impl LoadTransactor {
         self.sent
     }
 
-    /// Records that are in the log, in the order of their acknowledgements.
+    /// The acknowledged records, in acknowledgement order.
     pub fn acked(&self) -> &[Acked] {
         &self.acked
     }
 
-    /// Its transactions so far; of the last one the end may not be known yet.
+    /// Its transactions so far. The outcome of the last one may not be known yet.
     pub fn transactions(&self) -> &[Transaction] {
         &self.transactions
     }
 
-    /// What the producer's methods threw, in order.
+    /// The errors that the producer threw, in order.
     pub fn thrown(&self) -> &[JavaError] {
         &self.thrown
     }
 
-    /// Whether its time is over and nothing of it is open.
+    /// Whether its end time has passed and no transaction is open.
     pub fn is_drained(&self, now: Time) -> bool {
         now >= self.pace.until && self.step == Step::Ready
     }
 
     fn begin_anew(&mut self, cx: &mut Context<'_>) {
-        // As a program does that ends with the exception and is started again.
+        // Behave like an application that restarts after an exception.
         self.producer.close_now(cx);
         if let Ok(producer) = Producer::new(&self.settings) {
             self.producer = producer;
@@ -164,7 +164,7 @@ impl LoadTransactor {
         let is_over = cx.now() >= self.pace.until;
         if self.step == Step::Ready {
             if is_over {
-                // Nothing wakes it up any more.
+                // Schedule no further wakeup.
                 self.next_at = Some(self.pace.until);
                 return;
             }
@@ -204,12 +204,12 @@ impl LoadTransactor {
                     let goes_on = self.threw(cx, call, &error);
                     self.thrown.push(error);
                     if !goes_on {
-                        // What else was thrown came from a producer that is gone.
+                        // The remaining events belong to the producer that is being closed.
                         return self.begin_anew(cx);
                     }
                 }
             }
-            // What was called just now may be done already, and nothing else would wake the program for it.
+            // The call above may have completed already, and nothing else would wake the process for it.
             events.extend(self.producer.take_transaction_events());
         }
     }
@@ -227,8 +227,8 @@ impl LoadTransactor {
         self.step = Step::Ready;
     }
 
-    /// A time-out says to call the same again; after anything else from a commit the transaction is to be aborted; what an abort or
-    /// the beginning throws ends the program: then false.
+    /// Handles an error: retries the call after a timeout, and aborts the transaction after any other commit error.
+    /// Returns `false` for all other errors, which are fatal.
     fn threw(&mut self, cx: &mut Context<'_>, call: TransactionCall, error: &JavaError) -> bool {
         match call {
             TransactionCall::Init if error.is("TimeoutException") => self.producer.init_transactions(cx),

@@ -1,6 +1,5 @@
-//! What the files of Kafka before 4.0 make of a server: a broker beside ZooKeeper (`KafkaConfig`), or ZooKeeper itself (`QuorumPeerConfig`).
-//!
-//! Serves the start. Invariant: what the real ones refuse is refused here, with their exceptions.
+//! Reads the server configuration of Kafka before 4.0: a ZooKeeper-mode broker (`KafkaConfig`) or ZooKeeper itself
+//! (`QuorumPeerConfig`). A file that the real server rejects is rejected with the same exception.
 
 use super::{
     ServerPlan,
@@ -19,10 +18,10 @@ use ottla_world::{Context, Disk, Fd, Input, Process, Signal, Time};
 use ottla_zookeeper::{Member, Release, ServerConfig, ServerNode};
 use std::any::Any;
 
-/// ZooKeeper's servers call themselves 1, 2, 3…; as nodes of a lab they are 21, 22, 23….
+/// The offset from ZooKeeper's server ids (1, 2, 3…) to the lab's node ids (21, 22, 23…).
 const FIRST_ZOOKEEPER: i32 = 20;
 
-/// Where a file of 2.8 names hosts and ports by themselves, the listeners that they mean.
+/// Derives the listeners from Kafka 2.8's separate host and port properties.
 fn with_listeners(version: KafkaVersion, mut properties: Properties) -> Properties {
     for [listeners, host, port] in
         [["listeners", "host.name", "port"], ["advertised.listeners", "advertised.host.name", "advertised.port"]]
@@ -37,10 +36,10 @@ fn with_listeners(version: KafkaVersion, mut properties: Properties) -> Properti
     properties
 }
 
-/// A broker's plan. Its directory need not be formatted; `cluster_id` is for a cluster that is new.
+/// Reads a broker's configuration. Its log directory need not be formatted; `cluster_id` is used for a new cluster.
 ///
 /// # Errors
-/// What Kafka throws.
+/// Returns the exception that Kafka would throw.
 pub(super) fn broker(
     version: KafkaVersion,
     cluster_id: &str,
@@ -88,10 +87,10 @@ pub(super) fn broker(
     })
 }
 
-/// A ZooKeeper server's plan.
+/// Reads a ZooKeeper server's configuration.
 ///
 /// # Errors
-/// What is wrong with the file, as its `IllegalArgumentException` says it.
+/// Returns the message of ZooKeeper's `IllegalArgumentException`.
 pub(super) fn zookeeper(
     version: KafkaVersion,
     cluster_id: &str,
@@ -159,7 +158,7 @@ fn check_zookeeper(plan: &ServerPlan) -> Result<(), String> {
     if min > max { Err("minSessionTimeout must not be larger than maxSessionTimeout".to_owned()) } else { Ok(()) }
 }
 
-/// The servers of a quorum: `server.1=localhost:2888:3888`.
+/// Parses the ensemble's members, such as `server.1=localhost:2888:3888`.
 fn members(properties: &Properties) -> Vec<Member> {
     let member = |(key, value): (&String, &String)| {
         let id = key.strip_prefix("server.")?.parse().ok()?;
@@ -170,7 +169,7 @@ fn members(properties: &Properties) -> Vec<Member> {
     properties.iter().filter_map(member).collect()
 }
 
-/// What the server itself is started with.
+/// Builds the ZooKeeper server's configuration.
 fn config(plan: &ServerPlan) -> ServerConfig {
     let get = |key: &str| plan.properties.get(key).map(|value| value.trim());
     let id = plan.id.saturating_sub(FIRST_ZOOKEEPER).unsigned_abs();
@@ -191,7 +190,8 @@ fn config(plan: &ServerPlan) -> ServerConfig {
     }
 }
 
-/// The process of a ZooKeeper server that was started by hand: the same as in every lab, with its log on standard output.
+/// The process of a ZooKeeper server that the user started. It wraps the regular server and prints its log to standard
+/// output.
 #[derive(Clone, Debug)]
 pub(crate) struct ZooKeeperServer {
     plan: ServerPlan,
@@ -208,12 +208,12 @@ impl ZooKeeperServer {
         ZooKeeperServer { server: ServerNode::new(config(&plan)), plan }
     }
 
-    /// What it is inside.
+    /// The wrapped server.
     pub(crate) fn server(&self) -> &ServerNode {
         &self.server
     }
 
-    /// Of a real one's dozens of lines those by which a person sees what it does.
+    /// Prints the few lines of ZooKeeper's startup log that show what it is doing.
     fn hello(&self, cx: &mut Context<'_>) {
         let port = self.plan.zookeeper.first().copied().unwrap_or_default();
         let lines = [

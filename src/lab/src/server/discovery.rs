@@ -1,5 +1,5 @@
-//! How a broker finds the quorum when its file names only where to ask: `controller.quorum.bootstrap.servers`. Serves servers;
-//! invariant: who votes is what a controller answers to `DescribeQuorum`, nothing else.
+//! Discovers the quorum for a broker that only has `controller.quorum.bootstrap.servers`. The voters come solely from a
+//! controller's `DescribeQuorum` response.
 
 use ottla_wire::{
     ApiKey, RequestKind, ResponseKind, decode_response, encode_request,
@@ -11,31 +11,31 @@ use ottla_wire::{
 };
 use ottla_world::{ConnectionId, Context, Input, Time};
 
-/// The version of the question.
+/// The version of the `DescribeQuorum` request.
 const VERSION: i16 = 2;
-/// The first pause after nobody answered, in milliseconds; each further one is twice as long, up to the last.
+/// The initial retry backoff, in milliseconds. It doubles with each attempt, up to the maximum below.
 const PAUSE_MS: u64 = 1000;
 const LONGEST_PAUSE_MS: u64 = 8000;
 
-/// What came of an input.
+/// The result of handling an input.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Found {
     /// Nothing yet.
     Nothing,
-    /// Nobody listens on this port.
+    /// The connection to this port failed or was closed.
     NobodyAt(u16),
     /// The voters with their ports.
     Voters(Vec<(i32, u16)>),
 }
 
-/// Somebody who looks for the quorum.
+/// The state of a broker's quorum discovery.
 #[derive(Clone, Debug)]
 pub(super) struct Discovery {
     ports: Vec<u16>,
     tries: usize,
     connection: Option<ConnectionId>,
     next: Option<Time>,
-    /// When it gives up (`initial.broker.registration.timeout.ms`).
+    /// The deadline (`initial.broker.registration.timeout.ms`).
     pub(super) until: Time,
 }
 

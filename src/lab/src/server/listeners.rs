@@ -1,4 +1,4 @@
-//! The listeners of a configuration file. Serves the plan; invariant: whatever name stands before a port, all is `localhost` here.
+//! Parses the listeners in a configuration file. Host names are ignored, because everything runs on `localhost`.
 
 use std::collections::BTreeMap;
 
@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 pub(super) struct Listeners(Vec<(String, u16)>);
 
 impl Listeners {
-    /// Reads `PLAINTEXT://:9092,CONTROLLER://:9093`.
+    /// Parses a list such as `PLAINTEXT://:9092,CONTROLLER://:9093`.
     ///
     /// # Errors
-    /// The exception's message.
+    /// Returns the message of Kafka's exception.
     pub(super) fn parse(text: &str) -> Result<Listeners, String> {
         let unreadable = |one: &str| format!("Unable to parse {one} to a broker endpoint");
         let mut all = Vec::new();
@@ -27,7 +27,7 @@ impl Listeners {
         self.0.iter().map(|(name, _)| name.as_str())
     }
 
-    /// The first port among the listeners that are the controller's, or that are not.
+    /// The port of the first controller listener if `is_controller` is set, otherwise of the first other listener.
     pub(super) fn port(&self, controllers: &[String], is_controller: bool) -> Option<u16> {
         self.0.iter().find(|(name, _)| controllers.contains(name) == is_controller).map(|(_, port)| *port)
     }

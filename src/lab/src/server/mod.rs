@@ -1,5 +1,5 @@
-//! Servers that a person starts by hand, on the machine where the terminals are. Serves `kafka-server-start`; invariant: such a
-//! server is the same broker and the same controller that every lab has, with what its configuration file says.
+//! Servers that the user starts on the laptop with `kafka-server-start`. They run the same broker and controller code
+//! as any other lab, configured by their properties file.
 
 mod beside;
 mod cluster_id;

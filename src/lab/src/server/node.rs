@@ -1,7 +1,7 @@
-//! The process of a server that was started by hand: a broker, a controller, or both in one, as `process.roles` says.
+//! The process of a server that the user started: a broker, a controller or both, according to `process.roles`.
 //!
-//! Serves the start. Invariants: the parts are the state machines every lab has; what they say to each other inside the process
-//! are the frames they would send; the broker stops before the controller it needs for that.
+//! Both roles use the regular state machines. In combined mode they exchange the usual frames inside the process, and
+//! the broker stops first because its controlled shutdown needs the controller.
 
 use super::{
     ServerPlan,
@@ -19,7 +19,7 @@ use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
 };
 
-/// Which part.
+/// A role of the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Role {
     Broker,
@@ -35,7 +35,7 @@ impl Role {
     }
 }
 
-/// A server.
+/// A Kafka server process.
 #[derive(Clone, Debug)]
 pub(crate) struct ServerNode {
     plan: ServerPlan,
@@ -44,23 +44,23 @@ pub(crate) struct ServerNode {
     controller: Option<Box<ControllerNode>>,
     discovery: Option<Discovery>,
     cluster_id_lookup: Option<Box<ClusterIdLookup>>,
-    /// Whose each connection to the outside is.
+    /// The role that owns each external connection.
     owners: BTreeMap<ConnectionId, Role>,
-    /// Connections from the broker to the controller beside it.
+    /// The connections from the broker to the controller in the same process.
     inner: BTreeSet<ConnectionId>,
     flushes: BTreeMap<FlushId, Role>,
-    /// Frames between the parts that wait for a flush.
+    /// Frames between the two roles that are waiting for a flush.
     held: Vec<(FlushId, Role, ConnectionId, Bytes)>,
-    /// Until when a broker tries to reach ZooKeeper.
+    /// The deadline for the broker's connection to ZooKeeper.
     reaches_until: Option<Time>,
     stop: Option<Signal>,
     exited: bool,
 }
 
 const TIMED_OUT: &str = "ZooKeeperClientTimeoutException";
-/// How long a broker looks for the controllers, in milliseconds (`initial.broker.registration.timeout.ms`).
+/// The timeout for discovering the controllers, in milliseconds (`initial.broker.registration.timeout.ms`).
 const PATIENCE_MS: u64 = 60_000;
-/// How long one looks for ZooKeeper if its file does not say (`zookeeper.session.timeout.ms`).
+/// The default timeout for connecting to ZooKeeper, in milliseconds (`zookeeper.session.timeout.ms`).
 const ZOOKEEPER_MS: u64 = 18_000;
 
 impl ServerNode {
@@ -134,7 +134,7 @@ impl ServerNode {
         self.feed(cx, Role::Broker, Input::Start);
     }
 
-    /// Gives a part an input, and the parts what they say to each other because of it.
+    /// Passes an input to one role, then delivers the resulting frames between the roles.
     fn feed(&mut self, cx: &mut Context<'_>, role: Role, input: Input) {
         let mut waiting = VecDeque::from([(role, input)]);
         while let Some((role, input)) = waiting.pop_front() {
@@ -170,7 +170,7 @@ impl ServerNode {
         }
     }
 
-    /// ZooKeeper could not be reached, or not in time.
+    /// Logs a failed connection to ZooKeeper, and exits once the deadline has passed.
     fn misses_zookeeper(&mut self, cx: &mut Context<'_>, input: &Input) {
         if self.reaches_until.is_some_and(|until| until <= cx.now()) {
             let why = "Timed out waiting for connection while in state: CONNECTING";
@@ -234,7 +234,8 @@ impl ServerNode {
         }
     }
 
-    /// A part ended: because the server stops, or because it can't go on, which ends the whole process.
+    /// Handles the exit of one role. During shutdown, the next role is stopped. Otherwise the exit is fatal and ends
+    /// the process.
     fn part_ended(&mut self, cx: &mut Context<'_>, role: Role, code: u8, waiting: &mut VecDeque<(Role, Input)>) {
         match role {
             Role::Broker => self.broker = None,
@@ -299,7 +300,7 @@ impl ServerNode {
         }
     }
 
-    /// Wakes the parts whose time has come.
+    /// Wakes each role whose timer is due.
     fn wake(&mut self, cx: &mut Context<'_>) {
         let due = |at: Option<Time>| at.is_some_and(|at| at <= cx.now());
         let broker = due(self.broker.as_ref().and_then(|part| part.next_wakeup()));

@@ -1,5 +1,5 @@
-//! What a configuration file makes of a server (`KafkaConfig`). Serves the start; invariant: what real Kafka refuses is refused
-//! here, with its exception, and a plan that stands can be started.
+//! Reads and validates a server's configuration file (`KafkaConfig`). A file that Kafka rejects is rejected with the
+//! same exception, and a valid plan can be started.
 
 use super::{
     beside,
@@ -13,44 +13,44 @@ use ottla_wire::KafkaVersion;
 use ottla_world::Disk;
 use std::collections::BTreeMap;
 
-/// A server to start.
+/// The validated configuration of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ServerPlan {
-    /// Which Kafka it is, or came with.
+    /// The version of Kafka, or of the Kafka release that ZooKeeper came with.
     pub(crate) version: KafkaVersion,
-    /// The file, as typed.
+    /// The path of the configuration file, as typed.
     pub(crate) file: String,
-    /// `node.id`, `broker.id`, or the node that a ZooKeeper server is.
+    /// `node.id`, `broker.id`, or the lab's node id for a ZooKeeper server.
     pub(crate) id: i32,
-    /// The port for clients, if it has the role of a broker.
+    /// The client port, if the server is a broker.
     pub(crate) broker: Option<u16>,
-    /// The port for the quorum, if it has the role of a controller.
+    /// The quorum port, if the server is a controller.
     pub(crate) controller: Option<u16>,
-    /// The ports of a ZooKeeper server: for clients, and in a quorum for followers and votes.
+    /// A ZooKeeper server's client port and, in an ensemble, its quorum and election ports.
     pub(crate) zookeeper: Vec<u16>,
-    /// `log.dirs` or `dataDir`, without the slash at the beginning.
+    /// `log.dirs` or `dataDir`, without the leading slash.
     pub(crate) log_dir: String,
     /// The cluster's id, from `meta.properties`.
     pub(crate) cluster_id: String,
-    /// The voters with their ports; empty if they have to be asked for.
+    /// The voters with their ports. Empty if they have to be discovered.
     pub(crate) voters: Vec<(i32, u16)>,
     /// The ports of `controller.quorum.bootstrap.servers`.
     pub(crate) bootstrap: Vec<u16>,
-    /// All that the file says, and what was said over it.
+    /// All properties in the file, with overrides applied.
     pub(crate) properties: BTreeMap<String, String>,
 }
 
-/// Where the marks of running servers stand.
+/// The path prefix of the marker files of running servers.
 const KEPT: &str = "run/kafka-";
 
 pub(super) type Properties = BTreeMap<String, String>;
 
 impl ServerPlan {
-    /// Reads the properties, and what `kafka-storage format` left in the directory they name. Before 4.0 a new cluster has the id that is
-    /// given, and no directory is formatted.
+    /// Reads the properties and the files that `kafka-storage format` wrote to the log directory. Before 4.0,
+    /// directories are not formatted and a new cluster uses the given id.
     ///
     /// # Errors
-    /// What Kafka throws.
+    /// Returns the exception that Kafka would throw.
     pub(crate) fn read(
         (version, cluster_id): (KafkaVersion, &str),
         file: &str,
@@ -101,10 +101,10 @@ impl ServerPlan {
         })
     }
 
-    /// The plan of a ZooKeeper server.
+    /// Reads a ZooKeeper server's configuration.
     ///
     /// # Errors
-    /// What is wrong with its file.
+    /// Returns a message if the file is invalid.
     pub(crate) fn read_zookeeper(
         (version, cluster_id): (KafkaVersion, &str),
         file: &str,
@@ -114,7 +114,7 @@ impl ServerPlan {
         beside::zookeeper(version, cluster_id, file, properties, disk)
     }
 
-    /// The address it listens on at a port, as its log names it.
+    /// The bind address for a port, as it appears in the server's log.
     pub(crate) fn address(&self, port: u16) -> String {
         let listeners = self.properties.get("listeners").map_or("", String::as_str);
         let addresses = listeners.split(',').filter_map(|one| one.trim().split_once("://")?.1.rsplit_once(':'));
@@ -122,25 +122,25 @@ impl ServerPlan {
         format!("{}:{port}", host.filter(|host| !host.is_empty()).unwrap_or("0.0.0.0"))
     }
 
-    /// The file by which a machine knows which servers ran when its power went.
+    /// The path of the marker file, which is used to restart the server after a power cut.
     fn mark(&self) -> String {
         format!("{KEPT}{}.properties", self.id)
     }
 
-    /// Notes on the machine's disk that it runs.
+    /// Writes the marker file.
     pub(crate) fn keep(&self, disk: &mut Disk) {
         let pairs = self.properties.iter().map(|(key, value)| format!("{key}={value}\n"));
         let text = format!("# {}\n{}", self.file, pairs.collect::<String>());
-        // A disk that refuses has ended the server already.
+        // If the disk fails, the server exits anyway.
         let _ = disk.replace(&self.mark(), text.as_bytes());
     }
 
-    /// It ended by itself, or was told to.
+    /// Removes the marker file when the server exits or is shut down.
     pub(crate) fn forget(&self, disk: &mut Disk) {
         disk.remove(&self.mark());
     }
 
-    /// The servers that ran when the power went.
+    /// The servers that were running at the time of the power cut.
     pub(crate) fn kept(of: (KafkaVersion, &str), disk: &Disk) -> Vec<ServerPlan> {
         let read = |path: &str| {
             let text = String::from_utf8_lossy(&disk.read_all(path)?).into_owned();
@@ -161,7 +161,7 @@ impl ServerPlan {
     }
 }
 
-/// An exception of `java.lang`, or Kafka's own for configurations.
+/// Creates a `java.lang` exception, or Kafka's `ConfigException`.
 pub(super) fn thrown(class: &str, message: String) -> JavaError {
     let package = if class == "ConfigException" { "org.apache.kafka.common.config" } else { "java.lang" };
     JavaError::new(format!("{package}.{class}"), message)
@@ -185,14 +185,14 @@ fn node_id(properties: &Properties, roles: &[&str]) -> Result<i32, JavaError> {
     number(text, "node.id")
 }
 
-/// A server's id.
+/// Parses a server's id.
 pub(super) fn number(text: &str, key: &str) -> Result<i32, JavaError> {
     let invalid = |why| thrown("ConfigException", format!("Invalid value {text} for configuration {key}: {why}"));
     let id: i32 = text.trim().parse().map_err(|_| invalid("Not a number of type INT"))?;
     if id < 0 { Err(invalid("Value must be at least 0")) } else { Ok(id) }
 }
 
-/// Where the controllers are, as the file says.
+/// The controller addresses in the configuration file.
 #[derive(Debug)]
 struct Quorum {
     voters: Vec<(i32, u16)>,
@@ -214,7 +214,7 @@ impl Quorum {
     }
 }
 
-/// The rules between the settings (`KafkaConfig.validateValues`).
+/// Checks the constraints between properties (`KafkaConfig.validateValues`).
 fn check(
     roles: &[&str],
     id: i32,
@@ -278,7 +278,7 @@ fn check(
     Ok(())
 }
 
-/// What stands in `meta.properties` (`MetaPropertiesEnsemble.verify`).
+/// Reads and verifies `meta.properties` (`MetaPropertiesEnsemble.verify`).
 fn meta(disk: &Disk, log_dir: &str, named: &str, id: i32) -> Result<Properties, JavaError> {
     let text = disk
         .read_all(&format!("{log_dir}/meta.properties"))

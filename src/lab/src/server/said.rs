@@ -1,5 +1,5 @@
-//! What a server writes on its standard output: of a real one's hundreds of lines those by which a person sees what it does. Serves
-//! servers started by hand; invariant: each is in Kafka's words, and printed when the engine did what it says.
+//! The log output of a server that the user started: the few of Kafka's hundreds of lines that show what it is doing.
+//! Each line uses Kafka's wording and is printed when the engine does what it describes.
 
 use ottla_broker::DuplicateBrokerId;
 use ottla_client::Level;
@@ -21,7 +21,7 @@ const PARSER: &str = "org.apache.kafka.common.utils.AppInfoParser";
 /// Why a KRaft broker exits when `initial.broker.registration.timeout.ms` has expired.
 pub(super) const NOT_REGISTERED: &str = "Shutting down because we were unable to register with the controller quorum.";
 
-/// What a broker beside ZooKeeper says when it can't start.
+/// The message of a ZooKeeper-mode broker that fails to start.
 pub(super) fn startup(why: &str) -> String {
     format!("Fatal error during KafkaServer startup. Prepare to shutdown: {why}")
 }
@@ -38,7 +38,7 @@ pub(super) struct Said {
     rejected_fetches: u32,
 }
 
-/// A line as log4j writes it.
+/// Formats a line as log4j does.
 pub(super) fn line(wall_ms: i64, level: &str, text: &str, logger: &str) -> String {
     format!("[{}] {level} {text} ({logger})\n", DateTime::from_millis(wall_ms).log4j())
 }
@@ -48,7 +48,7 @@ impl Said {
         Said { id, version, started: false, failed: false, rejected_fetches: 0 }
     }
 
-    /// Says these lines, if it is a broker beside ZooKeeper.
+    /// Prints these lines in ZooKeeper mode, and returns whether that mode applies.
     fn beside(&self, cx: &mut Context<'_>, lines: &[&str]) -> bool {
         if self.version.has_zookeeper() {
             lines.iter().for_each(|text| self.info(cx, text, SERVER_BESIDE));
@@ -125,7 +125,7 @@ impl Said {
         }
     }
 
-    /// Nobody listens where ZooKeeper should be.
+    /// Logs a refused connection to ZooKeeper.
     pub(super) fn no_zookeeper(&self, cx: &mut Context<'_>, connect: &str) {
         let port = connect.split([',', '/']).next().and_then(|one| one.rsplit_once(':')).map_or("2181", |one| one.1);
         let text = format!("Socket error occurred: localhost/127.0.0.1:{port}: Connection refused");
@@ -146,7 +146,7 @@ impl Said {
         self.startup_failed(cx, "[KafkaServer id={id}] ", exception);
     }
 
-    /// All that was to be started runs.
+    /// Logs that startup is complete.
     pub(super) fn started(&mut self, cx: &mut Context<'_>) {
         if std::mem::replace(&mut self.started, true) {
             return;
@@ -158,7 +158,7 @@ impl Said {
         }
     }
 
-    /// The same of a broker whose node is in ZooKeeper.
+    /// Logs that the broker has registered in ZooKeeper, which completes its startup.
     fn registered_beside(&mut self, cx: &mut Context<'_>, epoch: i64, address: &str) {
         let port = address.rsplit_once(':').map_or("", |(_, port)| port);
         let text = format!(
@@ -172,7 +172,7 @@ impl Said {
         self.started(cx);
     }
 
-    /// The broker is let in: it takes clients now.
+    /// Logs that the broker is unfenced and accepts clients.
     fn unfenced(&mut self, cx: &mut Context<'_>, address: &str) {
         let text =
             "[BrokerLifecycleManager id={id}] The broker has been unfenced. Transitioning from RECOVERY to RUNNING.";
@@ -221,7 +221,7 @@ impl Said {
         self.info(cx, "App info kafka.server for {id} unregistered", PARSER);
     }
 
-    /// Says what happened in the engine, if Kafka says something then.
+    /// Logs a fact from the engine, if Kafka has a log line for it.
     pub(super) fn note(&mut self, cx: &mut Context<'_>, fact: &Fact, address: &str) {
         let (text, logger) = match fact {
             Fact::Broker(BrokerFact::Registered { epoch }) if self.version.has_zookeeper() => {

@@ -1,5 +1,5 @@
-//! How `kafka-server-start` gets its server: the lab looks at the plan, and the process that asked goes on as it. Serves the terminal;
-//! invariant: what a machine refuses (a port, a directory in use) is refused before anything runs, in Kafka's words.
+//! The host side of `kafka-server-start`: the lab validates the configuration, and the calling process becomes the
+//! server. A port or directory that is already in use is rejected before anything runs, with Kafka's error message.
 
 use super::{ServerNode, ServerPlan, ZooKeeperServer, plan::Properties, restart, said};
 use crate::{Cluster, Lab, NodeKind, cluster::ZOOKEEPER_MAIN};
@@ -8,25 +8,25 @@ use ottla_wire::{KafkaVersion, config::server_absences_in};
 use ottla_world::{HostId, Pid, Process, World};
 use std::collections::BTreeMap;
 
-/// How long a server takes from its command to its first line, in microseconds.
+/// The delay between the command and the server's first log line, in microseconds.
 const STARTUP_US: u64 = 400_000;
-/// The files that Kafka brings for its servers, as facts: names and values are its own.
+/// The server configuration files that ship with Kafka, with the same keys and values.
 const FILES: &[(&str, &str)] = &[
     ("config/server.properties", include_str!("files/server.properties")),
     ("config/broker.properties", include_str!("files/broker.properties")),
     ("config/controller.properties", include_str!("files/controller.properties")),
 ];
 
-/// The same of Kafka before 4.0.
+/// The configuration files of Kafka before 4.0.
 const FILES_BESIDE: &[(&str, &str)] = &[
     ("config/server.properties", include_str!("files/beside/server.properties")),
     ("config/zookeeper.properties", include_str!("files/beside/zookeeper.properties")),
 ];
 
-/// Puts Kafka's configuration files on a machine that has nothing yet.
+/// Installs Kafka's configuration files on an empty machine.
 pub(crate) fn unpack(world: &mut World, host: HostId, version: KafkaVersion) {
     for (path, text) in if version.has_zookeeper() { FILES_BESIDE } else { FILES } {
-        // A new disk takes them.
+        // Writing to a new disk cannot fail.
         let _ = world.disk_mut(host).replace(path, text.as_bytes());
     }
 }
@@ -49,13 +49,14 @@ pub(super) struct Launch<'a> {
 }
 
 impl Lab {
-    /// Lets a process go on as the server of a configuration file; the lines of the log if it can't be.
+    /// Turns a process into the server that a configuration file describes. On failure, returns the log output.
     pub(crate) fn start_server(&mut self, pid: Pid, file: &str, properties: &[&str]) -> Result<(), String> {
         let launch = Launch { is_zookeeper: false, file, properties: pairs(properties) };
         launch.run_as(self, pid).map_err(|(_, text)| text)
     }
 
-    /// Lets a process go on as the ZooKeeper server of a configuration file; its exit code and last lines if it can't be.
+    /// Turns a process into the ZooKeeper server that a configuration file describes. On failure, returns the exit code
+    /// and log output.
     pub(crate) fn start_zookeeper(&mut self, pid: Pid, file: &str, properties: &[&str]) -> Result<(), StartError> {
         Launch { is_zookeeper: true, file, properties: pairs(properties) }.run_as(self, pid)
     }
@@ -141,7 +142,7 @@ impl ServerPlan {
     }
 }
 
-/// Whether directory and ports are free.
+/// Checks that the log directory and ports are not in use.
 fn check_room(cluster: &Cluster, world: &World, host: HostId, plan: &ServerPlan) -> Result<(), JavaError> {
     let broken = |message: String| Err(JavaError::new("org.apache.kafka.common.KafkaException", message));
     if cluster.user_of(world, &plan.log_dir).is_some() {

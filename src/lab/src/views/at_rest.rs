@@ -1,5 +1,5 @@
-//! The logs of a node that is not running, or has not loaded them yet, as they lie on its disk. Serves the picture; invariant: nothing is
-//! known here that the files do not say: offsets of the checkpoints may be older than the records.
+//! Reads the logs of a node that is down, or has not loaded them yet, directly from its disk. Offsets come only from
+//! the files, so the checkpointed ones may lag behind the records.
 
 use super::{
     detail::Detail,
@@ -13,7 +13,7 @@ use ottla_records::Batches;
 use ottla_world::Disk;
 use std::{cell::LazyCell, collections::BTreeSet};
 
-/// The strips of a node's disk, by topic and partition, for what the cluster's metadata says it holds and its broker has not `loaded`.
+/// Builds strips from a node's disk for the replicas that the metadata assigns to it and that are not in `loaded`.
 pub(super) fn strips(
     lab: &Lab,
     image: &MetadataImage,
@@ -70,7 +70,7 @@ pub(super) fn strips(
     strips
 }
 
-/// Where the metadata log ends on a node's disk; -1 if it has none.
+/// The end offset of the metadata log on a node's disk, or -1 if it has none.
 pub(super) fn metadata_end(lab: &Lab, node: i32) -> i64 {
     let Some(host) = lab.cluster.host(node) else { return -1 };
     let (disk, dir) = (lab.world.disk(host), format!("{}/__cluster_metadata-0", lab.cluster.log_dir(node)));

@@ -1,4 +1,5 @@
-//! The ledger outside Kafka. Serves the picture and lessons; invariant: what its process holds, and nothing of what records say.
+//! The view of the sample ledger service, which runs outside Kafka. It shows that process's own state and is not
+//! derived from Kafka's records.
 
 use crate::{
     Lab,
@@ -8,11 +9,11 @@ use ottla_shell::{Book, LedgerServer};
 use ottla_world::Pid;
 use std::collections::BTreeMap;
 
-/// So many of the last entries are shown.
+/// The number of most recent entries to show.
 const SHOWN: usize = 30;
 
 impl Lab {
-    /// What stands in the ledger outside Kafka, if one runs.
+    /// The contents of the ledger service, if it is running.
     pub fn book(&self) -> Option<&Book> {
         self.book_server().map(|(_, server)| server.resource())
     }

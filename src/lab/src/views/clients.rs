@@ -1,4 +1,4 @@
-//! Client programs. Serves the picture; invariant: what is known of them is what they sent, and what their own clients hold.
+//! The views of client programs, built from the requests that they sent and the state of their own clients.
 
 use super::topics::leader_marks;
 use crate::{
@@ -13,7 +13,7 @@ use ottla_shell::Clients;
 use ottla_world::{Pid, ProcessInfo, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The type of a group's settings (`ConfigResource.Type.GROUP`).
+/// The resource type of group configs (`ConfigResource.Type.GROUP`).
 const GROUP_RESOURCE: i8 = 32;
 
 pub(super) fn cards(lab: &Lab, image: Option<&MetadataImage>) -> Vec<ClientCard> {
@@ -21,10 +21,10 @@ pub(super) fn cards(lab: &Lab, image: Option<&MetadataImage>) -> Vec<ClientCard>
     lab.world.processes().filter(is_client).filter_map(|info| card(lab, image, info)).collect()
 }
 
-/// Exit codes from here on say which signal ended a program.
+/// Exit codes from this value up mean that a signal ended the program.
 const BY_SIGNAL: u8 = 128;
 
-/// Those that have ended, with what they were refused. Whom a person ended is not said to have failed.
+/// The programs that have exited, with their last rejection. A program that the user stopped is not shown as failed.
 pub(super) fn ended(lab: &Lab) -> Vec<EndedClient> {
     let ended = |client: &EndedClient| {
         let pid = Pid(client.pid);
@@ -44,7 +44,7 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
     let connected_to: BTreeSet<i32> =
         lab.activity.peers_of(pid).into_iter().filter_map(|peer| lab.node_of(peer)).collect();
     let clients = ottla_shell::clients_of(&lab.world, pid).filter(Clients::are_there);
-    // Of a program that can't be looked into, what it has sent tells.
+    // If the program's clients cannot be inspected, classify it by the requests that it sent.
     let seen = lab.activity.kind_of(pid);
     let (produces, fetches) = clients.map_or(seen, |clients| (clients.writes(), clients.reads()));
     if clients.is_none() && connected_to.is_empty() && !produces && !fetches {
@@ -79,7 +79,7 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
     })
 }
 
-/// Whether it leaves out what is not committed; for the members of a share group their group's settings say that.
+/// Whether the program uses `read_committed`. For a share group member, this is a group config.
 fn reads_committed(image: Option<&MetadataImage>, clients: &Clients<'_>) -> bool {
     let of_group = |member: &ShareConsumer| {
         let group = ConfigResource::Other(GROUP_RESOURCE, member.group().to_owned());
@@ -93,14 +93,14 @@ fn group<'a>(clients: &Clients<'a>) -> Option<&'a str> {
     clients.consumer.and_then(Consumer::group).or(clients.share_consumer.map(ShareConsumer::group))
 }
 
-/// Topics by name: the one a program was told of, and those its client knows.
+/// The sorted topic names: the one that the program was given and those that its client knows.
 fn names(told: Option<&str>, known: Option<BTreeSet<&str>>) -> Vec<String> {
     let mut names = known.unwrap_or_default();
     names.extend(told);
     names.into_iter().map(str::to_owned).collect()
 }
 
-/// The most partitions of a producer that are shown.
+/// The maximum number of partitions shown per producer.
 const PARTITIONS: usize = 24;
 
 fn producer_row(view: &ProducerView) -> ProducerRow {
@@ -129,7 +129,7 @@ fn producer_row(view: &ProducerView) -> ProducerRow {
     }
 }
 
-/// What it reads: as a member what it has, otherwise what it has fetched.
+/// A consumer's positions: in its assigned partitions if it is a group member, otherwise in those that it has fetched.
 fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumer: Option<&Consumer>) -> Vec<PositionRow> {
     let fetched: BTreeMap<&(String, i32), i64> = lab.activity.positions_of(pid).map(|(p, at)| (p, *at)).collect();
     let places: BTreeSet<&(String, i32)> = match member {
@@ -139,12 +139,12 @@ fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumer: Option<&Con
     let group = lab.activity.group_of(pid);
     let end = |(topic, partition): &(String, i32)| {
         let marks = leader_marks(&lab.world, &lab.cluster, topic, *partition)?;
-        // What an open transaction wrote is not for readers of committed records.
+        // A `read_committed` consumer can only read up to the last stable offset.
         let committed = consumer.is_some_and(Consumer::reads_committed);
         Some(if committed { marks.log.last_stable_offset() } else { marks.high_watermark })
     };
     let row = |place: &(String, i32)| {
-        // What it fetched and has not handed out yet lies before its position.
+        // Prefer the consumer's own position, which excludes records that are fetched but not yet returned.
         let own = consumer.map(|consumer| consumer.position(&TopicPartition::new(place.0.as_str(), place.1)));
         PositionRow {
             topic: place.0.clone(),

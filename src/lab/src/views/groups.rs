@@ -1,4 +1,4 @@
-//! Groups. Serves the picture; invariant: what is shown is what their coordinators know, or knew when they were there last.
+//! The views of groups, showing the state of their current or last coordinator.
 
 use crate::{
     Lab,
@@ -9,10 +9,10 @@ use ottla_broker::MemberView;
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// So many stretches of time and generations of a group are shown.
+/// The maximum number of ownership periods and of generations shown per group.
 const SHOWN: usize = 120;
 
-/// Them by id.
+/// The groups, ordered by id.
 pub(super) fn rows(lab: &Lab) -> Vec<GroupRow> {
     let mut shared = super::shares::by_group(lab);
     let row = |Coordinated { by, is_lost, group }| GroupRow {

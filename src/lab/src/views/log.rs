@@ -1,5 +1,5 @@
-//! A leader's whole log, segment by segment, and a topic's settings: what a lesson needs to know and the picture does not
-//! show. Serves lessons; invariant: read from the leader's own disk, and bounded.
+//! A leader's segments and records, and a topic's configs: data that lessons need and the diagram does not show. Logs
+//! are read from the leader's own disk, up to a limit.
 
 use super::topics;
 use crate::Lab;
@@ -11,7 +11,7 @@ use ottla_records::{Batches, Limits};
 /// A segment of a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogSegment {
-    /// Its first offset, which names its files.
+    /// Its base offset, which its files are named after.
     pub base_offset: i64,
     /// The size of its log file, in bytes.
     pub size_bytes: u64,
@@ -22,27 +22,27 @@ pub struct LogSegment {
 pub struct LogRecord {
     /// Its offset.
     pub offset: i64,
-    /// The first offset of its segment.
+    /// The base offset of its segment.
     pub segment: i64,
     /// Its key.
     pub key: Option<Bytes>,
     /// Its value.
     pub value: Option<Bytes>,
-    /// It has no value.
+    /// Whether its value is null.
     pub is_tombstone: bool,
 }
 
-/// Bytes of a segment that are read.
+/// The maximum number of bytes read per segment.
 const LOOKED_AT: u64 = 1 << 20;
 
 impl Lab {
-    /// What a topic's own configuration sets, if it sets that.
+    /// The value of a topic-level config override, if it is set.
     pub fn topic_setting(&self, topic: &str, key: &str) -> Option<String> {
         let resource = ConfigResource::Topic(topic.to_owned());
         topics::metadata(self)?.config(&resource, key).map(str::to_owned)
     }
 
-    /// The segments of a partition, oldest first, as its leader has them; none without a living leader.
+    /// The leader's segments of a partition, oldest first. Empty if there is no live leader.
     pub fn leader_segments(&self, topic: &str, partition: i32) -> Vec<LogSegment> {
         let Some((_, view)) = self.leader_view(topic, partition) else { return Vec::new() };
         view.segments
@@ -51,7 +51,7 @@ impl Lab {
             .collect()
     }
 
-    /// The records that the leader's disk holds of a partition, in order; at most a mebibyte of each segment is read.
+    /// The records of a partition on its leader's disk, in order. At most 1 MiB of each segment is read.
     pub fn leader_records(&self, topic: &str, partition: i32) -> Vec<LogRecord> {
         let Some((node, view)) = self.leader_view(topic, partition) else { return Vec::new() };
         let Some(host) = self.cluster.host(node) else { return Vec::new() };

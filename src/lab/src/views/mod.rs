@@ -1,5 +1,5 @@
-//! Views: what a person may see of a lab. Serves page, lessons and tests; invariant: reading only; what is shown is what
-//! nodes know, their disks hold, and frames carried.
+//! Read-only views of a lab, for the UI, lessons and tests. They show the nodes' state, the contents of their disks and
+//! the frames that were sent.
 
 mod at_rest;
 mod book;
@@ -29,13 +29,13 @@ use ottla_world::Pid;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Lab {
-    /// Everything there is to see, now.
+    /// A full view of the lab's current state.
     pub fn view(&self) -> LabView {
         self.view_with(|_| Detail::full())
     }
 
-    /// The same as a page pictures it: of more than [`crate::protocol::MOST_STRIPS`] replicas each comes with its last record only, and where
-    /// its log leaves its leader's is not looked for. Partitions that somebody looks at, such as `orders-7`, come with all that a view has.
+    /// A view for the diagram. With more than [`crate::protocol::MOST_STRIPS`] replicas, each has only its last record
+    /// and divergence is not computed. The partitions in `looked_at`, such as `orders-7`, always have full detail.
     pub fn picture(&self, looked_at: &BTreeSet<String>) -> LabView {
         self.view_with(|topics| Detail::of(topics, looked_at))
     }
@@ -72,7 +72,7 @@ impl Lab {
         }
     }
 
-    /// Whether all brokers that run are registered and unfenced, and know what there is.
+    /// Whether all running brokers are registered, unfenced and have loaded the metadata.
     pub(crate) fn is_settled(&self) -> bool {
         self.cluster.ids(NodeKind::Broker).all(|id| match self.cluster.broker(&self.world, id) {
             Some(broker) => broker.is_ready(),
@@ -115,7 +115,7 @@ impl Lab {
         }
     }
 
-    /// Those without whom nothing about the cluster can change.
+    /// The cards of the controllers and ZooKeeper servers.
     pub(crate) fn deciders(&self) -> Vec<ControllerCard> {
         let controllers = self.cluster.ids(NodeKind::Controller).map(|id| self.controller_card(id));
         controllers.chain(self.cluster.ids(NodeKind::ZooKeeper).map(|id| zookeeper::card(self, id))).collect()
@@ -162,7 +162,7 @@ impl Lab {
     }
 }
 
-/// The other copies of the metadata log, voters first; empty unless this controller is active.
+/// The other replicas of the metadata log, voters first. Empty unless this controller is active.
 fn quorum_rows(view: &ControllerView) -> Vec<QuorumRow> {
     if view.active.is_none() {
         return Vec::new();

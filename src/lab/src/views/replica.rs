@@ -1,5 +1,4 @@
-//! Log strips: a replica's marks and last records, read from its broker's own disk. Serves the picture;
-//! invariant: each replica is read from its own disk, nothing is shared.
+//! Builds log strips, which show a replica's offsets and last records. Each replica is read from its own broker's disk.
 
 use super::{detail::Detail, stored::StoredLog};
 use crate::{
@@ -12,9 +11,9 @@ use ottla_controller::MetadataImage;
 use ottla_records::{Batch, EndTransactionMarker, Limits};
 use std::collections::BTreeMap;
 
-/// Segments shown of a strip.
+/// The maximum number of segments per strip.
 const SEGMENTS: usize = 12;
-/// Characters shown of a key or value.
+/// The maximum length of a displayed key or value, in characters.
 const TEXT: usize = 40;
 
 /// The strips of a broker's replicas; `image` is the freshest metadata, derived once for a view.
@@ -60,7 +59,7 @@ pub(super) fn strips(
     view.partitions.iter().map(strip).collect()
 }
 
-/// The last segments of a log as bars, and how many stand before them.
+/// The last segments of a log as bars, and the number of earlier segments.
 pub(super) fn bars(segments: &[(i64, u64)]) -> (Vec<SegmentBar>, u64) {
     let older = segments.len().saturating_sub(SEGMENTS);
     let bar =
@@ -68,13 +67,13 @@ pub(super) fn bars(segments: &[(i64, u64)]) -> (Vec<SegmentBar>, u64) {
     (segments[older..].iter().map(bar).collect(), older as u64)
 }
 
-/// The records that a broker threw away of a partition a moment ago.
+/// The records that a broker recently truncated from a partition.
 pub(super) fn thrown_away(lab: &Lab, node: i32, place: (&str, i32)) -> Vec<RecordCell> {
     let batches = lab.activity.thrown_away(lab.now(), node, &format!("{}-{}", place.0, place.1));
     if batches.is_empty() { Vec::new() } else { cells_of(lab, place, &batches, MOST_CELLS).0 }
 }
 
-/// Marks where replicas leave their leader's log, by the records that are shown of both.
+/// Marks where each replica diverges from its leader's log, comparing only the records shown for both.
 pub(super) fn mark_divergence(brokers: &mut [BrokerCard], image: &MetadataImage, detail: Detail<'_>) {
     for at in 0..brokers.len() {
         let (id, replicas) = (brokers[at].id, std::mem::take(&mut brokers[at].replicas));
@@ -99,12 +98,12 @@ fn divergence(brokers: &[BrokerCard], image: &MetadataImage, id: i32, replica: &
     let leaves = |cell: &&RecordCell| {
         cell.offset >= leader.log_end_offset || epoch_at(cell.offset).is_some_and(|epoch| epoch != cell.leader_epoch)
     };
-    // What diverges once does so to its end.
+    // A log that has diverged stays diverged to its end, so check the last record first.
     replica.cells.last().filter(leaves)?;
     replica.cells.iter().find(leaves).map(|cell| cell.offset)
 }
 
-/// Records, and the markers between them.
+/// Records, and the transaction markers between them.
 pub(super) type Cells = (Vec<RecordCell>, Vec<(i64, bool)>);
 
 /// The last records of a partition that can be read, the markers among them, and how many records precede them.
@@ -121,12 +120,12 @@ pub(super) fn last(lab: &Lab, place: (&str, i32), log: &StoredLog<'_>, start: i6
     ((cells, markers), earlier)
 }
 
-/// The last records of these batches, each with the fate of its transaction, which the next marker of its producer tells; and the
-/// markers among them.
+/// Returns the last records of these batches and the markers among them. A record's transaction outcome comes from its
+/// producer's next marker.
 fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], most: usize) -> Cells {
     let writer_of = lab.ledger().writers_of(topic, partition);
     let (mut cells, mut markers): Cells = Default::default();
-    // What the next marker of each producer says.
+    // The outcome in each producer's next marker.
     let mut fates: BTreeMap<i64, Fate> = BTreeMap::new();
     for batch in batches.iter().rev() {
         if cells.len() >= most {

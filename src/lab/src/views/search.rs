@@ -1,4 +1,5 @@
-//! The search index outside Kafka. Serves the picture and lessons; invariant: what its process holds, and nothing of what records say.
+//! The view of the sample search service, which runs outside Kafka. It shows that process's own state and is not
+//! derived from Kafka's records.
 
 use crate::{
     Lab,
@@ -8,13 +9,13 @@ use ottla_shell::{Documents, Index, SearchServer};
 use ottla_world::Pid;
 use std::collections::BTreeMap;
 
-/// So many of the last documents of an index are shown.
+/// The number of most recent documents to show per index.
 const SHOWN: usize = 12;
-/// Characters shown of a document.
+/// The maximum length of a displayed document, in characters.
 const TEXT: usize = 160;
 
 impl Lab {
-    /// What stands in the search index outside Kafka, if one runs.
+    /// The contents of the search service, if it is running.
     pub fn documents(&self) -> Option<&Documents> {
         self.search_server().map(|(_, server)| server.resource())
     }

@@ -1,4 +1,4 @@
-//! Partitions as share groups read them. Serves the groups' cards; invariant: what is shown is what the partitions' leaders know.
+//! The views of share partitions, as their leaders have them, for the share groups' cards.
 
 use crate::{
     AcknowledgeType, Lab, NodeKind,
@@ -7,7 +7,7 @@ use crate::{
 use ottla_broker::{ShareRecordState, ShareRunView};
 use std::collections::BTreeMap;
 
-/// Them by group. Members are known by their client ids.
+/// The share partitions by group. Members are identified by client id.
 pub(super) fn by_group(lab: &Lab) -> BTreeMap<String, Vec<SharedPartition>> {
     let views = || lab.cluster.ids(NodeKind::Broker).filter_map(|id| Some(lab.cluster.broker(&lab.world, id)?.view()));
     let members = views().flat_map(|view| view.groups).flat_map(|group| group.members);

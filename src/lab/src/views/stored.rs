@@ -1,11 +1,10 @@
-//! A replica's log as it lies on its broker's disk. Serves the picture; invariant: read from the end, so that a long log costs no more than a
-//! short one.
+//! Reads a replica's log from its broker's disk. It reads from the end, so a long log costs no more than a short one.
 
 use crate::protocol::MOST_CELLS;
 use ottla_records::{Batch, Batches};
 use ottla_world::{HostId, World};
 
-/// Bytes looked at of a segment.
+/// The maximum number of bytes read per segment.
 const LOOKED_AT: u64 = 1 << 20;
 
 /// The files of a log.
@@ -19,15 +18,15 @@ pub(super) struct StoredLog<'a> {
 }
 
 impl StoredLog<'_> {
-    /// The offset behind the last record, and the leader epoch of that record if its segment has one.
+    /// The log end offset, and the last record's leader epoch if the last segment is not empty.
     pub(super) fn end(&self, world: &World) -> (i64, Option<i32>) {
         let base_offset = self.segments.last().map_or(0, |(base, _)| *base);
         let last = self.tail_of(world, base_offset).0.pop();
         last.map_or((base_offset, None), |b| (b.header.next_offset(), Some(b.header.partition_leader_epoch)))
     }
 
-    /// The last batches, with so many records if there are as many. A compacted log may have one in each of its segments.
-    /// Also returns whether these are all batches of the log.
+    /// Returns the last batches, enough for `most` records if there are that many, and whether they are the whole log.
+    /// This may span many segments, because a compacted log can have one record in each.
     pub(super) fn tail(&self, world: &World, most: usize) -> (Vec<Batch>, bool) {
         let (mut parts, mut records, mut whole_segments) = (Vec::new(), 0, 0);
         for (base_offset, _) in self.segments.iter().rev().take(MOST_CELLS) {
@@ -43,7 +42,8 @@ impl StoredLog<'_> {
         (parts.into_iter().rev().flatten().collect(), whole_segments == self.segments.len())
     }
 
-    /// The last batches of a segment, from an entry of the offset index, which names where a batch begins; and whether these are all.
+    /// Returns a segment's last batches, starting at a position from the offset index, and whether they are the whole
+    /// segment.
     fn tail_of(&self, world: &World, base_offset: i64) -> (Vec<Batch>, bool) {
         let (disk, path) = (world.disk(self.host), format!("{}/{base_offset:020}", self.dir));
         let (log, index) = (format!("{path}.log"), format!("{path}.index"));
@@ -54,7 +54,7 @@ impl StoredLog<'_> {
             let position = i32::from_be_bytes(bytes[..].try_into().ok()?);
             u64::try_from(position).ok().filter(|p| *p < size_bytes)
         };
-        // One entry back, so that a fresh entry does not leave the strip empty.
+        // Use the second-to-last entry, so that a new index entry does not leave the strip empty.
         let from = entries.checked_sub(2).and_then(position).unwrap_or(0);
         let bytes = disk.read(&log, from, LOOKED_AT).unwrap_or_default();
         (Batches::new(bytes).map_while(Result::ok).collect(), from == 0)

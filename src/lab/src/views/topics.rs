@@ -1,5 +1,5 @@
-//! Topics as the cluster's metadata has them. Serves the picture; invariant: the freshest image of a living node is shown,
-//! controllers before brokers.
+//! The views of topics, taken from the freshest metadata image on a live node. Controllers take precedence over
+//! brokers.
 
 use crate::{
     Cluster, Lab, NodeKind,
@@ -10,12 +10,12 @@ use ottla_controller::MetadataImage;
 use ottla_world::World;
 use std::sync::Arc;
 
-/// The freshest metadata that somebody alive has.
+/// The freshest metadata on any live node.
 pub(crate) fn metadata(lab: &Lab) -> Option<Arc<MetadataImage>> {
     metadata_of(&lab.world, &lab.cluster)
 }
 
-/// The freshest metadata that somebody alive has.
+/// The freshest metadata on any live node.
 pub(crate) fn metadata_of(world: &World, cluster: &Cluster) -> Option<Arc<MetadataImage>> {
     let controllers = cluster.ids(NodeKind::Controller).filter_map(|id| cluster.controller(world, id));
     let images = controllers.filter_map(|c| Some(c.view(world.now(), 0)?.committed));
@@ -46,7 +46,7 @@ pub(crate) fn rows(image: &MetadataImage) -> Vec<TopicRow> {
     image.topics_by_name().map(row).collect()
 }
 
-/// The marks of a partition's leader.
+/// The offsets and log of a partition's leader.
 pub(super) fn leader_marks<'w>(
     world: &'w World,
     cluster: &Cluster,
@@ -58,12 +58,12 @@ pub(super) fn leader_marks<'w>(
     marks.filter(|marks| marks.is_leader).max_by_key(|marks| marks.leader_epoch)
 }
 
-/// Where what consumers may read of a partition ends, by its leader's word.
+/// The high watermark of a partition's leader.
 pub(crate) fn readable_end(world: &World, cluster: &Cluster, topic: &str, partition: i32) -> Option<i64> {
     leader_marks(world, cluster, topic, partition).map(|marks| marks.high_watermark)
 }
 
-/// The partitions a node leads, as the cluster's metadata has it.
+/// The partitions that a node leads, according to the cluster metadata.
 pub(crate) fn led_by(world: &World, cluster: &Cluster, node: i32) -> Vec<(String, i32)> {
     let Some(image) = metadata_of(world, cluster) else { return Vec::new() };
     let led = image.topics_by_name().flat_map(|topic| {

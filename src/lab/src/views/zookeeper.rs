@@ -1,4 +1,5 @@
-//! ZooKeeper's servers, and what they keep of who is there. Serves the picture; invariant: the entries are those of the server that has the latest.
+//! The views of ZooKeeper's servers and of the znodes that register brokers and the controller. Znodes come from the
+//! server with the highest zxid.
 
 use crate::{
     Lab, NodeKind,
@@ -8,13 +9,14 @@ use ottla_controller::znodes::{BROKER_IDS, CONTROLLER, CONTROLLER_EPOCH, broker_
 use ottla_zookeeper::{Node, ServerView, Tree};
 use std::collections::BTreeMap;
 
-/// Clients speak up after a third of their time, so one that has used up more of it is silent. In hundredths.
+/// A session counts as silent when less than this percentage of its timeout remains. A healthy client pings after a
+/// third of the timeout.
 const SILENT_PERCENT: u64 = 60;
 
-/// A server.
+/// The card of a ZooKeeper server.
 pub(super) fn card(lab: &Lab, id: i32) -> ControllerCard {
     let view = lab.cluster.zookeeper(&lab.world, id).and_then(|server| server.view(lab.now()));
-    // A transaction's number is the epoch, and a count that begins anew with it.
+    // A zxid consists of the epoch and a counter that restarts in each epoch.
     let (epoch, count) = view.as_ref().map_or((-1, -1), |view| ((view.zxid >> 32) as i32, view.zxid & 0xffff_ffff));
     ControllerCard {
         id,
@@ -31,7 +33,7 @@ pub(super) fn card(lab: &Lab, id: i32) -> ControllerCard {
     }
 }
 
-/// Who is the controller, for the how-manieth time there is one, and which brokers are there. None without ZooKeeper.
+/// The znodes for the controller, the controller epoch and the registered brokers. `None` without ZooKeeper.
 pub(super) fn znodes(lab: &Lab) -> Option<Vec<ZnodeRow>> {
     if !lab.cluster.version().has_zookeeper() {
         return None;
@@ -58,7 +60,7 @@ pub(super) fn znodes(lab: &Lab) -> Option<Vec<ZnodeRow>> {
     Some(controller.into_iter().chain(epoch).chain(brokers).collect())
 }
 
-/// The sessions whose clients are silent, with the seconds that are left of them.
+/// The silent sessions, with the seconds until they expire.
 fn silent(tree: &Tree, views: &[ServerView]) -> BTreeMap<i64, u32> {
     let known = views.iter().flat_map(|view| &view.known_sessions);
     let left = known.filter_map(|(id, left_ms)| {

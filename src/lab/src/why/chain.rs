@@ -1,5 +1,5 @@
-//! A chain of causes as it is found. Serves the search; invariant: each thing is said once, the newest first, and a decision is told as far as it concerns the
-//! partition that is asked about.
+//! Builds a chain of causes. Each event appears once, newest first, and a controller decision is reduced to the part
+//! that concerns the partition in question.
 
 use super::past::Past;
 use crate::{
@@ -11,16 +11,16 @@ use crate::{
 };
 use ottla_world::{Pid, Time};
 
-/// So many causes are told: the newest, and the one with which it began.
+/// The maximum length of a chain. A longer one retains the newest causes and the root cause.
 const MOST: usize = 10;
 
-/// What is known so far.
+/// A chain of causes under construction.
 pub(super) struct Chain<'a> {
     pub(super) lab: &'a Lab,
     pub(super) past: Past<'a>,
-    /// The partition that it is about.
+    /// The partition in question.
     pub(super) about: Option<Place>,
-    /// What would have helped.
+    /// A setting that would have prevented the problem.
     pub(super) instead: Option<&'static str>,
     events: Vec<EventLine>,
 }
@@ -34,7 +34,7 @@ impl<'a> Chain<'a> {
         self.lab.now().as_micros()
     }
 
-    /// Something happened, and what it came of.
+    /// Adds an event and its transitive causes.
     pub(super) fn tell(&mut self, line: &EventLine) {
         let mut next = Some(line);
         while let Some(line) = next {
@@ -49,19 +49,20 @@ impl<'a> Chain<'a> {
         }
     }
 
-    /// A program did something, was told something or waited in vain; `node` is who told it.
+    /// Adds a client event that is not in the event log: an action, a response or a missing response. `node` is the
+    /// broker involved.
     pub(super) fn note(&mut self, at: Time, node: Option<i32>, pid: Pid, deed: Deed, (about, number): (&str, i64)) {
         let what = Happened::Program(pid.0, deed, about.to_owned(), number);
         let (at_us, interesting) = (at.as_micros(), true);
-        // No line of the event log has this number.
+        // Use an id that no event log line has.
         let id = u64::MAX - self.events.len() as u64;
         let text = said(pid, deed, about, number);
         self.events.push(EventLine { id, at_us, node, text, what, because: None, interesting });
     }
 
-    /// The causes, if there are any.
+    /// Returns the explanation, or `None` if no cause was found.
     pub(super) fn finish(mut self) -> Option<Why> {
-        // Of what happened at one moment the effect was found first.
+        // The sort is stable, so among simultaneous events the effect stays before its cause.
         self.events.sort_by_key(|event| std::cmp::Reverse(event.at_us));
         if self.events.len() > MOST {
             let last = self.events.pop();
@@ -74,7 +75,7 @@ impl<'a> Chain<'a> {
         (!chain.is_empty()).then_some(Why { chain, instead })
     }
 
-    /// Where that stands in the picture.
+    /// The diagram element that an event refers to.
     fn place(&self, event: &EventLine) -> Option<String> {
         match &event.what {
             Happened::Fault(Fault { pid: Some(pid), .. }) | Happened::WriteRefused { pid, .. } => self.program(*pid),
@@ -113,7 +114,7 @@ impl<'a> Chain<'a> {
     }
 }
 
-/// Who leads from then on, or else who is no longer in sync.
+/// The new leader if it changed, otherwise a replica that left the ISR.
 fn moved(change: &PartitionChange) -> Option<i32> {
     match change.leader {
         leader if leader != change.leader_before => leader,
@@ -121,7 +122,8 @@ fn moved(change: &PartitionChange) -> Option<i32> {
     }
 }
 
-/// What of a decision concerns a partition: its own change, or else how its topic came to be, or else the brokers'.
+/// Reduces a decision to the changes that concern a partition: the topic's creation, otherwise the partition's own
+/// change, otherwise the changes that are not about partitions.
 fn narrow(changes: &mut Vec<Change>, (topic, partition): &Place) {
     let is_own = |change: &Change| matches!(change, Change::Partition(own) if &own.topic == topic && own.partition == *partition);
     let is_topic = |change: &Change| matches!(change, Change::TopicCreated(name) if name == topic);
@@ -134,11 +136,11 @@ fn narrow(changes: &mut Vec<Change>, (topic, partition): &Place) {
     }
 }
 
-/// Whether the cause of a line says what the line says.
+/// Whether an event is redundant because its cause already says the same.
 fn is_said_by(line: &EventLine, cause: Option<&EventLine>) -> bool {
     match (&line.what, cause.map(|cause| &cause.what)) {
         (Happened::Leads { .. } | Happened::InSync { .. }, Some(Happened::Decided { .. })) => true,
-        // A disk that is full does not say that the broker ends.
+        // A disk fault does not say that the broker exited.
         (Happened::Ended { .. }, Some(Happened::Fault(fault))) => {
             !matches!(fault.what, FaultKind::DiskFull | FaultKind::DiskFails)
         }
@@ -147,7 +149,7 @@ fn is_said_by(line: &EventLine, cause: Option<&EventLine>) -> bool {
     }
 }
 
-/// What a program did, in the words of the event log.
+/// Describes a client event in the style of the event log.
 fn said(pid: Pid, deed: Deed, about: &str, number: i64) -> String {
     let pid = pid.0;
     match deed {

@@ -1,5 +1,5 @@
-//! Why readers are idle, late, put out of their group, or read again what was read. Serves the search for causes; invariant: who had which partition when is read off
-//! the members' own requests.
+//! Explains why consumers are idle, lagging, removed from their group or receiving records again. Partition ownership
+//! comes from the members' own requests.
 
 use super::chain::Chain;
 use crate::{
@@ -9,12 +9,12 @@ use crate::{
 };
 use ottla_world::{Pid, ProcessState, Time};
 
-/// Speeds are measured over so much time, in microseconds.
+/// The window for measuring rates, in microseconds.
 const SPEED_US: u64 = 10_000_000;
 const SECOND_US: u64 = 1_000_000;
 
 impl<'a> Chain<'a> {
-    /// A member has no partition: there are more members than partitions.
+    /// Explains a member without partitions in a group that has more members than partitions.
     pub(super) fn idle(&mut self, pid: Pid) -> Option<()> {
         let activity = &self.lab.activity;
         let member = activity.members().of(pid)?;
@@ -44,7 +44,7 @@ impl<'a> Chain<'a> {
         Some(())
     }
 
-    /// When a group shared out its partitions last.
+    /// The group's last rebalance.
     fn shared(&self, group: &str) -> Option<&'a EventLine> {
         self.past.newest(u64::MAX, |line| matches!(&line.what, Happened::Rebalanced { group: of, .. } if of == group))
     }
@@ -55,7 +55,7 @@ impl<'a> Chain<'a> {
         }
     }
 
-    /// A member came, left, or was put out.
+    /// Explains a rebalance: a member joined, left or was removed.
     pub(super) fn shared_out(&mut self, group: &str) -> Option<()> {
         let members = self.lab.activity.members();
         let line = self.shared(group)?;
@@ -75,7 +75,7 @@ impl<'a> Chain<'a> {
                 MemberDeed::Joined { .. } if is_first(step.pid, step.at) => Some((step.pid, true)),
                 _ => None,
             });
-        // Who made the others share has joined in the same round as they did.
+        // The member that triggered the rebalance joined in the same generation as the others.
         let came = steps().filter(|step| step.at >= newest.at).find_map(|step| match step.what {
             MemberDeed::Joined { generation, .. } if generation == newest.number && is_first(step.pid, step.at) => {
                 Some((step.pid, true))
@@ -92,7 +92,7 @@ impl<'a> Chain<'a> {
         Some(())
     }
 
-    /// The newest line by which a member was late, up to a moment.
+    /// The member's most recent timeout event up to `until_us`.
     pub(super) fn late(&self, pid: Pid, until_us: u64) -> Option<&'a EventLine> {
         let members = self.lab.activity.members();
         let is_it = |what: &Happened| matches!(what, Happened::MemberLate { member, .. } if members.called(member) == Some(pid));
@@ -104,7 +104,7 @@ impl<'a> Chain<'a> {
         self.is_late(late)
     }
 
-    /// A member did not do in time what it had to.
+    /// Explains a member's missed heartbeat, poll or rebalance deadline.
     pub(super) fn is_late(&mut self, late: &'a EventLine) -> Option<()> {
         let Happened::MemberLate { group, member, missed, allowed_ms } = &late.what else { return None };
         self.tell(late);
@@ -132,7 +132,7 @@ impl<'a> Chain<'a> {
         self.lab.world.process_info(pid).is_some_and(|info| info.state == ProcessState::Stopped)
     }
 
-    /// A reader has lost its partition by a moment: it was late, or is gone.
+    /// Explains why a consumer lost its partition by `until_us`: it timed out or exited.
     fn left(&mut self, pid: Pid, until_us: u64) -> Option<()> {
         if let Some(late) = self.late(pid, until_us) {
             return self.is_late(late);
@@ -141,7 +141,7 @@ impl<'a> Chain<'a> {
         Some(())
     }
 
-    /// A program has ended, or stands still.
+    /// Adds that a program was killed, has exited or is paused.
     fn gone(&mut self, pid: Pid) {
         let kill =
             self.past.newest(u64::MAX, |line| matches!(&line.what, Happened::Fault(fault) if fault.pid == Some(pid.0)));
@@ -156,7 +156,7 @@ impl<'a> Chain<'a> {
         }
     }
 
-    /// Records wait: nobody reads them, or who does is too slow.
+    /// Explains consumer lag: nothing is consuming the partition, or its consumer is too slow.
     pub(super) fn behind(&mut self, group: &str) -> Option<()> {
         let past = self.lab.activity.offsets_past(group);
         let lag = |past: &OffsetsPast| past.points.last().map_or(0, |(_, offsets)| offsets.end - done(offsets));
@@ -182,7 +182,8 @@ impl<'a> Chain<'a> {
         self.too_slow(group, hold, &past, before)
     }
 
-    /// More comes in than the reader takes; or it catches up on what came while nobody read.
+    /// Explains lag when records arrive faster than they are consumed, or when the consumer is catching up after a
+    /// period without an owner.
     fn too_slow(&mut self, group: &str, hold: &Hold, past: &[OffsetsPast], before: Option<Hold>) -> Option<()> {
         let now_us = self.now_us();
         let then_us = hold.from.as_micros().max(now_us.saturating_sub(SPEED_US));
@@ -205,7 +206,8 @@ impl<'a> Chain<'a> {
         self.left(before.pid, hold.from.as_micros())
     }
 
-    /// A reader went on where the one before had saved that it was, not where it had got to.
+    /// Explains redelivery: a consumer resumed from its predecessor's committed offset, which was behind that
+    /// predecessor's position.
     pub(super) fn read_again(&mut self, group: &str) -> Option<()> {
         let activity = &self.lab.activity;
         let holds: Vec<&Hold> = activity.members().holds().iter().filter(|hold| hold.group == group).collect();
@@ -229,12 +231,12 @@ impl<'a> Chain<'a> {
     }
 }
 
-/// How far a group is.
+/// A group's progress: its committed offset, otherwise its position.
 fn done(offsets: &OffsetsAt) -> i64 {
     offsets.committed.or(offsets.position).unwrap_or(0)
 }
 
-/// How it was at a moment.
+/// The offsets at a point in time.
 fn at(past: &OffsetsPast, at_us: u64) -> OffsetsAt {
     let before = past.points.iter().rev().find(|(then, _)| *then <= at_us).or(past.points.first());
     before.map_or(OffsetsAt { end: 0, position: None, committed: None }, |(_, offsets)| *offsets)

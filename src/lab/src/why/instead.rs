@@ -1,4 +1,5 @@
-//! What would have helped: a setting with another value, as the page offers it. Serves the search for causes; invariant: it is named only where what is known says so.
+//! Suggests a setting that would have prevented a problem, in the form that the UI offers it. A setting is suggested
+//! only if the recorded facts support it.
 
 use super::chain::Chain;
 use crate::{
@@ -9,13 +10,13 @@ use crate::{
     views,
 };
 
-/// So many copies survive the loss of any broker, and of another one.
+/// The replication factor to suggest, which survives the loss of two brokers.
 const COPIES: usize = 3;
-/// Numbers of partitions that the page offers.
+/// The partition counts that the UI offers.
 const PARTITIONS: [(usize, &str); 2] = [(3, "partitions=3"), (6, "partitions=6")];
 
 impl Chain<'_> {
-    /// Records are lost because this broker leads without them since then.
+    /// Suggests a setting for records that were lost when `leader` was elected without them at `since_us`.
     pub(super) fn keeps_records(
         &self,
         place: &Place,
@@ -30,7 +31,7 @@ impl Chain<'_> {
         let image = views::metadata(self.lab)?;
         let election = self.change(place, since_us, |change| change.leader == Some(leader))?;
         if election.isr_before.contains(&leader) {
-            // Who led in turn had to have every record that all were asked for.
+            // With `acks=all`, a leader elected from the ISR would have had every acknowledged record.
             return (!by_all).then_some("acks=all");
         }
         let key = "unclean.leader.election.enable";
@@ -45,20 +46,20 @@ impl Chain<'_> {
         }
     }
 
-    /// There was one copy, on the broker that went, and there are brokers for more.
+    /// Suggests more replicas if the partition has only one and the cluster has enough brokers.
     pub(super) fn keeps_alone(&self, place: &Place) -> Option<&'static str> {
         let copies = views::metadata(self.lab)?.partition(&place.0, place.1)?.replicas.len();
         let has_room = self.lab.cluster.ids(NodeKind::Broker).count() >= COPIES;
         (copies == 1 && has_room).then_some("replication-factor=3")
     }
 
-    /// There are more members than partitions, all of one topic.
+    /// Suggests more partitions for a group that consumes one topic and has more members than partitions.
     pub(super) fn has_for_all(topics: usize, members: usize) -> Option<&'static str> {
         let enough = PARTITIONS.iter().find(|(partitions, _)| *partitions >= members && topics == 1);
         enough.map(|(_, words)| *words)
     }
 
-    /// The newest change of a partition up to a moment that is like that.
+    /// The most recent change of a partition up to `until_us` that matches `is_it`.
     fn change(
         &self,
         place: &Place,

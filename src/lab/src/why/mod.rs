@@ -1,6 +1,8 @@
-//! Why something went wrong: the causes of a trouble, backwards, down to what was done to the cluster. Serves the page, and the simulator where it finds a
-//! broken guarantee; invariant: causes are lines of the event log and what programs did, were told and waited for in vain; nothing is read out of a sentence, and
-//! where no cause is certain there is none.
+//! Explains a problem by tracing its causes back to what was done to the cluster. The UI uses this, and so does the
+//! simulator when it finds a violated guarantee.
+//!
+//! Causes are event log lines and client events. They are never parsed from text, and no cause is given unless it is
+//! certain.
 
 mod chain;
 mod groups;
@@ -18,11 +20,11 @@ use crate::{
 use chain::Chain;
 use ottla_world::Pid;
 
-/// So many of the newest entries of the ledger are troubles to ask about.
+/// The maximum number of ledger entries to report as problems.
 const NEWEST: usize = 3;
 
 impl Lab {
-    /// The causes of a trouble, if they are known.
+    /// Explains a problem, if its causes are known.
     pub fn why(&self, trouble: &Trouble) -> Option<Why> {
         let mut chain = Chain::of(self);
         match trouble {
@@ -43,7 +45,8 @@ impl Lab {
         chain.finish()
     }
 
-    /// What is wrong with records and partitions, the worst first: lost, repeated and reordered records, partitions without a leader, copies out of sync.
+    /// The current problems, most severe first: lost, duplicated and reordered records, leaderless partitions, and
+    /// out-of-sync replicas.
     pub fn troubles(&self) -> Vec<Trouble> {
         let view = self.view();
         let rank = |kind| match kind {
@@ -69,7 +72,7 @@ impl Lab {
     }
 }
 
-/// A partition by its name.
+/// Parses a partition name such as `orders-0`.
 fn place_of(lane: &str) -> Option<Place> {
     let (topic, partition) = lane.rsplit_once('-')?;
     Some((topic.to_owned(), partition.parse().ok()?))

@@ -1,4 +1,5 @@
-//! Why copies are out of sync, partitions without a leader, nodes down, controllers helpless. Serves the search for causes; invariant: what is told is still so.
+//! Explains out-of-sync replicas, leaderless partitions, nodes that are down and a lost controller quorum. Only
+//! conditions that still hold are reported.
 
 use super::chain::Chain;
 use crate::{NodeKind, activity::Place, protocol::NodeState, views};
@@ -13,7 +14,7 @@ impl Chain<'_> {
         Some(())
     }
 
-    /// The last leader is gone; who might lead in its place went before.
+    /// Explains a leaderless partition: the last leader is gone, and the other replicas had already left the ISR.
     pub(super) fn leaderless(&mut self, place: &Place) -> Option<()> {
         self.about = Some(place.clone());
         let left = self.past.decided(place, u64::MAX, |change| change.leader.is_none())?;
@@ -23,7 +24,7 @@ impl Chain<'_> {
         Some(())
     }
 
-    /// The copies of a partition that are out of sync, and why.
+    /// Explains each out-of-sync replica of a partition.
     pub(super) fn missing(&mut self, place: &Place) {
         let image = views::metadata(self.lab);
         let Some(state) = image.as_ref().and_then(|image| image.partition(&place.0, place.1)) else { return };
@@ -32,7 +33,8 @@ impl Chain<'_> {
         }
     }
 
-    /// Of a controller that too many others miss as well, all are told of.
+    /// Explains a node that is down. For a controller of a quorum that has lost its majority, all missing controllers
+    /// are explained.
     pub(super) fn down(&mut self, node: i32) -> Option<()> {
         let cluster = &self.lab.cluster;
         if cluster.ids(NodeKind::Controller).any(|id| id == node) && !self.is_majority() {
@@ -43,21 +45,21 @@ impl Chain<'_> {
         Some(())
     }
 
-    /// Whether enough controllers, or ZooKeeper servers, run.
+    /// Whether a majority of the controllers or ZooKeeper servers is running.
     fn is_majority(&self) -> bool {
         let cluster = &self.lab.cluster;
         let ids = || cluster.ids(NodeKind::Controller).chain(cluster.ids(NodeKind::ZooKeeper));
         ids().filter(|id| cluster.state(&self.lab.world, *id) == NodeState::Running).count() > ids().count() / 2
     }
 
-    /// Too few controllers run, or too few hear each other.
+    /// Explains a lost quorum: too few controllers are running or can reach each other.
     pub(super) fn undecided(&mut self) -> Option<()> {
         let cluster = &self.lab.cluster;
         let ids: Vec<i32> = cluster.ids(NodeKind::Controller).chain(cluster.ids(NodeKind::ZooKeeper)).collect();
         let is_majority = self.is_majority();
         let now_us = self.now_us();
         for id in &ids {
-            // If enough of them run, the links between them are not well.
+            // If a majority is running, the cause must be the links between them.
             let others = ids.iter().filter(|other| if is_majority { *other != id } else { *other == id });
             for line in others.filter_map(|other| self.past.silence(*id, *other, now_us, now_us)).collect::<Vec<_>>() {
                 self.tell(line);

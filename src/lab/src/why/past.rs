@@ -1,25 +1,25 @@
-//! The event log, looked through from its end. Serves the search for causes; invariant: only lines are found, none is made up.
+//! Searches the event log backwards. It returns only existing lines and never synthesizes one.
 
 use crate::{
     activity::link,
     protocol::{Change, EventLine, Fault, FaultKind, Happened, PartitionChange},
 };
 
-/// The newest lines, in order.
+/// The most recent event log lines, oldest first.
 pub(super) struct Past<'a>(pub(super) Vec<&'a EventLine>);
 
 impl<'a> Past<'a> {
-    /// A line by its number.
+    /// Looks up a line by id.
     pub(super) fn line(&self, id: u64) -> Option<&'a EventLine> {
         self.0.binary_search_by_key(&id, |line| line.id).ok().map(|at| self.0[at])
     }
 
-    /// The newest line of that kind up to a moment.
+    /// The most recent line up to `until_us` that matches `is_it`.
     pub(super) fn newest(&self, until_us: u64, is_it: impl Fn(&EventLine) -> bool) -> Option<&'a EventLine> {
         self.0.iter().rev().copied().find(|line| line.at_us <= until_us && is_it(line))
     }
 
-    /// The newest decision up to a moment that changed a partition in such a way.
+    /// The most recent controller decision up to `until_us` with a change of this partition that matches `is_it`.
     pub(super) fn decided(
         &self,
         (topic, partition): &(String, i32),
@@ -33,10 +33,10 @@ impl<'a> Past<'a> {
         )
     }
 
-    /// What kept `by` from hearing of a node at the beginning of a stretch of time, or first did so within it: the node did not run, stood still, or the link
-    /// between both was not well. Both are 0 for the laptop.
+    /// The event that made `node` unreachable from `by` at `from_us`, or else the first that did so by `to_us`: an
+    /// exit, a pause or a link fault. Node id 0 is the laptop.
     pub(super) fn silence(&self, node: i32, by: i32, from_us: u64, to_us: u64) -> Option<&'a EventLine> {
-        // Gone, paused, the link one way and the other.
+        // The active causes: exit, pause, and a link fault in each direction.
         let mut holds: [Option<&EventLine>; 4] = [None; 4];
         let first = |holds: &[Option<&'a EventLine>; 4]| holds.iter().flatten().copied().min_by_key(|line| line.id);
         for line in self.0.iter().copied().take_while(|line| line.at_us <= to_us) {

@@ -1,4 +1,5 @@
-//! Why a program waits, is refused, or complains. Serves the search for causes; invariant: only what this program asked for, and from whom it had no answer, tells why.
+//! Explains why a program is waiting, is rejected or prints an error. Only the program's own requests and missing
+//! responses are used.
 
 use super::chain::Chain;
 use crate::{
@@ -8,13 +9,13 @@ use crate::{
 };
 use ottla_world::{Pid, Time};
 
-/// A program complains at once, or after it has tried again a few times, in microseconds.
+/// The maximum time between a cause and the program's error message, allowing for a few retries, in microseconds.
 const AT_ONCE_US: u64 = 1_000_000;
-/// Letters of a complaint that are kept.
+/// The maximum length of a stored error line, in characters.
 const LETTERS: usize = 400;
 
 impl Chain<'_> {
-    /// A writer's oldest records have no answer.
+    /// Explains why a producer's oldest records are not acknowledged.
     pub(super) fn waits(&mut self, pid: Pid) -> Option<()> {
         let view = ottla_shell::clients_of(&self.lab.world, pid)?.producer?.view();
         let sent = view.in_flight.iter().flat_map(|request| &request.batches).map(|(partition, _)| partition);
@@ -35,14 +36,14 @@ impl Chain<'_> {
         if self.refused(pid).is_some() {
             return Some(());
         }
-        // It waits for all copies that count as in sync, and one of them does not fetch.
+        // The write waits for the whole ISR, and one of those replicas is not fetching.
         let silent = |id: &i32| (*id != leader).then(|| self.past.silence(*id, leader, now_us, now_us))?;
         let lines: Vec<&EventLine> = state.isr.iter().filter_map(silent).collect();
         lines.into_iter().for_each(|line| self.tell(line));
         Some(())
     }
 
-    /// The program has asked a node, and had no answer.
+    /// Adds that a node has not responded to the program, if that is the case.
     fn unheard(&mut self, until: Time, pid: Pid, nodes: &[(i32, Time)], node: i32) {
         let since = nodes.iter().filter(|(id, since)| *id == node && *since <= until).map(|(_, since)| *since).min();
         if let Some(since) = since {
@@ -50,7 +51,7 @@ impl Chain<'_> {
         }
     }
 
-    /// Brokers do not take what a program writes.
+    /// Explains why brokers reject a program's writes.
     pub(super) fn refused(&mut self, pid: Pid) -> Option<()> {
         let refused = self.lab.activity.refused_to(self.lab.now(), pid)?;
         let topic = refused.topics.first().cloned().unwrap_or_default();
@@ -94,7 +95,7 @@ impl Chain<'_> {
         Some(())
     }
 
-    /// A program has printed a warning or an error.
+    /// Explains a warning or error that a program printed.
     pub(super) fn complaint(&mut self, line: &str) -> Option<()> {
         let line: String = line.chars().take(LETTERS).collect();
         let said = self.lab.activity.diagnostics().iter().rev().find(|said| said.line == line)?;
@@ -123,7 +124,7 @@ impl Chain<'_> {
         self.no_topic(at, pid)
     }
 
-    /// The node whose port a program was started with, if nobody has answered it yet.
+    /// The bootstrap node in a program's command line, if no node has responded to it yet.
     fn asked_first(&self, pid: Pid) -> Option<i32> {
         if self.lab.activity.dealings().answered(pid).next().is_some() {
             return None;
@@ -136,7 +137,7 @@ impl Chain<'_> {
         self.lab.cluster.nodes.iter().find(|(_, node)| is_named(node.port)).map(|(id, _)| *id)
     }
 
-    /// It was told that there is no such topic; perhaps there was one.
+    /// Explains an unknown topic, including its deletion if it once existed.
     fn no_topic(&mut self, at: Time, pid: Pid) -> Option<()> {
         let topic = self.lab.activity.dealings().unknown().get(&pid)?.first()?.clone();
         self.note(at, None, pid, Deed::NoTopic, (&topic, 0));

@@ -1,4 +1,4 @@
-//! Why records are lost, stand in a log twice, or in another order than they were sent. Serves the search for causes; invariant: it begins with what the ledger knows.
+//! Explains lost, duplicated and reordered records, starting from their ledger entry.
 
 use super::chain::Chain;
 use crate::{
@@ -17,7 +17,7 @@ impl Chain<'_> {
         }
     }
 
-    /// Somebody leads who has not got them.
+    /// Explains a loss: the new leader does not have the records.
     fn lost(&mut self, place: &Place, known: Known) -> Option<()> {
         let (leader, epoch) = known.leader?;
         let is_election = |what: &Happened| {
@@ -28,7 +28,7 @@ impl Chain<'_> {
         self.tell(elected);
         self.instead = self.keeps_records(place, known, leader, elected.at_us);
         let (pid, node) = (known.pid?, known.node?);
-        // Who had them has ended since.
+        // The broker that acknowledged them may have exited since.
         let ended = |line: &crate::protocol::EventLine| {
             line.node == Some(node)
                 && line.at_us >= known.then.as_micros()
@@ -38,7 +38,7 @@ impl Chain<'_> {
             self.tell(ended);
         }
         if node == leader {
-            // It has forgotten them: they were not on its disk yet.
+            // The same broker lost them, because they were not flushed yet.
             return Some(());
         }
         self.note(known.then, Some(node), pid, Deed::Told, (&name(place), known.acks.into()));
@@ -48,7 +48,7 @@ impl Chain<'_> {
         Some(())
     }
 
-    /// The producer had no answer, and sent them once more.
+    /// Explains a retry after the producer received no response.
     fn sent_again(&mut self, place: &Place, known: Known) -> Option<()> {
         let (pid, node) = (known.pid?, known.node?);
         self.instead = Some("enable.idempotence=true");

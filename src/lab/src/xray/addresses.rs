@@ -1,16 +1,16 @@
-//! The addresses of a lab's nodes in a command give way to variables. Serves the script of a session; invariant: only what says whom to
-//! connect to changes, and only where bash expands it; records and files keep every letter.
+//! Replaces the addresses of a lab's nodes with variables when a session is exported as a script. Only connection
+//! addresses are replaced, and only where bash expands variables. Records and file contents are unchanged.
 
 use crate::{Lab, NodeKind};
 
-/// What stands before an address to connect to.
+/// The options and properties that take a server address.
 const OPTIONS: &[&str] = &["--bootstrap-server", "--bootstrap-controller", "--broker-list", "--zookeeper", "-b"];
 const SETTINGS: &[&str] =
     &["--bootstrap-server", "--bootstrap-controller", "--broker-list", "bootstrap.servers", "metadata.broker.list"];
-/// Where these stand, quotes mean something else than this file reads.
+/// Syntax that changes the quoting rules. Commands that contain it are left unchanged.
 const UNREAD: &[&str] = &["<<", "`", "$'"];
 
-/// What the variables stand for, once they are used.
+/// The value of each variable, set on its first use.
 #[derive(Default)]
 pub(super) struct Variables {
     brokers: Option<String>,
@@ -19,13 +19,13 @@ pub(super) struct Variables {
 }
 
 impl Variables {
-    /// Their names and values.
+    /// The names and values of the variables that were used.
     pub(super) fn used(self) -> impl Iterator<Item = (&'static str, String)> {
         let all = [("BOOTSTRAP", self.brokers), ("CONTROLLERS", self.controllers), ("ZOOKEEPER", self.zookeepers)];
         all.into_iter().filter_map(|(name, value)| Some((name, value?)))
     }
 
-    /// The command with variables for the addresses it connects to, as the quotes around them need it.
+    /// Replaces a command's connection addresses with variables, quoted to suit their context.
     pub(super) fn put_into(&mut self, lab: &Lab, text: &str) -> String {
         if UNREAD.iter().any(|sign| text.contains(sign)) {
             return text.to_owned();
@@ -61,7 +61,7 @@ impl Variables {
     }
 }
 
-/// What a letter of a command stands in.
+/// The quoting context of a character.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Around {
     Nothing,
@@ -70,7 +70,7 @@ enum Around {
     Comment,
 }
 
-/// Goes over the next letters, and says how many they were.
+/// Updates the quoting context for the start of `rest` and returns the number of characters consumed.
 fn step(around: &mut Vec<Around>, inside: Around, rest: &str, before: Option<char>) -> usize {
     let letter = rest.chars().next();
     match (inside, letter) {
@@ -94,7 +94,7 @@ fn step(around: &mut Vec<Around>, inside: Around, rest: &str, before: Option<cha
     1
 }
 
-/// Whether a text ends where the address of a server is wanted: behind an option or a setting, or in a variable.
+/// Whether a server address is expected after this text: it ends with an option, a property or a variable assignment.
 fn is_asked_for(before: &str) -> bool {
     let before = before.trim_end_matches('"');
     if let Some(name) = before.strip_suffix('=') {
@@ -107,7 +107,7 @@ fn is_asked_for(before: &str) -> bool {
     word.len() < before.len() && word.rsplit([' ', '\t', '\n', '"']).next().is_some_and(|last| OPTIONS.contains(&last))
 }
 
-/// Addresses of nodes of one kind at the text's beginning, with commas between them.
+/// Matches a comma-separated list of addresses of nodes of one kind at the start of `text`.
 fn addresses<'t>(lab: &Lab, text: &'t str) -> Option<(&'t str, NodeKind)> {
     let mut found: Option<(usize, NodeKind)> = None;
     loop {

@@ -1,4 +1,5 @@
-//! Faults of the lab in the words of a real machine. Serves the script of a session; invariant: words only, nothing that bash would run.
+//! Describes the lab's faults as steps on a real machine, for the comments of a session script. The text is never
+//! executed.
 
 use crate::{
     FaultOrder, Lab, Whom,
@@ -7,7 +8,7 @@ use crate::{
 };
 use ottla_world::Time;
 
-/// Faults that were caused by buttons, and when.
+/// The faults that were injected through the UI, with their times.
 pub(super) fn pressed(lab: &Lab) -> impl Iterator<Item = (Time, String)> {
     lab.entries().iter().map(|entry| (entry.at, &entry.input)).filter_map(|(at, input)| {
         let words = match input {
@@ -23,7 +24,8 @@ pub(super) fn pressed(lab: &Lab) -> impl Iterator<Item = (Time, String)> {
 
 const MEND: &str = msg!(script_heal_all);
 
-/// What a typed `fault` means; `None` if it stands among other commands, or means nothing.
+/// Describes a typed `fault` command. Returns `None` if it is combined with other commands, is invalid or changes
+/// nothing.
 pub(super) fn typed(lab: &Lab, text: &str) -> Option<String> {
     let words: Vec<&str> = text.trim().strip_prefix("fault ")?.split_whitespace().collect();
     Some(match FaultOrder::parse(&words).ok()? {

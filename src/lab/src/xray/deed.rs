@@ -1,32 +1,31 @@
-//! A command that somebody typed, and what came of it. Serves the X-ray and the script of a session; invariant: what was typed is
-//! kept longest.
+//! The trace of one typed command, for the X-ray and session scripts. The typed text is retained longer than the rest.
 
 use super::{exchange::Exchanges, reading::Reading};
 use ottla_world::Time;
 use std::sync::Arc;
 
-/// A command.
+/// The trace of a command.
 #[derive(Clone, Debug)]
 pub(crate) struct Deed {
     pub(super) terminal: u32,
-    /// As the shell took it; may have several lines.
+    /// The command as the shell received it. It may span several lines.
     pub(super) text: String,
     pub(super) at: Time,
-    /// When the prompt was back.
+    /// When the prompt returned.
     pub(super) ended: Option<Time>,
-    /// Its exit status then.
+    /// The exit status.
     pub(super) status: Option<u8>,
-    /// Lines typed while it ran, for its programs.
+    /// The lines typed as input to its programs.
     pub(super) input: Vec<String>,
-    /// What an editor that it started saved.
+    /// The text saved by an editor that it started.
     pub(super) saved: Option<String>,
-    /// When Ctrl-C was pressed while it ran: what was typed later waits for the prompt.
+    /// When Ctrl-C was pressed. Lines typed after that go to the next prompt.
     pub(super) interrupted: Option<Time>,
     pub(super) exchanges: Exchanges,
-    /// The cluster when it began, and when the prompt was back.
+    /// Snapshots of the cluster when the command started and when the prompt returned.
     pub(super) before: Arc<Reading>,
     pub(super) after: Option<Arc<Reading>>,
-    /// Frames and readings are not kept any more.
+    /// Whether its frames and snapshots have been discarded.
     pub(super) forgotten: bool,
 }
 
@@ -48,7 +47,7 @@ impl Deed {
         }
     }
 
-    /// Makes room: only what was typed stays.
+    /// Discards the frames and snapshots to save memory.
     pub(super) fn forget(&mut self) {
         self.exchanges = Exchanges::default();
         self.before = Arc::default();

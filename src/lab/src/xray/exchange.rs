@@ -1,5 +1,5 @@
-//! The frames of a command, as far as they are kept. Serves the X-ray; invariant: the first and the newest are kept, within bounds, and
-//! what fell out between them is counted.
+//! The requests and responses of a command, for the X-ray. The first and the most recent are stored, within limits, and
+//! those in between are only counted.
 
 use crate::protocol::ExchangeRow;
 use bytes::Bytes;
@@ -7,13 +7,13 @@ use ottla_wire::guide::{Explained, Part, explain_request, explain_response};
 use ottla_world::Time;
 use std::{collections::VecDeque, sync::Arc};
 
-/// So many exchanges from the beginning are kept, and so many of the newest.
+/// The numbers of initial and of most recent exchanges to store.
 const FIRST: usize = 200;
 const NEWEST: usize = 100;
-/// Bytes of frames that are kept of a command.
+/// The maximum size of the stored frames per command, in bytes.
 const MOST_BYTES: usize = 512 * 1024;
 
-/// A frame: its size, and its bytes if there was room.
+/// A frame's size, and its bytes if they fit in the budget.
 #[derive(Clone, Debug)]
 pub(super) struct Frame {
     pub(super) size: u32,
@@ -26,7 +26,7 @@ impl Frame {
     }
 }
 
-/// A request and its answer.
+/// A request and its response.
 #[derive(Clone, Debug)]
 pub(super) struct Exchange {
     number: u32,
@@ -38,7 +38,7 @@ pub(super) struct Exchange {
     pub(super) answer: Option<(Time, Frame)>,
 }
 
-/// The exchanges of a command. A lab's past consists of clones, which share the first ones.
+/// The exchanges of a command. Checkpoints share the initial ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Exchanges {
     first: Arc<Vec<Exchange>>,
@@ -48,7 +48,7 @@ pub(super) struct Exchanges {
 }
 
 impl Exchanges {
-    /// The first exchanges leave half of the room to the newest.
+    /// Stores a frame if it fits. The initial exchanges may use only half of the budget.
     fn frame(&mut self, number: u32, bytes: &Bytes) -> Frame {
         let room = if (number as usize) < FIRST { MOST_BYTES / 2 } else { MOST_BYTES };
         let fits = self.kept_bytes + bytes.len() <= room;
@@ -58,7 +58,8 @@ impl Exchanges {
         Frame { size: bytes.len() as u32, bytes: fits.then(|| bytes.clone()) }
     }
 
-    /// A request left for a node; its number and correlation id. `None` for what is no request.
+    /// Records a request sent to a node. Returns its number and correlation id, or `None` if the frame is not a
+    /// request.
     pub(super) fn ask(&mut self, at: Time, node: i32, frame: &Bytes) -> Option<(u32, i32)> {
         let (api_key, version, correlation_id) = ottla_wire::peek_api(frame)?;
         if self.newest.len() == NEWEST
@@ -77,7 +78,7 @@ impl Exchanges {
         Some((number, correlation_id))
     }
 
-    /// The answer arrived.
+    /// Records the response to exchange `number`.
     pub(super) fn answer(&mut self, at: Time, number: u32, frame: &Bytes) {
         if self.get(number).is_none() {
             return;
@@ -94,7 +95,7 @@ impl Exchanges {
         self.first.iter().chain(&self.newest).find(|one| one.number == number)
     }
 
-    /// How many are not kept.
+    /// The number of exchanges that were dropped.
     pub(super) fn left_out(&self) -> u32 {
         self.count - (self.first.len() + self.newest.len()) as u32
     }
@@ -128,7 +129,7 @@ impl Exchange {
     }
 }
 
-/// The names of the errors in an answer, each once.
+/// The distinct error names in a response.
 fn errors(parts: &[Part]) -> Vec<String> {
     let mut names = Vec::new();
     let mut open: Vec<&Part> = parts.iter().rev().collect();

@@ -1,4 +1,4 @@
-//! What became of typed lines: which ones the shell ran as commands, and which ones went to a running program.
+//! Tracks which typed lines the shell ran as commands and which went to a running program.
 
 use super::Xray;
 use crate::{Lab, TypedLine};

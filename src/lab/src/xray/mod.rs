@@ -1,8 +1,7 @@
-//! What the commands of the terminals did: the frames they sent and got, and how the cluster changed. Serves whoever looks through a
-//! command.
+//! Command traces for the X-ray: the frames that each command sent and received, and how the cluster changed.
 //!
-//! Invariants: only frames that were really sent are shown; it is told what the shells took as a command, it does not guess; all of it
-//! is bounded, and a checkpoint shares it.
+//! Only frames that were really sent are shown. Commands come from the shells' own history and are not guessed. All
+//! data is bounded and shared with checkpoints.
 
 mod addresses;
 mod by_hand;
@@ -27,25 +26,25 @@ use std::{
 };
 pub(crate) use twin::quoted;
 
-/// Commands that are kept with all they did.
+/// The maximum number of commands with a full trace.
 const MOST_WHOLE: usize = 50;
-/// Commands that are kept at all; of the older ones only what was typed.
+/// The maximum number of commands to store. Older ones retain only their typed text.
 const MOST_DEEDS: usize = 1_000;
-/// Typed lines that wait for somebody to take them, at most.
+/// The maximum number of typed lines that are not yet matched to a command.
 const MOST_TYPED: usize = 1_000;
 
-/// What is known of a terminal.
+/// The tracking state of one terminal.
 #[derive(Clone, Debug, Default)]
 struct Place {
-    /// Command lines of its shell that were looked at.
+    /// The number of its shell's commands that have been processed.
     seen: u64,
-    /// Lines that were typed, with their numbers and when, and that no command is known to have begun with.
+    /// The number, time and text of each typed line that is not yet matched to a command.
     typed: VecDeque<(u64, Time, String)>,
     /// Its last command.
     last: Option<u64>,
 }
 
-/// A connection of a command's program.
+/// A connection opened by one of a command's programs.
 #[derive(Clone, Copy, Debug)]
 struct Wire {
     deed: u64,
@@ -53,22 +52,22 @@ struct Wire {
     node: i32,
 }
 
-/// What the commands of the terminals did.
+/// The traces of the terminals' commands.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Xray {
-    /// By the number of the typed line with which they begin.
+    /// The traces, keyed by the number of the command's first typed line.
     deeds: BTreeMap<u64, Arc<Deed>>,
     places: Vec<Place>,
     programs: BTreeMap<Pid, u64>,
     wires: BTreeMap<ConnectionId, Wire>,
-    /// Questions without an answer, by connection and correlation id: their numbers.
+    /// The exchange numbers of pending requests, by connection and correlation id.
     waiting: BTreeMap<(ConnectionId, i32), u32>,
     next_line: u64,
     marks: Vec<CommandMark>,
 }
 
 impl Xray {
-    /// Somebody typed a line in a terminal; its number.
+    /// Records a typed line and returns its number.
     pub(crate) fn typed(&mut self, at: Time, terminal: u32, text: &str) -> u64 {
         let line = self.next_line;
         self.next_line += 1;
@@ -80,13 +79,13 @@ impl Xray {
         line
     }
 
-    /// The line typed at this very moment in a terminal, while no shell has taken it as a command.
+    /// The line typed in a terminal at this instant, if no shell has read it as a command yet.
     pub(crate) fn just_typed(&self, now: Time, terminal: usize) -> Option<&str> {
         let (_, at, text) = self.places.get(terminal)?.typed.back()?;
         (*at == now && !text.trim().is_empty()).then_some(text)
     }
 
-    /// Somebody pressed Ctrl-C.
+    /// Records a Ctrl-C.
     pub(crate) fn interrupted(&mut self, at: Time, terminal: u32) {
         let last = self.place(terminal as usize).last;
         if let Some(deed) = last.and_then(|line| self.deeds.get_mut(&line)).filter(|deed| deed.ended.is_none()) {
@@ -94,7 +93,7 @@ impl Xray {
         }
     }
 
-    /// Commands that can be looked through since the last call.
+    /// Takes the commands whose traces have become available since the last call.
     pub(crate) fn take_marks(&mut self) -> Vec<CommandMark> {
         std::mem::take(&mut self.marks)
     }
@@ -106,8 +105,8 @@ impl Xray {
         &mut self.places[terminal]
     }
 
-    /// Looks which lines the shells took as commands, and which commands have ended. Called before the events of the same moment are
-    /// taken in: a program that starts belongs to the command that its shell has just taken.
+    /// Detects the commands that shells have started or finished. Must run before the events of the same instant are
+    /// observed, so that a new process is attributed to the command that its shell just read.
     pub(crate) fn look(&mut self, world: &World, cluster: &Cluster, shells: &[Pid], trace: &[TraceEvent]) {
         let tells = |event: &TraceEvent| {
             matches!(event, TraceEvent::Started { .. } | TraceEvent::Printed { .. } | TraceEvent::Exited { .. })
@@ -119,7 +118,7 @@ impl Xray {
         for (terminal, pid) in shells.iter().enumerate() {
             let Some(shell) = world.process::<Shell>(*pid) else { continue };
             let place = self.place(terminal);
-            // `exec bash` counts from the beginning.
+            // `exec bash` resets the count.
             let new = shell.taken().checked_sub(place.seen).unwrap_or(shell.taken());
             let last = place.last;
             place.seen = shell.taken();
@@ -147,11 +146,11 @@ impl Xray {
         }
     }
 
-    /// A shell took a command: the lines typed before it went to the program that ran.
+    /// Starts the trace of a command that a shell has read. Lines typed before it were input to the previous command.
     fn begin(&mut self, terminal: usize, text: &str, at: Time, reading: &Arc<Reading>) -> Option<u64> {
         let place = self.place(terminal);
         let first = text.lines().next().unwrap_or_default().trim();
-        // What was typed at once may be several lines.
+        // A single input may contain several lines.
         let begins = |typed: &str| typed.trim().lines().next().unwrap_or_default().trim() == first;
         let index = place.typed.iter().position(|(.., typed)| begins(typed))?;
         let others: Vec<(u64, Time, String)> = place.typed.drain(..index).collect();
@@ -177,14 +176,14 @@ impl Xray {
         Some(line)
     }
 
-    /// The lines that a command's programs were given, those of the last command among them.
+    /// The input lines of a command's programs, including the unmatched lines if it is the terminal's last command.
     fn input_of(&self, line: u64, deed: &Deed) -> Vec<String> {
         let place = self.places.get(deed.terminal as usize).filter(|place| place.last == Some(line));
         let more = place.map(|place| while_ran(deed, &place.typed)).unwrap_or_default();
         deed.input.iter().cloned().chain(more).collect()
     }
 
-    /// Takes in one thing that happened.
+    /// Records a trace event.
     pub(crate) fn observe(&mut self, world: &World, cluster: &Cluster, shells: &[Pid], event: &TraceEvent) {
         match event {
             TraceEvent::Started { pid, .. } if !shells.is_empty() => {
@@ -229,14 +228,14 @@ impl Xray {
         }
     }
 
-    /// An editor got the text that its file holds from now on, if it was saved.
+    /// Records the text that an editor saved, if any.
     pub(crate) fn edited(&mut self, editor: Pid, text: Option<&str>) {
         if let Some(deed) = self.programs.get(&editor).and_then(|line| self.deeds.get_mut(line)) {
             Arc::make_mut(deed).saved = text.map(str::to_owned);
         }
     }
 
-    /// A program asked the lab itself for something: a fault.
+    /// Marks a command whose program sent a request to the lab itself, such as a fault.
     pub(crate) fn asked_lab(&mut self, pid: Pid) {
         let Some(line) = self.programs.get(&pid) else { return };
         if let Some(deed) = self.deeds.get(line) {
@@ -245,7 +244,7 @@ impl Xray {
     }
 }
 
-/// The lines that were typed before a command had ended, or was told to: what came later went to the prompt.
+/// The lines typed before a command ended or was interrupted. Later ones went to the prompt.
 fn while_ran<'l>(deed: &Deed, typed: impl IntoIterator<Item = &'l (u64, Time, String)>) -> Vec<String> {
     let typed = typed.into_iter().filter(|(_, at, _)| deed.interrupted.or(deed.ended).is_none_or(|end| *at < end));
     typed.map(|(.., text)| text.clone()).collect()

@@ -1,5 +1,4 @@
-//! Readings of the cluster's state, and what differs between two. Serves the X-ray; invariant: what nodes know is copied, nothing is
-//! changed.
+//! Read-only snapshots of the cluster's state and the differences between two of them, for the X-ray.
 
 use crate::protocol::{ChangeRow, Changed};
 use crate::{Cluster, NodeKind};
@@ -11,17 +10,17 @@ use ottla_controller::{
 use ottla_world::World;
 use std::{collections::BTreeMap, fmt::Display, sync::Arc};
 
-/// Differences that are listed, at most.
+/// The maximum number of differences to list.
 const MOST_CHANGES: usize = 300;
 
-/// The cluster's state at a moment.
+/// A snapshot of the cluster's state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reading {
     image: Option<Arc<MetadataImage>>,
-    /// Kafka's word for a group's state, and its members.
+    /// Each group's state, by Kafka's name for it, and its number of members.
     groups: BTreeMap<String, String>,
     committed: BTreeMap<String, i64>,
-    /// Where logs begin and end, by their leaders' word.
+    /// Each partition's log start and end offsets, according to its leader.
     logs: BTreeMap<(String, i32), (i64, i64)>,
 }
 
@@ -44,7 +43,7 @@ impl Reading {
         reading
     }
 
-    /// What is different in a later reading: Kafka's own topics last.
+    /// Lists the differences from a later snapshot, with internal topics last.
     pub(super) fn changes(&self, later: &Reading) -> Vec<ChangeRow> {
         let mut rows = Vec::new();
         if let (Some(old), Some(new)) = (&self.image, &later.image)
@@ -58,7 +57,7 @@ impl Reading {
             let marks = reading.logs.iter().map(|((topic, p), log)| (format!("{topic}-{p}"), pick(log)));
             marks.filter(|(_, offset)| *offset > 0).collect()
         };
-        // A log that has lost its leader is not gone.
+        // A partition that has lost its leader is not reported as removed.
         let known = |name: &ChangeRow| name.after.is_some();
         let mut logs = Vec::new();
         differences(Changed::LogStart, &marks(self, |log| log.0), &marks(later, |log| log.0), &mut logs);
@@ -70,7 +69,7 @@ impl Reading {
     }
 }
 
-/// What the metadata log says.
+/// Appends the differences between two metadata images.
 fn metadata(old: &MetadataImage, new: &MetadataImage, rows: &mut Vec<ChangeRow>) {
     let brokers = |image: &MetadataImage| -> BTreeMap<String, &str> {
         let state = |fenced| if fenced { "fenced" } else { "unfenced" };
@@ -82,7 +81,7 @@ fn metadata(old: &MetadataImage, new: &MetadataImage, rows: &mut Vec<ChangeRow>)
     };
     differences(Changed::Topic, &topics(old), &topics(new), rows);
     for topic in new.topics() {
-        // Of a topic that is new, or made anew under its name, nothing has changed yet.
+        // A new or recreated topic has no partition changes to report.
         let Some(before) = old.topic(&topic.name).filter(|before| before.id == topic.id) else { continue };
         for (partition, state) in &topic.partitions {
             if let Some(before) = before.partitions.get(partition) {
@@ -106,7 +105,7 @@ fn partition_changes(name: &str, old: &PartitionState, new: &PartitionState, row
     rows.extend(changed.map(|(what, before, after)| ChangeRow { what, name: name.to_owned(), before, after }));
 }
 
-/// Settings by the name of what they belong to and their key.
+/// All dynamic configs, keyed by resource name and config key.
 fn configs(image: &MetadataImage) -> BTreeMap<String, String> {
     let of = |resource: &ConfigResource| -> Vec<(String, String)> {
         let owner = match resource {

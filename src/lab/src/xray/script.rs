@@ -1,6 +1,6 @@
-//! What was typed, as a bash script for a real cluster. Serves "Copy as bash"; invariants: a line that a real machine has no program for
-//! stands there as a comment, so that bash reads the whole; what a program or a file was given is given to it letter by letter, and
-//! nothing of it is ever read as a command.
+//! Exports a session as a bash script for a real cluster ("Copy as bash"). Commands that do not exist on a real machine
+//! become comments, so the whole script runs. Program input and file contents are passed verbatim and never interpreted
+//! as commands.
 
 use super::{
     Deed,
@@ -16,25 +16,26 @@ use ottla_shell::{
 use ottla_world::Time;
 use std::fmt::Write;
 
-/// Commands that mean something at a prompt only.
+/// Commands that only make sense interactively.
 const AT_PROMPT: &[&str] = &["bg", "clear", "exit", "fg", "help", "history", "jobs", "man"];
-/// Editors: in a script the file is written as it was saved.
+/// Editors. The script writes the saved file instead of running them.
 const EDITORS: &[&str] = &["edit", "nano", "vi"];
-/// A program that ran until somebody ended it runs so many seconds at least: real ones take their time to begin.
+/// The minimum `timeout` for a program that ran until interrupted, in seconds. Real tools are slow to start.
 const SHORTEST_S: u64 = 10;
 
-/// A script that is being written.
+/// A script under construction.
 #[derive(Default)]
 struct Script {
     body: String,
     variables: Variables,
     waits: bool,
-    /// Some commands run in a bash of their own, which has to know the variables.
+    /// Whether variables must be exported, because some commands run in a child bash.
     exports: bool,
 }
 
 impl Lab {
-    /// What was typed in a terminal, or in all of them with the faults that were caused by buttons, as a bash script.
+    /// Builds a bash script from one terminal's commands, or from all terminals' commands and the faults injected
+    /// through the UI.
     pub fn script(&self, terminal: Option<u32>) -> String {
         let mut script = Script::default();
         let mut faults = by_hand::pressed(self).filter(|_| terminal.is_none()).peekable();
@@ -67,7 +68,8 @@ impl Script {
         text.lines().for_each(|line| _ = writeln!(self.body, "# {line}"));
     }
 
-    /// One command. `input` are the lines that its programs read, `beside` says that others were typed while it ran.
+    /// Appends one command. `input` are the lines that its programs read, and `beside` is whether other commands were
+    /// typed while it ran.
     fn deed(&mut self, lab: &Lab, deed: &Deed, input: &[String], beside: bool) {
         let Ok(list) = parse(&deed.text) else {
             return self.comment(&msg!(script_syntax_error, command = deed.text));
@@ -115,14 +117,14 @@ impl Script {
         }
     }
 
-    /// A command that reads these lines: a here-document, whose end is none of them.
+    /// Appends a command with a here-document whose delimiter differs from all of its lines.
     fn fed(&mut self, command: &str, lines: &str) {
         let end = (0..).map(|n| format!("END{n}")).find(|end| lines.split('\n').all(|line| line != end));
         let end = end.unwrap_or_default();
         _ = writeln!(self.body, "{command} <<'{end}'\n{lines}{end}");
     }
 
-    /// An editor's file, as it was saved.
+    /// Appends a command that writes the file that an editor saved.
     fn edited(&mut self, deed: &Deed) {
         let words = words(&deed.text).unwrap_or_default();
         let file = words.iter().skip(1).find(|word| !word.starts_with(['-', '+']));
@@ -153,14 +155,14 @@ fn is_kind(name: &str, kind: CommandKind) -> bool {
     ottla_shell::commands().any(|command| command.name == name && command.kind == kind)
 }
 
-/// A command as the shell took it: a blank that was escaped at its end is part of it, and no line is joined to the next.
+/// Trims a command's end but preserves an escaped trailing space, so that the backslash does not continue the line.
 fn whole(text: &str) -> String {
     let text = text.trim_end();
     let escapes = text.len() - text.trim_end_matches('\\').len();
     format!("{text}{}", if escapes % 2 == 1 { " " } else { "" })
 }
 
-/// Whether it is one program and its arguments, which may stand behind `timeout`.
+/// Whether the list is a single simple command, which `timeout` can run.
 fn is_simple(list: &List) -> bool {
     let [item] = list.as_slice() else { return false };
     let pipeline = &item.and_or.first;
@@ -169,10 +171,10 @@ fn is_simple(list: &List) -> bool {
     alone && matches!(&**command, Command::Simple(simple) if simple.assignments.is_empty() && !simple.words.is_empty())
 }
 
-/// Words before which a command may stand.
+/// Reserved words that can precede a command.
 const BEFORE: &[&str] = &["!", "do", "elif", "else", "if", "then", "time", "until", "while"];
 
-/// The names of all commands in a text, as typed, without folders. What stands in quotes is no command.
+/// The names of all commands in a text, without their directories. Quoted text is ignored.
 fn called(text: &str) -> Vec<String> {
     let (mut plain, mut quote) = (String::new(), None);
     for letter in text.chars() {

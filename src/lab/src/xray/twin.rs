@@ -1,13 +1,13 @@
-//! The same command for another tool: Kafka's own tools and kcat. Serves the X-ray; invariant: an option that the other tool has no word
-//! for means that there is no such command.
+//! Translates commands between Kafka's own tools and kcat, for the X-ray. A command has no translation if any of its
+//! options has no equivalent.
 
 use ottla_shell::lang::{Command, Part, Simple, parse};
 
-/// How many partitions a topic has, if it exists.
+/// Returns a topic's partition count, if the topic exists.
 type Partitions<'a> = &'a dyn Fn(&str) -> Option<usize>;
 type Options<'a> = &'a [(&'a str, Option<&'a str>)];
 
-/// Options with a value that mean the same: of Kafka's tools, and of kcat.
+/// Equivalent options that take a value: the Kafka tools' form and kcat's.
 const SAME: &[(&str, &str)] = &[
     ("--bootstrap-server", "-b"),
     ("--topic", "-t"),
@@ -19,7 +19,7 @@ const SAME: &[(&str, &str)] = &[
     ("--command-property", "-X"),
 ];
 
-/// The other tool's name, and the command; `None` if there is none that does the same.
+/// Returns the other tool's name and the equivalent command, or `None` if there is none.
 pub(super) fn of(text: &str, partitions: Partitions<'_>) -> Option<(String, String)> {
     let words = words(text)?;
     let (name, args) = words.split_first()?;
@@ -37,7 +37,7 @@ pub(super) fn of(text: &str, partitions: Partitions<'_>) -> Option<(String, Stri
     Some((command.first()?.clone(), line))
 }
 
-/// The words of a line that is one command with nothing to expand.
+/// The words of a line, if it is a single command without expansions.
 pub(super) fn words(text: &str) -> Option<Vec<String>> {
     let list = parse(text).ok()?;
     let [item] = list.as_slice() else { return None };
@@ -53,7 +53,7 @@ pub(super) fn words(text: &str) -> Option<Vec<String>> {
     words.iter().map(|word| word.parts.iter().map(literal).collect()).collect()
 }
 
-/// A word as bash reads it back.
+/// Quotes a word for bash.
 pub(crate) fn quoted(word: &str) -> String {
     let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./:=,@%+".contains(letter);
     if !word.is_empty() && word.chars().all(plain) {
@@ -63,7 +63,7 @@ pub(crate) fn quoted(word: &str) -> String {
     }
 }
 
-/// `--name value`, `--name=value`, `--flag`.
+/// Parses `--name value`, `--name=value` and `--flag`.
 fn long_options<'a>(args: &[&'a str]) -> Option<Vec<(&'a str, Option<&'a str>)>> {
     let (mut options, mut rest) = (Vec::new(), args.iter().copied().peekable());
     while let Some(word) = rest.next() {
@@ -78,7 +78,7 @@ fn long_options<'a>(args: &[&'a str]) -> Option<Vec<(&'a str, Option<&'a str>)>>
     Some(options)
 }
 
-/// `-x value`, `-xvalue`, `-x`; operands have no name.
+/// Parses `-x value`, `-xvalue` and `-x`. Operands have an empty name.
 fn short_options<'a>(args: &[&'a str]) -> Option<Vec<(&'a str, Option<&'a str>)>> {
     let (mut options, mut rest) = (Vec::new(), args.iter().copied());
     while let Some(word) = rest.next() {
@@ -97,7 +97,7 @@ fn command(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()
 }
 
-/// Adds an option that both have; false if kcat does not have it.
+/// Appends kcat's form of an option. Returns `None` if kcat has no equivalent.
 fn same(command: &mut Vec<String>, name: &str, value: Option<&str>) -> Option<()> {
     let (_, short) = SAME.iter().find(|(long, _)| *long == name)?;
     command.extend([(*short).to_owned(), value?.to_owned()]);
@@ -130,7 +130,7 @@ fn consume(options: Options<'_>) -> Option<Vec<String>> {
         kcat.extend(["-f".to_owned(), format!(r"%k{separator}%s\n")]);
     }
     match group {
-        // A consumer without a group begins at the end; kcat at the beginning.
+        // The console consumer starts at the end by default, but kcat starts at the beginning.
         None if !has("--from-beginning") && !has("--offset") => kcat.extend(command(&["-o", "end"])),
         None => {}
         Some(group) => kcat.extend(command(&["-G", group, value("--topic")?])),
@@ -184,7 +184,7 @@ fn offsets(options: Options<'_>, partitions: Partitions<'_>) -> Option<Vec<Strin
             _ => return None,
         }
     }
-    // A partition each, and not a whole topic or a range.
+    // Each entry must name one partition, not a whole topic or a range.
     if places.is_empty() || places.iter().any(|place| place.split(':').count() != 2) {
         return None;
     }
@@ -226,7 +226,7 @@ fn from_kcat(options: Options<'_>) -> Option<Vec<String>> {
             _ => return None,
         }
     }
-    // kcat begins at the beginning unless it is told otherwise.
+    // kcat starts at the beginning by default.
     if has("-C") && !has("-o") {
         kafka.extend(command(&["--from-beginning"]));
     }

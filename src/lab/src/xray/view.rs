@@ -1,4 +1,4 @@
-//! An X-ray as it is shown. Serves pages and tests; invariant: made when it is asked for, never on a beat.
+//! The views of command traces. They are built on request and are not part of the periodic view updates.
 
 use super::{exchange::Frame, reading::Reading, twin};
 use crate::{
@@ -9,11 +9,11 @@ use ottla_controller::MetadataImage;
 use ottla_wire::guide::{Explained, Part};
 use std::{fmt::Write, ops::Bound, sync::Arc};
 
-/// Bytes of a frame that are shown, at most.
+/// The maximum number of bytes shown per frame.
 const MOST_HEX: usize = 4096;
 
 impl Lab {
-    /// What the command did that begins with a typed line; `None` if none does, or if it is long ago.
+    /// The trace of the command that starts at a typed line, or `None` if there is none or it has been evicted.
     pub fn xray(&self, line: u64) -> Option<XrayView> {
         let deed = self.xray.deeds.get(&line)?;
         let now = || Arc::new(Reading::of(&self.world, &self.cluster));
@@ -43,7 +43,7 @@ impl Lab {
         })
     }
 
-    /// A request of a command and its answer, field by field.
+    /// One request of a command and its response, decoded field by field.
     pub fn xray_exchange(&self, line: u64, number: u32) -> Option<OpenedExchange> {
         let exchange = self.xray.deeds.get(&line)?.exchanges.get(number)?;
         let image = crate::views::metadata_of(&self.world, &self.cluster);
@@ -68,7 +68,7 @@ fn opened(frame: &Frame, explained: Option<Explained>, image: Option<&MetadataIm
     OpenedFrame { size: frame.size, hex, fields, problem: explained.problem }
 }
 
-/// A field, with the name of the topic that an id stands for.
+/// Converts a field, appending the topic's name to a topic id.
 fn field(part: Part, image: Option<&MetadataImage>) -> FieldRow {
     let Part { name, mut value, start, end, parts } = part;
     if name == "TopicId"
