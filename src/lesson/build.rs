@@ -1,5 +1,5 @@
-//! Takes the course into the program: each lesson's file as it is, for who checks it, and what a lab needs of it as JSON, so that the page
-//! has no reader of TOML or markdown.
+//! Embeds the course: each lesson's file verbatim, for the check, and the part that a lab needs as JSON, so that the
+//! site needs no TOML or markdown parser.
 
 use ottla_prose::{Block, Chapter, Given, blocks, course, halves};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
@@ -23,12 +23,12 @@ fn main() {
     }
 }
 
-/// The head, and the blocks that a lab takes part in: commands and questions.
+/// Extracts the front matter and the blocks that involve the lab: commands and predictions.
 fn parts(text: &str) -> Result<(String, String), String> {
     let text = ottla_text::plain(text);
     let (head, body) = halves(&text).ok_or("no head between two lines of +++")?;
     let mut head: toml::Table = toml::from_str(head).map_err(|error| error.to_string())?;
-    // Who checks a lesson reads its file.
+    // Only the check needs these, and it reads the original file.
     for checked in ["wrong", "solution"] {
         head.insert(checked.to_owned(), toml::Value::Array(Vec::new()));
     }

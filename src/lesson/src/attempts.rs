@@ -1,5 +1,5 @@
-//! Generated attempts that prove each task's verdict: wrong attempts are refused and explained, the learner's own way is
-//! accepted, and after a wrong attempt the lesson can be won or says where to go back to.
+//! Generates attempts that test each task's verdict. Wrong attempts must be rejected with feedback, and equivalent
+//! solutions must be accepted. After a wrong attempt, the lesson must still be winnable or offer a step to go back to.
 
 use crate::{
     Block, Finding, Given, Lesson, Step,
@@ -15,7 +15,7 @@ use ottla_world::Signal;
 /// The page has eight terminals, and lessons use the first four.
 const OTHER_TERMINALS: u32 = 4;
 
-/// Something wrong that a learner might do.
+/// A mistake that a learner might make.
 enum Attempt {
     /// Runs this command in the task's terminal.
     Run(String),
@@ -80,7 +80,7 @@ fn reorder(part: &str) -> String {
 /// Makes wrong attempts before every task. Where they have spoiled the lesson, it must say so, and going back to the step
 /// that it offers must repair it.
 fn wrong_ways(mut walker: Walker<'_>) -> Result<(), Finding> {
-    // The learner at the start of each step, and the first task that has not had its wrong attempts.
+    // The learner's state at the start of each step, and the first task whose wrong attempts have not been made yet.
     let mut step_starts: Vec<Walker<'_>> = Vec::new();
     let mut untried = 0;
     // The step that was restarted, if no wrong attempt has been made since.

@@ -11,21 +11,21 @@ use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::TerminalStream;
 use std::collections::BTreeSet;
 
-/// Something that is wrong with a lesson.
+/// A problem that the check found in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding(pub String);
 
-/// Virtual time after each step, in milliseconds: a learner looks before going on.
+/// The virtual time after each step, during which a learner looks at the result, in milliseconds.
 pub(crate) const LOOK_MS: u64 = 4000;
 /// How long a solution may take to take effect after its last step, in milliseconds.
 const PATIENCE_MS: u64 = 30_000;
-/// How long a slow reader reads before each step, in milliseconds.
+/// The time that a slow learner spends reading before each step, in milliseconds.
 pub(crate) const READING_MS: u64 = 60_000;
 
-/// Opens the lesson's lab with two terminals, its setup done.
+/// Creates the lesson's lab, runs its setup and opens its terminals.
 ///
 /// # Errors
-/// The lab can't be made, or a setup script fails.
+/// Fails if the lab cannot be created or a setup script fails.
 pub(crate) fn open(lesson: &Lesson) -> Result<Lab, Finding> {
     let mut lab = Lab::new(lesson.lab_config()).map_err(|e| Finding(e.to_string()))?;
     if !lab.settle() {
@@ -44,7 +44,7 @@ pub(crate) fn open(lesson: &Lesson) -> Result<Lab, Finding> {
     Ok(lab)
 }
 
-/// How many terminals the lesson uses; the page opens what is missing.
+/// The number of terminals that the lesson uses, at least two. The page opens missing ones on demand.
 fn terminals(lesson: &Lesson) -> u32 {
     let used = lesson.blocks.iter().filter_map(|block| match block {
         Block::Run { terminal, .. } | Block::Type { terminal, .. } | Block::Find { terminal, .. } => Some(terminal + 1),
@@ -60,7 +60,7 @@ fn run(lab: &mut Lab, script: &str) -> Option<u8> {
     lab.exit_code(&spawned)
 }
 
-/// Everything that is wrong with the lesson; nothing if it holds.
+/// Checks a lesson and returns all problems found.
 pub fn check(lesson: &Lesson) -> Vec<Finding> {
     glossary().map_or_else(|reason| vec![Finding(reason)], |terms| check_with_glossary(lesson, &terms))
 }
@@ -124,7 +124,7 @@ fn terminal_output(lab: &mut Lab) -> String {
     chunks.into_iter().filter(|chunk| chunk.stream != TerminalStream::Typed).map(|chunk| chunk.text).collect()
 }
 
-/// Nothing is reached and nothing said before the learner does anything; three hints can be had of each goal.
+/// Checks that the lesson starts unsolved and without feedback, and that each goal has three hints.
 fn start(lesson: &Lesson, lab: &Lab) -> Vec<Finding> {
     let mut session = Session::new(lesson.clone(), BTreeSet::new());
     let (goals, said) = session.look(lab);
@@ -141,7 +141,7 @@ fn start(lesson: &Lesson, lab: &Lab) -> Vec<Finding> {
     findings
 }
 
-/// Plays steps; what is missing if they do not win.
+/// Plays steps. If they do not win, returns what is missing.
 fn play(lesson: &Lesson, mut lab: Lab, steps: &[Step]) -> Result<(), String> {
     let mut session = Session::new(lesson.clone(), BTreeSet::new());
     for step in steps {
@@ -151,7 +151,7 @@ fn play(lesson: &Lesson, mut lab: Lab, steps: &[Step]) -> Result<(), String> {
     win(&mut session, &mut lab, |lab| lab.run_for_ms(1000))
 }
 
-/// Lets time pass by seconds until the lesson is won; what is missing if that takes too long.
+/// Advances one second at a time until the lesson is won. On timeout, returns what is missing.
 fn win(session: &mut Session, lab: &mut Lab, mut second: impl FnMut(&mut Lab)) -> Result<(), String> {
     for _ in 0..PATIENCE_MS / 1000 {
         session.look(lab);
@@ -165,8 +165,8 @@ fn win(session: &mut Session, lab: &mut Lab, mut second: impl FnMut(&mut Lab)) -
     if session.is_won() { Ok(()) } else { Err(missing.collect::<Vec<_>>().join("; ")) }
 }
 
-/// Plays the solution as somebody who answers each question when time waits for that, and reads for a minute before each step: in
-/// that time everything runs that the lesson does not hold.
+/// Plays the solution as a slow learner, who answers each prediction when time pauses for it and reads for a minute
+/// before each step. Time runs during that minute unless the lesson pauses it.
 fn read_slowly(lesson: &Lesson, mut lab: Lab) -> Result<(), String> {
     let mut session = Session::new(lesson.clone(), BTreeSet::new());
     let mut patience = Patience::new(lesson, lab.now());
@@ -186,7 +186,7 @@ fn read_slowly(lesson: &Lesson, mut lab: Lab) -> Result<(), String> {
     win(&mut session, &mut lab, |lab| second(&mut patience, lab))
 }
 
-/// A second of the reader's: of the lab's as well, unless time waits.
+/// Passes one second of the learner's time. Virtual time advances too, unless it is paused.
 fn second(patience: &mut Patience, lab: &mut Lab) {
     if let Some(WaitsFor::Answer(question)) = patience.holds() {
         patience.answered(question);

@@ -1,11 +1,11 @@
-//! The texts of the course. Serves the engine and the check; invariant: each lesson that the course names is there.
+//! The lesson files, embedded at build time. Every lesson in the course is included.
 
 use crate::{Lesson, LessonError};
 
-/// Id and text of each lesson.
+/// The id and text of each lesson.
 const TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 
-/// Id, head and steps of each lesson, for its lab.
+/// The id, front matter and steps of each lesson, which is what its lab needs.
 const PLAYED: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/played.rs"));
 
 /// The text of a lesson file.
@@ -14,19 +14,19 @@ pub fn lesson_text(id: &str) -> Option<&'static str> {
 }
 
 impl Lesson {
-    /// The lesson of an id.
+    /// Parses the lesson with this id.
     ///
     /// # Errors
-    /// None of that id, or its file is no lesson.
+    /// Fails if there is no such lesson or its file is invalid.
     pub fn by_id(id: &str) -> Result<Lesson, LessonError> {
         let text = lesson_text(id).ok_or_else(|| LessonError::Missing(format!("there is no lesson {id}")))?;
         Lesson::parse(text)
     }
 
-    /// What a lab needs of the lesson of an id: all but its prose, its solution and its wrong ways.
+    /// Loads the part of a lesson that a lab needs: everything except its prose, solution and wrong solutions.
     ///
     /// # Errors
-    /// None of that id.
+    /// Fails if there is no such lesson.
     pub fn played(id: &str) -> Result<Lesson, LessonError> {
         let (_, head, steps) = PLAYED
             .iter()

@@ -1,22 +1,23 @@
-//! What predicates look at. Serves predicates; invariant: a view and what was seen on the wire, no engine state.
+//! The data that predicates are evaluated on: a view of the lab and its recorded activity, but no internal engine
+//! state.
 
 use ottla_lab::{Activity, Lab, Ledger, protocol::LabView};
 
-/// The state of a run at a moment.
+/// The state of a run at one point in time.
 #[derive(Debug)]
 pub struct Facts<'a> {
-    /// The lab, for what is seldom looked at.
+    /// The lab, for rarely needed data.
     pub lab: &'a Lab,
-    /// The picture.
+    /// The lab's view.
     pub view: LabView,
-    /// What clients and brokers said to each other.
+    /// The recorded history of clients and brokers.
     pub activity: &'a Activity,
-    /// What was promised, what is there.
+    /// The delivery ledger.
     pub ledger: &'a Ledger,
 }
 
 impl<'a> Facts<'a> {
-    /// The facts of a lab, now.
+    /// Collects the current facts of a lab.
     pub fn of(lab: &'a Lab) -> Facts<'a> {
         Facts { lab, view: lab.view(), activity: lab.activity(), ledger: lab.ledger() }
     }

@@ -13,22 +13,22 @@ use serde::Deserialize;
 use std::collections::BTreeSet;
 use thiserror::Error;
 
-/// Why a file is no lesson.
+/// An error from parsing a lesson file.
 #[derive(Debug, Error)]
 pub enum LessonError {
-    /// No head.
+    /// The front matter is missing.
     #[error("a lesson begins with a TOML head between two lines of +++")]
     NoHead,
-    /// The head can't be read.
+    /// The front matter is invalid.
     #[error("head: {0}")]
     Head(#[from] Box<toml::de::Error>),
-    /// A step can't be read.
+    /// A step of a solution is invalid.
     #[error("{0}")]
     Step(#[from] StepError),
-    /// The body can't be read.
+    /// The body is invalid.
     #[error("body: {0}")]
     Body(String),
-    /// Something that a lesson must have is missing or wrong.
+    /// A required part of the lesson is missing or wrong.
     #[error("{0}")]
     Missing(String),
 }
@@ -37,12 +37,12 @@ pub enum LessonError {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LessonLab {
-    /// How many brokers.
+    /// The number of brokers.
     pub brokers: u32,
     /// The brokers' ids, if they are not 1, 2, 3….
     #[serde(default)]
     pub ids: Vec<i32>,
-    /// How many controllers, or ZooKeeper servers.
+    /// The number of controllers or ZooKeeper servers.
     pub controllers: u32,
     /// The version of Kafka.
     #[serde(default, with = "ottla_lab::version_text")]
@@ -52,10 +52,10 @@ pub struct LessonLab {
     /// Whether the brokers run in Docker containers.
     #[serde(default)]
     pub docker: bool,
-    /// Settings of every node.
+    /// Properties for every node.
     #[serde(default)]
     pub settings: std::collections::BTreeMap<String, String>,
-    /// Services beside the cluster, such as `ledger serve`.
+    /// Services that start with the cluster, such as `ledger serve`.
     #[serde(default)]
     pub services: Vec<String>,
 }
@@ -64,57 +64,57 @@ pub struct LessonLab {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Goal {
-    /// Its name within the lesson.
+    /// Its id within the lesson.
     pub id: String,
-    /// Its sentence.
+    /// The text shown in the checklist.
     pub text: String,
-    /// When it is reached.
+    /// The condition for reaching it.
     pub when: Predicate,
-    /// A nudge, the command's shape, the command.
+    /// Three hints: a nudge, the outline of the command, and the full command.
     #[serde(default)]
     pub hints: Vec<String>,
 }
 
-/// A way that must not win.
+/// A wrong solution, which must not win the lesson.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Wrong {
-    /// What it is.
+    /// A description of the mistake.
     pub name: String,
     /// Its steps.
     pub run: Vec<String>,
 }
 
-/// A foreseen mistake and its own words.
+/// Feedback for an anticipated mistake.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Answer {
-    /// When it is said.
+    /// The condition that triggers the feedback.
     pub when: Predicate,
-    /// What is said.
+    /// The feedback text.
     pub say: String,
 }
 
-/// How a step can be missed.
+/// A condition under which it is too late to complete a step.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Missed {
     /// The step's name.
     pub step: String,
-    /// When its moment has passed.
+    /// The condition.
     pub when: Predicate,
-    /// Why, in a sentence.
+    /// The explanation for the learner.
     pub say: String,
 }
 
-/// A stretch in which time waits for the learner's next step.
+/// A condition under which time pauses until the learner's next action.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Wait {
-    /// It lasts as long as this holds.
+    /// The condition.
     #[serde(rename = "while")]
     pub lasts: Predicate,
-    /// So many virtual seconds pass after each step.
+    /// The virtual seconds that pass after each action before time pauses.
     pub after: u64,
 }
 
@@ -147,13 +147,13 @@ pub(crate) struct Head {
 /// A lesson.
 #[derive(Clone, Debug)]
 pub struct Lesson {
-    /// Its name in links and files.
+    /// Its id in links and file names.
     pub id: String,
     /// Its title.
     pub title: String,
-    /// How long it takes, in minutes.
+    /// Its estimated duration, in minutes.
     pub minutes: u32,
-    /// Lessons to do before.
+    /// The ids of its prerequisite lessons.
     pub needs: Vec<String>,
     /// Unused tags that older lesson files have.
     pub covers: Vec<String>,
@@ -161,27 +161,27 @@ pub struct Lesson {
     pub lab: LessonLab,
     /// Scripts that run before the learner sees the lab.
     pub setup: Vec<String>,
-    /// Steps that win.
+    /// The steps of its solution.
     pub solution: Vec<Step>,
     /// Its goals.
     pub goals: Vec<Goal>,
-    /// Ways that must not win.
+    /// The wrong solutions, each with its name.
     pub wrong: Vec<(String, Vec<Step>)>,
-    /// Foreseen mistakes.
+    /// The feedback for anticipated mistakes.
     pub answers: Vec<Answer>,
-    /// Where time waits for the learner's next step.
+    /// The conditions under which time pauses until the learner's next action.
     pub waits: Vec<Wait>,
-    /// How steps can be missed.
+    /// The conditions under which it is too late to complete a step.
     pub missed: Vec<Missed>,
     /// Its prose.
     pub blocks: Vec<Block>,
 }
 
 impl Lesson {
-    /// Reads a lesson file.
+    /// Parses a lesson file.
     ///
     /// # Errors
-    /// What is missing or can't be read.
+    /// Fails if the file is malformed or incomplete.
     pub fn parse(text: &str) -> Result<Lesson, LessonError> {
         let text = plain(text);
         let (head, body) = halves(&text).ok_or(LessonError::NoHead)?;
@@ -191,7 +191,7 @@ impl Lesson {
         Ok(lesson)
     }
 
-    /// Head and blocks together.
+    /// Builds a lesson from its front matter and blocks.
     pub(crate) fn of(head: Head, blocks: Vec<Block>) -> Result<Lesson, LessonError> {
         let steps = |all: &[String]| all.iter().map(|s| Step::parse(s)).collect::<Result<Vec<_>, _>>();
         let solution = if head.solution.is_empty() { asked(&blocks) } else { steps(&head.solution)? };
@@ -231,7 +231,7 @@ impl Lesson {
         self.lab_config().check().map_err(|e| LessonError::Missing(format!("{}: {e}", self.id)))
     }
 
-    /// Its steps, by name and the goals that end them.
+    /// The headers of its steps, in order.
     pub fn steps(&self) -> impl Iterator<Item = &StepHead> {
         self.blocks.iter().filter_map(|block| if let Block::Step(head) = block { Some(head) } else { None })
     }
@@ -242,7 +242,7 @@ impl Lesson {
             && !self.blocks.iter().any(|block| matches!(block, Block::Summary(_) | Block::Check(_)))
     }
 
-    /// The description of its lab.
+    /// The configuration of its lab.
     pub fn lab_config(&self) -> LabConfig {
         LabConfig {
             brokers: self.lab.brokers,
@@ -258,7 +258,7 @@ impl Lesson {
     }
 }
 
-/// What a text asks for, in order. What runs in a terminal ends before the next command.
+/// Derives a solution from the tasks in the text. A terminal's running program is interrupted before its next command.
 fn asked(blocks: &[Block]) -> Vec<Step> {
     let mut used = BTreeSet::new();
     let mut all = Vec::new();

@@ -1,20 +1,20 @@
-//! What the lessons' words mean. Serves the check, and whoever shows a word's meaning; invariant: a word stands once, with
-//! a sentence and the lesson in which it is met first.
+//! The glossary of the course. Each term appears once, with a one-sentence definition and the lesson that introduces
+//! it.
 
 use serde::Deserialize;
 
-/// A word and what it means.
+/// A glossary term and its definition.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Term {
-    /// The word.
+    /// The term.
     pub name: String,
     /// Other forms of it.
     #[serde(default)]
     pub also: Vec<String>,
-    /// The lesson in which it is met first.
+    /// The lesson that introduces it.
     pub lesson: String,
-    /// What it means, in a sentence.
+    /// The definition, in one sentence.
     pub says: String,
 }
 
@@ -26,10 +26,10 @@ struct Glossary {
 
 const TEXT: &str = include_str!("../../../lessons/glossary.toml");
 
-/// The words of the course, in the order in which they are met.
+/// The terms of the course, in the order in which they are introduced.
 ///
 /// # Errors
-/// The file can't be read.
+/// Fails if the built-in glossary is malformed.
 pub fn glossary() -> Result<Vec<Term>, String> {
     parse_glossary(TEXT)
 }
@@ -44,7 +44,7 @@ pub fn parse_glossary(text: &str) -> Result<Vec<Term>, String> {
 }
 
 impl Term {
-    /// Whether this is how a text may write it.
+    /// Whether `text` is one of the term's forms, ignoring case.
     pub fn is_written(&self, text: &str) -> bool {
         let same = |form: &String| form.eq_ignore_ascii_case(text);
         same(&self.name) || self.also.iter().any(same)

@@ -1,7 +1,7 @@
-//! Lessons: their format, their goals as named predicates, a learner's progress, and the check that proves them.
+//! Lessons: the file format, goals as named predicates, the learner's progress, and `ottla lesson check`.
 //!
-//! Serves the page's worker and `ottla lesson check`. Invariant: a lesson reads a lab through its views and changes it only
-//! by inputs a person could give; a lesson that does not do what its text says does not pass its check.
+//! A lesson reads a lab through its views and changes it only with inputs that a user could give. The check fails any
+//! lesson that does not behave as its text says.
 
 mod attempts;
 mod check;

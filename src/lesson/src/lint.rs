@@ -1,12 +1,12 @@
-//! What can be said of a lesson without running it: its place in the course, its words, its length. Serves the check;
-//! invariant: each finding names what is wrong and where.
+//! Static checks of a lesson: its position in the course, its terms and its length. Each finding says what is wrong and
+//! where.
 
 use crate::{Block, Finding, Given, Lesson, StepHead, Term, course};
 
-/// How long a lesson may be, in minutes.
+/// The allowed duration of a lesson, in minutes.
 const MINUTES: std::ops::RangeInclusive<u32> = 3..=8;
 
-/// Everything that is wrong with a lesson as a text.
+/// Returns all problems that can be found without running the lesson.
 pub(crate) fn lint(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     let mut all = place(lesson);
     if !MINUTES.contains(&lesson.minutes) {
@@ -20,7 +20,7 @@ pub(crate) fn lint(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     all.into_iter().map(Finding).collect()
 }
 
-/// The course has it, and what it needs comes before.
+/// Checks that the lesson is in the course, after its prerequisites.
 fn place(lesson: &Lesson) -> Vec<String> {
     let ids: Vec<&str> = course().iter().flat_map(crate::Chapter::ids).collect();
     let Some(at) = ids.iter().position(|id| *id == lesson.id) else {
@@ -30,7 +30,7 @@ fn place(lesson: &Lesson) -> Vec<String> {
     lesson.needs.iter().filter(late).map(|need| format!("it needs {need}, which does not come before it")).collect()
 }
 
-/// Steps have names of their own and end with goals that are there; each goal ends one.
+/// Checks that step names are unique, that steps refer to existing goals, and that each goal ends a step.
 fn steps(lesson: &Lesson) -> Vec<String> {
     let steps: Vec<&StepHead> = lesson.steps().collect();
     if steps.is_empty() {
@@ -54,7 +54,8 @@ fn steps(lesson: &Lesson) -> Vec<String> {
     all
 }
 
-/// Every emphasised word is in the glossary, nobody shouts, and Kafka's documentation is named.
+/// Checks that emphasized terms are in the glossary, that there are no exclamation marks, and that Kafka's
+/// documentation is linked.
 fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
     let mut all = Vec::new();
     let mut documented = false;

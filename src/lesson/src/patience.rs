@@ -10,12 +10,12 @@ use ottla_world::Time;
 /// Virtual time that passes after a step with a question was opened, in milliseconds.
 const READ_MS: u64 = 1000;
 
-/// Holds time for a reader.
+/// Decides when to pause virtual time for the learner.
 #[derive(Clone, Debug, Default)]
 pub struct Patience {
     questions: Vec<Question>,
     stretches: Vec<Wait>,
-    /// When the learner did something last.
+    /// The time of the learner's last action.
     stepped: Time,
     holds: Option<WaitsFor>,
 }
@@ -35,7 +35,7 @@ struct Question {
 }
 
 impl Patience {
-    /// With a lesson that is opened at this time.
+    /// Creates the state for a lesson that is opened at `now`.
     pub fn new(lesson: &Lesson, now: Time) -> Patience {
         let (mut questions, mut tasks_before, mut follows_task, mut steps) = (Vec::new(), 0, false, 0_u32);
         for block in &lesson.blocks {
@@ -55,18 +55,18 @@ impl Patience {
         Patience { questions, stretches: lesson.waits.clone(), stepped: now, holds: None }
     }
 
-    /// For what time waits.
+    /// The reason that time is paused, if it is.
     pub fn holds(&self) -> Option<WaitsFor> {
         self.holds
     }
 
-    /// The learner does something: time goes on.
+    /// Records an action by the learner, which resumes time.
     pub fn stepped(&mut self, _input: &LabInput, now: Time) {
         self.stepped = now;
         self.holds = None;
     }
 
-    /// Takes the session's verdicts: a question is reached when the tasks and goals before it are done.
+    /// Updates the questions from the session. A question is reached when the tasks and goals before it are done.
     pub fn follow(&mut self, session: &Session) {
         let (step, next_task, has_goals) = (session.step(), session.next_task(), session.has_reached_step_goals());
         for question in &mut self.questions {
@@ -74,7 +74,7 @@ impl Patience {
         }
     }
 
-    /// The learner opens a step. A question at its start is read now.
+    /// Records that the learner opened a step. A question at its start counts as reached.
     pub fn opened(&mut self, step: u32, now: Time) {
         for question in self.questions.iter_mut().filter(|question| question.step <= step) {
             question.is_reached = question.step < step || !question.follows_task;
@@ -85,7 +85,7 @@ impl Patience {
         self.stepped = now;
     }
 
-    /// A question has its answer.
+    /// Records that a question was answered.
     pub fn answered(&mut self, number: u32) {
         self.questions.retain(|question| question.number != number);
         if self.holds == Some(WaitsFor::Answer(number)) {
@@ -93,7 +93,7 @@ impl Patience {
         }
     }
 
-    /// The learner wants time to run: whatever holds it does so no more in this lab.
+    /// Resumes time on the learner's request. The conditions that currently pause it are disabled for this lab.
     pub fn let_go(&mut self, lab: &Lab) {
         while let Some(holds) = self.found(lab) {
             match holds {
@@ -104,7 +104,7 @@ impl Patience {
         self.holds = None;
     }
 
-    /// Looks whether time waits now.
+    /// Re-evaluates whether time is paused.
     pub fn look(&mut self, lab: &Lab) {
         self.holds = self.found(lab).map(|found| match found {
             Found::Question(number) => WaitsFor::Answer(number),
@@ -112,7 +112,7 @@ impl Patience {
         });
     }
 
-    /// Lets time pass by `run`, up to `until` or to where it waits.
+    /// Advances the lab with `run` up to `until`, or until time pauses.
     pub fn pass(&mut self, lab: &mut Lab, until: Time, mut run: impl FnMut(&mut Lab, Time)) {
         while self.holds.is_none() {
             let look = self.next_look(lab.now()).filter(|at| *at <= until);
@@ -124,7 +124,7 @@ impl Patience {
         }
     }
 
-    /// When the seconds after the last step are over next.
+    /// The next time at which a delay after the learner's last action ends.
     fn next_look(&self, now: Time) -> Option<Time> {
         let questions = self.questions.iter().filter(|question| question.is_reached);
         let after = questions.map(|question| question.after_ms).chain(self.stretches.iter().map(after_ms));
@@ -146,11 +146,11 @@ impl Patience {
     }
 }
 
-/// What holds time.
+/// The cause of a pause.
 enum Found {
-    /// By its number.
+    /// A question, by its number.
     Question(u32),
-    /// By its place.
+    /// A `[[wait]]` condition, by its index.
     Stretch(usize),
 }
 

@@ -1,6 +1,6 @@
-//! A learner's way through the steps and tasks of a lesson.
+//! A learner's progress through the steps and tasks of a lesson.
 //!
-//! Progress is a log with a moment for each entry, so the progress at any earlier moment of the run is a prefix of it.
+//! Progress is a log with a position in the run for each entry, so the progress at any earlier point is a prefix of it.
 
 use crate::task::{Attempts, Met, Task};
 use ottla_lab::{Action, ActionId, Lab};
@@ -154,7 +154,8 @@ impl Progress {
         progress
     }
 
-    /// The status, given the open task and whether the step is waiting for its goals or for time that is held.
+    /// Builds the status from the open task. `awaits_goals` is whether the step's goals are not reached yet, and
+    /// `is_held` whether time is paused.
     pub(crate) fn status(
         &self,
         task: Option<TaskStatus>,

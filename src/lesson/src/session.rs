@@ -14,20 +14,20 @@ use std::{
     sync::Arc,
 };
 
-/// A goal as it stands.
+/// The current state of a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GoalState {
     /// Its id.
     pub id: String,
-    /// Its sentence.
+    /// The text shown in the checklist.
     pub text: String,
     /// Whether it was reached.
     pub done: bool,
-    /// What is missing, while it is not.
+    /// What is missing, if it is not reached.
     pub missing: String,
-    /// The hints asked for.
+    /// The hints revealed so far.
     pub hints: Vec<String>,
-    /// How many more there are.
+    /// The number of hints remaining.
     pub more_hints: u32,
 }
 
@@ -54,7 +54,7 @@ pub struct Session {
 }
 
 impl Session {
-    /// A learner who has reached these goals already.
+    /// Creates a session in which these goals are already reached.
     pub fn new(lesson: Lesson, done: BTreeSet<String>) -> Session {
         let (tasks, lesson) = (tasks(&lesson).into(), Arc::new(lesson));
         Session {
@@ -99,7 +99,7 @@ impl Session {
         self.lesson.goals.iter().all(|g| self.done.contains(&g.id))
     }
 
-    /// The steps whose moment had passed at the last look, by their place in the lesson, and why.
+    /// The steps that it was too late to complete at the last evaluation, each with its index and explanation.
     pub fn missed(&self) -> &[(u32, String)] {
         &self.missed
     }
@@ -160,12 +160,12 @@ impl Session {
         self.progress.next_task(&self.tasks)
     }
 
-    /// Gives one more hint for a goal.
+    /// Reveals the next hint for a goal.
     pub fn hint(&mut self, goal: &str) {
         *self.hints.entry(goal.to_owned()).or_default() += 1;
     }
 
-    /// Looks at the lab: the goals as they stand, and the words for mistakes seen for the first time.
+    /// Evaluates the goals. Returns their states and the feedback for newly detected mistakes.
     pub fn look(&mut self, lab: &Lab) -> (Vec<GoalState>, Vec<String>) {
         let facts = Facts::of(lab);
         let mut said = Vec::new();
@@ -202,7 +202,8 @@ impl Session {
     }
 }
 
-/// Words with what the lab has counted: `{time}`, virtual time since it began, and `{lost}`, acknowledged records that are gone.
+/// Fills in a feedback text's placeholders: `{time}` is the elapsed virtual time and `{lost}` the number of lost
+/// acknowledged records.
 fn counted(say: &str, lab: &Lab) -> String {
     let seconds = lab.now().as_millis() / 1000;
     let time = msg!(elapsed_time, minutes = seconds / 60, seconds = seconds % 60);

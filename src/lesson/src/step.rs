@@ -1,5 +1,4 @@
-//! Steps of solutions and wrong ways, in the notation of the transcripts. Serves lesson checks; invariant: a step is
-//! something a learner could do.
+//! The steps of solutions and wrong solutions, in transcript notation. Each step is something that a learner could do.
 
 use ottla_lab::{
     FaultOrder, Lab,
@@ -7,7 +6,7 @@ use ottla_lab::{
 };
 use thiserror::Error;
 
-/// Why a step can't be read.
+/// The error for text that is not a valid step.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error(
     "not a step: {0} (wanted: `[1] line`, `[1]^C`, `[1]^Z`, `[1]^D`, `@ kill 2`, `@ kill leader TOPIC PARTITION`, `@ cut 1 2`, `@ slow 1 2 500`, \
@@ -15,7 +14,7 @@ use thiserror::Error;
 )]
 pub struct StepError(pub String);
 
-/// Something a learner does.
+/// An action of a learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
     /// Types a line at a terminal (from 0).
@@ -26,22 +25,22 @@ pub enum Step {
     Suspend(u32),
     /// Ctrl-D at a terminal.
     EndOfInput(u32),
-    /// Breaks or mends something, as the `fault` command does.
+    /// Injects or heals a fault, as the `fault` command does.
     Fault(FaultOrder),
     /// Waits, in seconds.
     Sleep(u64),
 }
 
 impl Step {
-    /// Reads a step.
+    /// Parses a step.
     ///
     /// # Errors
-    /// Not of the notation.
+    /// Fails if the text is not in the step notation.
     pub fn parse(text: &str) -> Result<Step, StepError> {
         read(text).ok_or_else(|| StepError(text.to_owned()))
     }
 
-    /// What it gives the lab to do, now; nothing if it waits.
+    /// The lab inputs for this step in the lab's current state. A sleep has none.
     pub fn inputs(&self, lab: &Lab) -> Vec<LabInput> {
         vec![match self {
             Step::Type(terminal, text) => LabInput::Type { terminal: *terminal, text: text.clone() },
@@ -49,12 +48,12 @@ impl Step {
             Step::Suspend(terminal) => LabInput::Suspend { terminal: *terminal },
             Step::EndOfInput(terminal) => LabInput::EndOfInput { terminal: *terminal },
             Step::Sleep(_) => return Vec::new(),
-            // What would change nothing (a node that is down already) is no step.
+            // A fault that would have no effect, such as killing a node that is down, gives no inputs.
             Step::Fault(order) => return lab.inputs_of(order).unwrap_or_default(),
         }]
     }
 
-    /// Does it in a lab.
+    /// Performs the step in a lab.
     pub fn take(&self, lab: &mut Lab) {
         for input in self.inputs(lab) {
             lab.apply(&input);
@@ -79,7 +78,7 @@ fn read(text: &str) -> Option<Step> {
     }
 }
 
-/// The short forms for links: both directions, delays in milliseconds.
+/// Parses the short forms for link faults, which apply to both directions and take delays in milliseconds.
 fn read_link(words: &[&str]) -> Option<FaultOrder> {
     let (a, b, action) = match words {
         ["cut", a, b] => (a, b, LinkAction::Cut),

@@ -155,7 +155,7 @@ impl<'l> Walker<'l> {
         }
     }
 
-    /// Waits until `test` holds; the status if the lesson gives up first, or never says anything.
+    /// Waits until `test` holds. Returns the status as an error if the lesson reports being stuck first, or on timeout.
     pub(crate) fn wait(&mut self, test: impl Fn(&Self, &LessonStatus) -> bool) -> Result<(), Box<LessonStatus>> {
         let mut status = self.status();
         for _ in 0..=STUCK_MS / POLL_MS {

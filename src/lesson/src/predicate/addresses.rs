@@ -1,5 +1,5 @@
-//! Bootstrap addresses: what a client was given and whom it reached. Serves lessons; invariant: reached is who answered, on
-//! the wire.
+//! Predicates about a client's bootstrap addresses and the brokers that it reached. A broker counts as reached if it
+//! responded.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -25,7 +25,7 @@ pub enum AddressPredicate {
 }
 
 impl AddressPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use AddressPredicate as P;
         match self {
@@ -92,7 +92,7 @@ impl Facts<'_> {
         self.activity.dealings().answered(command.pid).next().is_some()
     }
 
-    /// Commands that were given one address and were answered.
+    /// The commands that had a single bootstrap address and got a response.
     fn alone(&self) -> impl Iterator<Item = (u16, &Command)> {
         self.activity.commands().iter().filter_map(|command| match ports(command)[..] {
             [port] if self.was_answered(command) => Some((port, command)),

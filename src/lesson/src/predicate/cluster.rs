@@ -1,4 +1,5 @@
-//! Brokers, leaders and what was done to them. Serves lessons; invariant: a fault counts by what the node led when it hit.
+//! Predicates about brokers, leaders and their faults. A fault is judged by the partitions that the node led when it
+//! was injected.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -30,7 +31,7 @@ pub enum ClusterPredicate {
     },
     /// At least `at_least` brokers are running and accept clients.
     BrokersUp {
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// A server that was started from a terminal was asked to stop and shut down cleanly.
@@ -39,13 +40,13 @@ pub enum ClusterPredicate {
     WrittenAfterLeaderKilled {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
 }
 
 impl ClusterPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ClusterPredicate as P;
         match self {

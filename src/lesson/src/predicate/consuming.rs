@@ -1,5 +1,5 @@
-//! What reading costs and what it brings about: requests and waiting, work done twice, assignments foretold. Serves lessons;
-//! invariant: measured in the run, never taken from settings.
+//! Predicates about fetch rates, latency, redelivery and predicted assignments. All values are measured in the run, not
+//! taken from the configuration.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -17,9 +17,9 @@ pub enum ConsumingPredicate {
     SeldomAndSoon {
         /// The topic.
         topic: String,
-        /// Fetches in ten seconds, at most.
+        /// The maximum number of fetches in ten seconds.
         fetches: u32,
-        /// From a record's timestamp to its consumer, at most, in milliseconds.
+        /// The maximum time from a record's timestamp to its delivery, in milliseconds.
         within_ms: u32,
     },
     /// All `orders` orders of the topic are in the external ledger, and between `at_least` and `at_most` of them are in
@@ -27,28 +27,28 @@ pub enum ConsumingPredicate {
     BookedAgain {
         /// The topic.
         topic: String,
-        /// How many orders there are.
+        /// The number of orders.
         orders: u32,
-        /// At least so many are booked twice.
+        /// The minimum number of duplicated orders.
         at_least: u32,
-        /// And at most so many.
+        /// The maximum number of duplicated orders.
         #[serde(default = "any_number")]
         at_most: u32,
     },
     /// The learner produced `ASSIGNOR=NUMBER` to the topic before a group with that assignor had two members, and the
     /// number is the size of the largest assignment.
     MostForetold {
-        /// The topic with what was foretold.
+        /// The topic that holds the prediction.
         topic: String,
-        /// The assignor, as the group names it.
+        /// The assignor's protocol name.
         assignor: String,
     },
     /// The learner produced `ASSIGNOR moves=NUMBER` to the topic in advance, and that many partitions moved when the
     /// third member joined.
     MovesForetold {
-        /// The topic with what was foretold.
+        /// The topic that holds the prediction.
         topic: String,
-        /// The assignor, as the group names it.
+        /// The assignor's protocol name.
         assignor: String,
     },
 }
@@ -57,16 +57,16 @@ fn any_number() -> u32 {
     u32::MAX
 }
 
-/// How long a consumer has to have read, in milliseconds.
+/// The minimum time that a consumer must have been fetching, in milliseconds.
 const MEASURED_MS: u64 = 10_000;
-/// What is read within this time of the first fetch had waited before, in milliseconds.
+/// Records produced up to this long after the first fetch are backlog and do not count toward latency, in milliseconds.
 const SETTLED_MS: i64 = 1000;
 
-/// Partitions and who has them.
+/// The owner of each partition.
 type Assignment = BTreeMap<(String, i32), Pid>;
 
 impl ConsumingPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ConsumingPredicate as P;
         match self {
@@ -109,7 +109,7 @@ impl ConsumingPredicate {
 
 impl Facts<'_> {
     fn seldom_and_soon(&self, topic: &str, fetches: u64, within_ms: i64) -> Verdict {
-        // Between the run's wall clock and its virtual time.
+        // The difference between the run's wall clock and its virtual time.
         let offset_ms = self.view.wall_ms - (self.view.now_us / 1000) as i64;
         let mut missing = msg!(goal_fetches_not_measured, topic);
         for (pid, fetching) in self.activity.members().fetching() {
@@ -143,7 +143,8 @@ impl Facts<'_> {
         })
     }
 
-    /// Compares the last number foretold under a name with what a group with this assignor came to with so many members.
+    /// Compares the last prediction under `name` with the actual value for a group that has this assignor and number of
+    /// members.
     fn foretold(
         &self,
         topic: &str,
@@ -180,7 +181,8 @@ impl Facts<'_> {
         self.activity.members().generations().iter().filter(move |one| one.assignor == assignor)
     }
 
-    /// The first assignment of a group with so many members at work: when, who had what, and who had what before.
+    /// The first complete assignment of a group with at least `members` owners: its time, the assignment, and the
+    /// previous one.
     fn assignment_of(&self, group: &str, members: usize) -> Option<(Time, Assignment, Assignment)> {
         let holds = self.holds(group);
         let at = |moment: Time| -> Assignment {
@@ -192,7 +194,7 @@ impl Facts<'_> {
         let mut before = Assignment::new();
         for moment in moments {
             let now = at(moment);
-            // Members hear of their assignment one after the other.
+            // Members receive their assignments one at a time, so skip partial states.
             if now.len() < whole {
                 continue;
             }

@@ -1,5 +1,5 @@
-//! Effects outside Kafka: what processors booked in the ledger. Serves lessons on delivery; invariant: an effect counts if the ledger has
-//! it, whatever a processor says.
+//! Predicates about effects outside Kafka, for the lessons on delivery guarantees. An effect counts if it is in the
+//! external ledger, regardless of what a processor reports.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -15,17 +15,17 @@ pub enum EffectPredicate {
     AllBooked {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// One group entered at least `at_least` records in the external ledger more than once.
     BookedTwice {
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// The external ledger ignored at least `at_least` repeated entries, and has no record twice.
     RepeatsIgnored {
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// A processor was killed after it entered a record in the external ledger and before the group committed its
@@ -41,14 +41,14 @@ pub enum EffectPredicate {
         topic: String,
         /// The group.
         group: String,
-        /// A later record of the partition is booked: the group went on without it.
+        /// Whether a later record of the partition must be in the ledger, which shows that the group skipped this one.
         #[serde(default)]
         passed: bool,
     },
 }
 
 impl EffectPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use EffectPredicate as P;
         match self {
@@ -89,25 +89,25 @@ impl EffectPredicate {
     }
 }
 
-/// Records with more than one entry of the same group.
+/// The number of records that one group entered more than once.
 fn repeated(entries: &[Entry]) -> u64 {
     let mut times: BTreeMap<(&str, &str), u32> = BTreeMap::new();
     entries.iter().for_each(|entry| *times.entry((&entry.record, &entry.by)).or_default() += 1);
     times.values().filter(|times| **times > 1).count() as u64
 }
 
-/// Topic, partition and offset of `orders-0@3`.
+/// Parses `orders-0@3` into topic, partition and offset.
 fn place(record: &str) -> Option<(&str, i32, i64)> {
     let (partition, offset) = record.rsplit_once('@')?;
     let (topic, partition) = partition.rsplit_once('-')?;
     Some((topic, partition.parse().ok()?, offset.parse().ok()?))
 }
 
-/// Exit code of a program that was killed.
+/// The exit code of a program that was killed.
 const KILLED: u8 = 137;
 
 impl Facts<'_> {
-    /// Offsets of the topic that are booked, by partition; by one group or by any.
+    /// The partitions and offsets of a topic's records in the ledger, optionally only those that one group entered.
     fn booked(&self, topic: &str, group: Option<&str>) -> BTreeSet<(i32, i64)> {
         let entries = self.lab.book().map_or(&[][..], |book| book.entries());
         let by = entries.iter().filter(|entry| group.is_none_or(|group| entry.by == group));
@@ -132,7 +132,7 @@ impl Facts<'_> {
         done_if(missing == 0, || msg!(goal_orders_unbooked, missing, total = all.len()))
     }
 
-    /// Where the group is in a partition; 0 before its first commit.
+    /// The group's committed offset for a partition, or 0 before its first commit.
     fn committed(&self, group: &str, topic: &str, partition: i32) -> i64 {
         let row = self.view.groups.iter().find(|row| row.id == group);
         let here = |(name, number, _): &&(String, i32, i64)| name == topic && *number == partition;

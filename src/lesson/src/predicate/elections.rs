@@ -1,5 +1,5 @@
-//! Elections of leaders and of controllers. Serves lessons; invariant: an election is unclean if it chose a replica that was
-//! neither in sync nor eligible by the metadata of the moment before.
+//! Predicates about leader and controller elections. An election is unclean if the new leader was neither in the ISR
+//! nor an eligible leader replica immediately before.
 
 use super::{Verdict, done_if, replication::NOTED_MS, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -16,7 +16,7 @@ pub enum ElectionPredicate {
     LeaderChanges {
         /// The topic's name.
         topic: String,
-        /// How often.
+        /// The number of leader changes.
         exactly: u32,
     },
     /// A partition of the topic had no leader for some time.
@@ -38,14 +38,14 @@ pub enum ElectionPredicate {
     AcknowledgedLost {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// A consumer that started after an unclean election has consumed at least `at_least` records of the topic.
     ReadSinceUncleanElection {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// A replica of the topic truncated records that the leader does not have.
@@ -69,7 +69,7 @@ pub enum ElectionPredicate {
 }
 
 impl ElectionPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ElectionPredicate as P;
         match self {
@@ -133,14 +133,14 @@ impl ElectionPredicate {
     }
 }
 
-/// The step's new leader, if it has one that is not the old one.
+/// The new leader, if this change elected a different one.
 fn new_leader(step: &PartitionStep) -> Option<i32> {
     let before = step.before.as_ref()?;
     step.after.leader.filter(|_| step.after.leader_epoch > before.leader_epoch && step.after.leader != before.leader)
 }
 
 fn was_complete(step: &PartitionStep, node: i32) -> bool {
-    // With nobody in sync or eligible, the last known leader is taken when it is back: nothing committed is lost.
+    // If the ISR and ELR are empty, the last known leader is elected when it returns, and no committed record is lost.
     let alone = |set: &[i32]| set == [node];
     step.before.as_ref().is_some_and(|before| {
         let last = before.isr.is_empty() && before.elr.is_empty() && alone(&before.last_known);

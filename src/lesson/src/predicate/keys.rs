@@ -1,4 +1,4 @@
-//! Where keys went. Serves lessons; invariant: a key's partition is read off the answers to its producers.
+//! Predicates about the partitions that keys went to, according to the producers' acknowledgements.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -13,27 +13,27 @@ pub enum KeyPredicate {
     KeyInPartitions {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// For at least `at_least` keys, the value of the first record is the number of the partition that it went to.
     PartitionsPredicted {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// Records without a key are in at least `at_least` partitions of the topic.
     KeylessInPartitions {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
 }
 
 impl KeyPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use KeyPredicate as P;
         match self {

@@ -1,5 +1,5 @@
-//! Where logs begin, and what moved their beginning. Serves lessons; invariant: a log is what its leader's broker holds now,
-//! a cause is what a client was answered or a broker has noted.
+//! Predicates about the log start offset and what advanced it. The offset is the leader's current one; the cause comes
+//! from a client's response or a broker's report.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -34,18 +34,18 @@ pub enum LogPredicate {
     },
 }
 
-/// What retention goes by.
+/// The kind of retention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Retention {
-    /// Age.
+    /// By age (`retention.ms`).
     Time,
-    /// Bytes.
+    /// By size (`retention.bytes`).
     Size,
 }
 
 impl LogPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use LogPredicate as P;
         match self {
@@ -77,13 +77,13 @@ impl LogPredicate {
 }
 
 impl Facts<'_> {
-    /// The leaders' replicas of a topic.
+    /// The leader replicas of a topic.
     pub(super) fn leaders<'a>(&'a self, topic: &'a str) -> impl Iterator<Item = &'a ReplicaStrip> {
         let replicas = self.view.brokers.iter().flat_map(|b| &b.replicas);
         replicas.filter(move |r| r.topic == topic && r.is_leader)
     }
 
-    /// How far clients had a partition deleted since the topic was made.
+    /// The highest log start offset that `DeleteRecords` has set for a partition since the topic was created.
     fn deleted_up_to(&self, topic: &str, partition: i32) -> i64 {
         let deletions =
             self.activity.story().deletions().iter().filter(|d| d.topic == topic && d.partition == partition);

@@ -1,5 +1,5 @@
-//! Members of groups: who has which partition, who stopped for it, who left and how. Serves lessons; invariant: judged by what
-//! members and coordinators said to each other, whatever tool the member is.
+//! Predicates about group members: assignments, rebalance pauses and departures. They use the messages between members
+//! and coordinators, so they work for any tool.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -16,14 +16,14 @@ pub enum MembershipPredicate {
     IdleMember {
         /// The group.
         group: String,
-        /// How many members.
+        /// The number of members.
         members: u32,
     },
     /// During a rebalance, a member that stayed in the group had no partitions for `at_least_ms` or longer.
     StoodStill {
         /// The group.
         group: String,
-        /// How long, in milliseconds.
+        /// The minimum pause, in milliseconds.
         at_least_ms: u32,
     },
     /// A partition moved between two live members while a member kept consuming another partition.
@@ -58,15 +58,15 @@ pub enum MembershipPredicate {
     },
 }
 
-/// A heartbeat and what follows it, at the default interval of three seconds, in milliseconds.
+/// The default heartbeat interval of three seconds plus the time for the rebalance, in milliseconds.
 const HEARTBEAT_MS: u64 = 3500;
-/// Who leaves and ends within this time left because it ended, in milliseconds.
+/// A member that exits within this time of leaving its group left because it was shutting down, in milliseconds.
 const ENDING_MS: u64 = 3000;
-/// The exit code of what was killed.
+/// The exit code of a program that was killed.
 const KILLED: u8 = 137;
 
 impl MembershipPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use MembershipPredicate as P;
         match self {
@@ -115,25 +115,25 @@ impl MembershipPredicate {
     }
 }
 
-/// When a partition was taken from one member and given to another.
+/// The move of a partition from one member to another.
 struct Move<'a> {
     from: &'a Hold,
     to: &'a Hold,
 }
 
 impl<'a> Facts<'a> {
-    /// What happened between the members of a group and its coordinator.
+    /// The member events of a group.
     pub(super) fn member_steps(&self, group: &str) -> impl Iterator<Item = &'a MemberStep> {
         let group = group.to_owned();
         self.activity.members().steps().iter().filter(move |step| step.group == group)
     }
 
-    /// Who of a group had which partition when.
+    /// The ownership periods of a group's partitions.
     pub(super) fn holds(&self, group: &str) -> Vec<&'a Hold> {
         self.activity.members().holds().iter().filter(|hold| hold.group == group).collect()
     }
 
-    /// When a process ended, and how.
+    /// A process's exit time and exit code.
     pub(super) fn ended(&self, pid: Pid) -> Option<(Time, u8)> {
         self.activity.commands().iter().rev().find(|command| command.pid == pid)?.ended
     }
@@ -205,7 +205,7 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// The first time that somebody else got a partition that a member had until `at`.
+    /// The first time that another member was assigned a partition that this member owned until `at`.
     fn taken_over(&self, group: &str, pid: Pid, at: Time) -> Option<Time> {
         let holds = self.holds(group);
         let mine = |one: &Move<'_>| one.from.pid == pid && one.from.to == Some(at);

@@ -1,9 +1,11 @@
-//! Goals as named predicates over a run, one file a concern. Serves lessons; invariant: each says in a sentence what is
-//! still missing while it is false, naming what the run's state is, so that nobody asks why they have not won.
+//! Goals as named predicates over a run, with one file per subject. A predicate that is false describes in one sentence
+//! what is missing and what the current state is, so that learners can see why they have not reached the goal.
 //!
-//! To add one: a variant in the file of its concern, its verdict and what is so while it holds there, a row in that file's table test. Its name in lesson
-//! files is the variant's in snake case; names are unique over all concerns (a test compares). To add a concern: its file,
-//! its `mod` line, by which rustfmt finds it, and a row in `concerns!`.
+//! To add a predicate, add a variant to its subject's enum, its verdict, its description for when it holds, and a row
+//! in that file's table test. Its name in lesson files is the variant's name in snake case and must be unique across
+//! all files, which a test checks.
+//!
+//! To add a subject, add its file, a `mod` line (so that rustfmt finds it), and a row in `concerns!`.
 
 mod addresses;
 mod cluster;
@@ -42,7 +44,7 @@ use serde::{
 };
 use serde_json::{Map, Value};
 
-/// Makes the predicate of its concerns: what is written about one stands in its row and nowhere else.
+/// Generates `Predicate` and its dispatch from one row per subject.
 macro_rules! concerns {
     ($($(#[$about:meta])* $name:ident: $file:ident::$concern:ident,)+) => {
         $(pub use $file::$concern;)+
@@ -51,16 +53,17 @@ macro_rules! concerns {
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Predicate {
             $($(#[$about])* $name($concern),)+
-            /// `all = [..]`: all of these.
+            /// `all = [..]`: true if all of these are.
             All(Vec<Predicate>),
-            /// `any = [..]`: one of these.
+            /// `any = [..]`: true if at least one of these is.
             Any(Vec<Predicate>),
-            /// `not = {..}`: this does not hold. For answers to mistakes; as a goal it has little to say.
+            /// `not = {..}`: true if this is false. It suits feedback on mistakes; as a goal, its message is not very
+            /// helpful.
             Not(Box<Predicate>),
         }
 
         impl Predicate {
-            /// Looks at the facts.
+            /// Evaluates the predicate.
             pub fn verdict(&self, facts: &Facts<'_>) -> Verdict {
                 match self {
                     $(Predicate::$name(one) => one.verdict(facts),)+
@@ -85,7 +88,7 @@ macro_rules! concerns {
             }
         }
 
-        /// Reads a predicate, a table with its name, as the concern does that knows the name.
+        /// Parses a predicate, given as a table with its name, using the enum that has a variant of that name.
         fn of_concern(name: &str, whole: Value) -> Result<Predicate, String> {
             $(if names::of::<$concern>().contains(&name) {
                 return read(whole).map(Predicate::$name);
@@ -93,7 +96,7 @@ macro_rules! concerns {
             Err("there is none of that name".to_owned())
         }
 
-        /// The names of each concern.
+        /// The predicate names of each subject.
         #[cfg(test)]
         fn all_names() -> Vec<&'static [&'static str]> {
             vec![$(names::of::<$concern>(),)+]
@@ -157,14 +160,14 @@ concerns! {
 /// Whether a predicate holds, and if not, what is missing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds.
+    /// The predicate holds.
     Done,
-    /// This is missing.
+    /// The predicate does not hold, and this message says what is missing.
     Missing(String),
 }
 
 impl Verdict {
-    /// Whether it holds.
+    /// Whether the predicate holds.
     pub fn is_done(&self) -> bool {
         *self == Verdict::Done
     }
@@ -174,14 +177,14 @@ fn all_of(all: &[Predicate], facts: &Facts<'_>) -> Verdict {
     all.iter().map(|one| one.verdict(facts)).find(|verdict| !verdict.is_done()).unwrap_or(Verdict::Done)
 }
 
-/// Where none holds, what is missing of the first is said.
+/// Evaluates `any`. If no member holds, the first one's message is used.
 fn any_of(any: &[Predicate], facts: &Facts<'_>) -> Verdict {
     let verdicts: Vec<Verdict> = any.iter().map(|one| one.verdict(facts)).collect();
     let done = verdicts.iter().any(Verdict::is_done);
     if done { Verdict::Done } else { verdicts.into_iter().next().unwrap_or(Verdict::Done) }
 }
 
-/// Where something holds that must not, it is named.
+/// Evaluates `not`. If the inner predicate holds, the message describes it.
 fn none_of(one: &Predicate, facts: &Facts<'_>) -> Verdict {
     match one {
         Predicate::Not(one) => one.verdict(facts),
@@ -217,7 +220,7 @@ fn read<T: DeserializeOwned>(value: Value) -> Result<T, String> {
     serde_json::from_value(value).map_err(|error| error.to_string())
 }
 
-/// Done, or what is missing.
+/// Returns `Done` if `done`, otherwise the message from `missing`.
 fn done_if(done: bool, missing: impl FnOnce() -> String) -> Verdict {
     if done { Verdict::Done } else { Verdict::Missing(missing()) }
 }

@@ -1,5 +1,4 @@
-//! The names an enum's variants have in lesson files, asked of serde. Serves the dispatch by concern; invariant: a name
-//! stands only once, at its variant.
+//! Gets the names of an enum's variants from serde, so that each predicate's name is defined only by its variant.
 
 use serde::{
     Deserialize, Deserializer,
@@ -10,7 +9,7 @@ use serde::{
 /// The variants' names, as serde knows them.
 pub(super) fn of<'de, T: Deserialize<'de>>() -> &'static [&'static str] {
     let mut names: &'static [&'static str] = &[];
-    // Always an error: nothing is there to be read, only the names are noted.
+    // This always fails: the deserializer has no data and only captures the names.
     let _ = T::deserialize(Asked { names: &mut names }).is_err();
     names
 }

@@ -1,5 +1,5 @@
-//! Pipelines: what came out of a topic on the other side. Serves lessons on indexing, counting and dead letters; invariant: compared record by
-//! record with what the topic holds.
+//! Predicates about a pipeline's output, for the lessons on indexing, counting and dead letters. The output is compared
+//! with the input topic record by record.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -19,9 +19,9 @@ pub enum PipelinePredicate {
         topic: String,
         /// The index.
         index: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
-        /// A document was written more than once: its record had come again.
+        /// Whether a redelivered record must have overwritten its document.
         #[serde(default)]
         again: bool,
     },
@@ -37,7 +37,7 @@ pub enum PipelinePredicate {
         from: String,
         /// The topic with the counts.
         to: String,
-        /// How many records.
+        /// The minimum number of records.
         at_least: u32,
     },
     /// Every record of the topic is in the external ledger or in the topic `dead_letters`, which is not empty.
@@ -52,26 +52,26 @@ pub enum PipelinePredicate {
     ReadWhole {
         /// The topic.
         topic: String,
-        /// How many records at least.
+        /// The minimum number of records.
         at_least: u32,
-        /// How many programs.
+        /// The minimum number of programs.
         readers: u32,
     },
     /// The program was killed and later started again, both times with the words `with` among its arguments.
     RestartedAfterKill {
-        /// Its name.
+        /// The program's name.
         program: String,
-        /// Words among its arguments, both times.
+        /// Words that its arguments must contain both times.
         #[serde(default)]
         with: Vec<String>,
     },
 }
 
-/// Exit code of a program that was killed.
+/// The exit code of a program that was killed.
 const KILLED: u8 = 137;
 
 impl PipelinePredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use PipelinePredicate as P;
         match self {
@@ -119,7 +119,7 @@ impl Facts<'_> {
         Some(row.partitions.iter().flat_map(|row| of(row.partition)).collect())
     }
 
-    /// How often each different document is in an index, and how often it was written at most.
+    /// For each distinct document text in an index, the number of documents with it and their highest version.
     fn documents(&self, index: &str) -> BTreeMap<String, (u32, u64)> {
         let mut all: BTreeMap<String, (u32, u64)> = BTreeMap::new();
         let documents = self.lab.documents().and_then(|documents| documents.indices().get(index));

@@ -1,5 +1,5 @@
-//! Which broker holds what, and how that changes. Serves lessons; invariant: a topic that was deleted and made anew has not
-//! been moved.
+//! Predicates about replica placement and reassignment. Deleting and recreating a topic does not count as a
+//! reassignment.
 
 use super::{Verdict, comma_separated, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -15,7 +15,7 @@ pub enum PlacementPredicate {
     Placed {
         /// The topic's name.
         topic: String,
-        /// For each partition its replicas, preferred leader first.
+        /// The replicas of each partition, preferred leader first.
         replicas: Vec<Vec<i32>>,
     },
     /// Creating a topic failed with this Kafka error.
@@ -41,7 +41,7 @@ pub enum PlacementPredicate {
     ReplicaAdded {
         /// The topic's name.
         topic: String,
-        /// How many replicas.
+        /// The minimum replication factor.
         at_least: u32,
     },
     /// The topic's last reassignment was verified successfully.
@@ -52,7 +52,7 @@ pub enum PlacementPredicate {
 }
 
 impl PlacementPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use PlacementPredicate as P;
         match self {
@@ -129,7 +129,7 @@ impl Facts<'_> {
         done_if(without, || msg!(goal_every_broker_has_replica, topic))
     }
 
-    /// When replicas of the topic's partitions changed, from which, to which, once all was done.
+    /// The completed reassignments of the topic's partitions: the time, the old replicas and the new replicas.
     fn moves(&self, topic: &str) -> impl Iterator<Item = (Time, &Vec<i32>, &Vec<i32>)> {
         let steps: Vec<&PartitionStep> =
             self.activity.partition_steps().iter().filter(|step| step.topic == topic).collect();

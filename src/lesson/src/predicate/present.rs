@@ -1,20 +1,20 @@
-//! How things are at this moment: what runs, what is cut, who waits. Serves lessons that say where time waits; invariant: what
-//! was so and is so no more does not count.
+//! Predicates about the current state, such as running tools, cut links and pending records. Lessons use them to decide
+//! when time pauses. Past states do not count.
 
 use super::{Verdict, done_if, tools::command_line};
 use crate::{Facts, messages::msg};
 use ottla_lab::protocol::NodeState;
 use serde::Deserialize;
 
-/// A predicate about this moment.
+/// A predicate about the current state.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PresentPredicate {
     /// The link from node `from` to node `to` is cut. Node 0 is the clients' machine.
     LinkIsCut {
-        /// From this node.
+        /// The source node.
         from: i32,
-        /// To this node.
+        /// The destination node.
         to: i32,
     },
     /// The node is paused.
@@ -26,10 +26,10 @@ pub enum PresentPredicate {
     ToolRuns {
         /// Its name without `.sh`.
         tool: String,
-        /// The words.
+        /// Words that its arguments must contain.
         #[serde(default)]
         with: Vec<String>,
-        /// How many times.
+        /// The minimum number of instances.
         #[serde(default = "once")]
         at_least: u32,
     },
@@ -37,7 +37,7 @@ pub enum PresentPredicate {
     AnswersAwaited {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         #[serde(default = "once")]
         at_least: u32,
     },
@@ -45,7 +45,7 @@ pub enum PresentPredicate {
     RecordsLogged {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// The broker's replicas of the topic are in the ISR.
@@ -62,7 +62,7 @@ fn once() -> u32 {
 }
 
 impl PresentPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use PresentPredicate as P;
         match self {

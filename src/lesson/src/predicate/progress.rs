@@ -1,5 +1,5 @@
-//! How far groups are: committed offsets, where a member goes on, lag. Serves lessons; invariant: what counts is what was committed
-//! and fetched, not what a tool printed.
+//! Predicates about committed offsets, resume positions and lag. They use what was committed and fetched, not what a
+//! tool printed.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -39,7 +39,7 @@ pub enum ProgressPredicate {
     CaughtUpByMoreMembers {
         /// The group.
         group: String,
-        /// How many records it was behind, at least, when it was worst.
+        /// The minimum peak lag, in records.
         from: u32,
     },
     /// The group has committed offsets and no lag.
@@ -74,25 +74,25 @@ pub enum ProgressPredicate {
     GivenTwice {
         /// The group.
         group: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
 }
 
-/// Where a group without offsets begins (`auto.offset.reset`).
+/// The starting position of a group without committed offsets (`auto.offset.reset`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ResetPolicy {
-    /// At the beginning.
+    /// The log start offset.
     Earliest,
-    /// At the end.
+    /// The end of the log.
     Latest,
-    /// So long ago.
+    /// The first record within a duration before the current time.
     ByDuration,
 }
 
 impl ResetPolicy {
-    /// What is asked for under this policy.
+    /// Whether a `ListOffsets` timestamp corresponds to this policy.
     fn asks_for(self, timestamp_ms: i64) -> bool {
         match self {
             ResetPolicy::Earliest => timestamp_ms == -2,
@@ -111,7 +111,7 @@ impl ResetPolicy {
 }
 
 impl ProgressPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ProgressPredicate as P;
         match self {
@@ -192,7 +192,7 @@ impl Facts<'_> {
         steps.find(|step| step.pid == pid && matches!(step.what, MemberDeed::Joined { .. })).map(|step| step.at)
     }
 
-    /// What the group had committed last of a partition before a moment, and who did it.
+    /// The group's last commit for a partition up to `at`: the committing process and the offset.
     fn committed_before(&self, group: &str, place: (&str, i32), at: Time) -> Option<(Pid, i64)> {
         let commits = self.member_steps(group).filter(|step| step.at <= at).filter_map(|step| match &step.what {
             MemberDeed::Committed(topic, partition, offset) if (topic.as_str(), *partition) == place => {
@@ -235,7 +235,7 @@ impl Facts<'_> {
         done_if(refused, || msg!(goal_no_missing_offset_error, topic))
     }
 
-    /// By how many records a group is behind, or was at a moment.
+    /// A group's total lag at a point in time.
     fn lag(group: &GroupRow, at_us: u64) -> i64 {
         let of_partition = group.past.iter().map(|past| {
             let known = past.points.partition_point(|(since, _)| *since <= at_us);

@@ -1,5 +1,5 @@
-//! What became of promises to producers: kept, broken, kept twice. Serves lessons; invariant: judged by the guarantee ledger,
-//! which compares what a producer was told with the leader's log.
+//! Predicates about delivery guarantees: lost, duplicated and reordered records. They use the delivery ledger, which
+//! compares acknowledgements with the leader's log.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -7,7 +7,7 @@ use ottla_lab::HandedOver;
 use ottla_world::{Fault, Signal};
 use serde::Deserialize;
 
-/// A predicate about promises.
+/// A predicate about delivery guarantees.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PromisePredicate {
@@ -15,9 +15,9 @@ pub enum PromisePredicate {
     LostWithAcks {
         /// The topic's name.
         topic: String,
-        /// 1, or -1 for all. With 0 nothing is ever promised.
+        /// 1, or -1 for all. With `acks=0` there are no acknowledgements.
         acks: i16,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// At least `at_least` records were in flight with `acks=all` when their leader died, another broker acknowledged
@@ -25,21 +25,21 @@ pub enum PromisePredicate {
     KeptThroughFailover {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// At least `at_least` records are duplicated in the log.
     Duplicated {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// At least `at_least` records are in the log after records that their producer sent later.
     OutOfOrder {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// At least `at_least` batches reached a broker more than once and were written once, and the topic has no
@@ -47,13 +47,13 @@ pub enum PromisePredicate {
     RepeatedWithoutHarm {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
 }
 
 impl PromisePredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use PromisePredicate as P;
         match self {

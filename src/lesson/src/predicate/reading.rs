@@ -1,5 +1,5 @@
-//! From where consumers read, and in which order. Serves lessons; invariant: what counts is what a consumer asked for and
-//! was handed, by any tool.
+//! Predicates about where consumers start and the order in which they receive records. They use fetch requests and
+//! responses, so they work for any tool.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -8,7 +8,7 @@ use ottla_world::Pid;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A predicate about reading.
+/// A predicate about start offsets and ordering.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ReadingPredicate {
@@ -27,7 +27,7 @@ pub enum ReadingPredicate {
         topic: String,
         /// The offset.
         offset: u32,
-        /// How many partitions.
+        /// The minimum number of partitions.
         partitions: u32,
     },
     /// A consumer received records of several partitions out of timestamp order.
@@ -39,7 +39,7 @@ pub enum ReadingPredicate {
     KeyReadInOrder {
         /// The topic's name.
         topic: String,
-        /// How many records of that key.
+        /// The minimum number of records with that key.
         at_least: u32,
     },
     /// A lookup by timestamp returned an offset after the log start offset.
@@ -57,7 +57,7 @@ pub enum ReadingPredicate {
     AppendTimeRead {
         /// The topic's name.
         topic: String,
-        /// How far, at least, that is from the producer's own time, in milliseconds.
+        /// The minimum difference from the producer's timestamp, in milliseconds.
         #[serde(default)]
         off_by_ms: u32,
     },
@@ -74,7 +74,7 @@ pub enum ReadingPredicate {
 }
 
 impl ReadingPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ReadingPredicate as P;
         match self {
@@ -136,13 +136,13 @@ impl ReadingPredicate {
 }
 
 impl<'a> Facts<'a> {
-    /// The records of a topic that were handed to consumers, in order.
+    /// The records of a topic that were delivered to consumers, in order.
     pub(super) fn handed(&self, topic: &str) -> impl Iterator<Item = &'a RecordSeen> {
         let topic = topic.to_owned();
         self.activity.story().handed().iter().filter(move |r| r.topic == topic)
     }
 
-    /// Whether a consumer began to read at such a partition and offset, and was handed the record that lies there.
+    /// Whether a consumer started at a partition and offset that match `meant`, and received the record there.
     fn read_from(&self, topic: &str, meant: impl Fn(i32, i64) -> bool) -> Verdict {
         let began = self.activity.story().began().iter().filter(|((_, t, _), _)| t == topic);
         let mut last = None;
@@ -220,7 +220,7 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// Partitions and offsets that were found by a time.
+    /// The partitions and offsets that lookups by timestamp returned, excluding log start offsets.
     fn found_by_time(&self, topic: &str) -> impl Iterator<Item = (i32, i64)> {
         let asked = self.activity.story().times().iter().filter(move |t| t.topic == topic);
         let start =
@@ -230,7 +230,7 @@ impl<'a> Facts<'a> {
 
     fn offset_for_time(&self, topic: &str) -> Verdict {
         let asked = || self.activity.story().times().iter().filter(|t| t.topic == topic);
-        // The time asked for last; of its answers, one that names an offset.
+        // Take the last requested timestamp, preferring a response that has an offset.
         let last = asked().map(|t| t.timestamp_ms).next_back();
         let last = asked().filter(|t| Some(t.timestamp_ms) == last).max_by_key(|t| t.offset);
         done_if(self.found_by_time(topic).next().is_some(), || match last {
@@ -289,7 +289,7 @@ mod tests {
     #[test]
     fn offsets_and_times() {
         let read = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --partition 0 --offset 1";
-        // The lab's year begins at 1767225600000.
+        // The lab's wall clock starts at 1767225600000.
         let ask = "[1] kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic t --time 1767225600000";
         check(
             &[CREATE, PRODUCE, "[1] alice:1", "[1] alice:2", "[1]^D", read, ask],

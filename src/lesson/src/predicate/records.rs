@@ -1,5 +1,5 @@
-//! What was written and read. Serves lessons; invariant: written is what a producer was told on the wire, read is what a
-//! consumer was handed.
+//! Predicates about produced and consumed records. A record counts as produced when it is acknowledged, and as consumed
+//! when a fetch response delivers it.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -15,7 +15,7 @@ pub enum RecordPredicate {
     RecordsWritten {
         /// Its name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// At least `at_least` records with this key were acknowledged. Only small batches are counted.
@@ -24,34 +24,34 @@ pub enum RecordPredicate {
         topic: String,
         /// The key.
         key: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// One consumer received at least `at_least` records of the topic.
     RecordsRead {
         /// Its name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// The topic has at least `partitions` partitions, and each has a record.
     RecordsOnEveryPartition {
         /// Its name.
         topic: String,
-        /// How many partitions at least.
+        /// The minimum number of partitions.
         partitions: u32,
     },
     /// At least `at_least` records of the topic were acknowledged, and none is lost.
     NothingLost {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
 }
 
 impl RecordPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use RecordPredicate as P;
         match self {
@@ -96,7 +96,7 @@ impl RecordPredicate {
 }
 
 impl Facts<'_> {
-    /// Records of the topic acknowledged from `after` on.
+    /// The number of the topic's records that were acknowledged from `after` on.
     pub(super) fn written(&self, topic: &str, after: Time) -> u64 {
         let batches = self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic).flat_map(|(_, all)| all);
         batches.filter(|b| b.at >= after).map(|b| u64::from(b.records)).sum()

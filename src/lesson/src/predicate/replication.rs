@@ -1,5 +1,5 @@
-//! Followers, high watermarks and refused writes. Serves lessons; invariant: who left the in-sync replicas because it died is
-//! told apart from who was only slow.
+//! Predicates about followers, high watermarks and rejected writes. They distinguish a replica that left the ISR
+//! because it died from one that only lagged.
 
 use super::{Verdict, comma_separated, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -16,7 +16,7 @@ pub enum ReplicationPredicate {
     FollowerLeftIsr {
         /// The topic's name.
         topic: String,
-        /// Its leader must have put it out, not the controller: it was not fenced.
+        /// Whether the leader must have removed it, rather than the controller fencing it.
         #[serde(default)]
         by_leader: bool,
     },
@@ -25,7 +25,7 @@ pub enum ReplicationPredicate {
     FollowerBackInIsr {
         /// The topic's name.
         topic: String,
-        /// Its leader must have put it out.
+        /// Whether the leader must have removed it.
         #[serde(default)]
         by_leader: bool,
     },
@@ -40,7 +40,7 @@ pub enum ReplicationPredicate {
     WrittenWhileFollowerOut {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// A broker with a replica of the topic was killed, was stopped or lost power.
@@ -53,7 +53,7 @@ pub enum ReplicationPredicate {
     CopiedEverywhere {
         /// The topic's name.
         topic: String,
-        /// How many records.
+        /// The minimum number of records.
         at_least: u32,
     },
     /// A consumer's fetch returned nothing because the record was in the leader's log but above the high watermark.
@@ -83,7 +83,7 @@ pub enum ReplicationPredicate {
 }
 
 impl ReplicationPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ReplicationPredicate as P;
         match self {
@@ -137,21 +137,22 @@ impl ReplicationPredicate {
     }
 }
 
-/// A follower that left the in-sync replicas.
+/// A follower's departure from the ISR.
 struct Leave {
     partition: i32,
     node: i32,
-    /// Since when it had been in sync.
+    /// When it had last joined the ISR.
     joined: Time,
     at: Time,
     returned: Option<Time>,
     by_leader: bool,
 }
 
-/// A quiet cluster is looked at with its next event: a change may be noted so long after it was committed, in milliseconds.
+/// The maximum delay between a metadata change being committed and being recorded, in milliseconds. An idle cluster is
+/// only inspected at its next event.
 pub(super) const NOTED_MS: u64 = 600;
-/// A consumer that asked and was given nothing so long after a broker was asked to write the record has waited, in
-/// milliseconds: longer than a healthy cluster takes to replicate.
+/// The time after a produce request from which an empty fetch counts as waiting for the record, in milliseconds. It is
+/// longer than a healthy cluster takes to replicate.
 const WAITED_MS: u64 = 300;
 
 fn ends_process(fault: &Fault) -> bool {
@@ -259,7 +260,8 @@ impl Facts<'_> {
         done_if(most >= u64::from(at_least), || msg!(goal_records_replicated, count = most, wanted = at_least))
     }
 
-    /// Partition, high watermark and consumer of every wait for a record that was there.
+    /// The partition, high watermark and consumer of each empty fetch for a record that was already in the leader's
+    /// log.
     fn waits(&self, topic: &str) -> Vec<(i32, i64, &Waited)> {
         let places = self.activity.dealings().waits().iter().filter(|((t, _), _)| t == topic);
         let all =
@@ -276,7 +278,7 @@ impl Facts<'_> {
 
     fn read_after_waiting(&self, topic: &str) -> Verdict {
         let waits = self.waits(topic);
-        // Nobody can have read it before: it was behind the high watermark.
+        // Any read must have come after the wait, because the record was above the high watermark until then.
         let read = |&(partition, offset, _): &(i32, i64, &Waited)| {
             let mut reads = self.activity.reads().iter();
             reads.any(|r| (r.partition, r.offset) == (partition, offset) && r.topic == topic)

@@ -1,5 +1,4 @@
-//! Segments on disk and what compaction left in them. Serves lessons; invariant: what counts is what lies on the leader's
-//! disk now.
+//! Predicates about segments and compaction, judged by the current contents of the leader's disk.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -16,21 +15,21 @@ pub enum SegmentPredicate {
     SegmentsOnDisk {
         /// The topic's name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// `kafka-dump-log.sh` printed a segment file of the topic. `file` is `log`, `index` or `timeindex`.
     SegmentDumped {
         /// The topic's name.
         topic: String,
-        /// Which file: `log`, `index` or `timeindex`.
+        /// The file's extension: `log`, `index` or `timeindex`.
         file: String,
     },
     /// Compaction removed at least `at_least` records of the topic, and each key occurs once before the active segment.
     Compacted {
         /// The topic's name.
         topic: String,
-        /// How many records.
+        /// The minimum number of records.
         at_least: u32,
     },
     /// A tombstone was produced, and compaction has removed it and all earlier records of its key.
@@ -41,7 +40,7 @@ pub enum SegmentPredicate {
 }
 
 impl SegmentPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use SegmentPredicate as P;
         match self {
@@ -76,7 +75,7 @@ impl SegmentPredicate {
 /// A partition's log as compaction sees it.
 struct Log {
     start: i64,
-    /// The first offset of the active segment, which is never compacted.
+    /// The base offset of the active segment, which is never compacted.
     active: i64,
     records: Vec<LogRecord>,
 }
@@ -86,12 +85,12 @@ impl Log {
         self.records.binary_search_by_key(&offset, |r| r.offset).is_ok()
     }
 
-    /// Whether the record went, and not because the log begins after it.
+    /// Whether compaction removed the record, as opposed to the log start offset passing it.
     fn lacks(&self, record: &RecordSeen) -> bool {
         record.offset >= self.start && record.offset < self.active && !self.holds(record.offset)
     }
 
-    /// A record below the active segment that is not the last of its key there.
+    /// The first record before the active segment whose key occurs again before that segment.
     fn superseded(&self) -> Option<&LogRecord> {
         let mut later = BTreeSet::new();
         let below = self.records.iter().filter(|r| r.segment < self.active);
@@ -106,14 +105,14 @@ impl Log {
 }
 
 impl<'a> Facts<'a> {
-    /// When the topic was made, if that was seen; the newest one of that name.
+    /// When the newest topic of this name was created, or time zero if that was not observed.
     pub(super) fn created_at(&self, topic: &str) -> Time {
         let steps = self.activity.partition_steps().iter().filter(|s| s.topic == topic && s.before.is_none());
-        // The commit is seen some milliseconds late; nothing is written that early.
+        // The commit is observed a few milliseconds late, but no record is produced that soon.
         steps.filter(|s| s.partition == 0).map(|s| s.at).max().unwrap_or(Time::ZERO)
     }
 
-    /// Records that producers were told are written, since the topic of that name was made.
+    /// The records acknowledged since the newest topic of this name was created.
     pub(super) fn written_since_created(&self, topic: &str) -> impl Iterator<Item = &'a RecordSeen> {
         let (topic, created) = (topic.to_owned(), self.created_at(topic));
         self.activity.story().written().iter().filter(move |r| r.topic == topic && r.at >= created)

@@ -1,4 +1,4 @@
-//! What share groups did with records (KIP-932). Serves lessons; invariant: what counts is what members acquired and how they acknowledged it.
+//! Predicates about share groups (KIP-932), judged by the records that members acquired and how they acknowledged them.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -15,7 +15,7 @@ pub enum SharingPredicate {
     PartitionShared {
         /// The topic's name.
         topic: String,
-        /// How many members.
+        /// The minimum number of members.
         members: u32,
     },
     /// A record was released and delivered again in the share group.
@@ -27,7 +27,7 @@ pub enum SharingPredicate {
     GivenUp {
         /// The topic's name.
         topic: String,
-        /// How often it was handed out.
+        /// The minimum delivery count.
         deliveries: u32,
     },
     /// A member of a share group rejected a record.
@@ -38,7 +38,7 @@ pub enum SharingPredicate {
 }
 
 impl SharingPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use SharingPredicate as P;
         match self {

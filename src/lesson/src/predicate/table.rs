@@ -1,12 +1,11 @@
-//! Table tests of predicates in a real lab: what each says before the steps and after. Serves the predicates' tests;
-//! invariant: steps are what a learner could do.
+//! Table tests that evaluate predicates in a real lab, before and after steps that a learner could take.
 
 use super::{Predicate, Verdict};
 use crate::{Facts, Step};
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
 use serde::Deserialize;
 
-/// A predicate, as lesson files write it, and its verdicts: `done`, or what is missing.
+/// A predicate in lesson file syntax and its expected verdicts: `done`, or the message for what is missing.
 pub(super) struct Row {
     pub(super) when: &'static str,
     pub(super) before: &'static str,
@@ -28,7 +27,7 @@ pub(super) fn lab() -> Lab {
     lab
 }
 
-/// Takes the steps in a lab and compares the verdicts.
+/// Runs the steps in a lab and compares the verdicts before and after.
 pub(super) fn check(steps: &[&str], rows: &[Row]) {
     let mut lab = lab();
     let mut mismatches = Vec::new();

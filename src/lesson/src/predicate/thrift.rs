@@ -1,4 +1,5 @@
-//! What writing cost: requests and bytes. Serves lessons; invariant: two ways are compared only if they wrote as much.
+//! Predicates about the cost of producing, in requests and bytes. Two producers are compared only if they sent the same
+//! number of records.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -6,7 +7,7 @@ use ottla_world::Pid;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A predicate about thrift.
+/// A predicate about batching and compression.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ThriftPredicate {
@@ -14,34 +15,34 @@ pub enum ThriftPredicate {
     FewerRequests {
         /// The topic's name.
         topic: String,
-        /// How many times fewer.
+        /// The minimum ratio of the request counts.
         times: u32,
-        /// How many records at least.
+        /// The minimum number of records.
         records: u32,
     },
     /// For each of the `codecs`, `records` records were produced to topics whose names start with `measured`.
     CodecsMeasured {
-        /// How the names of the topics begin.
+        /// The name prefix of the measured topics.
         measured: String,
         /// The codecs, as `compression.type` names them.
         codecs: Vec<String>,
-        /// How many records of each.
+        /// The minimum number of records per codec.
         records: u32,
     },
     /// After that measurement, the newest records of `topic` use the codec with the fewest bytes per record.
     BestCodecChosen {
-        /// That topic's name.
+        /// The topic that must use the best codec.
         topic: String,
-        /// How the names of the topics that were measured begin.
+        /// The name prefix of the measured topics.
         measured: String,
         /// The codecs, as `compression.type` names them.
         codecs: Vec<String>,
-        /// How many records of each.
+        /// The minimum number of records per codec.
         records: u32,
     },
 }
 
-/// What a producer wrote to a topic.
+/// The records and requests that one producer sent to a topic.
 #[derive(Clone, Debug, Default)]
 struct Spent {
     records: u64,
@@ -49,7 +50,7 @@ struct Spent {
 }
 
 impl ThriftPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ThriftPredicate as P;
         match self {
@@ -88,7 +89,7 @@ impl Facts<'_> {
             spent.values().map(|spent| (spent.records, spent.requests.len() as u64)).collect();
         let enough = counts.iter().filter(|(written, _)| *written >= u64::from(records));
         let pairs = enough.clone().flat_map(|a| enough.clone().map(move |b| (a, b))).filter(|(a, b)| a.0 == b.0);
-        // The pair that differs most, compared without fractions.
+        // Find the pair with the largest ratio, cross-multiplying to avoid fractions.
         let best = pairs.max_by(|(a, b), (c, d)| (a.1 * d.1).cmp(&(c.1 * b.1)));
         match best {
             Some((most, fewest)) if most.1 >= fewest.1 * u64::from(times) => Verdict::Done,
@@ -103,7 +104,7 @@ impl Facts<'_> {
         }
     }
 
-    /// The codec that left the fewest bytes a record; an error says which were not measured yet.
+    /// The codec with the fewest bytes per record. The error lists the codecs that have not been measured yet.
     fn sizes(&self, measured: &str, codecs: &[String], records: u32) -> Result<&'static str, String> {
         let mut sizes: BTreeMap<&'static str, (u64, u64)> = BTreeMap::new();
         let places = self.activity.acknowledged().iter().filter(|((topic, _), _)| topic.starts_with(measured));

@@ -1,4 +1,4 @@
-//! What was run. Serves lessons; invariant: a tool counts by its name with or without `.sh` and folder.
+//! Predicates about the tools that were run. A tool is identified by its name, ignoring its directory and `.sh`.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -13,7 +13,7 @@ pub enum ToolPredicate {
     ToolRan {
         /// Its name without `.sh`.
         tool: String,
-        /// The words.
+        /// Words that its arguments must contain.
         #[serde(default)]
         with: Vec<String>,
     },
@@ -34,21 +34,21 @@ pub enum ToolPredicate {
     ToolComplained {
         /// Its name without `.sh`.
         tool: String,
-        /// The words, as they stand there.
+        /// The text that the line must contain.
         of: String,
     },
     /// The tool exited with an error, with the words `with` among its arguments.
     ToolFailed {
         /// Its name without `.sh`.
         tool: String,
-        /// The words.
+        /// Words that its arguments must contain.
         #[serde(default)]
         with: Vec<String>,
     },
 }
 
 impl ToolPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use ToolPredicate as P;
         match self {
@@ -106,7 +106,7 @@ pub(super) fn command_line(tool: &str, with: &[String]) -> String {
     std::iter::once(tool).chain(with.iter().map(String::as_str)).collect::<Vec<_>>().join(" ")
 }
 
-/// Exit codes from here on say which signal ended a program.
+/// Exit codes from this value up mean that a signal ended the program.
 const BY_SIGNAL: u8 = 128;
 
 impl<'a> Facts<'a> {

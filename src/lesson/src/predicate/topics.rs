@@ -1,4 +1,4 @@
-//! What topics there are and how they are set. Serves lessons; invariant: topics are what the cluster's metadata says.
+//! Predicates about topics and their configs, judged by the cluster metadata.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -19,19 +19,19 @@ pub enum TopicPredicate {
     TopicHasPartitions {
         /// Its name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// Every partition of the topic has at least `at_least` replicas.
     TopicReplicated {
         /// Its name.
         topic: String,
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// At least `at_least` topics were created automatically and then produced to.
     MadeByWriting {
-        /// How many.
+        /// The minimum count.
         at_least: u32,
     },
     /// A program requested a topic that does not exist, and exited without it being created.
@@ -40,7 +40,7 @@ pub enum TopicPredicate {
     TopicSetting {
         /// Its name.
         topic: String,
-        /// The configuration's name.
+        /// The config key.
         key: String,
         /// Its value, as text.
         value: String,
@@ -48,7 +48,7 @@ pub enum TopicPredicate {
 }
 
 impl TopicPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use TopicPredicate as P;
         match self {
@@ -103,13 +103,13 @@ impl TopicPredicate {
     }
 }
 
-/// What is missing while a topic is not there.
+/// The message for a topic that does not exist.
 pub(super) fn no_topic(topic: &str) -> String {
     msg!(goal_no_topic, topic)
 }
 
 impl Facts<'_> {
-    /// The topic, as the metadata has it.
+    /// Looks up a topic in the metadata.
     pub(super) fn topic(&self, name: &str) -> Option<&TopicRow> {
         self.view.topics.iter().find(|t| t.name == name)
     }

@@ -1,5 +1,5 @@
-//! Transactions: what they hide, how they end, whether everything came through once. Serves lessons; invariant: read off the leaders' logs,
-//! and off what consumers were handed.
+//! Predicates about transactions: the records that they block, their outcomes and exactly-once processing. They use the
+//! leaders' logs and the records delivered to consumers.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -41,24 +41,24 @@ pub enum TransactionPredicate {
     /// Every record of topic `from` is among the committed records of topic `to` exactly once, and there are at least
     /// `at_least`.
     CopiedOnce {
-        /// The topic that was read.
+        /// The input topic.
         from: String,
-        /// The topic that was written.
+        /// The output topic.
         to: String,
-        /// How many records.
+        /// The minimum number of records.
         at_least: u32,
     },
     /// A record of topic `from` is among the committed records of topic `to` more than once.
     CopiedTwice {
-        /// The topic that was read.
+        /// The input topic.
         from: String,
-        /// The topic that was written.
+        /// The output topic.
         to: String,
     },
 }
 
 impl TransactionPredicate {
-    /// What is so while it holds.
+    /// Describes the predicate in a sentence, assuming that it holds.
     pub(super) fn so(&self) -> String {
         use TransactionPredicate as P;
         match self {
@@ -161,7 +161,7 @@ impl Facts<'_> {
         done_if(skipped, || msg!(goal_aborted_not_skipped, topic))
     }
 
-    /// How often each record of a topic stands among the committed ones of another, by key and value.
+    /// How often each record of `from` occurs among the committed records of `to`, by key and value.
     fn copies(&self, from: &str, to: &str) -> BTreeMap<KeyAndValue<'_>, u64> {
         let read = self.leading(from).flat_map(|r| &r.cells);
         let mut copies: BTreeMap<KeyAndValue<'_>, u64> = read.map(|cell| (key_and_value(cell), 0)).collect();

@@ -258,7 +258,7 @@ fn usual_outcome(call: &Call, arguments: &Arguments) -> Outcome {
     }
 }
 
-/// Tells each program requirement how the lesson's other tasks use the same program.
+/// Records in each program requirement how the lesson's other tasks use the same program.
 pub(super) fn compare_tasks(tasks: &mut [Task], is_lenient: bool) {
     let requirements = tasks.iter_mut().flat_map(|task| &mut task.requirements);
     let mut programs: Vec<&mut ProgramRequirement> = requirements

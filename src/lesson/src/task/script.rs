@@ -2,7 +2,7 @@
 
 use ottla_lab::lang::{Command, Compound, Descriptor, List, Part, RedirectKind, Word, parse};
 
-/// Stands for a value that is known only when the command runs.
+/// A placeholder for a value that is known only when the command runs.
 pub(super) const UNKNOWN: char = '\0';
 
 /// A simple command and its place in the line.
