@@ -1,9 +1,9 @@
-//! The pieces that a lesson's text consists of. Serves page and lesson check; invariant: what is HTML here was written from markdown.
+//! The blocks that make up a lesson's text. All HTML in them is generated from markdown.
 
 use crate::{Place, Scene, TaskCheck};
 use serde::{Deserialize, Serialize};
 
-/// A piece of a lesson.
+/// A block of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
     /// Prose, as HTML.
@@ -15,46 +15,46 @@ pub enum Block {
         /// The command.
         command: String,
     },
-    /// A question the learner answers before seeing.
+    /// A prediction, which the learner answers before seeing the result.
     Predict {
         /// The question.
         question: String,
-        /// What can be answered.
+        /// The possible answers.
         answers: Vec<String>,
-        /// Which answer is right, from 0.
+        /// The index of the correct answer, from 0.
         correct: u32,
-        /// Why.
+        /// The explanation of the correct answer.
         because: String,
-        /// So many virtual seconds after the learner's last step time waits for the answer.
+        /// The virtual seconds after the learner's last action at which time pauses for the answer.
         after: u64,
     },
     /// The one line to remember.
     Remember(String),
     /// What differs in production, as HTML.
     Production(String),
-    /// From here on the text belongs to this step.
+    /// The start of a step. The following blocks belong to it.
     Step(StepHead),
-    /// A line for a program that runs.
+    /// A line to type into a running program.
     Type {
         /// Which terminal, from 0.
         terminal: u32,
         /// The line.
         line: String,
     },
-    /// A command that the learner finds.
+    /// A command that the learner has to work out.
     Find {
         /// Which terminal, from 0.
         terminal: u32,
         /// The whole command.
         command: String,
-        /// What is told of it.
+        /// The part of it that is shown.
         given: Given,
     },
-    /// A sentence about a place in the picture, as HTML: it is said while that place is there.
+    /// A caption for an element of the diagram, shown while that element is present.
     Look {
-        /// The place.
+        /// The element.
         place: Place,
-        /// The sentence.
+        /// The caption, as HTML.
         text: String,
     },
     /// What the learner will be able to do after the lesson, as HTML.
@@ -89,12 +89,12 @@ pub struct DocLink {
     pub url: String,
 }
 
-/// What is told of a command that the learner finds.
+/// The part that is shown of a command that the learner has to work out.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Given {
-    /// All but one part: what stands before and behind it.
+    /// The command with one blank: the text before and after it.
     AllBut(String, String),
-    /// What it has to do, in words.
+    /// Only an instruction that says what the command must do.
     Words(String),
     /// A command with a blank to fill in, and an instruction that says what is wanted.
     Blank {
@@ -107,19 +107,20 @@ pub enum Given {
     },
 }
 
-/// How a step is introduced.
+/// The header of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepHead {
     /// Its name.
     pub name: String,
-    /// What stands for its name before it is open, where that would tell too much.
+    /// The name to show before the step is open, if the real one would give too much away.
     pub later: Option<String>,
-    /// What the picture shows from here on; as before, if there is none.
+    /// The diagram's scene from this step on. If `None`, the previous scene remains.
     pub scene: Option<Scene>,
     /// The goals that have to be reached before the next step.
     pub goals: Vec<String>,
-    /// What the picture does not show until the question has its answer.
+    /// The diagram elements that are hidden until the prediction is answered.
     pub hides: Vec<Place>,
-    /// Whether the picture offers to mend everything at once from here on; as before, if that is not said. Where the learner is to look for a fault it should not.
+    /// Whether the diagram offers "Heal all faults" from this step on. If `None`, the previous setting remains. Disable
+    /// it where the learner has to find a fault.
     pub mend_everything: Option<bool>,
 }

@@ -17,15 +17,16 @@ struct Question {
     after: u64,
 }
 
-/// What the commands of most lessons need to say what they have to say, in virtual seconds.
+/// The default delay before a prediction pauses time, in virtual seconds. Most lessons' commands finish their output
+/// within it.
 fn patience() -> u64 {
     15
 }
 
-/// Splits a body into blocks.
+/// Splits a lesson's body into blocks.
 ///
 /// # Errors
-/// A `:::` block that is unknown, not closed or can't be read.
+/// Fails if a `:::` block is unknown, unclosed or malformed.
 pub fn blocks(body: &str) -> Result<Vec<Block>, String> {
     let (mut out, mut prose) = (Vec::new(), String::new());
     let mut lines = body.lines();
@@ -41,7 +42,7 @@ pub fn blocks(body: &str) -> Result<Vec<Block>, String> {
             match lines.next() {
                 Some(line) if line.trim_end() == ":::" => break,
                 Some(line) => {
-                    // Blanks behind a line say something in markdown only: in a command they would part what a backslash joins.
+                    // Trailing spaces matter only in markdown. In a command they would break a backslash continuation.
                     inner.push_str(if name.trim() == "production" { line } else { line.trim_end() });
                     inner.push('\n');
                 }
@@ -61,7 +62,7 @@ fn flush(out: &mut Vec<Block>, prose: &mut String) {
     prose.clear();
 }
 
-/// What a block between `:::` says.
+/// Parses the contents of one `:::` block.
 fn read(name: &str, inner: &str) -> Result<Vec<Block>, String> {
     let (kind, rest) = name.split_once(char::is_whitespace).map_or((name, ""), |(kind, rest)| (kind, rest.trim()));
     Ok(match kind {

@@ -16,7 +16,7 @@ pub struct TaskCheck {
     pub process: Option<String>,
 }
 
-/// What must become of a program for its task to be done.
+/// The outcome that a program must have to complete its task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {

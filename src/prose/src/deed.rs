@@ -1,16 +1,16 @@
 //! The name of the program that a command line runs.
 
-/// The name of what a line runs, with or without `.sh` and folder.
+/// The name of the program that a line runs, without its directory and `.sh`.
 pub fn tool(line: &str) -> &str {
     let word = line.split_whitespace().next().unwrap_or_default();
     word.rsplit('/').next().unwrap_or(word).trim_end_matches(".sh")
 }
 
-/// The options that say what a command is about.
+/// The options that identify a command's topic or group.
 const ABOUT: [&str; 3] = ["--topic", "-t", "--group"];
 
-/// Whether a typed line does what `wanted` does: the same tool, on the same topic and group, with each switch that `wanted` has (`--create`,
-/// `--from-beginning`). Of `fault` the first word has to be the same.
+/// Whether a typed line is equivalent to `wanted`: the same tool, topic and group, with all of its flags (`--create`,
+/// `--from-beginning`). For `fault`, the subcommand must match.
 #[deprecated(note = "a task is judged by its effect: use `ottla_lesson::Session::status`")]
 pub fn does(typed: &str, wanted: &str) -> bool {
     let (tool, wanted) = (tool(wanted), wanted.lines().next().unwrap_or_default());
@@ -18,7 +18,7 @@ pub fn does(typed: &str, wanted: &str) -> bool {
         return false;
     }
     if tool == "fault" {
-        // Whatever is mended may be mended alone or with everything else.
+        // Healing one fault and healing all faults are equivalent.
         let does = |line: &str| {
             line.split_whitespace().find(|word| *word == "heal").or(line.split_whitespace().nth(1)).map(str::to_owned)
         };
@@ -27,7 +27,7 @@ pub fn does(typed: &str, wanted: &str) -> bool {
     let words: Vec<&str> =
         wanted.split_whitespace().take_while(|word| !matches!(*word, "|" | "&&" | ";" | "&")).collect();
     let is_elsewhere = |option: &&str| match (value(typed, option), value(wanted, option)) {
-        // Nobody knows here what a variable holds.
+        // A variable's value is unknown here, so accept it.
         (Some(typed), Some(wanted)) => typed != wanted && !typed.contains('$'),
         _ => false,
     };
@@ -39,7 +39,7 @@ pub fn does(typed: &str, wanted: &str) -> bool {
     (0..words.len()).filter(|at| is_switch(*at)).all(|at| typed.split_whitespace().any(|word| word == words[at]))
 }
 
-/// What a line says behind an option, or with `=`.
+/// The value of an option in a line, given after a space or `=`.
 fn value<'l>(line: &'l str, option: &str) -> Option<&'l str> {
     let mut words = line.split_whitespace();
     let value = words.find_map(|word| match word.strip_prefix(option)? {

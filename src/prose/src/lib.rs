@@ -1,7 +1,7 @@
-//! The text of a lesson, and the order of the course.
+//! The text of a lesson and the order of the course.
 //!
-//! Serves the page, which shows lessons, and the crate `ottla-lesson`, which proves them. Invariant: nothing here knows an engine: a
-//! page that is read needs none.
+//! The site displays them, and `ottla-lesson` checks them. This crate does not depend on the engine, so a lesson can be
+//! read without loading it.
 
 mod block;
 mod body;

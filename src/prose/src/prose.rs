@@ -1,22 +1,22 @@
-//! What of a lesson file is read by people. Serves the page; invariant: the file's own order is kept.
+//! The displayed part of a lesson file, with its blocks in file order.
 
 use crate::{Block, blocks};
 use serde::{Deserialize, Serialize};
 
-/// A lesson as it is read.
+/// A lesson's displayed content.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Prose {
-    /// Its name in links and files.
+    /// Its id in links and file names.
     pub id: String,
     /// Its title.
     pub title: String,
-    /// How long it takes, in minutes.
+    /// Its estimated duration, in minutes.
     pub minutes: u32,
     /// Its text.
     pub blocks: Vec<Block>,
 }
 
-/// What of the head is shown.
+/// The displayed fields of the front matter.
 #[derive(Deserialize)]
 struct Head {
     id: String,
@@ -24,7 +24,8 @@ struct Head {
     minutes: u32,
 }
 
-/// Head and body: the head stands between two lines `+++`, with nothing before it.
+/// Splits a lesson file into its front matter and body. The front matter is between two `+++` lines at the start of the
+/// file.
 pub fn halves(text: &str) -> Option<(&str, &str)> {
     let mut end = 0;
     let mut fences = text.split_inclusive('\n').filter_map(|line| {
@@ -37,10 +38,10 @@ pub fn halves(text: &str) -> Option<(&str, &str)> {
 }
 
 impl Prose {
-    /// Reads a lesson file.
+    /// Parses a lesson file.
     ///
     /// # Errors
-    /// What can't be read, in a sentence.
+    /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Prose, String> {
         let text = ottla_text::plain(text);
         let (head, body) = halves(&text).ok_or("no head between two lines of +++")?;

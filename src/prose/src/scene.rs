@@ -1,27 +1,27 @@
-//! What the picture shows of a cluster in a step, and places in it that a text can speak of. Serves lesson files and the page; invariant:
-//! both are read strictly, so that a text never speaks of a place that no picture can have.
+//! The scene that the diagram shows in a step, and the diagram elements that a lesson can refer to. Both are parsed
+//! strictly, so a lesson cannot name an element that no diagram could have.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// What the picture shows.
+/// The configuration of the diagram for a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scene {
-    /// From which side.
+    /// The kind of scene.
     pub show: Show,
-    /// These topics, in this order; all, if there is none.
+    /// The topics to show, in this order. If empty, all are shown.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub topics: Vec<String>,
-    /// These groups; all, if there is none.
+    /// The groups to show. If empty, all are shown.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub groups: Vec<String>,
-    /// What is marked besides.
+    /// Additional marks to show.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub marks: Vec<Mark>,
 }
 
-/// From which side a cluster is looked at.
+/// The kind of scene that the diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Show {
@@ -52,7 +52,7 @@ pub enum Show {
     Networks,
 }
 
-/// What is marked in the picture besides what always is.
+/// An optional mark in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Mark {
@@ -66,12 +66,12 @@ pub enum Mark {
     Times,
 }
 
-/// A place in the picture: its kind, and which one of that kind.
+/// A reference to an element of the diagram, consisting of its kind and an identifier.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Place(String);
 
-/// The kinds of places, and how the one that is meant is written.
+/// The kinds of diagram elements, each with the format of its identifier.
 pub const PLACES: &[(&str, &str)] = &[
     ("topic", "NAME"),
     ("lane", "TOPIC-PARTITION"),
@@ -90,7 +90,7 @@ pub const PLACES: &[(&str, &str)] = &[
     ("mark", "WORD"),
 ];
 
-/// What can be marked, for places of the kind `mark`.
+/// The valid identifiers for elements of the kind `mark`.
 pub const MARKS: &[&str] = &[
     "lost",
     "waiting",
@@ -115,7 +115,7 @@ pub const MARKS: &[&str] = &[
     "refused",
 ];
 
-/// Why a text names no place.
+/// The error for text that does not name a diagram element.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlaceError(String);
 
@@ -135,10 +135,10 @@ impl fmt::Display for PlaceError {
 impl std::error::Error for PlaceError {}
 
 impl Place {
-    /// Reads a place, such as `record:orders-0@3`.
+    /// Parses a reference such as `record:orders-0@3`.
     ///
     /// # Errors
-    /// No such kind, or nothing that could be meant.
+    /// Fails if the kind is unknown or the identifier is malformed.
     pub fn parse(text: &str) -> Result<Place, PlaceError> {
         let error = || PlaceError(text.to_owned());
         let (kind, which) = text.split_once(':').ok_or_else(error)?;
@@ -155,7 +155,7 @@ impl Place {
         if known && marked && whole && which.chars().all(plain) { Ok(Place(text.to_owned())) } else { Err(error()) }
     }
 
-    /// As it is written.
+    /// The reference as text.
     pub fn as_str(&self) -> &str {
         &self.0
     }
