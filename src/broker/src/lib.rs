@@ -1,7 +1,8 @@
-//! A broker as a pure state machine: request handling, replication, group coordination; with a quorum of controllers, or beside ZooKeeper.
+//! A Kafka broker as a pure state machine, with request handling, replication and group coordination, in KRaft or
+//! ZooKeeper mode.
 //!
-//! Serves the lab (node factories, views) and the native server. Invariants: clients, other brokers and controllers meet it
-//! in Kafka requests only; every timer is data; nothing here panics on bytes from outside.
+//! Clients, other brokers and controllers reach it only through Kafka requests. All timers are plain data, and no
+//! external input causes a panic.
 
 mod config;
 mod connections;

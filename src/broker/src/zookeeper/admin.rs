@@ -1,7 +1,9 @@
-//! Clients that want topics or settings changed (`ZkAdminManager`): a broker decides by its own image, with settings as it has just read them, and writes to
-//! ZooKeeper; the controller sees it there and does the rest.
+//! Admin requests that change topics or configs (`ZkAdminManager`). The broker validates a request against its own
+//! metadata image, with freshly read configs, and writes the result to ZooKeeper. The controller sees the change there
+//! and completes it.
 //!
-//! Serves clients. Invariant: who asked for a topic is answered when this broker knows of its leaders, or when his patience is over.
+//! A request that creates a topic gets its response once this broker knows the topic's leaders, or when the request
+//! times out.
 
 use super::{Errand, office::Wish, offsets, placement, upward::Upwards, words, written};
 use crate::{connections::RequestId, handlers::failure, node::Broker};
@@ -17,38 +19,41 @@ use ottla_world::{ConnectionId, Context, Time};
 use ottla_zookeeper::{Answer, CreateMode, Request as Question, ZkError, parent_of};
 use std::sync::Arc;
 
-/// Where the answer to a broker goes: connection, version and correlation id; and whether it wants to stop.
+/// The connection, API version and correlation id for a response to a broker, and whether the request was
+/// `ControlledShutdown`.
 pub(super) type To = ((ConnectionId, i16, i32), bool);
 
-/// Who asked.
+/// The origin of a request to the controller.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Asker {
-    /// In a request of Kafka's that the codec has.
+    /// A request on the regular request path, decoded by the standard codec.
     Client(RequestId),
     Broker(To),
-    /// This broker: a connection to itself has both ends in one place, so it asks without one.
+    /// This broker itself. It calls its controller directly, because a connection to itself would have both ends in one
+    /// process.
     Own(Upwards),
 }
 
-/// What a client's request writes, and what is waited for then.
+/// A client request that is waiting for its ZooKeeper operations and their effects.
 #[derive(Clone, Debug)]
 pub(super) struct Task {
-    /// None: this broker itself.
+    /// The client's request, or `None` if this broker initiated it.
     asker: Option<RequestId>,
     body: RequestKind,
     response: ResponseKind,
     left: usize,
     refused: Option<ErrorCode>,
-    /// Topics with the number of partitions that have to be led; 0: the topic has to be gone.
+    /// The topics to wait for, each with the number of partitions that must have a leader. 0 means that the topic must
+    /// be deleted.
     awaited: Vec<(String, usize)>,
     pub(super) deadline: Time,
 }
 
-/// How long a request without patience of its own may take, in milliseconds.
+/// The timeout for requests that do not specify one, in milliseconds.
 const PATIENCE_MS: u64 = 30_000;
 
 impl Broker {
-    /// Takes a request that changes the cluster.
+    /// Handles an admin request that changes the cluster.
     pub(crate) fn administer(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
         let body = request.body;
         let is_settings = matches!(
@@ -76,7 +81,7 @@ impl Broker {
         }
     }
 
-    /// Decides on topics or settings, and writes what comes of it.
+    /// Validates a change to topics or configs and writes the result to ZooKeeper.
     pub(super) fn change_cluster(
         &mut self,
         cx: &mut Context<'_>,
@@ -132,7 +137,7 @@ impl Broker {
         self.begin_task((asker, body), response, awaited, deadline, writes.into_iter().map(written).collect());
     }
 
-    /// Asks ZooKeeper for what a request comes to; the answer leaves once all is done.
+    /// Sends a request's ZooKeeper operations. The response is sent once they and their effects are complete.
     fn begin_task(
         &mut self,
         (asker, body): (Option<RequestId>, RequestKind),
@@ -149,7 +154,7 @@ impl Broker {
         beside.ask_all(&Errand::Administered(number), questions);
     }
 
-    /// A request about offsets that stand in ZooKeeper.
+    /// Starts a request for offsets that are stored in ZooKeeper.
     pub(super) fn begin_offsets(
         &mut self,
         now: Time,
@@ -161,7 +166,7 @@ impl Broker {
         self.begin_task((Some(id), body), response, Vec::new(), now.plus_millis(PATIENCE_MS), questions);
     }
 
-    /// What this broker has to hear of topics that come, grow or go.
+    /// The topics that these records create, extend or delete, with their resulting partition counts.
     fn awaited(&self, records: &[MetadataRecord]) -> Vec<(String, usize)> {
         let mut after = self.image.as_ref().clone();
         records.iter().for_each(|record| after.replay(after.offset(), record));
@@ -195,7 +200,7 @@ impl Broker {
                 None
             }
             (_, Ok(_)) => None,
-            // A node that is to have settings or an offset is not there yet; perhaps what it stands in is not, either.
+            // The znode for a config or an offset does not exist yet, and its parents may not either.
             (Question::SetData { path, data, version: -1 }, Err(ZkError::NoNode)) => {
                 let mut above = parent_of(path);
                 let mut missing = Vec::new();
@@ -218,7 +223,7 @@ impl Broker {
         }
     }
 
-    /// Answers those whose wishes have come true, or whose time is over.
+    /// Responds to the requests that have completed or timed out.
     pub(super) fn tend_tasks(&mut self, cx: &mut Context<'_>) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let (image, now) = (&self.image, cx.now());
@@ -248,7 +253,7 @@ impl Broker {
         }
     }
 
-    /// Without a session nothing is written.
+    /// Fails all pending requests, because nothing can be written without a session.
     pub(super) fn fail_tasks(&mut self, cx: &mut Context<'_>) {
         let tasks = self.beside().map(|beside| std::mem::take(&mut beside.tasks)).unwrap_or_default();
         tasks.into_values().for_each(|task| self.task_ended(cx, task, Some(ErrorCode::RequestTimedOut)));
@@ -272,7 +277,7 @@ impl Broker {
         self.respond(cx, id, response);
     }
 
-    /// Tells a client that nothing was done.
+    /// Responds to a client with an error.
     pub(super) fn refuse_client(&mut self, cx: &mut Context<'_>, id: RequestId, error: ErrorCode) {
         let Some(api_key) = self.connections.waiting(id).map(|waiting| waiting.api_key) else { return };
         let response = match api_key {
@@ -283,7 +288,8 @@ impl Broker {
     }
 }
 
-/// The resources whose settings were altered, also where that changes nothing: brokers are told all the same.
+/// The resources whose configs were altered, including those with unchanged values. Brokers are notified in either
+/// case.
 fn altered(asked: &RequestKind, response: &ResponseKind) -> Vec<Entity> {
     let done: Vec<(i8, &str)> = match (asked, response) {
         (RequestKind::IncrementalAlterConfigs(asked), ResponseKind::IncrementalAlterConfigs(response))

@@ -1,6 +1,6 @@
-//! Connections for what brokers and their controller say to each other (`ControllerChannelManager`). Serves both directions.
+//! The connections between brokers and their controller, in both directions (`ControllerChannelManager`).
 //!
-//! Invariant: a broker gets its requests one after the other, each again until it has answered, or until it is given up.
+//! Requests to a broker are sent one at a time. Each is retried until it gets a response or its channel is dropped.
 
 use bytes::Bytes;
 use ottla_wire::{
@@ -13,12 +13,12 @@ use std::{
     fmt,
 };
 
-/// Pause before a broker that did not answer is tried again, in milliseconds.
+/// The backoff before reconnecting to a broker, in milliseconds.
 const BACKOFF_MS: u64 = 100;
 /// `controller.socket.timeout.ms`.
 const SILENCE_MS: u64 = 30_000;
 
-/// A request, and what its answer is for.
+/// A request and the context for its response.
 #[derive(Clone, Debug)]
 struct Call<E> {
     errand: E,
@@ -32,7 +32,7 @@ struct Channel<E> {
     connection: Option<ConnectionId>,
     open: bool,
     queue: VecDeque<Call<E>>,
-    /// When the first of the queue was sent, or a connection asked for.
+    /// When the request at the head of the queue was sent, or the connection attempt started.
     asked: Option<Time>,
     not_before: Option<Time>,
     correlation_id: i32,
@@ -82,7 +82,8 @@ impl<E> Channels<E> {
         channel.queue.push_back(Call { errand, request });
     }
 
-    /// Gives up what was to be said to all brokers but these.
+    /// Drops the channels to all brokers that do not match `brokers`, and returns the contexts of their pending
+    /// requests.
     pub(super) fn keep(&mut self, cx: &mut Context<'_>, brokers: impl Fn(i32) -> bool) -> Vec<E> {
         let gone: Vec<i32> = self.channels.keys().copied().filter(|id| !brokers(*id)).collect();
         let mut given_up = Vec::new();
@@ -93,7 +94,8 @@ impl<E> Channels<E> {
         given_up
     }
 
-    /// Takes an input; none if it is of none of these connections. An answer, if it was one.
+    /// Handles an input. Returns `None` if it is not for one of these connections, and otherwise the response if it was
+    /// one.
     pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Option<(E, Response)>> {
         let (Input::Connected { connection }
         | Input::ConnectFailed { connection, .. }
@@ -114,7 +116,7 @@ impl<E> Channels<E> {
         Some(None)
     }
 
-    /// Connects and sends what is due.
+    /// Opens connections and sends the requests that are due.
     pub(super) fn poll(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         for channel in self.channels.values_mut().filter(|channel| !channel.queue.is_empty()) {
@@ -138,7 +140,7 @@ impl<E> Channels<E> {
         }
     }
 
-    /// When it wants to be polled next.
+    /// The time of the next poll.
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         let busy = self.channels.values().filter(|channel| !channel.queue.is_empty());
         let due = |channel: &Channel<E>| match channel.asked {

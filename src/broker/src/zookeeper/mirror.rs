@@ -1,21 +1,21 @@
-//! What a controller reads of ZooKeeper and watches: brokers, topics, and what tools ask for. Serves the controller.
+//! The controller's cache of the znodes that it watches: brokers, topics and requests from admin tools.
 //!
-//! Invariant: as long as a question is open nothing is concluded; each answer left a watch, so that nothing changes unseen.
+//! The controller makes no decision while a read is pending. Every cached znode has a watch, so no change is missed.
 
 use bytes::Bytes;
 use ottla_controller::znodes::{BROKER_IDS, DELETED_TOPICS, PREFERRED_ELECTION, REASSIGNMENT, TOPICS};
 use ottla_zookeeper::{Answer, EventKind, Request, Stat, WatchedEvent, ZkError, name_of, parent_of};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Nodes whose children matter, and whether what stands in these does.
+/// The znodes whose children are watched, and whether the children's data is read too.
 const PARENTS: [(&str, bool); 3] = [(BROKER_IDS, true), (TOPICS, true), (DELETED_TOPICS, false)];
-/// Nodes that come when a tool wants something.
+/// The znodes that admin tools create to request an operation.
 const WISHES: [&str; 2] = [PREFERRED_ELECTION, REASSIGNMENT];
 
-/// A node's data and stat.
+/// A znode's data and stat.
 pub(super) type Node = (Bytes, Stat);
 
-/// The nodes as read last.
+/// The znodes as they were last read.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Mirror {
     children: BTreeMap<String, BTreeSet<String>>,
@@ -24,7 +24,7 @@ pub(super) struct Mirror {
 }
 
 impl Mirror {
-    /// What to ask first.
+    /// Resets the cache and returns the initial reads.
     pub(super) fn begin(&mut self) -> Vec<Request> {
         *self = Mirror::default();
         let parents = PARENTS.iter().map(|(path, _)| Request::children(*path, true));
@@ -36,12 +36,12 @@ impl Mirror {
         requests
     }
 
-    /// Whether every question has its answer.
+    /// Whether no read is pending.
     pub(super) fn is_settled(&self) -> bool {
         self.open == 0
     }
 
-    /// Takes an answer; what to ask now.
+    /// Handles a response and returns the follow-up reads.
     pub(super) fn answered(&mut self, request: &Request, answer: Result<Answer, ZkError>) -> Vec<Request> {
         self.open -= 1;
         let next = match (request, answer) {
@@ -69,7 +69,7 @@ impl Mirror {
         self.asking(next)
     }
 
-    /// A watch tells; what to ask now.
+    /// Handles a watch event and returns the follow-up reads.
     pub(super) fn watched(&mut self, event: &WatchedEvent) -> Vec<Request> {
         let path = event.path.as_str();
         let next = match event.kind {
@@ -85,7 +85,7 @@ impl Mirror {
         self.asking(next)
     }
 
-    /// Nodes were written by the controller itself: what to read again before anything is concluded.
+    /// Returns the reads that refresh the cache after the controller itself has written these znodes.
     pub(super) fn written<'a>(&mut self, paths: impl Iterator<Item = &'a str>) -> Vec<Request> {
         let mut again = BTreeSet::new();
         for path in paths {
@@ -106,7 +106,7 @@ impl Mirror {
         self.asking(again)
     }
 
-    /// The nodes below one, by name.
+    /// The cached children of a znode, by name.
     pub(super) fn below<'a>(&'a self, parent: &'a str) -> impl Iterator<Item = (&'a str, &'a Node)> {
         let of = move |(path, node): (&'a String, &'a Node)| {
             (parent_of(path) == Some(parent)).then(|| (name_of(path), node))
@@ -114,12 +114,12 @@ impl Mirror {
         self.nodes.iter().filter_map(of)
     }
 
-    /// The names of a node's children.
+    /// The names of a znode's children.
     pub(super) fn names(&self, parent: &str) -> impl Iterator<Item = &String> {
         self.children.get(parent).into_iter().flatten()
     }
 
-    /// One node.
+    /// Looks up a cached znode.
     pub(super) fn node(&self, path: &str) -> Option<&Node> {
         self.nodes.get(path)
     }

@@ -1,14 +1,18 @@
-//! A broker of version 2.8 or 3.9: it keeps a session with ZooKeeper, hears of topics and brokers from the controller, and is the controller
-//! itself if it was the first to say so (`KafkaServer`, `KafkaController`).
+//! The ZooKeeper mode of a Kafka 2.8 or 3.9 broker (`KafkaServer`, `KafkaController`). The broker holds a ZooKeeper
+//! session, learns about topics and brokers from the controller, and becomes the controller if it is the first to
+//! create `/controller`.
 //!
-//! Serves the node. Invariants: what is known of the cluster comes from ZooKeeper or from the controller, over the wire; as in Kafka, nothing is
-//! concluded while a question to ZooKeeper is open.
+//! All knowledge of the cluster arrives over the network, from ZooKeeper or the controller. As in Kafka, no decision is
+//! made while a ZooKeeper request is pending.
 //!
-//! * `register`: the broker's own node, and who is controller.
-//! * `news`: what the controller says, and settings, as records for the image.
-//! * `reading`: settings and quotas, as ZooKeeper has them when a client asks.
-//! * `office`: the controller; `plan` decides, `mirror` is what it read, `channels` are how it tells.
-//! * `admin`: clients that want topics or settings changed, with `placement` of more partitions and `words` for refusals; `offsets`: those of groups that keep them here; `upward`: what a broker asks of its controller.
+//! - `register`: broker registration and controller election.
+//! - `news`: converts controller requests and config changes to metadata records.
+//! - `reading`: reads configs and quotas from ZooKeeper for client requests.
+//! - `office`: the controller. `plan` makes its decisions, `mirror` caches znodes, and `channels` sends its requests.
+//! - `admin`: requests that change topics or configs. `placement` assigns added partitions, and `words` has the error
+//!   messages.
+//! - `offsets`: consumer offsets that are stored in ZooKeeper.
+//! - `upward`: a broker's requests to its controller.
 
 mod admin;
 mod channels;
@@ -46,37 +50,37 @@ use upward::Upward;
 /// `zookeeper.session.timeout.ms`.
 const SESSION_MS: u64 = 18_000;
 
-/// What an answer of ZooKeeper is for.
+/// The purpose of a pending ZooKeeper request.
 #[derive(Clone, Debug)]
 enum Errand {
-    /// For nothing: it only had to be done.
+    /// The response is ignored.
     Nothing,
     Registered,
     RegisteredBefore,
     WhoControls,
     Epoch,
-    /// With this controller epoch.
+    /// An attempt to become the controller with this epoch.
     Elected(i32),
     Changes,
     Change,
-    /// The names below a node of `/config`.
+    /// Lists the children of a znode under `/config`.
     Configured(String),
     Config,
     ProducerIds,
     ProducerIdsTaken(i64),
-    /// What the controller reads and watches.
+    /// A read for the controller's cache.
     Mirrored,
-    /// The state of a partition.
+    /// Reads a partition's state.
     State(String, i32),
-    /// What the controller writes.
+    /// A write by the controller.
     Decided,
-    /// What a client's request writes.
+    /// An operation on behalf of a client request.
     Administered(u64),
-    /// What a client's request reads first.
+    /// A read that precedes a client request.
     Read(connections::RequestId),
 }
 
-/// A broker's side towards ZooKeeper and the controller.
+/// A broker's state for communicating with ZooKeeper and the controller.
 #[derive(Clone, Debug)]
 pub(crate) struct BesideZooKeeper {
     version: KafkaVersion,
@@ -85,32 +89,32 @@ pub(crate) struct BesideZooKeeper {
     session_ms: u32,
     session: Session,
     errands: BTreeMap<RequestId, (Errand, Request)>,
-    /// Names of changes of settings that were read.
+    /// The names of the config change notifications that have been seen.
     changes: Vec<String>,
     news: VecDeque<News>,
-    /// Records for the image, not taken yet.
+    /// Metadata records that have not been applied to the image yet.
     heard: Vec<MetadataRecord>,
     offset: i64,
-    /// Whether the controller has said what there is.
+    /// Whether the controller has sent the cluster's metadata.
     told: bool,
-    /// This broker's epoch: the transaction that made its node.
+    /// The broker epoch, which is the zxid that created the broker's znode.
     broker_epoch: i64,
-    /// The broker that is controller, and where it listens once that is known.
+    /// The controller's broker id and, once known, its address.
     controller_id: Option<i32>,
     controller: Option<ControllerAddress>,
-    /// The newest controller epoch that was heard of.
+    /// The highest controller epoch seen.
     controller_epoch: i32,
     office: Option<Box<Office>>,
     upward: Upward,
     tasks: BTreeMap<u64, Task>,
     next_task: u64,
     readings: BTreeMap<connections::RequestId, Reading>,
-    /// Topics that this broker makes because somebody wants to use them.
+    /// Pending requests for automatic topic creation.
     wanted: Vec<RequestKind>,
 }
 
 impl BesideZooKeeper {
-    /// A broker that has said nothing yet.
+    /// Creates the state and queues the initial ZooKeeper requests.
     pub(crate) fn new(config: &BrokerConfig) -> BesideZooKeeper {
         let connect = config.settings.get("zookeeper.connect").map_or("localhost:2181", String::as_str);
         let connect = ConnectString::parse(connect).unwrap_or(ConnectString { servers: Vec::new(), chroot: None });
@@ -155,12 +159,12 @@ impl BesideZooKeeper {
         }
     }
 
-    /// What this broker has decided as the controller, and in which controller epoch.
+    /// The controller epoch and the controller's metadata image, if this broker is the controller.
     pub(crate) fn decided(&self) -> Option<(i32, &Arc<MetadataImage>)> {
         self.office.as_ref()?.decided()
     }
 
-    /// Whether it has a topic deleted, and some of its brokers are not there.
+    /// Whether this controller has a pending deletion of the topic that is waiting for offline brokers.
     pub(crate) fn is_doomed(&self, topic_id: &Uuid) -> bool {
         self.office.as_ref().is_some_and(|office| office.is_doomed(topic_id))
     }
@@ -169,7 +173,7 @@ impl BesideZooKeeper {
         self.controller
     }
 
-    /// Records that were heard, each with an offset of its own.
+    /// Takes the pending metadata records, assigning each an offset.
     pub(crate) fn take_heard(&mut self) -> MetadataUpdate {
         let records = std::mem::take(&mut self.heard);
         let first = self.offset + 1;
@@ -177,24 +181,25 @@ impl BesideZooKeeper {
         MetadataUpdate { from_snapshot: false, records: (first..).zip(records).collect() }
     }
 
-    /// Behind the broker's epoch, as with a metadata log, once the controller has said what there is.
+    /// The metadata offset: -1 until the controller has sent metadata, then at least the broker epoch, as with a
+    /// metadata log.
     pub(crate) fn metadata_offset(&self) -> i64 {
         if self.told { self.offset.max(self.broker_epoch) } else { -1 }
     }
 
-    /// A topic is to be made because somebody wants to use it.
+    /// Queues an automatic topic creation.
     pub(crate) fn want_created(&mut self, request: RequestKind) {
         self.wanted.push(request);
     }
 
-    /// When it wants to be looked after next.
+    /// The time of the next timer.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let office = self.office.as_ref().and_then(|office| office.next_wakeup());
         let tasks = self.tasks.values().map(|task| task.deadline).min();
         [self.session.next_wakeup(), office, self.upward.next_wakeup(), tasks].into_iter().flatten().min()
     }
 
-    /// Its nodes in ZooKeeper go with it, at once.
+    /// Closes the session, which deletes the broker's ephemeral znodes immediately.
     pub(crate) fn close(&mut self, cx: &mut Context<'_>) {
         self.session.close(cx);
     }
@@ -205,7 +210,7 @@ impl Broker {
         self.observer.zookeeper_mut()
     }
 
-    /// Takes an input, if it is for a connection to ZooKeeper or between brokers and their controller.
+    /// Handles an input if it is for a connection to ZooKeeper or between a broker and its controller.
     pub(crate) fn zookeeper_input(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         let MetadataSource::ZooKeeper(beside) = &mut self.observer else { return false };
         if let Some(events) = beside.session.handle(cx, input) {
@@ -224,7 +229,7 @@ impl Broker {
         }
     }
 
-    /// Does what is due between this broker, ZooKeeper and the controller.
+    /// Runs the due work for the ZooKeeper session and the controller.
     pub(crate) fn tend_zookeeper(&mut self, cx: &mut Context<'_>) {
         if self.observer.zookeeper().is_none() {
             return;
@@ -242,7 +247,7 @@ impl Broker {
 
     fn session_says(&mut self, cx: &mut Context<'_>, events: Vec<SessionEvent>) {
         match events.contains(&SessionEvent::Expired) {
-            // Whatever else was asked of it is asked of the next.
+            // Ignore the other events. Pending work is restarted on the next session.
             true => self.session_over(cx),
             false => events.into_iter().for_each(|event| self.zookeeper_says(cx, event)),
         }
@@ -256,7 +261,7 @@ impl Broker {
             SessionEvent::Answered(id, answer) => {
                 let Some((errand, request)) = beside.errands.remove(&id) else { return };
                 match answer {
-                    // Whether it was done nobody knows: again, on the next connection (`retryRequestsUntilConnected`).
+                    // The outcome is unknown, so retry on the next connection (`retryRequestsUntilConnected`).
                     Err(ZkError::ConnectionLoss) => {
                         let again = beside.ask(errand, request);
                         beside.asked_again(id, again);
@@ -312,7 +317,7 @@ impl Broker {
     }
 }
 
-/// What ZooKeeper is asked for so that this stands there.
+/// Converts a write to a ZooKeeper request.
 fn written(write: Write) -> Request {
     match write {
         Write::Create { path, data } => Request::create(path, data.map(Bytes::from), CreateMode::Persistent),

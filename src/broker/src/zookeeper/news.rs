@@ -1,6 +1,7 @@
-//! What the controller says and what settings there are, as records for the image (`DynamicConfigManager`, `KafkaApis.handleLeaderAndIsrRequest`).
+//! Converts controller requests and config changes to metadata records for the image (`DynamicConfigManager`,
+//! `KafkaApis.handleLeaderAndIsrRequest`).
 //!
-//! Serves the node. Invariant: news count in the order in which they came; a topic's settings are known before the topic is.
+//! Updates are applied in arrival order, and a topic's configs are applied before the topic itself.
 
 use super::{BesideZooKeeper, Errand};
 use crate::{node::Broker, source::MetadataSource};
@@ -21,12 +22,12 @@ use ottla_wire::{
 use ottla_world::{ConnectionId, Context};
 use ottla_zookeeper::{Answer, Request, RequestId, ZkError, child_of};
 
-/// Something that the image has to follow.
+/// A pending update of the metadata image.
 #[derive(Clone, Debug)]
 pub(super) enum News {
     Leaders(LeaderAndIsrRequest),
     Metadata(UpdateMetadataRequest),
-    /// Settings that are being read, and their node once it was.
+    /// An entity's configs, with the znode's data once it has been read.
     Settings {
         of: Entity,
         asked: RequestId,
@@ -35,7 +36,7 @@ pub(super) enum News {
 }
 
 impl BesideZooKeeper {
-    /// Which changes of settings there are; the next one tells.
+    /// Lists the config change notifications and watches for the next one.
     pub(super) fn look_for_changes(&mut self) {
         self.ask(Errand::Changes, Request::children(CONFIG_CHANGES, true));
     }
@@ -46,7 +47,7 @@ impl BesideZooKeeper {
         self.news.push_back(News::Settings { of, asked, read: None });
     }
 
-    /// The session is over, and nobody will answer what it was asked: the next one is, for what came later waits for that.
+    /// Reissues the pending config reads on a new session, because later updates are waiting behind them.
     pub(super) fn ask_for_settings_again(&mut self) {
         let mut news = std::mem::take(&mut self.news);
         for news in &mut news {
@@ -59,7 +60,7 @@ impl BesideZooKeeper {
         self.news = news;
     }
 
-    /// A question had to be asked again, and has another id now.
+    /// Updates the id of a request that was retried.
     pub(super) fn asked_again(&mut self, before: RequestId, now: RequestId) {
         for news in &mut self.news {
             if let News::Settings { asked, .. } = news
@@ -74,7 +75,7 @@ impl BesideZooKeeper {
         match (errand, answer) {
             (Errand::Changes, Ok(Answer::Children { mut names, .. })) => {
                 names.sort();
-                // What was changed before this broker came it reads anyway.
+                // At startup the broker reads all configs anyway, so earlier notifications are skipped.
                 let is_first = self.broker_epoch < 0;
                 let known = std::mem::replace(&mut self.changes, names.clone());
                 for name in names.iter().filter(|name| !is_first && !known.contains(*name)) {
@@ -115,17 +116,17 @@ impl BesideZooKeeper {
         }
     }
 
-    /// The next news, unless it is still being read.
+    /// Takes the next update, unless its read is still pending.
     fn next_news(&mut self) -> Option<News> {
         self.news.pop_front_if(|news| !matches!(news, News::Settings { read: None, .. }))
     }
 
-    /// Whether a request is of this broker's present life, and of the present controller.
+    /// Checks a request's controller epoch and broker epoch for staleness.
     fn check(&mut self, controller_epoch: i32, broker_epoch: i64) -> ErrorCode {
         if controller_epoch < self.controller_epoch {
             return ErrorCode::StaleControllerEpoch;
         }
-        // A controller that heard of this broker later than the broker itself is no news; one that did not yet is.
+        // A higher broker epoch is accepted, because the controller may see a new registration before the broker does.
         if broker_epoch >= 0 && broker_epoch < self.broker_epoch {
             return ErrorCode::StaleBrokerEpoch;
         }
@@ -135,7 +136,7 @@ impl BesideZooKeeper {
 }
 
 impl Broker {
-    /// Brings the image in line with what was heard; whether it says anything.
+    /// Applies the pending updates to the image. Returns whether there were any changes.
     pub(crate) fn follow_controller(&mut self, cx: &mut Context<'_>) -> bool {
         let mut is_news = false;
         while let MetadataSource::ZooKeeper(beside) = &mut self.observer
@@ -157,7 +158,7 @@ impl Broker {
         is_news
     }
 
-    /// A request between brokers and their controller; false if it is none.
+    /// Handles a request between a broker and its controller. Returns `false` for any other request.
     pub(crate) fn control_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) -> bool {
         let Some(beside) = self.observer.zookeeper_mut() else { return false };
         let Some((api_key, version, _)) = peek_api(frame) else { return false };
@@ -185,7 +186,7 @@ impl Broker {
         true
     }
 
-    /// What the controller tells this broker.
+    /// Handles a request from the controller.
     pub(super) fn take_order(&mut self, order: zk::Request) -> Option<Response> {
         Some(match order {
             zk::Request::LeaderAndIsr(request) => Response::LeaderAndIsr(self.leader_and_isr(request)),
@@ -233,7 +234,8 @@ impl Broker {
         UpdateMetadataResponse { error_code: error.code() }
     }
 
-    /// What this broker has no more it has learned from the other two; here it stops following what it is about to leave.
+    /// Handles `StopReplica`. Removed replicas are already known from `LeaderAndIsr` and `UpdateMetadata`, so this only
+    /// stops fetching before a shutdown.
     fn stop_replica(&mut self, request: &StopReplicaRequest) -> StopReplicaResponse {
         let Some(beside) = self.beside() else { return StopReplicaResponse::default() };
         let error = beside.check(request.controller_epoch, request.broker_epoch);

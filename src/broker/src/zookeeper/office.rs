@@ -1,7 +1,8 @@
-//! The controller of the cluster, in the broker that was elected (`KafkaController`): one step at a time.
+//! The controller, which runs in the elected broker (`KafkaController`) and performs one step at a time.
 //!
-//! Serves the node. Invariants: a step is in ZooKeeper before it is in the image, and in the image before a broker hears of it; each write
-//! holds only while the controller epoch is this one's. After a write that failed all is read anew, but for which brokers it knew.
+//! A step is written to ZooKeeper first, then applied to the image, then sent to the brokers. Every write is
+//! conditional on the controller epoch. After a failed write, the controller reloads everything except its set of known
+//! brokers.
 
 use super::{
     BesideZooKeeper, Channels, Errand,
@@ -33,29 +34,29 @@ use std::{
     sync::Arc,
 };
 
-/// The states of partitions as they stand in ZooKeeper, with their versions.
+/// The partition states in ZooKeeper, with their znode versions.
 type States = BTreeMap<(String, i32), (PartitionNode, i32)>;
 
-/// What a broker or a client wants of the controller.
+/// A request to the controller from a broker or a client.
 #[derive(Clone, Debug)]
 pub(super) enum Wish {
     Kafka(Box<RequestKind>),
-    /// A broker is about to stop.
+    /// A broker requests a controlled shutdown.
     Stop {
         broker: i32,
         epoch: i64,
     },
 }
 
-/// What is answered once a step is done.
+/// The response to send once a step is complete.
 #[derive(Clone, Debug)]
 enum Reply {
     Kafka(Box<ResponseKind>),
-    /// What this broker still leads.
+    /// The partitions that this broker still leads.
     Remaining(i32),
 }
 
-/// A step whose writes are on their way.
+/// A step whose writes are in flight.
 #[derive(Clone, Debug)]
 struct Step {
     reason: Reason,
@@ -66,12 +67,12 @@ struct Step {
     reply: Option<(Asker, Reply)>,
 }
 
-/// How far the controller is.
+/// The controller's initialization stage.
 #[derive(Clone, Debug)]
 enum Stage {
-    /// It reads who lives and which topics there are.
+    /// Reading the live brokers and the topics.
     Nodes,
-    /// It reads the states of partitions.
+    /// Reading the partition states.
     States {
         open: usize,
         read: States,
@@ -79,26 +80,27 @@ enum Stage {
     Ready(Box<Controller>),
 }
 
-/// The controller.
+/// The state of the active controller.
 #[derive(Clone, Debug)]
 pub(super) struct Office {
     epoch: i32,
-    /// The version of the node with that epoch: whoever changes it is the next controller.
+    /// The version of the `/controller_epoch` znode. It changes when another controller is elected.
     epoch_version: i32,
     pub(super) mirror: Mirror,
     stage: Stage,
-    /// The brokers that it knew when it had to read all anew. One that has gone and come meanwhile may have lost the end of its log: it has to be seen going.
+    /// The brokers that were known before a reload. One that restarted meanwhile may have lost the end of its log, so
+    /// its departure must still be processed.
     known: Vec<MetadataRecord>,
-    /// Neither mirror nor image has changed since they last asked for nothing.
+    /// Whether the cache and the image are unchanged since planning last found nothing to do.
     is_content: bool,
     wishes: VecDeque<(Asker, Wish)>,
     step: Option<Step>,
     pub(super) orders: Channels<()>,
-    /// What it tells its own broker.
+    /// The pending requests to its own broker.
     own_orders: Vec<zk::Request>,
-    /// Topics that brokers were told are gone, and that ZooKeeper still has.
+    /// Topics that brokers were told are deleted but that are still in ZooKeeper.
     doomed: BTreeSet<Uuid>,
-    /// When leaders are given back to preferred replicas, and how often.
+    /// The time of the next preferred leader rebalance, and the interval in milliseconds.
     balance: Option<(Time, u64)>,
     offset: i64,
 }
@@ -124,7 +126,7 @@ impl Office {
         }
     }
 
-    /// What it has decided so far, once it has read what there is, and its epoch.
+    /// The controller epoch and metadata image, once initialization is complete.
     pub(super) fn decided(&self) -> Option<(i32, &Arc<MetadataImage>)> {
         match &self.stage {
             Stage::Ready(controller) => Some((self.epoch, controller.image())),
@@ -132,29 +134,29 @@ impl Office {
         }
     }
 
-    /// Whether clients have heard that a topic is gone that some brokers still have.
+    /// Whether a topic is reported as deleted while some brokers still have its replicas.
     pub(super) fn is_doomed(&self, topic_id: &Uuid) -> bool {
         self.doomed.contains(topic_id)
     }
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {
-        // As long as ZooKeeper owes an answer nothing can be decided, and the answer wakes it.
+        // No decision is possible while a ZooKeeper request is pending, and its response wakes the controller.
         let balance = self.balance.filter(|_| self.is_free() && matches!(self.stage, Stage::Ready(_)));
         self.orders.next_wakeup().into_iter().chain(balance.map(|(at, _)| at)).min()
     }
 
-    /// Whether no question to ZooKeeper and no write is open.
+    /// Whether no ZooKeeper read or write is pending.
     fn is_free(&self) -> bool {
         self.step.is_none() && self.mirror.is_settled()
     }
 
-    /// A watch tells; what to ask now.
+    /// Handles a watch event and returns the follow-up reads.
     pub(super) fn watched(&mut self, event: &WatchedEvent) -> Vec<Request> {
         self.is_content = false;
         self.mirror.watched(event)
     }
 
-    /// Settings that elections depend on.
+    /// Applies config records, which leader elections depend on.
     pub(super) fn learn(&mut self, now: Time, records: &[MetadataRecord]) {
         self.is_content = false;
         if let Stage::Ready(controller) = &mut self.stage {
@@ -164,7 +166,7 @@ impl Office {
         }
     }
 
-    /// The cluster as ZooKeeper has it, with the settings that this broker knows.
+    /// Builds an image from ZooKeeper's state and the configs that this broker knows.
     fn image(&self, own: &MetadataImage, states: &States) -> MetadataImage {
         let mut records: Vec<MetadataRecord> = Vec::new();
         for (name, (data, stat)) in self.mirror.below(BROKER_IDS) {
@@ -201,14 +203,14 @@ impl Office {
         MetadataImage::from_records(&records, 0)
     }
 
-    /// What is written, as long as this is the controller.
+    /// Makes a write conditional on the controller epoch.
     fn request(&self, write: Write) -> Request {
         let epoch = Request::Check { path: CONTROLLER_EPOCH.to_owned(), version: self.epoch_version };
         Request::Multi(vec![epoch, written(write)])
     }
 }
 
-/// Why a write was not done; the first part of each asks for the epoch.
+/// The error of a failed write, if any. Its first operation is always the epoch check.
 fn refusal(request: &Request, answer: &Result<Answer, ZkError>) -> Option<ZkError> {
     let error = match answer {
         Ok(Answer::Multi(parts)) => {
@@ -222,19 +224,19 @@ fn refusal(request: &Request, answer: &Result<Answer, ZkError>) -> Option<ZkErro
 }
 
 impl Broker {
-    /// Whether this broker is the controller, and ready to decide.
+    /// Whether this broker is the controller and has finished initializing.
     pub(super) fn is_controller(&self) -> bool {
         let office = self.observer.zookeeper().and_then(|beside| beside.office.as_ref());
         office.is_some_and(|office| matches!(office.stage, Stage::Ready(_)))
     }
 
-    /// Asks the controller in this broker; false if there is none.
+    /// Queues a request for the controller in this broker. Returns `false` if this broker is not the controller.
     pub(super) fn wish(&mut self, asker: Asker, wish: Wish) -> bool {
         let office = self.beside().and_then(|beside| beside.office.as_mut());
         office.map(|office| office.wishes.push_back((asker, wish))).is_some()
     }
 
-    /// This broker is controller no more.
+    /// Resigns as the controller.
     pub(super) fn resign(&mut self, cx: &mut Context<'_>) {
         let Some(mut office) = self.beside().and_then(|beside| beside.office.take()) else { return };
         self.beside().into_iter().for_each(BesideZooKeeper::forget_questions_of_office);
@@ -246,7 +248,7 @@ impl Broker {
         }
     }
 
-    /// Does what the controller can do now.
+    /// Runs the controller until it has to wait.
     pub(super) fn tend_office(&mut self, cx: &mut Context<'_>) {
         while let Some(mut office) = self.beside().and_then(|beside| beside.office.take()) {
             let goes_on = self.work_in_office(cx, &mut office);
@@ -264,7 +266,7 @@ impl Broker {
         }
     }
 
-    /// One thing; false if nothing can be done before an answer comes.
+    /// Performs one unit of work. Returns `false` if nothing more can be done for now.
     fn work_in_office(&mut self, cx: &mut Context<'_>, office: &mut Office) -> bool {
         if !office.is_free() {
             return false;
@@ -340,7 +342,7 @@ impl Broker {
         office.stage = Stage::Ready(Box::new(Controller::new(&config, Arc::new(image), cx.now())));
     }
 
-    /// Decides what somebody asked for.
+    /// Processes a request from a broker or a client.
     fn grant(&mut self, cx: &mut Context<'_>, office: &mut Office, asker: Asker, wish: &Wish) {
         let Stage::Ready(controller) = &office.stage else { return };
         let (reason, records, reply) = match wish {
@@ -404,7 +406,7 @@ impl Broker {
         }
     }
 
-    /// What was written counts: the image follows, brokers are told, who asked is answered.
+    /// Completes a step after its writes: updates the image, notifies the brokers and sends the response.
     fn finish_step(&mut self, cx: &mut Context<'_>, office: &mut Office, step: Step) {
         let Stage::Ready(controller) = &mut office.stage else { return };
         office.is_content = false;
@@ -422,7 +424,7 @@ impl Broker {
         let after = controller.image().clone();
         let told = orders(&before, &after, (self.config.node_id, office.epoch), &step.records);
         office.orders.keep(cx, |id| after.broker(id).is_some());
-        // Who comes hears of all there is, so that it can give up what goes.
+        // A returning broker must get all topics, so that it can remove those being deleted.
         let renews = |record: &MetadataRecord| {
             matches!(record, MetadataRecord::RegisterBroker(_) | MetadataRecord::RemoveTopic { .. })
         };
@@ -483,7 +485,7 @@ impl Broker {
                     step.left -= 1;
                     let refused = refusal(request, &answer);
                     step.failed |= refused.is_some();
-                    // The first part found another epoch: there is another controller.
+                    // The epoch check failed, so there is another controller.
                     is_over = matches!(&answer, Ok(Answer::Multi(parts)) if parts.first().is_some_and(|part| {
                         matches!(part, Err(ZkError::BadVersion | ZkError::NoNode))
                     }));
@@ -505,7 +507,7 @@ impl Broker {
         }
     }
 
-    /// A write failed: how far the step came stands in ZooKeeper.
+    /// Reloads from ZooKeeper after a failed write, because the step may have been applied in part.
     fn start_over(&mut self, cx: &mut Context<'_>, office: &mut Office, step: Step) {
         if let Stage::Ready(controller) = std::mem::replace(&mut office.stage, Stage::Nodes) {
             office.known = controller.image().to_records();
@@ -521,7 +523,7 @@ impl Broker {
         }
     }
 
-    /// A question that only the controller answers.
+    /// Handles a broker's request that only the controller can serve.
     pub(super) fn asked_as_controller(
         &mut self,
         cx: &mut Context<'_>,
@@ -557,7 +559,7 @@ impl Broker {
         }
     }
 
-    /// An answer to whoever asked, in the way in which he asked.
+    /// Sends a response by the route and in the format of its request.
     fn answer_asker(&mut self, cx: &mut Context<'_>, image: &MetadataImage, asker: Asker, response: ResponseKind) {
         match (asker, response) {
             (Asker::Client(id), response) => self.respond(cx, id, response),
@@ -572,7 +574,7 @@ impl Broker {
         }
     }
 
-    /// Nothing was decided, for this reason.
+    /// Rejects a request with an error.
     pub(super) fn refuse_asker(&mut self, cx: &mut Context<'_>, asker: Asker, error: ErrorCode) {
         match asker {
             Asker::Client(id) => self.refuse_client(cx, id, error),
@@ -592,13 +594,14 @@ impl Broker {
 }
 
 impl BesideZooKeeper {
-    /// Who reads all anew counts his own questions only: an answer to one from before would make it look as if he had them all.
+    /// Forgets the controller's pending ZooKeeper requests. A reload counts its responses, so a stale one would make it
+    /// finish early.
     fn forget_questions_of_office(&mut self) {
         let is_of_office = |errand: &Errand| matches!(errand, Errand::Mirrored | Errand::State(..) | Errand::Decided);
         self.errands.retain(|_, (errand, _)| !is_of_office(errand));
     }
 
-    /// The controller's own image, if it is here.
+    /// The controller's image, if this broker is the controller.
     fn decided_image(&self) -> Option<&MetadataImage> {
         match &self.office.as_ref()?.stage {
             Stage::Ready(controller) => Some(controller.image()),
@@ -607,7 +610,7 @@ impl BesideZooKeeper {
     }
 }
 
-/// Puts requests on their way; who is not there hears nothing.
+/// Queues the controller's requests. Brokers that are not registered are skipped.
 fn tell(office: &mut Office, config: &BrokerConfig, image: &MetadataImage, orders: ottla_controller::control::Orders) {
     for (broker, mut request) in orders {
         match &mut request {

@@ -1,7 +1,7 @@
-//! Offsets that clients from before Kafka 0.8.2 keep in ZooKeeper: OffsetCommit and OffsetFetch in version 0 (`KafkaApis.handleOffsetCommitRequest`,
-//! `fetchOffsetsFromZooKeeper`).
+//! Offsets that clients older than Kafka 0.8.2 store in ZooKeeper, through version 0 of `OffsetCommit` and
+//! `OffsetFetch` (`KafkaApis.handleOffsetCommitRequest`, `fetchOffsetsFromZooKeeper`).
 //!
-//! Serves such clients. Invariant: the group's coordinator knows nothing of them, and what it keeps is not seen here.
+//! They are independent of the offsets that the group coordinator stores.
 
 use crate::{connections::RequestId, node::Broker};
 use ottla_controller::znodes::Write;
@@ -23,7 +23,7 @@ fn path_of(group: &str, topic: &str, partition: i32) -> String {
 }
 
 impl Broker {
-    /// Writes offsets into nodes of their own; what was noted beside them is not kept.
+    /// Writes each offset to its own znode. The offset metadata is not stored.
     pub(crate) fn commit_in_zookeeper(&mut self, cx: &mut Context<'_>, id: RequestId, request: OffsetCommitRequest) {
         let most_noted = self.config.number("offset.metadata.max.bytes");
         let mut questions = Vec::new();
@@ -48,7 +48,7 @@ impl Broker {
         self.begin_offsets(cx.now(), id, request.into(), response.into(), questions);
     }
 
-    /// Reads them; a group that has none for a partition is told that there is no such partition.
+    /// Reads offsets from ZooKeeper. A partition without one gets `UNKNOWN_TOPIC_OR_PARTITION`.
     pub(crate) fn fetch_from_zookeeper(&mut self, cx: &mut Context<'_>, id: RequestId, request: OffsetFetchRequest) {
         let mut questions = Vec::new();
         let topics = request.topics.iter().flatten().map(|topic| {
@@ -69,7 +69,7 @@ impl Broker {
     }
 }
 
-/// A node with an offset was read: what stood there goes into the answer.
+/// Copies the offset from a znode into the response.
 pub(super) fn found(asked: &RequestKind, response: &mut ResponseKind, path: &str, data: &[u8]) {
     let (RequestKind::OffsetFetch(asked), ResponseKind::OffsetFetch(response)) = (asked, response) else { return };
     let offset = std::str::from_utf8(data).ok().and_then(|text| text.trim().parse().ok());
@@ -83,7 +83,7 @@ pub(super) fn found(asked: &RequestKind, response: &mut ResponseKind, path: &str
     }
 }
 
-/// An answer to such a request that could not be carried out.
+/// Builds the error response for an offset request that failed.
 pub(super) fn refused(response: &ResponseKind, error: ErrorCode) -> Option<ResponseKind> {
     let mut response = response.clone();
     let codes: Vec<&mut i16> = match &mut response {

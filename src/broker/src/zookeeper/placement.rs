@@ -1,5 +1,5 @@
-//! Where partitions go that are added to a topic (`AdminUtils.assignReplicasToBrokers`): on from where its first partition lies. Serves clients'
-//! requests for more partitions; invariant: no broker has two replicas of one partition.
+//! Assigns replicas to partitions that are added to a topic, continuing from the position of its first partition
+//! (`AdminUtils.assignReplicasToBrokers`). No broker gets two replicas of one partition.
 
 use ottla_controller::MetadataImage;
 use ottla_wire::{
@@ -7,14 +7,15 @@ use ottla_wire::{
     messages::{CreatePartitionsRequest, create_partitions_request::CreatePartitionsAssignment},
 };
 
-/// Names the brokers of new partitions where the client has not.
+/// Fills in the assignments for new partitions if the client gave none.
 pub(super) fn assign(image: &MetadataImage, request: &mut CreatePartitionsRequest) {
     let brokers: Vec<i32> = image.alive_brokers().map(|broker| broker.id).collect();
     for topic in request.topics.iter_mut().filter(|topic| topic.assignments.is_none()) {
         let Some(first) = image.partition(&topic.name, 0).map(|state| &state.replicas) else { continue };
         let existing = image.topic(&topic.name).map_or(0, |topic| topic.partitions.len());
         let count = usize::try_from(topic.count).unwrap_or(0);
-        // What can't be is refused in other words than those of a bad assignment.
+        // Leave an impossible request unassigned, so that it fails with its own error and not as an invalid
+        // assignment.
         if count > existing && first.len() <= brokers.len() {
             let added = added(&brokers, first, existing..count).into_iter().map(|replicas| {
                 let ids = replicas.into_iter().map(BrokerId).collect();
@@ -33,7 +34,7 @@ fn added(brokers: &[i32], first: &[i32], partitions: std::ops::Range<usize>) -> 
     let place = |partition: usize| {
         shift += usize::from(partition > 0 && partition.is_multiple_of(size));
         let leader = (partition + start) % size;
-        // Each follower is another step away, and none is the leader.
+        // Each follower is at a different, non-zero distance from the leader.
         let follower = |index: usize| (leader + 1 + (shift + index) % (size - 1)) % size;
         let followers = (1..first.len()).map(|index| follower(index - 1));
         std::iter::once(leader).chain(followers).map(|at| brokers[at]).collect()

@@ -1,6 +1,6 @@
-//! What a controller does next, read off ZooKeeper and its image (`KafkaController.process`). Serves the controller.
+//! Derives the controller's next step from ZooKeeper's state and its image (`KafkaController.process`).
 //!
-//! Invariant: a plan depends on nothing but what is there. So a new controller goes on where the last one stopped, whatever it was at.
+//! A plan depends only on the current state, so a new controller continues wherever the previous one stopped.
 
 use super::mirror::Mirror;
 use ottla_controller::{
@@ -25,13 +25,13 @@ use ottla_wire::{
 };
 use std::collections::BTreeSet;
 
-/// Something to do.
+/// A step for the controller to perform.
 #[derive(Clone, Debug)]
 pub(super) struct Plan {
     pub(super) reason: Reason,
-    /// What changes in the image.
+    /// The changes to the image.
     pub(super) records: Vec<MetadataRecord>,
-    /// What changes in ZooKeeper beside that.
+    /// Additional writes to ZooKeeper.
     pub(super) writes: Vec<Write>,
 }
 
@@ -41,7 +41,7 @@ impl Plan {
     }
 }
 
-/// The next thing that ZooKeeper asks for, if there is any. `new_id` draws a topic's id.
+/// The next step that ZooKeeper's state requires, if any. `new_id` generates a topic id.
 pub(super) fn next(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
     broker_gone(controller, mirror)
         .or_else(|| broker_come(controller, mirror))
@@ -53,7 +53,8 @@ pub(super) fn next(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce
         .or_else(|| reassignment(controller, mirror))
 }
 
-/// One at a time, so that each election sees what the last one changed.
+/// Removes a broker that has left. Brokers are handled one at a time, so that each election sees the previous one's
+/// result.
 fn broker_gone(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     let epoch =
         |id: i32| mirror.below(BROKER_IDS).find(|(name, _)| name.parse() == Ok(id)).map(|(_, node)| node.1.czxid);
@@ -70,7 +71,7 @@ fn broker_come(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     Plan::of(Reason::Broker, controller.broker_came(broker))
 }
 
-/// A topic that is to go, once all who have replicas of it live (`TopicDeletionManager`).
+/// Deletes a topic that is marked for deletion once all its replicas' brokers are alive (`TopicDeletionManager`).
 fn deletion(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     let image = controller.image();
     let lives =
@@ -89,8 +90,8 @@ fn deletion(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     })
 }
 
-/// A topic that is to go while some who have replicas of it don't live: clients hear at once that it is gone, and ZooKeeper keeps it until all
-/// are there.
+/// Finds a topic that is marked for deletion while some of its brokers are down. Clients see it as deleted immediately,
+/// but it remains in ZooKeeper until those brokers return.
 pub(super) fn doomed(controller: &Controller, mirror: &Mirror, told: &BTreeSet<Uuid>) -> Option<Uuid> {
     let known = mirror.names(DELETED_TOPICS).filter_map(|name| controller.image().topic(name));
     known.map(|topic| topic.id).find(|id| !told.contains(id))
@@ -125,7 +126,7 @@ pub(super) fn take_offline(controller: &Controller, mirror: &Mirror, pending: &B
     Plan::of(Reason::Client, records)
 }
 
-/// A topic, or partitions of one, that somebody has written down.
+/// Creates a topic or partitions that have been written to ZooKeeper.
 fn written_topic(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
     let is_deleted = |topic: &str| mirror.names(DELETED_TOPICS).any(|name| name == topic);
     for (name, (data, stat)) in mirror.below(TOPICS).filter(|(name, _)| !is_deleted(name)) {
@@ -143,7 +144,7 @@ fn written_topic(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce()
     None
 }
 
-/// Preferred leaders that a tool wants (`processZkPreferredReplicaLeaderElection`).
+/// Runs a preferred leader election that a tool requested (`processZkPreferredReplicaLeaderElection`).
 fn election(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     let (data, _) = mirror.node(PREFERRED_ELECTION)?;
     let wanted = named_partitions(data).into_iter().map(|(topic, partition, _)| {
@@ -155,7 +156,8 @@ fn election(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     Some(Plan { reason: Reason::Client, records, writes })
 }
 
-/// Replicas that a tool wants elsewhere (`processZkPartitionReassignment`): its node stands until all are there.
+/// Runs a reassignment that a tool requested (`processZkPartitionReassignment`). Its znode remains until all partitions
+/// have moved.
 fn reassignment(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     let (data, _) = mirror.node(REASSIGNMENT)?;
     let wanted = named_partitions(data);
@@ -182,7 +184,7 @@ fn reassignment(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     }
 }
 
-/// An id from drawn bytes.
+/// Generates a topic id from random bytes.
 pub(super) fn topic_id(draw: impl FnMut() -> [u8; 16]) -> Uuid {
     ottla_wire::java::random_uuid(draw)
 }

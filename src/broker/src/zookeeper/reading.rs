@@ -1,7 +1,8 @@
-//! Requests about settings and quotas, for which a broker reads ZooKeeper first (`ZkConfigRepository`, `ZkAdminManager`).
+//! Config and quota requests, for which a broker first reads ZooKeeper (`ZkConfigRepository`, `ZkAdminManager`).
 //!
-//! Serves clients. Invariant: such a request is decided by what stands in `/config`, not by what this broker has heard of it: who has changed
-//! something finds it at every broker, and without ZooKeeper there is no answer. What is read here does not act; only a notice makes it (`news`).
+//! These requests use the contents of `/config` rather than the broker's cached configs. A change is therefore visible
+//! through every broker at once, and there is no response without ZooKeeper. Values read here do not take effect; only
+//! a change notification applies them (see `news`).
 
 use super::Errand;
 use crate::{connections::RequestId, node::Broker};
@@ -17,7 +18,7 @@ use ottla_zookeeper::{Answer, Request as Question, ZkError, child_of};
 use std::{collections::BTreeMap, sync::Arc};
 
 const USERS: &str = "/config/users";
-/// Below these stand the quotas.
+/// The parent znodes of the quotas.
 const QUOTAS: [&str; 3] = [USERS, "/config/clients", "/config/ips"];
 
 /// A request that waits for ZooKeeper.
@@ -25,19 +26,19 @@ const QUOTAS: [&str; 3] = [USERS, "/config/clients", "/config/ips"];
 pub(super) struct Reading {
     asker: RequestId,
     body: RequestKind,
-    /// Questions without an answer.
+    /// The number of pending reads.
     left: usize,
-    /// What was read; nothing for a node that is not there.
+    /// The data that was read, or `None` for a znode that does not exist.
     nodes: BTreeMap<Entity, Option<Bytes>>,
 }
 
 impl Broker {
-    /// Answers a request about settings or quotas once ZooKeeper has said what they are.
+    /// Reads the relevant znodes, then handles a config or quota request.
     pub(crate) fn read_settings_for(&mut self, cx: &mut Context<'_>, asker: RequestId, body: RequestKind) {
         let mut reading = Reading { asker, body, left: 0, nodes: BTreeMap::new() };
         let questions = match &reading.body {
             RequestKind::DescribeClientQuotas(_) | RequestKind::AlterClientQuotas(_) => {
-                // Those whose nodes are not found are gone.
+                // Cached quotas count as deleted unless their znodes are found.
                 for entity in self.image.quotas().keys() {
                     reading.nodes.insert(Entity::Quota(entity.clone()), None);
                 }
@@ -51,7 +52,7 @@ impl Broker {
         self.read_on(cx, reading, questions);
     }
 
-    /// Asks what is still to be read; if that is nothing and all is answered, so is the client.
+    /// Issues further reads, or handles the request if none is pending.
     fn read_on(&mut self, cx: &mut Context<'_>, mut reading: Reading, questions: Vec<Question>) {
         reading.left += questions.len();
         if reading.left == 0 {
@@ -92,7 +93,7 @@ impl Broker {
         self.read_on(cx, reading, next);
     }
 
-    /// The session is over, and nobody will answer what it was asked: the next one is.
+    /// Restarts the pending reads after the session has expired.
     pub(super) fn read_again(&mut self, cx: &mut Context<'_>) {
         let readings = self.beside().map(|beside| std::mem::take(&mut beside.readings)).unwrap_or_default();
         readings.into_values().for_each(|reading| self.read_settings_for(cx, reading.asker, reading.body));
@@ -113,7 +114,8 @@ impl Broker {
     }
 }
 
-/// Those of a request's resources whose nodes are read: topics that there are, and brokers unless they are only described.
+/// The resources whose znodes must be read for a request: existing topics, and brokers unless they are only being
+/// described.
 fn resources(image: &MetadataImage, body: &RequestKind) -> Vec<ConfigResource> {
     let of = ConfigResource::from_parts;
     let mut named: Vec<ConfigResource> = match body {

@@ -1,6 +1,7 @@
-//! The broker's own node, and the election of the controller: whoever makes `/controller` first (`KafkaController.elect`).
+//! Broker registration and controller election. The first broker to create `/controller` wins
+//! (`KafkaController.elect`).
 //!
-//! Serves the node. Invariant: a broker is controller only with a controller epoch that it has written itself.
+//! A broker acts as the controller only with a controller epoch that it wrote itself.
 
 use super::{BesideZooKeeper, Errand, Office};
 use crate::{BrokerConfig, node::Broker};
@@ -17,7 +18,7 @@ use ottla_world::Context;
 use ottla_zookeeper::{Answer, CreateMode, Request, Session, Stat, ZkError};
 
 impl BesideZooKeeper {
-    /// What every broker says first: the nodes that have to be there, and which settings there are.
+    /// Queues the initial requests: creates the persistent znodes and reads all configs.
     pub(super) fn begin(&mut self, config: &BrokerConfig) {
         for path in PERSISTENT {
             self.ask(Errand::Nothing, Request::create(path, None, CreateMode::Persistent));
@@ -30,7 +31,7 @@ impl BesideZooKeeper {
         }
     }
 
-    /// A node for this broker, which goes with its session.
+    /// Creates this broker's ephemeral znode.
     pub(super) fn register(&mut self, config: &BrokerConfig, cx: &Context<'_>) {
         let endpoints = config.advertised_listeners(cx.resolver().hostname());
         let rack = config.setting("broker.rack").map(str::to_owned);
@@ -41,14 +42,15 @@ impl BesideZooKeeper {
 }
 
 impl Broker {
-    /// Says that this broker is there, once it has a session.
+    /// Registers this broker in ZooKeeper. The request is sent once there is a session.
     pub(crate) fn register_beside(&mut self, cx: &mut Context<'_>) {
         if let Some(beside) = self.observer.zookeeper_mut() {
             beside.register(&self.config, cx);
         }
     }
 
-    /// The session is over: its nodes are gone, and with them what this broker was (`reinitialize`).
+    /// Handles session expiry, which deletes the broker's ephemeral znodes: resigns as controller and registers again
+    /// (`reinitialize`).
     pub(super) fn session_over(&mut self, cx: &mut Context<'_>) {
         self.resign(cx);
         let Some(beside) = self.observer.zookeeper_mut() else { return };
@@ -80,7 +82,7 @@ impl Broker {
             }
             (Errand::RegisteredBefore, Err(ZkError::NoNode)) => self.register_beside(cx),
             (Errand::Registered | Errand::RegisteredBefore, other) => {
-                // The node of an earlier life, whose session is not over yet.
+                // The znode belongs to a previous incarnation whose session has not expired yet.
                 if let Ok(Answer::Data { stat, .. }) = &other {
                     cx.note(crate::DuplicateBrokerId { owner: stat.ephemeral_owner, session });
                 }
@@ -93,7 +95,8 @@ impl Broker {
                 let is_me = id == Some(beside.me) && stat.ephemeral_owner == session;
                 beside.controller_id = id;
                 match (is_me, beside.office.is_some()) {
-                    // It was made, and the answer was lost: another epoch says so, too.
+                    // This broker created the znode but the response was lost. Delete it and run the election again
+                    // with a new epoch.
                     (true, false) => drop(beside.ask(Errand::Nothing, Request::delete(CONTROLLER, stat.version))),
                     (false, true) => self.resign(cx),
                     _ => {}
@@ -121,7 +124,7 @@ impl Broker {
                 });
                 self.elected(cx, *epoch, version.unwrap_or_default());
             }
-            // Somebody was faster.
+            // Another broker won the election.
             _ => self.look_for_controller(cx),
         }
     }
@@ -139,10 +142,10 @@ impl Broker {
         self.want_producer_ids(cx.now());
     }
 
-    /// Asks who is controller, and is told of the next change; nobody is: this broker runs for it.
+    /// Reads and watches `/controller`. If it does not exist, this broker runs for controller.
     pub(super) fn look_for_controller(&mut self, _: &mut Context<'_>) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
-        // Of a node that is not there only this leaves a watch.
+        // Only `exists` can set a watch on a znode that does not exist.
         beside.ask(Errand::Nothing, Request::exists(CONTROLLER, true));
         beside.ask(Errand::WhoControls, Request::get(CONTROLLER, false));
     }
@@ -160,7 +163,7 @@ impl Broker {
         self.look_for_controller(cx);
     }
 
-    /// Where the controller listens stands in the metadata.
+    /// Looks up the controller's address in the metadata.
     pub(super) fn find_controller(&mut self) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let port = beside.controller_id.and_then(|id| match id == beside.me {
@@ -175,7 +178,8 @@ impl Broker {
 }
 
 impl BesideZooKeeper {
-    /// Both nodes or none: who makes the one has written the other (`registerControllerAndIncrementControllerEpoch`).
+    /// Creates `/controller` and increments the controller epoch atomically
+    /// (`registerControllerAndIncrementControllerEpoch`).
     fn run_for_controller(&mut self, epoch: i32, epoch_version: i32, wall_ms: i64) {
         let data = Bytes::from(controller_json(self.version, self.me, wall_ms));
         let both = vec![

@@ -1,6 +1,6 @@
-//! What a broker asks of its controller beside clients' requests: other in-sync replicas, leave to stop, producer ids.
+//! A broker's own requests in ZooKeeper mode: ISR changes, controlled shutdown and producer id blocks.
 //!
-//! Serves the node. Invariant: a question whose controller is gone is put to the next one.
+//! A request to a controller that has gone is retried with the next one.
 
 use super::{BesideZooKeeper, Channels, Errand, admin::Asker, office::Wish};
 use crate::{BrokerConfig, BrokerStateName, node::Broker, replica::TopicIdPartition};
@@ -24,7 +24,7 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use ottla_zookeeper::{Answer, Request as Question, ZkError};
 
-/// What an answer of the controller is for.
+/// The purpose of a pending request to the controller.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Upwards {
     /// An ISR for a partition, proposed at this partition epoch.
@@ -32,15 +32,15 @@ pub(super) enum Upwards {
     Stop,
 }
 
-/// The way to the controller.
+/// The broker's channel to the controller and its controlled shutdown state.
 #[derive(Clone, Debug)]
 pub(super) struct Upward {
     pub(super) channels: Channels<Upwards>,
-    /// How often leave to stop is asked for (`controlled.shutdown.max.retries`), and when again.
+    /// The remaining controlled shutdown attempts (`controlled.shutdown.max.retries`), and the time of the next one.
     tries_left: u64,
     stop_at: Option<Time>,
     backoff_ms: u64,
-    /// The controller told this broker that it follows nobody any more.
+    /// Whether the controller has told this broker to stop fetching.
     pub(super) is_stopped: bool,
 }
 
@@ -64,14 +64,15 @@ impl Upward {
 }
 
 impl BesideZooKeeper {
-    /// Whether this broker is about to stop and follows nobody any more.
+    /// Whether this broker is shutting down and has stopped fetching.
     pub(crate) fn is_stopped(&self) -> bool {
         self.upward.is_stopped
     }
 }
 
 impl Broker {
-    /// Proposes an ISR to the controller; gives the request back if it goes the way of KRaft, as in 3.9.
+    /// Proposes an ISR to the controller. Returns the request if it should be sent as `AlterPartition`, as in KRaft and
+    /// in 3.9.
     pub(crate) fn propose_beside(
         &mut self,
         now: Time,
@@ -99,7 +100,7 @@ impl Broker {
         None
     }
 
-    /// Follows the controller, and asks for leave to stop.
+    /// Tracks controller changes and sends controlled shutdown requests.
     pub(super) fn tend_upward(&mut self, cx: &mut Context<'_>) {
         let (now, stops) = (cx.now(), self.lifecycle.state() == BrokerStateName::ControlledShutdown);
         let Some(beside) = self.observer.zookeeper_mut() else { return };
@@ -144,7 +145,7 @@ impl Broker {
         }
     }
 
-    /// Takes the next block of producer ids (`ZkProducerIdManager`).
+    /// Allocates the next block of producer ids (`ZkProducerIdManager`).
     pub(crate) fn take_producer_ids(&mut self) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let is_asked = |errand: &Errand| matches!(errand, Errand::ProducerIds | Errand::ProducerIdsTaken(_));
@@ -163,7 +164,7 @@ impl Broker {
                 beside.ask(Errand::ProducerIdsTaken(first), Question::set(PRODUCER_IDS, block, stat.version));
             }
             (Errand::ProducerIdsTaken(first), Ok(_)) => self.producer_ids = *first..*first + size,
-            // Another broker took it.
+            // Another broker took this block.
             (Errand::ProducerIdsTaken(_), Err(_)) => {
                 beside.ask(Errand::ProducerIds, Question::get(PRODUCER_IDS, false));
             }
@@ -172,7 +173,7 @@ impl Broker {
     }
 }
 
-/// A proposal as 2.8 sends it: topics by name, and no epochs of brokers.
+/// Converts `AlterPartition` to 2.8's `AlterIsr`, which has topic names and no broker epochs in the ISR.
 fn alter_isr(image: &MetadataImage, request: &AlterPartitionRequest) -> AlterIsrRequest {
     let partition = |data: &asked::PartitionData| AlterIsrPartition {
         index: data.partition_index,
@@ -191,7 +192,7 @@ fn alter_isr(image: &MetadataImage, request: &AlterPartitionRequest) -> AlterIsr
     }
 }
 
-/// The same back, for the controller.
+/// Converts `AlterIsr` to `AlterPartition`, for the controller.
 pub(super) fn alter_partition(image: &MetadataImage, request: &AlterIsrRequest) -> AlterPartitionRequest {
     let member = |id: &i32| asked::BrokerState::default().with_broker_id(BrokerId(*id)).with_broker_epoch(-1);
     let partition = |partition: &AlterIsrPartition| {
@@ -212,7 +213,7 @@ pub(super) fn alter_partition(image: &MetadataImage, request: &AlterIsrRequest) 
         .with_topics(request.topics.iter().map(topic).collect())
 }
 
-/// The controller's decision as 2.8 sends it.
+/// Converts the controller's response to 2.8's `AlterIsr` response.
 pub(super) fn alter_isr_answer(image: &MetadataImage, response: &AlterPartitionResponse) -> AlterIsrResponse {
     let partition = |data: &altered::PartitionData| AlteredIsrPartition {
         index: data.partition_index,
@@ -233,7 +234,7 @@ pub(super) fn alter_isr_answer(image: &MetadataImage, response: &AlterPartitionR
     }
 }
 
-/// The same back, for the leader.
+/// Converts an `AlterIsr` response to an `AlterPartition` response, for the leader.
 fn alter_partition_answer(image: &MetadataImage, response: &AlterIsrResponse) -> AlterPartitionResponse {
     let partition = |partition: &AlteredIsrPartition| {
         altered::PartitionData::default()

@@ -1,5 +1,5 @@
-//! Refusals in the words of 2.8 and 3.9, where controllers of KRaft have others (`AdminUtils`, `ZkAdminManager`). Serves clients; invariant: only words
-//! change, never what is decided.
+//! The error messages of Kafka 2.8 and 3.9 where they differ from KRaft's (`AdminUtils`, `ZkAdminManager`). Only the
+//! reported error changes, never the decision.
 
 use ottla_controller::MetadataImage;
 use ottla_wire::{
@@ -10,11 +10,11 @@ use ottla_wire::{
     str_bytes,
 };
 
-/// The type of topics among the things that have settings.
+/// The config resource type of topics.
 const TOPIC: i8 = 2;
 const COLLIDES: &str = "collides with existing topic:";
 
-/// Puts them into an answer. `default_factor` is `default.replication.factor`.
+/// Rewrites the error messages in a response. `default_factor` is `default.replication.factor`.
 pub(super) fn put(
     version: KafkaVersion,
     image: &MetadataImage,
@@ -66,7 +66,7 @@ pub(super) fn put(
     }
 }
 
-/// A value that can't be is told with whose it was to be; 2.8 blames the request.
+/// Adds the resource to an invalid-value error. Kafka 2.8 reports it as `INVALID_REQUEST`.
 fn of_resource(version: KafkaVersion, row: &mut AlterConfigsResourceResponse) {
     let Some(text) = row.error_message.as_deref().filter(|text| text.starts_with("Invalid value ")) else { return };
     let kind = if row.resource_type == TOPIC { "TOPIC" } else { "BROKER" };
@@ -92,7 +92,7 @@ pub(super) fn name_existing_topics(
     }
 }
 
-/// The answer about elections.
+/// Rewrites the error messages in an `ElectLeaders` response.
 pub(super) fn elected(mut answer: ElectLeadersResponse) -> ResponseKind {
     for topic in &mut answer.replica_election_results {
         for row in &mut topic.partition_result {
@@ -113,7 +113,7 @@ pub(super) fn elected(mut answer: ElectLeadersResponse) -> ResponseKind {
     answer.into()
 }
 
-/// What 2.8 says of a name that no topic can have (`Topic.validate`).
+/// Kafka 2.8's message for an invalid topic name (`Topic.validate`).
 fn illegal_name(name: &str) -> String {
     match name {
         "" => "Topic name is illegal, it can't be empty".to_owned(),
