@@ -1,6 +1,6 @@
-//! The page's two programs, side by side: what they do together is tested here.
+//! Links the site's two programs, so that `tests/` can test them together.
 //!
-//! Serves `tests/`. The window's program is `ottla-window`, the engine's `ottla-worker`; neither knows the other, both know
+//! `ottla-window` runs in the window and `ottla-worker` hosts the engine. Neither depends on the other; both depend on
 //! `ottla-view`.
 
 pub use ottla_view::envelope as message;

@@ -1,7 +1,6 @@
-//! Bash, and the small tools that command lines lean on, as processes.
+//! A subset of bash and the common Unix tools, as simulated processes.
 //!
-//! Serves the terminals. Invariant: what can be started beside the small tools stands in the catalogue that each program is handed; none
-//! of it is known here.
+//! This crate knows no other commands. They come from the catalogue that each program receives.
 
 mod error_message;
 pub mod lang;

@@ -1,9 +1,10 @@
-//! Producer, consumer and admin client as state machines, embedded in the processes of tools.
+//! The producer, consumer and admin client, as state machines that tools embed in their processes.
 //!
-//! Serves the shell's tools. Each client is fed with the process's inputs (`handle`), works when asked (`poll`), names
-//! the moment it wants to be asked again (`next_wakeup`) and speaks only Kafka's protocol. Invariants: what a client
-//! does depends only on its settings, its inputs and the process's random stream; failures carry the Java exception's
-//! class and message, log lines the Java client's wording.
+//! A client receives the process's inputs through `handle`, does its work in `poll`, and reports its next deadline
+//! through `next_wakeup`. It uses only Kafka's protocol.
+//!
+//! Its behavior depends only on its configuration, its inputs and the process's random stream. Errors have the Java
+//! exception's class and message, and log lines use the Java client's wording.
 
 mod admin;
 mod consumer;

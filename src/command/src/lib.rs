@@ -1,6 +1,6 @@
-//! What a command is: how it is called, what it starts, the catalogue of all commands, and what each of them needs.
+//! What all commands share: invocation, the catalogue type, files, dates and option parsing.
 //!
-//! Serves the shell and every tool, so that none needs the others. Invariant: nothing here knows a command by name.
+//! The shell and the tools depend on this crate instead of on each other. It knows no command by name.
 
 pub mod calendar;
 pub mod catalogue;

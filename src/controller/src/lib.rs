@@ -1,7 +1,7 @@
-//! Metadata records and image, controller, Raft quorum (KRaft).
+//! KRaft: metadata records, the metadata image, the controller and the Raft quorum.
 //!
-//! Serves the broker (image, observer) and the lab (controller nodes). Invariant: all state of the cluster is what replaying
-//! the committed part of `__cluster_metadata` gives; every decision is records first.
+//! Brokers use the image and the observer, and the lab runs controller nodes. The cluster's state is exactly the result
+//! of replaying the committed part of `__cluster_metadata`, and every decision is written as records first.
 
 pub mod answers;
 mod config;

@@ -1,7 +1,7 @@
-//! What brokers and controllers say happened. Serves whoever watches a run: event log, ledger, lessons, a server's own log.
+//! Typed events that brokers and controllers report. The event log, the ledger, lessons and the servers' own logs read
+//! them.
 //!
-//! Invariant: a fact is data first. Who needs to know something reads its fields; its sentence (`Display`) is for people, and
-//! nothing is ever read out of that.
+//! Code reads a fact's fields. Its `Display` text is only for people and is never parsed.
 
 mod broker;
 mod controller;
@@ -17,41 +17,41 @@ pub use controller::{BrokerChange, Change, ControllerFact, Decision, PartitionCh
 pub use log::{Because, DeletedSegment, LogFact, Stored};
 pub use partition::TopicPartition;
 
-/// What a partition is called in facts.
+/// The name of a partition in facts.
 pub type PartitionName = TopicPartition;
 
 use std::fmt::{Display, Formatter, Result};
 
-/// Something that happened in a broker or a controller.
+/// An event in a broker or a controller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// To a partition's replica, in the broker that says so.
+    /// An event of a partition's replica on the reporting broker.
     Log(PartitionName, LogFact),
-    /// To the broker itself.
+    /// An event of the broker itself.
     Broker(BrokerFact),
-    /// To a member of a group that the broker coordinates.
+    /// An event of a member of a group that the broker coordinates.
     Member(MemberFact),
-    /// To a controller, by its id.
+    /// An event of the controller with this id.
     Controller(i32, ControllerFact),
-    /// Between a controller, by its id, and the others of the quorum.
+    /// A Raft event of the controller with this id.
     Quorum(i32, QuorumFact),
-    /// A broker's heartbeat was due at the active controller and did not come.
+    /// A broker's session expired, because the active controller received no heartbeat in time.
     SessionOver {
         /// The broker.
         broker: i32,
-        /// How long that was waited for, in milliseconds (`broker.session.timeout.ms`).
+        /// The session timeout, in milliseconds (`broker.session.timeout.ms`).
         allowed_ms: u64,
     },
-    /// The active controller decided something.
+    /// A decision of the active controller.
     Decided(Decision),
-    /// The server can't go on.
+    /// A fatal error that stops the server.
     Fatal(String),
 }
 
 impl Display for Fact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
-            // Kafka's own sentence, which names the partition in its middle.
+            // Kafka's own message has the partition in the middle.
             Fact::Log(place, LogFact::TooFewInSync { isr, needed }) => log::too_few(f, place, isr, *needed),
             Fact::Log(place, what) => write!(f, "{place}: {what}"),
             Fact::Broker(what) => what.fmt(f),
@@ -67,7 +67,7 @@ impl Display for Fact {
     }
 }
 
-/// Numbers with commas between them.
+/// Joins ids with commas.
 fn listed(ids: &[i32]) -> String {
     ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }

@@ -1,6 +1,6 @@
-//! Kafka's own tools, their reference, and applications as developers write them, as processes.
+//! Kafka's command-line tools, their manual pages and the sample applications, as simulated processes.
 //!
-//! Serves the terminals. Invariant: a program here knows a cluster only through Kafka's protocol on its connections.
+//! They reach a cluster only through Kafka's protocol.
 
 mod apps;
 mod diagnostic;
@@ -25,17 +25,17 @@ use ottla_command::catalogue::Section;
 use ottla_world::{Pid, World};
 use tools::JavaProcess;
 
-/// The applications, for the catalogue.
+/// The sample applications, for the catalogue.
 pub const APPLICATIONS: Section = apps::SECTION;
 
-/// The options of a program as they are typed: its own, and those of its command if one is named.
+/// The option flags of a program, including those of its subcommand if one is given.
 pub fn flags(name: &str, command: Option<&str>) -> Vec<String> {
     let own = tools::options(name, command);
     let options = if own.is_empty() { apps::options(name).iter().collect() } else { own };
     options.iter().flat_map(|option| option.flags()).collect()
 }
 
-/// The Kafka clients inside a program of this crate, to look at; `None` if it is another one.
+/// The Kafka clients inside a process, or `None` if it is not a program of this crate.
 pub fn clients_of(world: &World, pid: Pid) -> Option<Clients<'_>> {
     world.process(pid).map(JavaProcess::clients)
 }

@@ -1,10 +1,10 @@
-//! A partition's log on a virtual disk: segments with their indexes, leader epochs, producer state and checkpoints.
+//! A partition's log on a simulated disk: segments with their indexes, leader epochs, producer state and checkpoints.
 //!
-//! Serves brokers (partitions) and controllers (`__cluster_metadata`). It knows nothing of requests.
+//! Brokers use it for partitions, and controllers for `__cluster_metadata`. It knows nothing about requests.
 //!
-//! Invariants: the files on the disk are the truth and have Kafka's names and formats; a log holds no reference to the
-//! disk (each call gets it) and is cheap to clone; nothing here panics on what stands in files or in batches from
-//! outside; whatever was flushed is still there after a power cut, in order.
+//! The files are the source of truth and have Kafka's names and formats. A log holds no reference to the disk, which
+//! each call receives, and is cheap to clone. Malformed files or batches never cause a panic. Flushed data survives a
+//! power cut, in order.
 
 mod checkpoint;
 mod cleaner;

@@ -1,10 +1,11 @@
-//! Kafka's record batches (format v2), the messages before them, compression codecs and checksums: pure functions over bytes.
+//! Kafka's record batches (format v2), the older message formats, compression codecs and checksums, as pure functions
+//! over bytes.
 //!
-//! Serves the log (which stores batches as they came), the broker (which checks and stamps them), the clients (which
-//! build and read them) and the tools (which print them). It knows nothing of any other crate.
+//! The log stores batches, the broker validates and stamps them, clients build and read them, and tools print them.
+//! This crate depends on no other Ottla crate.
 //!
-//! Invariants: nothing here panics on outside bytes; every length from outside is checked before anything is
-//! allocated for it; the same input gives the same bytes on every host.
+//! Untrusted bytes never cause a panic, and every length is checked before memory is allocated for it. The same input
+//! gives the same bytes on every platform.
 
 mod batch;
 mod batches;

@@ -1,6 +1,6 @@
-//! The terminals: bash with the small tools, Kafka's tools and the applications, joined.
+//! The terminals' shell, which combines bash and the Unix tools with Kafka's tools and the sample applications.
 //!
-//! Serves the lab. Invariant: a tool knows a cluster only through Kafka's protocol on its connections.
+//! Tools reach a cluster only through Kafka's protocol.
 
 pub mod complete;
 mod meant;

@@ -1,28 +1,29 @@
-//! Text files as people save them. Serves whoever reads lessons, journals and recordings; invariant: what an editor or a system does to a
-//! file without being asked (a byte order mark, its own line ends, UTF-16) changes nothing of what is read.
+//! Decodes text files such as lessons, journals and recordings. Byte order marks, line endings and UTF-16, which
+//! editors and systems may introduce, do not affect the result.
 
 pub mod date;
 
 use std::borrow::Cow;
 use thiserror::Error;
 
-/// Bytes that are no text.
+/// An error from decoding a text file.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum TextError {
-    /// Such as an old Windows code page, which can't be told from others.
+    /// The encoding is not supported, such as a legacy Windows code page, which cannot be detected reliably.
     #[error("line {line}: this is not UTF-8; save the file as UTF-8")]
     Encoding {
-        /// Counted from 1.
+        /// The line number, from 1.
         line: usize,
     },
 }
 
-/// The text of a file: UTF-8, or UTF-16 as Windows saves it.
+/// Decodes a file as UTF-8, or as UTF-16 as Windows saves it.
 ///
 /// # Errors
-/// Neither of both.
+/// Fails if the bytes are valid in neither encoding.
 pub fn text_of(bytes: &[u8]) -> Result<String, TextError> {
-    // What we read begins with a letter of ASCII: where half of it is zero it is UTF-16, with a mark or without.
+    // Our files start with an ASCII character, so a zero in the first two bytes means UTF-16 even without a byte order
+    // mark.
     let wide = match bytes {
         [0xff, 0xfe, rest @ ..] => Some((rest, true)),
         [0xfe, 0xff, rest @ ..] => Some((rest, false)),
@@ -48,7 +49,7 @@ pub fn text_of(bytes: &[u8]) -> Result<String, TextError> {
     })
 }
 
-/// A text without its byte order mark, each line ended by one `\n`.
+/// Removes the byte order mark and normalizes line endings to `\n`.
 pub fn plain(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if !text.contains('\r') {

@@ -1,17 +1,17 @@
-//! Kafka protocol messages and framing, API versions, error codes, configuration definitions.
+//! Kafka protocol messages and framing, API versions, error codes and configuration definitions.
 //!
-//! This crate is the only door to Kafka's protocol for all others: they use [`messages`] from here and never name
-//! the codec crate themselves. It holds no state, reads no clock and never panics on bytes from outside.
+//! All other crates use Kafka's protocol through this one: they import [`messages`] from here and never name the codec
+//! crate. It holds no state, reads no clock and never panics on untrusted bytes.
 //!
-//! * [`frame`]: requests and responses to and from the bytes that travel.
-//! * [`guide`]: frames field by field, for people.
-//! * [`allowed`]: what clients may do, as answers tell it.
-//! * [`api`]: which APIs and versions a broker and a controller speak.
-//! * [`error_code`]: Kafka's errors by number, name, exception and message.
-//! * [`config`]: definitions and validation of configuration keys, with Kafka's own messages.
-//! * [`scram`]: passwords of users, hashed.
-//! * [`KafkaVersion`]: which Kafka a cluster is.
-//! * [`java`]: the few habits of Java's library that reach Kafka's output (hash codes, hash order, UUID text).
+//! - [`frame`]: encodes and decodes requests and responses.
+//! - [`guide`]: explains frames field by field, for display.
+//! - [`allowed`]: the authorized operations that responses report.
+//! - [`api`]: the APIs and versions that brokers and controllers support.
+//! - [`error_code`]: Kafka's errors by number, name, exception and message.
+//! - [`config`]: definitions and validation of configuration keys, with Kafka's own messages.
+//! - [`scram`]: hashing of users' passwords.
+//! - [`KafkaVersion`]: the Kafka version of a cluster.
+//! - [`java`]: the Java library behavior that shows in Kafka's output (hash codes, hash order, UUID text).
 
 pub mod allowed;
 pub mod api;

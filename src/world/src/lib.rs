@@ -1,8 +1,8 @@
-//! The virtual world: one clock, one queue of events, hosts with disks, links with latency, connections that carry
-//! frames, terminals and pipes, and processes as pure state machines.
+//! The simulated world: one clock, one event queue, hosts with disks, links with latency, connections that carry
+//! frames, terminals, pipes, and processes as pure state machines.
 //!
-//! Serves every other crate of the engine. Invariant: a world is a value. Same seed and same inputs give the same run,
-//! natively and in wasm; cloning a world is a checkpoint. It knows nothing of Kafka.
+//! A world is a plain value, so cloning it creates a checkpoint. The same seed and inputs give the same run, natively
+//! and in wasm. This crate knows nothing about Kafka.
 
 mod containers;
 mod context;

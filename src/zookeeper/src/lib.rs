@@ -1,8 +1,8 @@
-//! ZooKeeper, as clusters of Kafka before 4.0 need it: its client protocol, servers that keep a tree of nodes together, and the session that
-//! brokers and tools embed.
+//! ZooKeeper, as far as Kafka before 4.0 needs it: the client protocol, servers that replicate a tree of znodes
+//! (`ServerNode`), and the client session that brokers and tools embed (`Session`).
 //!
-//! Serves labs (`ServerNode`), brokers and tools (`Session`). Invariant: what is changed is decided by one server, is on the disks of a
-//! majority before anybody is told, and happens everywhere in the same order.
+//! One leader orders all changes. Each change is on the disks of a majority before it is acknowledged, and all servers
+//! apply changes in the same order.
 
 mod acl;
 mod client;
