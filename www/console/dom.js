@@ -9,11 +9,17 @@
 /** The handlers that `patch` carries over. */
 const HANDLERS = ['onclick', 'onpointerenter', 'onpointerleave', 'onfocus', 'onblur', 'oninput', 'onkeydown'];
 
-/** @param {Child[]} children */
-const toNodes = (children) => children.flat(2).flatMap((child) => {
-  if (!child) return [];
-  return [typeof child === 'string' ? new Text(child) : child];
-});
+/**
+ * @param {Child[]} children
+ * @param {Node[]} [nodes]
+ */
+function toNodes(children, nodes = []) {
+  for (const child of children) {
+    if (Array.isArray(child)) toNodes(child, nodes);
+    else if (child) nodes.push(typeof child === 'string' ? document.createTextNode(child) : child);
+  }
+  return nodes;
+}
 
 /**
  * @param {Element} node
@@ -37,7 +43,7 @@ function fill(node, attributes, children) {
     if (typeof value === 'function') Reflect.set(node, name, value);
     else if (value !== undefined && value !== false) setAttribute(node, name, value === true ? '' : String(value));
   }
-  for (const child of toNodes(children)) node.append(child);
+  for (const child of toNodes(children)) node.appendChild(child);
   return node;
 }
 
@@ -65,16 +71,28 @@ export const svg = (tag, attributes, ...children) =>
  * @param {...Child} children
  */
 export function patch(parent, ...children) {
-  const wanted = toNodes(children);
-  const existing = [...parent.childNodes];
-  for (const extra of existing.slice(wanted.length)) extra.remove();
-  wanted.forEach((node, index) => {
-    const old = existing[index];
+  patchChildren(parent, toNodes(children));
+}
+
+/**
+ * @param {Node} parent
+ * @param {Node[]} wanted
+ */
+function patchChildren(parent, wanted) {
+  let old = parent.firstChild;
+  for (const node of wanted) {
+    const next = old?.nextSibling ?? null;
     if (!old) parent.appendChild(node);
     else if (old.nodeName !== node.nodeName) old.replaceWith(node);
     else if (old instanceof Element && node instanceof Element) patchElement(old, node);
     else if (old.nodeValue !== node.nodeValue) old.nodeValue = node.nodeValue;
-  });
+    old = next;
+  }
+  while (old) {
+    const next = old.nextSibling;
+    old.remove();
+    old = next;
+  }
 }
 
 /**
@@ -83,7 +101,12 @@ export function patch(parent, ...children) {
  */
 function patchElement(old, wanted) {
   for (const name of old.getAttributeNames()) if (!wanted.hasAttribute(name)) old.removeAttribute(name);
-  for (const { name, value } of wanted.attributes) if (old.getAttribute(name) !== value) setAttribute(old, name, value);
-  if (old.matches('button, input')) for (const name of HANDLERS) Reflect.set(old, name, Reflect.get(wanted, name));
-  patch(old, [...wanted.childNodes]);
+  for (const name of wanted.getAttributeNames()) {
+    const value = wanted.getAttribute(name) ?? '';
+    if (old.getAttribute(name) !== value) setAttribute(old, name, value);
+  }
+  if (old.nodeName === 'BUTTON' || old.nodeName === 'INPUT') for (const name of HANDLERS) Reflect.set(old, name, Reflect.get(wanted, name));
+  const children = [];
+  for (let child = wanted.firstChild; child; child = child.nextSibling) children.push(child);
+  patchChildren(old, children);
 }

@@ -3,6 +3,7 @@ import { t } from './messages.js';
 
 const NUMBERS = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
 const SMALL_NUMBERS = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
+const UTF8 = new TextEncoder();
 /** Control characters, and the characters that reorder the text around them. */
 const INVISIBLE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
 
@@ -87,6 +88,6 @@ export function readable(name, value) {
  */
 export function keyColor(key) {
   let hash = 0xcbf29ce484222325n;
-  for (const byte of new TextEncoder().encode(key.slice(0, 40))) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
+  for (const byte of UTF8.encode(key.slice(0, 40))) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
   return `key-${(hash >> 32n) % 7n}`;
 }

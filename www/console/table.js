@@ -118,7 +118,8 @@ export class VirtualTable {
     if (this.#cursor >= first && this.#cursor < last) this.node.setAttribute('aria-activedescendant', `row-${this.#cursor}`);
     else this.node.removeAttribute('aria-activedescendant');
     this.#space.style.blockSize = `${rows.length * height}px`;
-    this.#window.style.cssText = `--row: ${height}px; translate: 0 ${first * height}px`;
+    this.#window.style.setProperty('--row', `${height}px`);
+    this.#window.style.translate = `0 ${first * height}px`;
     patch(this.#window, rows.slice(first, last).map((row, offset) => {
       const index = first + offset;
       const style = `table-row${index === this.#cursor ? ' is-cursor' : ''}`;
