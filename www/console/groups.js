@@ -15,6 +15,12 @@ const MAX_GROUPS = 200;
 const name = (text) => visible(truncate(text, 120));
 
 /**
+ * A group's lag. Partition leaders load a share group's offsets only while it has members, so it can be unknown.
+ * @param {GroupSummary} group
+ */
+const knownLag = ({ kind, topics, lag }) => (kind === 'share' && Object.keys(topics).length === 0 ? t('lag-unknown') : lag);
+
+/**
  * @param {Page} page
  * @param {string} id
  */
@@ -26,7 +32,7 @@ export const groupLink = (page, id) => link(page, ['group', id], name(id) || '""
  */
 export function lagCell(page, group) {
   const trend = lagTrend(group, page.cluster.now_us);
-  return h('span', { class: trend === 'increasing' && 'warn' }, t(`lag-${trend}`, { lag: group.lag }));
+  return h('span', { class: trend === 'increasing' && 'warn' }, t(`lag-${trend}`, { lag: knownLag(group) }));
 }
 
 /**
@@ -58,7 +64,7 @@ export function groupsView(page) {
  * @returns {Action}
  */
 function deletion(page, group) {
-  const values = { group: name(group.id), count: group.members, lag: group.lag };
+  const values = { group: name(group.id), count: group.members, lag: knownLag(group) };
   return {
     command: groupTool(page.cluster, group, '--delete'), label: t('delete-group'),
     notice: group.members > 0 ? notice('refused', 'delete-group-active', values) : notice('loss', 'delete-group-loss', values),
@@ -79,7 +85,7 @@ function offsetsTable(page, { kind }, { members, offsets }) {
     ];
   });
   const columns = [t('partition'), t('consumer'), t(kind === 'share' ? 'start-offset' : 'committed-offset'), t('end-offset'), t('lag'), t('lag-history')];
-  return rows.length > 0 ? list(columns, rows, 'has-plot') : empty(t('no-offsets'));
+  return rows.length > 0 ? list(columns, rows, 'has-plot') : (kind === 'share' ? empty(t('share-offsets-unknown'), t('share-offsets-unknown-text')) : empty(t('no-offsets')));
 }
 
 /** @param {Group} group */
@@ -106,7 +112,7 @@ export function groupView(page, id = '', tab = 'offsets') {
   const update = async () => {
     const group = page.cluster.groups.find((each) => each.id === id);
     patch(actions, group && actionButton(page, t('delete'), deletion(page, group), 'link bad'));
-    patch(summary, group && t('group-summary', { count: group.members, state: group.state, kind: group.kind, coordinator: String(group.coordinator), lag: group.lag }));
+    patch(summary, group && t('group-summary', { count: group.members, state: group.state, kind: group.kind, coordinator: String(group.coordinator), lag: knownLag(group) }));
     if (!group) {
       reset?.close?.();
       reset = undefined;

@@ -47,13 +47,14 @@ function previewRow(move) {
  * @param {GroupSummary} group
  * @param {Move[]} moves
  */
-function consequence({ id, members }, moves) {
+function consequence({ id, kind, members }, moves) {
   const group = visible(truncate(id, 80));
   const skipped = moves.reduce((sum, move) => sum + Math.max(0, distance(move)), 0);
   const redelivered = moves.reduce((sum, move) => sum + Math.max(0, -distance(move)), 0);
   if (members > 0) return notice('refused', 'reset-active', { group, count: members });
   if (moves.some(({ bounds }) => !bounds)) return notice('refused', 'reset-offline');
   if (moves.some((move) => move.target === null)) return notice('refused', 'reset-no-shift');
+  if (kind === 'share' && moves.some(({ current }) => current === null)) return notice('warning', 'reset-share');
   if (skipped > 0) return notice('loss', redelivered > 0 ? 'reset-both' : 'reset-skips', { group, count: skipped, redelivered });
   return redelivered > 0 ? notice('warning', 'reset-redelivers', { count: redelivered }) : undefined;
 }

@@ -400,7 +400,12 @@ lag-plot = Lag of { $name } over the last minute
 lag-steady = { $lag }
 lag-increasing = { $lag } (increasing)
 lag-decreasing = { $lag } (decreasing)
+lag-unknown = unknown
 no-offsets = The group has no offsets
+share-offsets-unknown = The console shows a share group's offsets only while it has members
+share-offsets-unknown-text = Run the command below to read them from the share coordinator.
+reset-share = The share group's delivery state will be discarded
+reset-share-text = Records from the new offset on are delivered again, even if they were acknowledged. Earlier ones are skipped.
 no-members = The group has no active members
 tab-offsets = Offsets and lag
 tab-members = Members
@@ -426,7 +431,7 @@ effect = Effect
 reset-redelivered = { $count } redelivered
 reset-skipped = { $count } skipped
 reset-no-change = No change
-reset-no-offset = No committed offset yet
+reset-no-offset = No current offset to compare with
 reset-active = { $count ->
     [one] { $group } has { $count } active member
    *[other] { $group } has { $count } active members
