@@ -26,7 +26,7 @@ mod writers;
 
 use crate::{
     Cluster, Ledger,
-    protocol::{ClientRoute, EventLine, LAPTOP, NodeState, OffsetsPast, WriterPast},
+    protocol::{ClientRoute, EventLine, LAPTOP, NodeState, OffsetHistory, ProducerHistory},
 };
 pub(crate) use causes::link;
 pub use dealings::{Creation, Dealings, Refusal, Waited};
@@ -306,12 +306,12 @@ impl Activity {
     }
 
     /// The producers' metrics over time.
-    pub(crate) fn writers(&self) -> Vec<WriterPast> {
+    pub(crate) fn writers(&self) -> Vec<ProducerHistory> {
         self.writers.rows()
     }
 
     /// A group's offsets over time, by partition.
-    pub(crate) fn offsets_past(&self, group: &str) -> Vec<OffsetsPast> {
+    pub(crate) fn offsets_past(&self, group: &str) -> Vec<OffsetHistory> {
         self.lags.of(group)
     }
 

@@ -15,7 +15,7 @@ use crate::{
     history::History,
     metrics::MetricHistory,
     programs::Programs,
-    protocol::{Editing, EventLine, LabInput, TerminalChunk},
+    protocol::{EditRequest, EventLine, LabInput, TerminalChunk},
     replay::Origin,
     server,
     xray::Xray,
@@ -50,7 +50,7 @@ pub struct Lab {
     stopped_at_interesting: bool,
     is_astray: bool,
     /// Requests to edit a file that the host has not taken yet.
-    editing: Vec<Editing>,
+    editing: Vec<EditRequest>,
     /// A scratch buffer, reused between events to avoid allocations.
     trace: Vec<TraceEvent>,
     /// The shells of the terminals.

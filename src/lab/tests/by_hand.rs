@@ -2,7 +2,7 @@
 
 use ottla_lab::{
     Lab, LabConfig,
-    protocol::{EventLine, Fault, FaultKind, Happened, LabInput, NodeAction},
+    protocol::{EventKind, EventLine, Fault, FaultKind, LabInput, NodeAction},
 };
 use ottla_wire::KafkaVersion;
 
@@ -167,9 +167,9 @@ fn a_broker_may_have_the_number_0() {
     lab.apply(&kill);
     lab.run_for_ms(100);
     let events = lab.take_events();
-    let fault = Happened::Fault(Fault { node: 0, pid: None, what: FaultKind::Killed });
+    let fault = EventKind::Fault(Fault { node: 0, pid: None, what: FaultKind::Killed });
     assert!(events.iter().any(|event| event.what == fault), "{events:?}");
-    let ended = |event: &&EventLine| matches!(event.what, Happened::Ended { .. });
+    let ended = |event: &&EventLine| matches!(event.what, EventKind::Ended { .. });
     assert_eq!(events.iter().find(ended).map(|event| event.node), Some(Some(0)));
     let programs = lab.view().ended;
     assert!(programs.iter().all(|program| !program.command.contains("kafka.Kafka")), "{programs:?}");

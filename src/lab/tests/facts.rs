@@ -2,7 +2,7 @@
 
 use ottla_lab::{
     Lab, LabConfig,
-    protocol::{Change, EventLine, Happened, LabInput, Missed, Reason},
+    protocol::{Change, EventKind, EventLine, LabInput, MissedDeadline, Reason},
 };
 
 const SERVER: &str = "--bootstrap-server localhost:9092";
@@ -33,7 +33,7 @@ fn create(lab: &mut Lab, topic: &str, options: &str) {
 }
 
 /// An event's time, node, `interesting` flag and content.
-type Line = (u64, Option<i32>, bool, Happened);
+type Line = (u64, Option<i32>, bool, EventKind);
 
 /// Runs a scenario that loses records on a topic with this name. Returns the events with the name removed.
 fn life(name: &str) -> (Vec<Line>, [u64; 3]) {
@@ -80,7 +80,7 @@ fn a_topic_called_leaderboard_is_a_topic() {
     let created = Change::TopicCreated("leaderboard".into());
     let events = lab.take_events();
     let decided = events.iter().filter(|event| match &event.what {
-        Happened::Decided { reason, changes } => *reason == Reason::Client && changes.contains(&created),
+        EventKind::Decided { reason, changes } => *reason == Reason::Client && changes.contains(&created),
         _ => false,
     });
     assert_eq!(decided.count(), 1);
@@ -97,13 +97,13 @@ fn a_follower_that_is_late_is_told_before_it_is_out_of_sync() {
     lab.run_for_ms(60_000);
     let events = lab.take_events();
     let late = events.iter().position(|event| match &event.what {
-        Happened::FollowerLate { topic, follower: 3, behind_ms, allowed_ms, .. } => {
+        EventKind::FollowerLate { topic, follower: 3, behind_ms, allowed_ms, .. } => {
             topic == "t" && event.node == Some(2) && behind_ms > allowed_ms
         }
         _ => false,
     });
     let out = events.iter().position(|event| match &event.what {
-        Happened::Decided { reason: Reason::Leader, changes } => changes.iter().any(|change| match change {
+        EventKind::Decided { reason: Reason::Leader, changes } => changes.iter().any(|change| match change {
             Change::Partition(change) => change.isr_before.contains(&3) && !change.isr.contains(&3),
             _ => false,
         }),
@@ -126,7 +126,7 @@ fn one_thing_leads_to_another() {
     run(&mut lab, "fault heal && fault start 2");
     lab.run_for_ms(15_000);
     let events = lab.take_events();
-    let cut = events.iter().find(|event| matches!(event.what, Happened::Truncated { .. })).unwrap();
+    let cut = events.iter().find(|event| matches!(event.what, EventKind::Truncated { .. })).unwrap();
     let why = |event: &&EventLine| event.because.map(|id| &events[id as usize]);
     let chain: Vec<&str> = std::iter::successors(Some(cut), why).map(|event| event.text.as_str()).collect();
     let expected = [
@@ -155,16 +155,16 @@ fn members_that_are_late_are_told_with_what_they_missed() {
     let events = lab.take_events();
     let missed = |wanted: &str| {
         let late = events.iter().find_map(|event| match &event.what {
-            Happened::MemberLate { group, missed, allowed_ms, .. } if group == wanted => Some((*missed, *allowed_ms)),
+            EventKind::MemberLate { group, missed, allowed_ms, .. } if group == wanted => Some((*missed, *allowed_ms)),
             _ => None,
         });
         late.unwrap_or_else(|| panic!("nobody of {wanted} was late"))
     };
-    assert_eq!(missed("classic"), (Missed::Heartbeat, 45_000));
-    assert_eq!(missed("new"), (Missed::Heartbeat, 45_000));
-    assert_eq!(missed("slow"), (Missed::Poll, 9000));
+    assert_eq!(missed("classic"), (MissedDeadline::Heartbeat, 45_000));
+    assert_eq!(missed("new"), (MissedDeadline::Heartbeat, 45_000));
+    assert_eq!(missed("slow"), (MissedDeadline::Poll, 9000));
     for group in ["classic", "new", "slow"] {
-        let is_new = |event: &EventLine| matches!(&event.what, Happened::Rebalanced { group: of, .. } if of == group);
+        let is_new = |event: &EventLine| matches!(&event.what, EventKind::Rebalanced { group: of, .. } if of == group);
         assert!(events.iter().any(is_new), "{group}");
     }
 }

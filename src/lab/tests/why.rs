@@ -3,7 +3,7 @@
 
 use ottla_lab::{
     Lab, LabConfig,
-    protocol::{LabInput, LedgerEntryKind, Trouble, Why},
+    protocol::{Explanation, LabInput, LedgerEntryKind, Symptom},
 };
 
 const SERVER: &str = "--bootstrap-server localhost:9092";
@@ -14,7 +14,7 @@ struct Case {
     /// `$` runs a command to completion, `&` starts one, and `~` waits for some seconds. `kafka-…` tools get
     /// `--bootstrap-server` added.
     story: &'static str,
-    asks: fn(&Lab) -> Trouble,
+    asks: fn(&Lab) -> Symptom,
     /// The expected causes as event log text, newest first. `*` matches any number of other causes, and `N` a process
     /// id.
     chain: &'static [&'static str],
@@ -30,7 +30,7 @@ const CASES: &[Case] = &[
             $ echo two | kafka-console-producer --topic tips --request-required-acks 1
             $ fault kill 1
             ~ 15",
-        asks: |_| Trouble::Records(LedgerEntryKind::Lost, "tips-0".into(), 0),
+        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "tips-0".into(), 0),
         chain: &["controller: tips-0 leader=1->2 *", "*", "node 1 killed", "process N received an acknowledgement for records in tips-0 (acks=1)", "link from broker-1 to broker-2 cut"],
     },
     Case {
@@ -45,7 +45,7 @@ const CASES: &[Case] = &[
             $ fault start 3
             ~ 8
             $ kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean --topic payments --partition 0",
-        asks: |_| Trouble::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
+        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
         chain: &["controller: payments-0 leader=-1->3 *", "node 1 killed", "process N received an acknowledgement for records in payments-0 (acks=all)", "node 3 killed"],
     },
     Case {
@@ -59,7 +59,7 @@ const CASES: &[Case] = &[
             ~ 15
             $ fault start 3
             ~ 20",
-        asks: |_| Trouble::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
+        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
         chain: &["*", "process N received an acknowledgement for records in payments-0 (acks=all)", "node 3 killed"],
     },
     Case {
@@ -71,7 +71,7 @@ const CASES: &[Case] = &[
             ~ 15
             $ fault start 2
             ~ 15",
-        asks: |_| Trouble::Records(LedgerEntryKind::Lost, "notes-0".into(), 0),
+        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "notes-0".into(), 0),
         chain: &["*", "broker-2 lost power"],
     },
     Case {
@@ -117,7 +117,7 @@ const CASES: &[Case] = &[
             ~ 5
             $ fault pause 1
             ~ 3",
-        asks: |lab| Trouble::Waits(program(lab, "perf-test")),
+        asks: |lab| Symptom::Waits(program(lab, "perf-test")),
         chain: &["process N got no response from node 1", "node 1 paused"],
     },
     Case {
@@ -128,7 +128,7 @@ const CASES: &[Case] = &[
             ~ 4
             $ fault pause 3
             ~ 4",
-        asks: |lab| Trouble::Waits(program(lab, "producer")),
+        asks: |lab| Symptom::Waits(program(lab, "producer")),
         chain: &["node 3 paused"],
     },
     Case {
@@ -137,7 +137,7 @@ const CASES: &[Case] = &[
             $ kafka-topics --create --topic payments --replica-assignment 1:2:3
             $ fault pause 3
             ~ 15",
-        asks: |_| Trouble::OutOfSync("payments-0".into(), 3),
+        asks: |_| Symptom::OutOfSync("payments-0".into(), 3),
         chain: &["controller: payments-0 *", "Fencing broker 3 because its session has timed out.", "node 3 paused"],
     },
     Case {
@@ -147,7 +147,7 @@ const CASES: &[Case] = &[
             $ fault link 1 3 cut
             $ echo rent | kafka-console-producer --topic payments --request-required-acks 1
             ~ 60",
-        asks: |_| Trouble::OutOfSync("payments-0".into(), 3),
+        asks: |_| Symptom::OutOfSync("payments-0".into(), 3),
         chain: &["controller: payments-0 *", "payments-0: replica 3 has not caught up *", "link * cut"],
     },
     Case {
@@ -158,7 +158,7 @@ const CASES: &[Case] = &[
             ~ 15
             $ fault kill 1
             ~ 15",
-        asks: |_| Trouble::Leaderless("payments-0".into()),
+        asks: |_| Symptom::Leaderless("payments-0".into()),
         chain: &["controller: payments-0 leader=1->none *", "*", "node 1 killed", "*", "node 3 killed"],
     },
     Case {
@@ -167,7 +167,7 @@ const CASES: &[Case] = &[
             $ kafka-topics --create --topic payments --replica-assignment 2
             $ fault kill 2
             ~ 15",
-        asks: |_| Trouble::Leaderless("payments-0".into()),
+        asks: |_| Symptom::Leaderless("payments-0".into()),
         chain: &["controller: payments-0 leader=2->none *", "*", "node 2 killed"],
     },
     Case {
@@ -180,7 +180,7 @@ const CASES: &[Case] = &[
             ~ 5
             & (echo coffee; sleep 60) | kafka-console-producer --topic payments
             ~ 5",
-        asks: |lab| Trouble::Refused(program(lab, "producer")),
+        asks: |lab| Symptom::Refused(program(lab, "producer")),
         chain: &["The size of the current ISR : 1 is insufficient *", "*", "node 3 received SIGTERM", "*", "node 2 received SIGTERM"],
     },
     Case {
@@ -191,7 +191,7 @@ const CASES: &[Case] = &[
             ~ 5
             & kafka-producer-perf-test --topic orders --num-records 60 --throughput 1 --payload-monotonic --transactional-id shop --transaction-duration-ms 60000
             ~ 5",
-        asks: |lab| Trouble::Refused(program(lab, "--num-records 600")),
+        asks: |lab| Symptom::Refused(program(lab, "--num-records 600")),
         chain: &["*", "process N started with transactional.id shop"],
     },
     Case {
@@ -202,7 +202,7 @@ const CASES: &[Case] = &[
             ~ 8
             & kafka-console-consumer --topic orders --group packing --consumer-property client.id=second
             ~ 8",
-        asks: |lab| Trouble::Idle(idle(lab)),
+        asks: |lab| Symptom::Idle(idle(lab)),
         chain: &["group packing: rebalanced, generation 2", "process N started", "controller: topic orders created*"],
     },
     Case {
@@ -214,7 +214,7 @@ const CASES: &[Case] = &[
             ~ 12
             $ pkill -9 -f ConsoleConsumer
             ~ 10",
-        asks: |_| Trouble::Behind("billing".into()),
+        asks: |_| Symptom::Behind("billing".into()),
         chain: &["process N exited with code 137"],
     },
     Case {
@@ -225,7 +225,7 @@ const CASES: &[Case] = &[
             ~ 10
             & order-producer --topic orders --rate 8 --keys random:200 --quiet
             ~ 20",
-        asks: |_| Trouble::Behind("billing".into()),
+        asks: |_| Symptom::Behind("billing".into()),
         chain: &["orders receives * records per second", "group billing consumes * records per second"],
     },
     Case {
@@ -238,7 +238,7 @@ const CASES: &[Case] = &[
             ~ 6
             $ pkill -9 -f max-messages
             ~ 15",
-        asks: |_| Trouble::SharedOut("south".into()),
+        asks: |_| Symptom::SharedOut("south".into()),
         chain: &["group south: rebalanced, generation *", "group south: member * removed after * ms without a heartbeat *", "process N exited with code 137"],
     },
     Case {
@@ -248,7 +248,7 @@ const CASES: &[Case] = &[
             $ order-producer --topic orders --count 12 --rate 0 --quiet
             & order-processor --group billing --work-ms 1500 --property max.poll.interval.ms=10000
             ~ 16",
-        asks: |lab| Trouble::PutOut(program(lab, "order-processor")),
+        asks: |lab| Symptom::PutOut(program(lab, "order-processor")),
         chain: &["group billing: member * left after * ms without a poll *", "process N did not call poll() again for 10000 ms"],
     },
     Case {
@@ -262,7 +262,7 @@ const CASES: &[Case] = &[
             $ pkill -9 -f order-processor
             & order-processor --group billing --work-ms 500
             ~ 60",
-        asks: |_| Trouble::ReadAgain("billing".into()),
+        asks: |_| Symptom::ReadAgain("billing".into()),
         chain: &["process N started consuming orders-0 at offset 0", "*", "process N exited with code 137"],
     },
     Case {
@@ -272,7 +272,7 @@ const CASES: &[Case] = &[
             ~ 8
             $ fault kill 12
             ~ 8",
-        asks: |_| Trouble::Undecided,
+        asks: |_| Symptom::Undecided,
         chain: &["node 12 killed", "node 11 killed"],
     },
     Case {
@@ -282,7 +282,7 @@ const CASES: &[Case] = &[
             ~ 2
             $ fault pause 13
             ~ 8",
-        asks: |_| Trouble::Down(12),
+        asks: |_| Symptom::Down(12),
         chain: &["node 13 paused", "node 12 killed"],
     },
     Case {
@@ -292,7 +292,7 @@ const CASES: &[Case] = &[
             $ fault disk 2 full
             & seq 2000 | kafka-console-producer --topic orders --request-required-acks 1
             ~ 10",
-        asks: |_| Trouble::Down(2),
+        asks: |_| Symptom::Down(2),
         chain: &["exited with code 1", "disk of broker-2 is full"],
     },
 ];
@@ -338,15 +338,15 @@ fn tool(word: &str, line: &str) -> String {
     }
 }
 
-fn entry(lab: &Lab, kind: LedgerEntryKind) -> Trouble {
+fn entry(lab: &Lab, kind: LedgerEntryKind) -> Symptom {
     let ledger = lab.view().ledger;
     let entry = ledger.entries.iter().find(|entry| entry.kind == kind).unwrap_or_else(|| panic!("{ledger:?}"));
-    Trouble::Records(kind, format!("{}-{}", entry.topic, entry.partition), entry.first_offset)
+    Symptom::Records(kind, format!("{}-{}", entry.topic, entry.partition), entry.first_offset)
 }
 
-fn complaint(lab: &Lab, of: &str) -> Trouble {
+fn complaint(lab: &Lab, of: &str) -> Symptom {
     let said = lab.activity().diagnostics();
-    Trouble::Complaint(
+    Symptom::Complaint(
         said.iter().find(|said| said.line.contains(of)).unwrap_or_else(|| panic!("{said:?}")).line.clone(),
     )
 }
@@ -391,7 +391,7 @@ fn is_chain(texts: &[&str], wanted: &[&str]) -> bool {
     }
 }
 
-fn texts(why: &Why) -> Vec<&str> {
+fn texts(why: &Explanation) -> Vec<&str> {
     why.chain.iter().map(|cause| cause.event.text.as_str()).collect()
 }
 
@@ -432,20 +432,20 @@ fn what_is_well_has_no_cause() {
     assert_eq!(lab.troubles(), []);
     let reader = lab.view().clients.iter().find(|client| client.group.is_some()).unwrap().pid;
     for trouble in [
-        Trouble::Records(LedgerEntryKind::Lost, "orders-0".into(), 0),
-        Trouble::Records(LedgerEntryKind::Lost, "no name".into(), 0),
-        Trouble::Complaint("ERROR nobody said that".into()),
-        Trouble::Idle(reader),
-        Trouble::Idle(u32::MAX),
-        Trouble::Waits(program(&lab, "producer")),
-        Trouble::Refused(program(&lab, "producer")),
-        Trouble::PutOut(reader),
-        Trouble::Behind("packing".into()),
-        Trouble::ReadAgain("packing".into()),
-        Trouble::OutOfSync("orders-0".into(), 2),
-        Trouble::Leaderless("orders-0".into()),
-        Trouble::Down(2),
-        Trouble::Undecided,
+        Symptom::Records(LedgerEntryKind::Lost, "orders-0".into(), 0),
+        Symptom::Records(LedgerEntryKind::Lost, "no name".into(), 0),
+        Symptom::Complaint("ERROR nobody said that".into()),
+        Symptom::Idle(reader),
+        Symptom::Idle(u32::MAX),
+        Symptom::Waits(program(&lab, "producer")),
+        Symptom::Refused(program(&lab, "producer")),
+        Symptom::PutOut(reader),
+        Symptom::Behind("packing".into()),
+        Symptom::ReadAgain("packing".into()),
+        Symptom::OutOfSync("orders-0".into(), 2),
+        Symptom::Leaderless("orders-0".into()),
+        Symptom::Down(2),
+        Symptom::Undecided,
     ] {
         assert_eq!(lab.why(&trouble), None, "{trouble:?}");
     }

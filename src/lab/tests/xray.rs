@@ -2,7 +2,7 @@
 
 use ottla_lab::{
     Lab, LabConfig,
-    protocol::{ChangeRow, Changed, FieldRow, LabInput, NodeAction, XrayView},
+    protocol::{ChangeKind, ChangeRow, FieldRow, LabInput, NodeAction, XrayView},
 };
 
 const B: &str = "--bootstrap-server localhost:9092";
@@ -28,7 +28,7 @@ fn apis(xray: &XrayView) -> Vec<&str> {
     xray.exchanges.iter().map(|exchange| exchange.api.as_str()).collect()
 }
 
-fn change(what: Changed, name: &str, before: Option<&str>, after: Option<&str>) -> ChangeRow {
+fn change(what: ChangeKind, name: &str, before: Option<&str>, after: Option<&str>) -> ChangeRow {
     ChangeRow { what, name: name.into(), before: before.map(Into::into), after: after.map(Into::into) }
 }
 
@@ -48,7 +48,7 @@ fn a_created_topic_was_asked_for_and_is_there() {
     assert_eq!((apis(&xray).first(), xray.left_out, xray.forgotten), (Some(&"ApiVersions"), 0, false));
     let create = xray.exchanges.iter().find(|exchange| exchange.api == "CreateTopics").unwrap();
     assert!(create.errors.is_empty() && create.answer.unwrap().0 > create.at_us);
-    assert_eq!(xray.changes, [change(Changed::Topic, "orders", None, Some("3"))]);
+    assert_eq!(xray.changes, [change(ChangeKind::Topic, "orders", None, Some("3"))]);
 
     let opened = lab.xray_exchange(line, create.number).unwrap();
     assert_eq!(find(&opened.request.fields, "NumPartitions").unwrap().value, "3");
@@ -89,7 +89,7 @@ fn what_a_fault_changes_comes_later() {
     let of = |rows: &[ChangeRow]| rows.iter().map(|row| row.what).collect::<Vec<_>>();
     assert!(of(&xray.changes).is_empty(), "{:?}", xray.changes);
     assert!(
-        [Changed::Broker, Changed::Leader, Changed::Isr].iter().all(|what| of(&xray.later).contains(what)),
+        [ChangeKind::Broker, ChangeKind::Leader, ChangeKind::Isr].iter().all(|what| of(&xray.later).contains(what)),
         "{:?}",
         xray.later
     );
@@ -138,7 +138,7 @@ fn every_frame_of_many_tools_is_understood() {
         }
     }
     assert!(apis.len() >= 25, "{apis:?}");
-    for what in [Changed::Topic, Changed::Config, Changed::Group, Changed::Committed, Changed::LogEnd] {
+    for what in [ChangeKind::Topic, ChangeKind::Config, ChangeKind::Group, ChangeKind::Committed, ChangeKind::LogEnd] {
         assert!(changed.contains(&what), "{what:?} is not in {changed:?}");
     }
 }

@@ -4,8 +4,8 @@
 //! lose, and each task must pass the generated attempts.
 
 use crate::{
-    Block, ErrorIndex, Lesson, Patience, Session, Step, Term, WaitsFor, attempts::check_attempts, glossary, lint::lint,
-    walk::Walker,
+    Block, ErrorIndex, Lesson, Patience, PauseReason, Session, Step, Term, attempts::check_attempts, glossary,
+    lint::lint, walk::Walker,
 };
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::TerminalStream;
@@ -188,7 +188,7 @@ fn read_slowly(lesson: &Lesson, mut lab: Lab) -> Result<(), String> {
 
 /// Passes one second of the learner's time. Virtual time advances too, unless it is paused.
 fn second(patience: &mut Patience, lab: &mut Lab) {
-    if let Some(WaitsFor::Answer(question)) = patience.holds() {
+    if let Some(PauseReason::Answer(question)) = patience.holds() {
         patience.answered(question);
     }
     let until = lab.now().plus_millis(1000);

@@ -29,7 +29,7 @@ pub use facts::Facts;
 pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, Wrong};
 pub use glossary::{Term, glossary, parse_glossary};
 pub use ottla_prose::{Block, Chapter, Given, StepHead, blocks, course};
-pub use ottla_view::messages::WaitsFor;
+pub use ottla_view::messages::PauseReason;
 pub use patience::Patience;
 pub use predicate::{
     AddressPredicate, ClusterPredicate, ElectionPredicate, LogPredicate, PlacementPredicate, Predicate,
@@ -38,3 +38,6 @@ pub use predicate::{
 };
 pub use session::{GoalState, SavedSession, Session};
 pub use step::{Step, StepError};
+
+#[allow(deprecated)]
+pub use ottla_view::messages::WaitsFor;

@@ -3,7 +3,7 @@
 //! Time always runs for a few seconds after each input, so that a command can answer. It then pauses at a question that has
 //! been reached, and while one of the lesson's `[[wait]]` conditions holds.
 
-use crate::{Block, Facts, Lesson, Session, Wait, WaitsFor};
+use crate::{Block, Facts, Lesson, PauseReason, Session, Wait};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_world::Time;
 
@@ -17,7 +17,7 @@ pub struct Patience {
     stretches: Vec<Wait>,
     /// The time of the learner's last action.
     stepped: Time,
-    holds: Option<WaitsFor>,
+    holds: Option<PauseReason>,
 }
 
 /// A question that has no answer yet.
@@ -56,7 +56,7 @@ impl Patience {
     }
 
     /// The reason that time is paused, if it is.
-    pub fn holds(&self) -> Option<WaitsFor> {
+    pub fn holds(&self) -> Option<PauseReason> {
         self.holds
     }
 
@@ -88,7 +88,7 @@ impl Patience {
     /// Records that a question was answered.
     pub fn answered(&mut self, number: u32) {
         self.questions.retain(|question| question.number != number);
-        if self.holds == Some(WaitsFor::Answer(number)) {
+        if self.holds == Some(PauseReason::Answer(number)) {
             self.holds = None;
         }
     }
@@ -107,8 +107,8 @@ impl Patience {
     /// Re-evaluates whether time is paused.
     pub fn look(&mut self, lab: &Lab) {
         self.holds = self.found(lab).map(|found| match found {
-            Found::Question(number) => WaitsFor::Answer(number),
-            Found::Stretch(_) => WaitsFor::Step,
+            Found::Question(number) => PauseReason::Answer(number),
+            Found::Stretch(_) => PauseReason::Step,
         });
     }
 

@@ -2,7 +2,7 @@
 //! next one, and a step's goals must be reached before the next step.
 
 use crate::{
-    Block, Finding, Lesson, Patience, Session, Step, WaitsFor,
+    Block, Finding, Lesson, Patience, PauseReason, Session, Step,
     check::{LOOK_MS, READING_MS},
     progress::STUCK_MS,
     task::Task,
@@ -179,7 +179,7 @@ impl<'l> Walker<'l> {
 
     pub(crate) fn status(&mut self) -> LessonStatus {
         self.session.look(&self.lab);
-        let is_held = self.patience.as_ref().is_some_and(|patience| patience.holds() == Some(WaitsFor::Step));
+        let is_held = self.patience.as_ref().is_some_and(|patience| patience.holds() == Some(PauseReason::Step));
         self.session.status(&self.lab, is_held)
     }
 

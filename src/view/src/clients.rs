@@ -92,12 +92,12 @@ pub struct ProducerRow {
     /// The number of sends blocked on metadata or buffer memory.
     pub blocked: u64,
     /// The partitions it produces to.
-    pub partitions: Vec<WritingRow>,
+    pub partitions: Vec<ProducerPartitionRow>,
 }
 
 /// A producer's state for one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct WritingRow {
+pub struct ProducerPartitionRow {
     /// The partition, as `orders-0`.
     pub partition: String,
     /// How full each of the first queued batches is, in send order.
@@ -112,7 +112,7 @@ pub struct WritingRow {
 
 /// A producer's metrics over time. Each point is a virtual time in microseconds and the value from then on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct WriterPast {
+pub struct ProducerHistory {
     /// Its process id.
     pub pid: u32,
     /// Its label in a plot.

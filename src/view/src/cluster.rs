@@ -1,6 +1,6 @@
 //! Views of the cluster's nodes, disks and links, for the diagram and for lessons.
 
-use crate::{BookCard, ClientCard, EndedClient, GroupRow, Happened, LedgerRow, SearchCard, WriterPast};
+use crate::{ClientCard, EndedClient, EventKind, GroupRow, LedgerRow, OrderLedgerCard, ProducerHistory, SearchCard};
 use serde::{Deserialize, Serialize};
 
 /// The state of a node's process.
@@ -34,10 +34,10 @@ pub struct HostFaults {
 
 /// The maximum number of replicas shown with their latest records. More would be unreadable, and collecting them would
 /// slow the page down.
-pub const MOST_STRIPS: usize = 40;
+pub const MAX_STRIPS: usize = 40;
 
 /// The maximum number of records shown per replica.
-pub const MOST_CELLS: usize = 32;
+pub const MAX_CELLS: usize = 32;
 
 /// Counts the replicas of all non-internal topics.
 pub fn replicas(topics: &[TopicRow]) -> usize {
@@ -70,16 +70,16 @@ pub struct LabView {
     pub groups: Vec<GroupRow>,
     /// Metrics over time for each producer, including those that have exited.
     #[serde(default)]
-    pub writers: Vec<WriterPast>,
+    pub writers: Vec<ProducerHistory>,
     /// Frames in flight, drawn as markers on the links.
-    pub flights: Vec<Flight>,
+    pub flights: Vec<InFlightFrame>,
     /// Cut, slow or lossy links.
     pub links: Vec<LinkRow>,
     /// The delivery ledger.
     pub ledger: LedgerRow,
     /// The external accounting service, if it is running.
     #[serde(default)]
-    pub book: Option<BookCard>,
+    pub book: Option<OrderLedgerCard>,
     /// The external search service, if it is running.
     #[serde(default)]
     pub search: Option<SearchCard>,
@@ -161,7 +161,7 @@ pub struct ReplicaStrip {
 
 /// The outcome of the transaction that a record belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Fate {
+pub enum TransactionOutcome {
     /// The transaction is still open.
     Open,
     /// The transaction was committed.
@@ -192,7 +192,7 @@ pub struct RecordCell {
     pub value: Option<String>,
     /// The outcome of its transaction, if it is transactional.
     #[serde(default)]
-    pub fate: Option<Fate>,
+    pub fate: Option<TransactionOutcome>,
     /// Its timestamp, in milliseconds since the Unix epoch.
     #[serde(default)]
     pub timestamp_ms: i64,
@@ -294,7 +294,7 @@ pub const LAPTOP: i32 = -1;
 
 /// A frame in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Flight {
+pub struct InFlightFrame {
     /// The sending node, or [`LAPTOP`].
     pub from: i32,
     /// The receiving node, or [`LAPTOP`].
@@ -339,10 +339,10 @@ pub struct EventLine {
     pub text: String,
     /// The event as structured data.
     #[serde(default)]
-    pub what: Happened,
+    pub what: EventKind,
     /// The id of the entry that caused this one, if any.
     #[serde(default)]
     pub because: Option<u64>,
-    /// Whether skipping ahead stops at this event; see [`Happened::is_interesting`].
+    /// Whether skipping ahead stops at this event; see [`EventKind::is_interesting`].
     pub interesting: bool,
 }

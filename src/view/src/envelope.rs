@@ -3,7 +3,7 @@
 //! Messages are JSON text, because JavaScript numbers cannot represent every `u64`. The worker sends `Ready` first;
 //! messages posted to it before that are lost.
 
-use crate::lean;
+use crate::compact_json;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 /// A message posted by the worker.
@@ -32,7 +32,7 @@ pub fn encode<T: Serialize>(message: &T) -> String {
 /// # Errors
 /// Fails if the text is not a valid message, which means that window and worker are from different builds.
 pub fn decode<T: DeserializeOwned>(text: &str) -> Result<T, serde_json::Error> {
-    lean::from_str(text)
+    compact_json::from_str(text)
 }
 
 #[cfg(test)]

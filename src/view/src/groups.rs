@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// The delivery state of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum SharedState {
+pub enum ShareDeliveryState {
     /// The record can be delivered to the next member that fetches.
     Available,
     /// A member holds the record's acquisition lock.
@@ -17,13 +17,13 @@ pub enum SharedState {
 
 /// A range of consecutive records with the same state in a share group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SharedRun {
+pub struct ShareRecordRange {
     /// The first offset in the range.
     pub first: i64,
     /// The last offset in the range.
     pub last: i64,
     /// Their delivery state.
-    pub state: SharedState,
+    pub state: ShareDeliveryState,
     /// Their delivery count.
     pub deliveries: i16,
     /// The client id of the member that has acquired them.
@@ -33,7 +33,7 @@ pub struct SharedRun {
 /// How a share group member acknowledged a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum SharedVerdict {
+pub enum ShareAcknowledgement {
     /// The record was processed successfully.
     Accepted,
     /// The record was released for redelivery.
@@ -44,18 +44,18 @@ pub enum SharedVerdict {
 
 /// The most recent delivery of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DealtRow {
+pub struct ShareDeliveryRow {
     /// The record's offset.
     pub offset: i64,
     /// The member's process id.
     pub pid: u32,
     /// The member's acknowledgement, if it has sent one.
-    pub verdict: Option<SharedVerdict>,
+    pub verdict: Option<ShareAcknowledgement>,
 }
 
 /// A share group's state for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SharedPartition {
+pub struct SharePartitionRow {
     /// The topic.
     pub topic: String,
     /// The partition.
@@ -65,10 +65,10 @@ pub struct SharedPartition {
     /// The offset of the first record that has never been delivered.
     pub next_offset: i64,
     /// The records between those two offsets.
-    pub runs: Vec<SharedRun>,
+    pub runs: Vec<ShareRecordRange>,
     /// The most recent delivery of each of the newest records, whatever its state.
     #[serde(default)]
-    pub dealt: Vec<DealtRow>,
+    pub dealt: Vec<ShareDeliveryRow>,
 }
 
 /// The state of a group whose coordinator is down and whose new coordinator has not loaded it yet.
@@ -96,16 +96,16 @@ pub struct GroupRow {
     pub committed: Vec<(String, i32, i64)>,
     /// The history of its offsets, by partition.
     #[serde(default)]
-    pub past: Vec<OffsetsPast>,
+    pub past: Vec<OffsetHistory>,
     /// The recent history of its partition assignments.
     #[serde(default)]
-    pub holds: Vec<HoldRow>,
+    pub holds: Vec<AssignmentSpanRow>,
     /// Its most recent generations.
     #[serde(default)]
     pub generations: Vec<GenerationRow>,
     /// For a share group, the partitions whose leaders are serving it.
     #[serde(default)]
-    pub shared: Vec<SharedPartition>,
+    pub shared: Vec<SharePartitionRow>,
 }
 
 /// The coordinator's view of a member. Partitions are written like `orders-0`.
@@ -123,7 +123,7 @@ pub struct GroupMemberRow {
 
 /// A period during which one member owned a partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct HoldRow {
+pub struct AssignmentSpanRow {
     /// The topic.
     pub topic: String,
     /// The partition.
@@ -152,7 +152,7 @@ pub struct GenerationRow {
 
 /// A group's offsets in a partition over time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OffsetsPast {
+pub struct OffsetHistory {
     /// The topic.
     pub topic: String,
     /// The partition.

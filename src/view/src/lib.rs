@@ -5,21 +5,21 @@
 
 mod clients;
 mod cluster;
+mod command_detection;
+mod compact_json;
 mod compat;
 pub mod envelope;
+mod event;
 mod files;
 mod groups;
-mod guess;
-mod happened;
 mod input;
-mod lean;
 mod ledger;
 mod lesson;
 mod load;
 mod manual;
-mod meant;
 pub mod messages;
 mod networks;
+mod prediction;
 mod run;
 mod services;
 mod terminal;
@@ -27,31 +27,45 @@ mod why;
 mod xray;
 
 pub use clients::{
-    ClientCard, ClientKind, EndedClient, MemberRow, PositionRow, ProducerRow, Series, WriterPast, WritingRow,
+    ClientCard, ClientKind, EndedClient, MemberRow, PositionRow, ProducerHistory, ProducerPartitionRow, ProducerRow,
+    Series,
 };
 pub use cluster::{
-    BrokerCard, ControllerCard, EventLine, Fate, Flight, HostFaults, LAPTOP, LabView, LinkRow, MOST_CELLS, MOST_STRIPS,
-    NodeState, PartitionRow, QuorumRow, RecordCell, ReplicaStrip, SegmentBar, TopicRow, ZnodeRow, replicas,
+    BrokerCard, ControllerCard, EventLine, HostFaults, InFlightFrame, LAPTOP, LabView, LinkRow, MAX_CELLS, MAX_STRIPS,
+    NodeState, PartitionRow, QuorumRow, RecordCell, ReplicaStrip, SegmentBar, TopicRow, TransactionOutcome, ZnodeRow,
+    replicas,
+};
+pub use command_detection::is_command;
+pub use event::{
+    Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,
 };
 pub use files::{
     DirectoryEntry, DirectoryListing, FileContent, FileError, MAX_DOWNLOAD_BYTES, MAX_RUN_UPLOAD_BYTES,
     MAX_UPLOAD_BYTES, UploadTarget, join_path,
 };
 pub use groups::{
-    DealtRow, GenerationRow, GroupMemberRow, GroupRow, HoldRow, OffsetsAt, OffsetsPast, SharedPartition, SharedRun,
-    SharedState, SharedVerdict, UNAVAILABLE,
+    AssignmentSpanRow, GenerationRow, GroupMemberRow, GroupRow, OffsetHistory, OffsetsAt, ShareAcknowledgement,
+    ShareDeliveryRow, ShareDeliveryState, SharePartitionRow, ShareRecordRange, UNAVAILABLE,
 };
-pub use guess::Seen;
-pub use happened::{Change, Deed, Fault, FaultKind, Happened, Missed, PartitionChange, QuorumRole, Reason};
 pub use input::{LabInput, LinkAction, NodeAction};
 pub use ledger::{LedgerEntryKind, LedgerEntryRow, LedgerEventRow, LedgerPartitionRow, LedgerRow};
 pub use lesson::{LessonStatus, Mistake, TaskStatus};
 pub use load::Load;
 pub use manual::{ManualExample, ManualOption, ManualPage, ManualSection};
-pub use meant::is_command;
 pub use networks::{AddressRow, AddressStatus, ClientRoute, ContainerCard, ListenerRow, NetworkView};
-pub use run::{Bill, Comparison, Guess, LastReader, Moment, OtherRun, Question, Told, Unlike, Variation, Visit};
-pub use services::{BookCard, BookRow, DocumentRow, IndexRow, SearchCard};
-pub use terminal::{Editing, Offers, Running, Severity, TerminalChunk, TerminalStream};
-pub use why::{Cause, Trouble, Why};
-pub use xray::{ChangeRow, Changed, CommandMark, ExchangeRow, FieldRow, OpenedExchange, OpenedFrame, XrayView};
+pub use prediction::ClusterState;
+pub use run::{
+    Branch, BranchDifference, Comparison, LastReader, PredictionKind, Question, RewindPosition, RunOutcome,
+    TimelineEntry, TimelineEvent, Variation,
+};
+pub use services::{DocumentRow, IndexRow, OrderLedgerCard, OrderLedgerRow, SearchCard};
+pub use terminal::{Completions, EditRequest, Running, Severity, TerminalChunk, TerminalStream};
+pub use why::{Cause, Explanation, Symptom};
+pub use xray::{ChangeKind, ChangeRow, CommandMark, ExchangeRow, FieldRow, OpenedExchange, OpenedFrame, XrayView};
+
+#[allow(deprecated)]
+pub use crate::compat::{
+    Bill, BookCard, BookRow, Changed, DealtRow, Deed, Editing, Fate, Flight, Guess, Happened, HoldRow, MOST_CELLS,
+    MOST_STRIPS, Missed, Moment, Offers, OffsetsPast, OtherRun, Seen, SharedPartition, SharedRun, SharedState,
+    SharedVerdict, Told, Trouble, Unlike, Visit, Why, WriterPast, WritingRow,
+};

@@ -13,16 +13,19 @@ mod terminal;
 
 #[allow(deprecated)]
 pub use crate::compat::{FromEngine, ToEngine};
-pub use cluster::{ClockRequest, ClusterUpdate, WaitsFor};
+pub use cluster::{ClockRequest, ClusterUpdate, PauseReason};
 pub use files::{FilesRequest, FilesUpdate};
-pub use history::{HistoryRequest, HistoryUpdate, NoLink};
+pub use history::{HistoryRequest, HistoryUpdate, LinkRefusal};
 pub use inspect::{InspectRequest, InspectUpdate};
 pub use lesson::{GoalRow, LessonRequest, LessonUpdate};
 pub use notice::{Notice, RecoveryReason};
-pub use session::{ClusterSpec, CommandName, KeptLab, LabsRequest, SessionRequest, SessionUpdate};
-pub use terminal::{InputRequest, OtherLeader, TerminalUpdate};
+pub use session::{ClusterSpec, CommandName, LabsRequest, SavedLab, SessionRequest, SessionUpdate};
+pub use terminal::{InputRequest, LeaderChange, TerminalUpdate};
 
 use group::grouped;
+
+#[allow(deprecated)]
+pub use crate::compat::{KeptLab, NoLink, OtherLeader, WaitsFor};
 
 grouped! {
     /// A message from the window to the worker.

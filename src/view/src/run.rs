@@ -7,17 +7,17 @@ use serde::{Deserialize, Serialize};
 
 /// An entry on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Moment {
+pub struct TimelineEntry {
     /// When it happened, in microseconds of virtual time.
     pub at_us: u64,
     /// What happened.
-    pub what: Told,
+    pub what: TimelineEvent,
 }
 
 /// The content of a timeline entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Told {
+pub enum TimelineEvent {
     /// A user input, which can be undone.
     Did {
         /// The input.
@@ -47,7 +47,7 @@ pub enum Told {
 
 /// The state of a rewound lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Visit {
+pub struct RewindPosition {
     /// The run's present time, in microseconds.
     pub now_us: u64,
     /// Whether the lab was rewound by an undo. If so, the next timeline entry is the undone input.
@@ -56,7 +56,7 @@ pub struct Visit {
 
 /// Another run of the same lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OtherRun {
+pub struct Branch {
     /// Its id.
     pub id: u32,
     /// When it branches from the current run, in microseconds.
@@ -67,19 +67,19 @@ pub struct OtherRun {
     pub did: Option<LabInput>,
     /// How it differs.
     #[serde(default)]
-    pub unlike: Unlike,
+    pub unlike: BranchDifference,
     /// The number of records acknowledged to its producers.
     pub acknowledged: u64,
     /// The number of acknowledged records that were lost.
     pub lost: u64,
     /// Its timeline since it branched.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<TimelineEntry>,
 }
 
 /// How another run differs from the current one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Unlike {
+pub enum BranchDifference {
     /// It has a different input, if it differs at all.
     #[default]
     Did,
@@ -142,14 +142,14 @@ pub struct Comparison {
     /// When their outcomes first differ, in microseconds.
     pub differs_us: Option<u64>,
     /// The current run's outcome.
-    pub this: Bill,
+    pub this: RunOutcome,
     /// The other run's outcome.
-    pub other: Bill,
+    pub other: RunOutcome,
 }
 
 /// The outcome of a whole run for its producers and consumers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Bill {
+pub struct RunOutcome {
     /// The number of records acknowledged to producers.
     pub acknowledged: u64,
     /// The number of acknowledged records that were lost.
@@ -172,7 +172,7 @@ pub struct Bill {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
     /// The kind of question.
-    pub asks: Guess,
+    pub asks: PredictionKind,
     /// The topic it is about; empty if none.
     pub topic: String,
     /// The partition.
@@ -206,7 +206,7 @@ pub struct LastReader {
 /// The kind of a prediction question.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Guess {
+pub enum PredictionKind {
     /// Which broker becomes leader of a partition whose leader is not running?
     #[default]
     Leader,
@@ -237,9 +237,9 @@ mod tests {
         ];
         for input in inputs {
             let stored = serde_json::to_string(&input).unwrap();
-            let moment = Moment { at_us: 1, what: Told::Did { input, reads: true } };
+            let moment = TimelineEntry { at_us: 1, what: TimelineEvent::Did { input, reads: true } };
             assert!(encode(&moment).contains(&stored));
-            assert_eq!(decode::<Moment>(&encode(&moment)).unwrap(), moment);
+            assert_eq!(decode::<TimelineEntry>(&encode(&moment)).unwrap(), moment);
         }
     }
 }

@@ -4,13 +4,13 @@ use serde::{Deserialize, Serialize};
 
 /// An external accounting service, in which applications record their side effects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BookCard {
+pub struct OrderLedgerCard {
     /// Its process id.
     pub pid: u32,
     /// Its port on `localhost`.
     pub port: u16,
     /// The latest entries, oldest first.
-    pub entries: Vec<BookRow>,
+    pub entries: Vec<OrderLedgerRow>,
     /// The total number of entries.
     pub entry_count: u64,
     /// The number of distinct orders booked.
@@ -23,7 +23,7 @@ pub struct BookCard {
 
 /// An entry in the accounting service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BookRow {
+pub struct OrderLedgerRow {
     /// Its number, from 1.
     pub number: u64,
     /// The order's id.

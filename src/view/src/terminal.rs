@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// A file open in the editor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Editing {
+pub struct EditRequest {
     /// The process id of the editor, which is waiting for `LabInput::Edited`.
     pub pid: u32,
     /// The file's path, as typed.
@@ -24,7 +24,7 @@ pub struct Running {
 
 /// The tab completions for a terminal's line.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Offers {
+pub struct Completions {
     /// The zero-based terminal index.
     pub terminal: u32,
     /// The line up to the cursor, as it was when Tab was pressed.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// A problem to explain. Partitions are written like `orders-0`, and clients are identified by process id.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Trouble {
+pub enum Symptom {
     /// A ledger entry: its kind, partition and first offset.
     Records(LedgerEntryKind, String, i64),
     /// A program printed this warning or error.
@@ -48,7 +48,7 @@ pub struct Cause {
 
 /// The causes of a problem.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Why {
+pub struct Explanation {
     /// The causes, newest first. The last is the root cause.
     pub chain: Vec<Cause>,
     /// A setting that is certain to have prevented the problem, in the form a what-if run takes, such as `acks=all`.
@@ -59,19 +59,22 @@ pub struct Why {
 mod tests {
     use super::*;
     use crate::{
-        Deed, Happened,
+        ClientEvent, EventKind,
         envelope::decode,
         messages::{InspectUpdate, Update},
     };
 
     #[test]
     fn an_answer_arrives_as_it_was() {
-        let what = Happened::Program(23, Deed::Told, "tips-0".into(), -1);
+        let what = EventKind::Program(23, ClientEvent::Told, "tips-0".into(), -1);
         let event =
             EventLine { id: 7, at_us: 9, node: Some(1), text: "told".into(), what, because: None, interesting: true };
         let chain = vec![Cause { event, place: Some("broker:1".into()) }];
         for message in [
-            Update::Inspect(InspectUpdate::Why(Some(Box::new(Why { chain, instead: Some("acks=all".into()) })))),
+            Update::Inspect(InspectUpdate::Why(Some(Box::new(Explanation {
+                chain,
+                instead: Some("acks=all".into()),
+            })))),
             Update::Inspect(InspectUpdate::Why(None)),
         ] {
             let text = serde_json::to_string(&message).unwrap();

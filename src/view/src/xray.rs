@@ -62,7 +62,7 @@ pub struct ExchangeRow {
 /// The subject of a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Changed {
+pub enum ChangeKind {
     /// Whether a broker is fenced.
     Broker,
     /// A topic's partition count.
@@ -91,7 +91,7 @@ pub enum Changed {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeRow {
     /// What changed.
-    pub what: Changed,
+    pub what: ChangeKind,
     /// The name of what changed, such as `orders-0`.
     pub name: String,
     /// The old value; `None` if it did not exist.

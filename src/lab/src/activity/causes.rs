@@ -1,7 +1,7 @@
 //! Links each event to its cause. The cause is the most recent earlier event whose fact matches. If no cause is
 //! certain, the event has none.
 
-use crate::protocol::{Change, EventLine, Fault, FaultKind, Happened, PartitionChange, QuorumRole, Reason};
+use crate::protocol::{Change, EventKind, EventLine, Fault, FaultKind, PartitionChange, QuorumRole, Reason};
 use std::{collections::VecDeque, sync::Arc};
 
 /// The maximum number of candidate causes to store.
@@ -28,15 +28,15 @@ impl Causes {
     pub(super) fn remember(&mut self, line: &EventLine) {
         let nothing_comes_of_it = matches!(
             line.what,
-            Happened::Other
-                | Happened::InSync { .. }
-                | Happened::TooFewInSync { .. }
-                | Happened::WriteRefused { .. }
-                | Happened::Compacted { .. }
-                | Happened::SegmentsDeleted { .. }
-                | Happened::Loaded { .. }
-                | Happened::Committed { .. }
-                | Happened::Rebalanced { .. }
+            EventKind::Other
+                | EventKind::InSync { .. }
+                | EventKind::TooFewInSync { .. }
+                | EventKind::WriteRefused { .. }
+                | EventKind::Compacted { .. }
+                | EventKind::SegmentsDeleted { .. }
+                | EventKind::Loaded { .. }
+                | EventKind::Committed { .. }
+                | EventKind::Rebalanced { .. }
         );
         if nothing_comes_of_it {
             return;
@@ -50,16 +50,16 @@ impl Causes {
 }
 
 /// How far back to search for the cause, in microseconds.
-fn patience_us(what: &Happened) -> u64 {
+fn patience_us(what: &EventKind) -> u64 {
     match what {
-        Happened::SessionOver { allowed_ms: ms, .. } | Happened::FollowerLate { behind_ms: ms, .. } => {
+        EventKind::SessionOver { allowed_ms: ms, .. } | EventKind::FollowerLate { behind_ms: ms, .. } => {
             ms * 1000 + SOON_US
         }
-        Happened::Decided { .. }
-        | Happened::Leads { .. }
-        | Happened::Rebalanced { .. }
-        | Happened::Quorum { .. }
-        | Happened::ControllerActive { .. } => SOON_US,
+        EventKind::Decided { .. }
+        | EventKind::Leads { .. }
+        | EventKind::Rebalanced { .. }
+        | EventKind::Quorum { .. }
+        | EventKind::ControllerActive { .. } => SOON_US,
         // No limit: a log is truncated when its broker returns, and a write is rejected for as long as the ISR is too
         // small.
         _ => u64::MAX,
@@ -69,31 +69,31 @@ fn patience_us(what: &Happened) -> u64 {
 fn came_of(line: &EventLine, before: &EventLine) -> bool {
     let is_same_node = line.node.is_some() && line.node == before.node;
     match (&line.what, &before.what) {
-        (Happened::Ended { .. }, Happened::Failed) => is_same_node,
-        (Happened::Ended { .. } | Happened::Failed, Happened::Fault(fault)) => {
+        (EventKind::Ended { .. }, EventKind::Failed) => is_same_node,
+        (EventKind::Ended { .. } | EventKind::Failed, EventKind::Fault(fault)) => {
             fault.pid.is_none() && Some(fault.node) == line.node && ends(fault.what)
         }
-        (Happened::SessionOver { broker, .. }, _) => silences(before, *broker, line.node),
-        (Happened::FollowerLate { follower, .. }, _) => silences(before, *follower, line.node),
-        (Happened::Decided { reason, changes }, _) => decided_for(*reason, changes, before),
-        (Happened::Leads { topic, partition, .. }, Happened::Decided { changes, .. }) => {
+        (EventKind::SessionOver { broker, .. }, _) => silences(before, *broker, line.node),
+        (EventKind::FollowerLate { follower, .. }, _) => silences(before, *follower, line.node),
+        (EventKind::Decided { reason, changes }, _) => decided_for(*reason, changes, before),
+        (EventKind::Leads { topic, partition, .. }, EventKind::Decided { changes, .. }) => {
             let made = Change::TopicCreated(topic.clone());
             changes.contains(&made) || change_of(changes, topic, *partition).is_some_and(|c| c.leader == line.node)
         }
-        (Happened::InSync { topic, partition, .. }, Happened::Decided { changes, .. }) => {
+        (EventKind::InSync { topic, partition, .. }, EventKind::Decided { changes, .. }) => {
             change_of(changes, topic, *partition).is_some()
         }
-        (Happened::TooFewInSync { topic, partition, .. }, Happened::Decided { changes, .. }) => {
+        (EventKind::TooFewInSync { topic, partition, .. }, EventKind::Decided { changes, .. }) => {
             change_of(changes, topic, *partition).is_some_and(|change| change.isr.len() < change.isr_before.len())
         }
-        (Happened::Truncated { topic, partition, .. }, Happened::Leads { topic: of, partition: index, .. }) => {
+        (EventKind::Truncated { topic, partition, .. }, EventKind::Leads { topic: of, partition: index, .. }) => {
             (topic, partition) == (of, index) && !is_same_node
         }
-        (Happened::Rebalanced { group, .. }, Happened::MemberLate { group: of, .. }) => group == of,
-        (Happened::ControllerActive { epoch }, Happened::Quorum { role: QuorumRole::Leader, epoch: of, .. }) => {
+        (EventKind::Rebalanced { group, .. }, EventKind::MemberLate { group: of, .. }) => group == of,
+        (EventKind::ControllerActive { epoch }, EventKind::Quorum { role: QuorumRole::Leader, epoch: of, .. }) => {
             is_same_node && epoch == of
         }
-        (Happened::Quorum { role: QuorumRole::Leader, epoch, .. }, Happened::Quorum { role, epoch: of, .. }) => {
+        (EventKind::Quorum { role: QuorumRole::Leader, epoch, .. }, EventKind::Quorum { role, epoch: of, .. }) => {
             is_same_node && *role == QuorumRole::Candidate && epoch == of
         }
         _ => false,
@@ -109,8 +109,8 @@ fn ends(what: FaultKind) -> bool {
 /// Whether the event `before` makes `node` unreachable from `by`.
 fn silences(before: &EventLine, node: i32, by: Option<i32>) -> bool {
     match &before.what {
-        Happened::Ended { .. } => before.node == Some(node),
-        Happened::Fault(Fault { node: on, pid: None, what }) => match *what {
+        EventKind::Ended { .. } => before.node == Some(node),
+        EventKind::Fault(Fault { node: on, pid: None, what }) => match *what {
             FaultKind::Paused => *on == node,
             what => link(what).is_some_and(|(to, is_well)| {
                 !is_well && ((*on == node && Some(to) == by) || (Some(*on) == by && to == node))
@@ -134,15 +134,17 @@ pub(crate) fn link(what: FaultKind) -> Option<(i32, bool)> {
 
 fn decided_for(reason: Reason, changes: &[Change], before: &EventLine) -> bool {
     match (reason, &before.what) {
-        (Reason::SessionOver, Happened::SessionOver { broker, .. }) => changes.contains(&Change::BrokerFenced(*broker)),
-        (Reason::Leader, Happened::FollowerLate { topic, partition, follower, .. }) => {
+        (Reason::SessionOver, EventKind::SessionOver { broker, .. }) => {
+            changes.contains(&Change::BrokerFenced(*broker))
+        }
+        (Reason::Leader, EventKind::FollowerLate { topic, partition, follower, .. }) => {
             let is_out = |c: &PartitionChange| c.isr_before.contains(follower) && !c.isr.contains(follower);
             change_of(changes, topic, *partition).is_some_and(is_out)
         }
-        (Reason::Broker, Happened::Started) => before.node.is_some_and(|id| {
+        (Reason::Broker, EventKind::Started) => before.node.is_some_and(|id| {
             changes.contains(&Change::BrokerRegistered(id)) || changes.contains(&Change::BrokerUnfenced(id))
         }),
-        (Reason::Broker, Happened::Fault(Fault { node, what: FaultKind::ToldToStop, .. })) => {
+        (Reason::Broker, EventKind::Fault(Fault { node, what: FaultKind::ToldToStop, .. })) => {
             changes.contains(&Change::BrokerStopping(*node)) || changes.contains(&Change::BrokerFenced(*node))
         }
         _ => false,

@@ -5,7 +5,7 @@ use super::{
     Activity,
     members::{Place, assigned, kept},
 };
-use crate::{messages::msg, protocol::Happened};
+use crate::{messages::msg, protocol::EventKind};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
 use ottla_world::{Pid, Time};
 use std::collections::BTreeSet;
@@ -120,14 +120,14 @@ impl Activity {
             }
             let group = committing.group.clone();
             let text = msg!(event_offsets_committed, group);
-            self.events.tell_seldom(who.0, None, Happened::Committed { group }, text);
+            self.events.tell_seldom(who.0, None, EventKind::Committed { group }, text);
         }
     }
 
     fn joined(&mut self, who: (Time, Pid), generation: i32, assignor: &str) {
         if let Some(group) = self.members.joined(who, generation, assignor) {
             let text = msg!(event_rebalanced, group, generation);
-            self.events.tell(who.0, None, Happened::Rebalanced { group, generation }, text);
+            self.events.tell(who.0, None, EventKind::Rebalanced { group, generation }, text);
         }
     }
 }

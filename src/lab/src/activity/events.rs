@@ -4,7 +4,7 @@ use super::{Remembered, causes::Causes, happened};
 use crate::{
     Cluster,
     messages::msg,
-    protocol::{EventLine, Happened},
+    protocol::{EventKind, EventLine},
 };
 use ottla_fact::Fact;
 use ottla_world::{Fault, HostId, Pid, Signal, Time, TraceEvent, World};
@@ -50,7 +50,7 @@ impl Events {
     }
 
     /// Logs an event.
-    pub(super) fn tell(&mut self, at: Time, node: Option<i32>, what: Happened, text: String) {
+    pub(super) fn tell(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
         let interesting = what.is_interesting();
         let (id, at_us) = (self.next, at.as_micros());
         let mut line = EventLine { id, at_us, node, text, what, because: None, interesting };
@@ -58,7 +58,7 @@ impl Events {
         self.causes.remember(&line);
         if !matches!(
             line.what,
-            Happened::Other | Happened::Committed { .. } | Happened::Compacted { .. } | Happened::Loaded { .. }
+            EventKind::Other | EventKind::Committed { .. } | EventKind::Compacted { .. } | EventKind::Loaded { .. }
         ) {
             self.past.push(Arc::new(line.clone()));
         }
@@ -67,7 +67,7 @@ impl Events {
     }
 
     /// Logs an event that clients may cause many times a second. Identical messages are logged at most once a second.
-    pub(super) fn tell_seldom(&mut self, at: Time, node: Option<i32>, what: Happened, text: String) {
+    pub(super) fn tell_seldom(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
         if self.told.get(&text).is_some_and(|last| at < last.plus_millis(AGAIN_MS)) {
             return;
         }
@@ -92,16 +92,16 @@ impl Events {
                     _ => None,
                 };
                 let what = happened::of_fault(fault, hit, |host| cluster.node_on(host));
-                self.tell(*at, None, Happened::Fault(what), describe(world, cluster, fault));
+                self.tell(*at, None, EventKind::Fault(what), describe(world, cluster, fault));
             }
             TraceEvent::Started { at, host, command, .. } if *host != cluster.laptop() => {
-                self.tell(*at, Some(cluster.node_on(*host)), Happened::Started, msg!(event_started, command));
+                self.tell(*at, Some(cluster.node_on(*host)), EventKind::Started, msg!(event_started, command));
             }
             TraceEvent::Exited { at, pid, status } => {
                 let Some(node) = node_running(cluster, *pid) else { return };
                 let code = status.map(ottla_world::ExitStatus::shell_code);
                 let text = code.map_or_else(|| msg!(event_lost_power).to_owned(), |code| msg!(event_exited, code));
-                self.tell(*at, Some(node), Happened::Ended { code }, text);
+                self.tell(*at, Some(node), EventKind::Ended { code }, text);
             }
             _ => {}
         }

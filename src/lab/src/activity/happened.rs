@@ -2,7 +2,7 @@
 //! text. An event stays small however many partitions change at once.
 
 use crate::protocol::{
-    Change, Fault as Done, FaultKind, Happened, LAPTOP, Missed, PartitionChange, QuorumRole, Reason,
+    Change, EventKind, Fault as Done, FaultKind, LAPTOP, MissedDeadline, PartitionChange, QuorumRole, Reason,
 };
 use ottla_fact::{self as fact, BrokerFact, ControllerFact, Decision, Fact, LogFact, MemberFact, QuorumFact, RoleName};
 use ottla_world::{Fault, HostId, Signal};
@@ -11,57 +11,57 @@ use ottla_world::{Fault, HostId, Signal};
 const CHANGES: usize = 100;
 
 /// Converts a fact that a broker or controller reported.
-pub(super) fn of(fact: &Fact) -> Happened {
+pub(super) fn of(fact: &Fact) -> EventKind {
     match fact {
         Fact::Log(name, what) => of_log(name.topic.clone(), name.partition, what),
-        Fact::Broker(BrokerFact::Registered { .. }) => Happened::Registered,
-        Fact::Broker(BrokerFact::Fenced) => Happened::Fenced,
-        Fact::Broker(BrokerFact::Unfenced) => Happened::Unfenced,
-        Fact::Broker(BrokerFact::NoDirLeft { .. }) | Fact::Fatal(_) => Happened::Failed,
-        Fact::Broker(_) => Happened::Other,
+        Fact::Broker(BrokerFact::Registered { .. }) => EventKind::Registered,
+        Fact::Broker(BrokerFact::Fenced) => EventKind::Fenced,
+        Fact::Broker(BrokerFact::Unfenced) => EventKind::Unfenced,
+        Fact::Broker(BrokerFact::NoDirLeft { .. }) | Fact::Fatal(_) => EventKind::Failed,
+        Fact::Broker(_) => EventKind::Other,
         Fact::Member(late) => of_member(late),
-        Fact::Controller(_, ControllerFact::Active { epoch }) => Happened::ControllerActive { epoch: *epoch },
-        Fact::Controller(_, ControllerFact::NoLongerActive) => Happened::ControllerInactive,
+        Fact::Controller(_, ControllerFact::Active { epoch }) => EventKind::ControllerActive { epoch: *epoch },
+        Fact::Controller(_, ControllerFact::NoLongerActive) => EventKind::ControllerInactive,
         Fact::Quorum(_, QuorumFact::Role { role, epoch, leader }) => {
-            Happened::Quorum { role: of_role(*role), epoch: *epoch, leader: *leader }
+            EventKind::Quorum { role: of_role(*role), epoch: *epoch, leader: *leader }
         }
-        Fact::Quorum(..) => Happened::Other,
-        Fact::SessionOver { broker, allowed_ms } => Happened::SessionOver { broker: *broker, allowed_ms: *allowed_ms },
+        Fact::Quorum(..) => EventKind::Other,
+        Fact::SessionOver { broker, allowed_ms } => EventKind::SessionOver { broker: *broker, allowed_ms: *allowed_ms },
         Fact::Decided(decision) => of_decision(decision),
     }
 }
 
-fn of_log(topic: String, partition: i32, what: &LogFact) -> Happened {
+fn of_log(topic: String, partition: i32, what: &LogFact) -> EventKind {
     match what {
-        LogFact::Leads { epoch } => Happened::Leads { topic, partition, epoch: *epoch },
-        LogFact::InSync { isr } => Happened::InSync { topic, partition, isr: isr.clone() },
+        LogFact::Leads { epoch } => EventKind::Leads { topic, partition, epoch: *epoch },
+        LogFact::InSync { isr } => EventKind::InSync { topic, partition, isr: isr.clone() },
         &LogFact::FollowerLate { follower, behind_ms, allowed_ms } => {
-            Happened::FollowerLate { topic, partition, follower, behind_ms, allowed_ms }
+            EventKind::FollowerLate { topic, partition, follower, behind_ms, allowed_ms }
         }
         LogFact::TooFewInSync { isr, needed } => {
-            Happened::TooFewInSync { topic, partition, isr: isr.clone(), needed: *needed as u32 }
+            EventKind::TooFewInSync { topic, partition, isr: isr.clone(), needed: *needed as u32 }
         }
-        &LogFact::Truncated { from, to, .. } => Happened::Truncated { topic, partition, from, to },
-        LogFact::SegmentsDeleted { segments, log_start_offset, .. } => Happened::SegmentsDeleted {
+        &LogFact::Truncated { from, to, .. } => EventKind::Truncated { topic, partition, from, to },
+        LogFact::SegmentsDeleted { segments, log_start_offset, .. } => EventKind::SegmentsDeleted {
             topic,
             partition,
             segments: segments.len() as u32,
             log_start_offset: *log_start_offset,
         },
-        LogFact::Compacted { end_offset, .. } => Happened::Compacted { topic, partition, end_offset: *end_offset },
-        LogFact::Loaded(_) => Happened::Loaded { topic, partition },
-        LogFact::InSyncRefused { .. } | LogFact::BegunAnew { .. } | LogFact::TornTail { .. } => Happened::Other,
+        LogFact::Compacted { end_offset, .. } => EventKind::Compacted { topic, partition, end_offset: *end_offset },
+        LogFact::Loaded(_) => EventKind::Loaded { topic, partition },
+        LogFact::InSyncRefused { .. } | LogFact::BegunAnew { .. } | LogFact::TornTail { .. } => EventKind::Other,
     }
 }
 
-fn of_member(late: &MemberFact) -> Happened {
+fn of_member(late: &MemberFact) -> EventKind {
     let missed = match late.missed {
-        fact::Missed::Heartbeat => Missed::Heartbeat,
-        fact::Missed::Poll => Missed::Poll,
-        fact::Missed::Rebalance => Missed::Rebalance,
+        fact::Missed::Heartbeat => MissedDeadline::Heartbeat,
+        fact::Missed::Poll => MissedDeadline::Poll,
+        fact::Missed::Rebalance => MissedDeadline::Rebalance,
     };
     let (group, member) = (late.group.clone(), late.member.clone());
-    Happened::MemberLate { group, member, missed, allowed_ms: late.allowed_ms }
+    EventKind::MemberLate { group, member, missed, allowed_ms: late.allowed_ms }
 }
 
 fn of_role(role: RoleName) -> QuorumRole {
@@ -74,7 +74,7 @@ fn of_role(role: RoleName) -> QuorumRole {
     }
 }
 
-fn of_decision(decision: &Decision) -> Happened {
+fn of_decision(decision: &Decision) -> EventKind {
     let reason = match decision.reason {
         fact::Reason::Own => Reason::Own,
         fact::Reason::Client => Reason::Client,
@@ -84,7 +84,7 @@ fn of_decision(decision: &Decision) -> Happened {
         fact::Reason::Balance => Reason::Balance,
         fact::Reason::Unclean => Reason::Unclean,
     };
-    Happened::Decided { reason, changes: decision.changes.iter().take(CHANGES).filter_map(of_change).collect() }
+    EventKind::Decided { reason, changes: decision.changes.iter().take(CHANGES).filter_map(of_change).collect() }
 }
 
 fn of_change(change: &fact::Change) -> Option<Change> {

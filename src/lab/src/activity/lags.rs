@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     Cluster, NodeKind,
-    protocol::{OffsetsAt, OffsetsPast},
+    protocol::{OffsetHistory, OffsetsAt},
     views::readable_end,
 };
 use ottla_broker::BrokerNode;
@@ -79,9 +79,9 @@ impl Lags {
     }
 
     /// A group's offsets over time, by partition.
-    pub(super) fn of(&self, group: &str) -> Vec<OffsetsPast> {
+    pub(super) fn of(&self, group: &str) -> Vec<OffsetHistory> {
         let mine = self.past.iter().filter(|((id, ..), _)| id == group);
-        let row = |((_, topic, partition), samples): (&GroupPartition, &Samples<OffsetsAt>)| OffsetsPast {
+        let row = |((_, topic, partition), samples): (&GroupPartition, &Samples<OffsetsAt>)| OffsetHistory {
             topic: topic.clone(),
             partition: *partition,
             points: samples.iter().map(|(at, offsets)| (at.as_micros(), *offsets)).collect(),

@@ -2,7 +2,7 @@
 //! Frames that cannot be decoded are skipped.
 
 use super::{Acknowledged, Activity, Refusal, coordination::Committing, refused::is_refusal};
-use crate::{ledger::Talked, messages::msg, protocol::Happened};
+use crate::{ledger::Talked, messages::msg, protocol::EventKind};
 use bytes::Bytes;
 use ottla_records::{Batch, Batches, Limits};
 use ottla_wire::{
@@ -344,7 +344,7 @@ impl Activity {
         if !matches!(error, ErrorCode::None | ErrorCode::NotEnoughReplicas) {
             let (topic, error, pid) = (topic.to_owned(), error.name().to_owned(), pid.0);
             let text = msg!(event_produce_rejected, pid, topic, error);
-            self.events.tell_seldom(at, node, Happened::WriteRefused { topic, pid, error }, text);
+            self.events.tell_seldom(at, node, EventKind::WriteRefused { topic, pid, error }, text);
         }
     }
 

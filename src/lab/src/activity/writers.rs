@@ -2,7 +2,7 @@
 //! two samples. The series of a producer that has exited remain, for comparison with the next one.
 
 use super::samples::Samples;
-use crate::protocol::WriterPast;
+use crate::protocol::ProducerHistory;
 use ottla_client::ProducerMetrics;
 use ottla_world::{Pid, Time, World};
 use std::{collections::BTreeMap, sync::Arc};
@@ -62,9 +62,9 @@ impl Writers {
     }
 
     /// All producers, in start order.
-    pub(super) fn rows(&self) -> Vec<WriterPast> {
+    pub(super) fn rows(&self) -> Vec<ProducerHistory> {
         let points = |line: &Samples<Option<i64>>| line.iter().map(|(at, value)| (at.as_micros(), *value)).collect();
-        let row = |(pid, writer): (&Pid, &Writer)| WriterPast {
+        let row = |(pid, writer): (&Pid, &Writer)| ProducerHistory {
             pid: pid.0,
             name: writer.name.clone(),
             requests: points(&writer.requests),

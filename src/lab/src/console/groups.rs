@@ -7,7 +7,7 @@ use super::{
 use crate::{
     Lab, NodeKind,
     activity::Coordinated,
-    protocol::{OffsetsPast, UNAVAILABLE},
+    protocol::{OffsetHistory, UNAVAILABLE},
 };
 use ottla_broker::{GroupKind, GroupView, SharePartitionView, ShareRecordState};
 use serde::Serialize;
@@ -133,11 +133,11 @@ fn completed(share: &SharePartitionView) -> i64 {
 }
 
 /// The total lag of these partitions at each whole second of the last minute, and now.
-fn history(lab: &Lab, partitions: &[OffsetsPast]) -> History {
+fn history(lab: &Lab, partitions: &[OffsetHistory]) -> History {
     let now = lab.now().as_micros();
     let first = now.saturating_sub(HISTORY_US).div_ceil(STEP_US);
     let times = (first..=now / STEP_US).map(|step| step * STEP_US).chain([now]);
-    let lag_at = |past: &OffsetsPast, time: u64| {
+    let lag_at = |past: &OffsetHistory, time: u64| {
         let (_, offsets) = past.points.get(past.points.partition_point(|(at, _)| *at <= time).checked_sub(1)?)?;
         Some((offsets.end - offsets.committed?).max(0))
     };

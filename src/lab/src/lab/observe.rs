@@ -5,7 +5,7 @@ use crate::{
     Activity,
     history::History,
     programs::Programs,
-    protocol::{CommandMark, Editing, EventLine, TerminalChunk, TerminalStream},
+    protocol::{CommandMark, EditRequest, EventLine, TerminalChunk, TerminalStream},
     severity,
     xray::Xray,
 };
@@ -39,7 +39,7 @@ impl Lab {
     }
 
     /// Takes the edit requests since the last call. Each editor waits for [`LabInput::Edited`].
-    pub fn take_editing(&mut self) -> Vec<Editing> {
+    pub fn take_editing(&mut self) -> Vec<EditRequest> {
         std::mem::take(&mut self.editing)
     }
 
@@ -61,7 +61,7 @@ impl Lab {
                 if let [verb, file, text] = words.as_slice()
                     && verb == "edit"
                 {
-                    self.editing.push(Editing { pid: pid.0, file: file.clone(), text: text.clone() });
+                    self.editing.push(EditRequest { pid: pid.0, file: file.clone(), text: text.clone() });
                     continue;
                 }
                 if let Some((code, text)) = self.answer_question(pid, &words) {

@@ -3,7 +3,7 @@
 use super::{Lab, Stream};
 use crate::{
     faults::ACTIONS,
-    protocol::{LabView, Offers},
+    protocol::{Completions, LabView},
 };
 use ottla_shell::{
     Shell, ShellOptions,
@@ -101,7 +101,7 @@ impl Lab {
     }
 
     /// The tab completions for the text `before` in a terminal. Topic, group and server names come from `view`.
-    pub fn offers(&self, terminal: u32, before: &str, view: &LabView) -> Offers {
+    pub fn offers(&self, terminal: u32, before: &str, view: &LabView) -> Completions {
         let shell = self.shells.get(terminal as usize).and_then(|pid| self.world.process::<Shell>(*pid));
         let known = Known {
             files: Files::seen_from(&self.world, self.cluster.laptop()),
@@ -113,7 +113,7 @@ impl Lab {
         };
         let ottla_shell::complete::Offers { from, words } =
             complete_in(catalogue(self.cluster.version()), before, &known);
-        Offers { terminal, before: before.to_owned(), from: from as u32, words }
+        Completions { terminal, before: before.to_owned(), from: from as u32, words }
     }
 }
 

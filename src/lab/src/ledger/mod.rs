@@ -26,7 +26,7 @@ mod scan;
 use crate::{
     Cluster, Lab, PartitionStep,
     activity::Place,
-    protocol::{Change, EventLine, Happened, LedgerEntryKind},
+    protocol::{Change, EventKind, EventLine, LedgerEntryKind},
 };
 use account::Account;
 pub(crate) use entry::Known;
@@ -206,18 +206,18 @@ impl Ledger {
     /// Processes an event log line.
     pub(crate) fn heard(&mut self, line: &EventLine) {
         match &line.what {
-            Happened::Leads { topic, partition, epoch } => {
+            EventKind::Leads { topic, partition, epoch } => {
                 let place = (topic.clone(), *partition);
                 if let (Some(node), true) = (line.node, self.accounts.contains_key(&place)) {
                     self.elected.push((place, Election { node, epoch: *epoch, line: line.clone() }));
                 }
             }
-            Happened::Truncated { topic, partition, from, to } => {
+            EventKind::Truncated { topic, partition, from, to } => {
                 if let Some(account) = self.accounts.get_mut(&(topic.clone(), *partition)) {
                     Arc::make_mut(account).truncated(line, *from, *to);
                 }
             }
-            Happened::Decided { changes, .. } => {
+            EventKind::Decided { changes, .. } => {
                 // A recreated topic is unrelated to an earlier one of the same name.
                 for change in changes {
                     if let Change::TopicCreated(name) = change {
@@ -228,7 +228,7 @@ impl Ledger {
             }
             _ => {}
         }
-        if matches!(line.what, Happened::Decided { .. } | Happened::Fault(_)) {
+        if matches!(line.what, EventKind::Decided { .. } | EventKind::Fault(_)) {
             let lines = Arc::make_mut(&mut self.lines);
             if lines.len() == LINES {
                 lines.pop_front();

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     Cluster,
     messages::msg,
-    protocol::{Change, Fault, Happened},
+    protocol::{Change, EventKind, Fault},
 };
 use ottla_broker::ReplicaMarks;
 use ottla_records::{BatchHeader, Batches};
@@ -204,12 +204,12 @@ fn found_again(entries: &mut std::collections::VecDeque<Entry>, base: i64, elect
 
 /// Whether an event may help to explain a loss: a change of this partition, or a fault on a broker that acknowledged
 /// the records.
-fn tells_of(what: &Happened, place: &Place, lost: &[(i64, Promise)]) -> bool {
+fn tells_of(what: &EventKind, place: &Place, lost: &[(i64, Promise)]) -> bool {
     match what {
-        Happened::Decided { changes, .. } => changes.iter().any(|change| {
+        EventKind::Decided { changes, .. } => changes.iter().any(|change| {
             matches!(change, Change::Partition(change) if (&change.topic, change.partition) == (&place.0, place.1))
         }),
-        Happened::Fault(Fault { node, what, .. }) => {
+        EventKind::Fault(Fault { node, what, .. }) => {
             !what.is_of_link() && lost.iter().any(|(_, promise)| promise.node == Some(*node))
         }
         _ => false,

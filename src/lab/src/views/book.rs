@@ -3,7 +3,7 @@
 
 use crate::{
     Lab,
-    protocol::{BookCard, BookRow},
+    protocol::{OrderLedgerCard, OrderLedgerRow},
 };
 use ottla_shell::{Book, LedgerServer};
 use ottla_world::Pid;
@@ -24,11 +24,11 @@ impl Lab {
     }
 }
 
-pub(super) fn card(lab: &Lab) -> Option<BookCard> {
+pub(super) fn card(lab: &Lab) -> Option<OrderLedgerCard> {
     let (pid, server) = lab.book_server()?;
     let book = server.resource();
     let mut times: BTreeMap<&str, u32> = BTreeMap::new();
-    let row = |(number, entry): (u64, &ottla_shell::Entry), time| BookRow {
+    let row = |(number, entry): (u64, &ottla_shell::Entry), time| OrderLedgerRow {
         number,
         order: entry.order.clone(),
         customer: entry.customer.clone(),
@@ -45,7 +45,7 @@ pub(super) fn card(lab: &Lab) -> Option<BookCard> {
             entries.push(row((number, entry), *time));
         }
     }
-    Some(BookCard {
+    Some(OrderLedgerCard {
         pid: pid.0,
         port: server.port(),
         entries,

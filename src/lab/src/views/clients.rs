@@ -5,7 +5,7 @@ use crate::{
     Lab,
     activity::Member,
     programs::{is_program, terminal_of},
-    protocol::{ClientCard, ClientKind, EndedClient, MemberRow, PositionRow, ProducerRow, WritingRow},
+    protocol::{ClientCard, ClientKind, EndedClient, MemberRow, PositionRow, ProducerPartitionRow, ProducerRow},
 };
 use ottla_client::{BatchView, Consumer, Producer, ProducerView, QueueView, ShareConsumer, TopicPartition};
 use ottla_controller::{MetadataImage, image::ConfigResource};
@@ -109,7 +109,7 @@ fn producer_row(view: &ProducerView) -> ProducerRow {
         batches.filter(|(other, _)| other == partition).map(|(_, records)| records).sum()
     };
     let filled = |batch: &BatchView| (batch.bytes * 100 / batch.limit_bytes.max(1)).min(100) as u8;
-    let row = |queue: &QueueView| WritingRow {
+    let row = |queue: &QueueView| ProducerPartitionRow {
         partition: queue.partition.to_string(),
         filled_percent: queue.batches.iter().map(filled).collect(),
         waiting: queue.waiting,

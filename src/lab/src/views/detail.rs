@@ -1,7 +1,7 @@
 //! The level of detail of each replica in a view. Views stay small however many replicas there are, while the
 //! partitions that the user is inspecting have full detail.
 
-use crate::protocol::{MOST_CELLS, MOST_STRIPS, TopicRow, replicas};
+use crate::protocol::{MAX_CELLS, MAX_STRIPS, TopicRow, replicas};
 use std::collections::BTreeSet;
 
 /// How many records to include per replica.
@@ -15,12 +15,12 @@ pub(super) struct Detail<'a> {
 impl Detail<'_> {
     /// Full detail for every replica.
     pub(super) fn full() -> Self {
-        Detail { most: MOST_CELLS, looked_at: None }
+        Detail { most: MAX_CELLS, looked_at: None }
     }
 
     /// The detail for the diagram, which is reduced if there are many replicas.
     pub(super) fn of<'a>(topics: &[TopicRow], looked_at: &'a BTreeSet<String>) -> Detail<'a> {
-        let many = replicas(topics) > MOST_STRIPS;
+        let many = replicas(topics) > MAX_STRIPS;
         if many { Detail { most: 1, looked_at: Some(looked_at) } } else { Detail::full() }
     }
 
@@ -28,6 +28,6 @@ impl Detail<'_> {
     pub(super) fn cells(self, topic: &str, partition: i32) -> usize {
         let is_looked_at =
             |names: &BTreeSet<String>| !names.is_empty() && names.contains(&format!("{topic}-{partition}"));
-        if self.looked_at.is_some_and(is_looked_at) { MOST_CELLS } else { self.most }
+        if self.looked_at.is_some_and(is_looked_at) { MAX_CELLS } else { self.most }
     }
 }

@@ -3,7 +3,7 @@
 use crate::{
     Lab,
     activity::Coordinated,
-    protocol::{GenerationRow, GroupMemberRow, GroupRow, HoldRow, UNAVAILABLE},
+    protocol::{AssignmentSpanRow, GenerationRow, GroupMemberRow, GroupRow, UNAVAILABLE},
 };
 use ottla_broker::MemberView;
 use ottla_world::Time;
@@ -44,10 +44,10 @@ fn group_member(member: MemberView) -> GroupMemberRow {
     GroupMemberRow { client: member.client_id, epoch: member.epoch, assigned, awaited }
 }
 
-fn holds(lab: &Lab, group: &str) -> Vec<HoldRow> {
+fn holds(lab: &Lab, group: &str) -> Vec<AssignmentSpanRow> {
     let newest = lab.activity.members().holds().iter().rev().filter(|hold| hold.group == group).take(SHOWN);
-    let mut rows: Vec<HoldRow> = newest
-        .map(|hold| HoldRow {
+    let mut rows: Vec<AssignmentSpanRow> = newest
+        .map(|hold| AssignmentSpanRow {
             topic: hold.topic.clone(),
             partition: hold.partition,
             pid: hold.pid.0,

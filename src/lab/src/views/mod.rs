@@ -20,7 +20,7 @@ pub(crate) use topics::{led_by, metadata, metadata_of, readable_end};
 
 use crate::{
     Lab, NodeKind,
-    protocol::{BrokerCard, ControllerCard, Flight, LabView, LedgerRow, QuorumRow, TopicRow},
+    protocol::{BrokerCard, ControllerCard, InFlightFrame, LabView, LedgerRow, QuorumRow, TopicRow},
 };
 use detail::Detail;
 use ottla_broker::{BrokerStateName, BrokerView, PartitionView, ReplicaRole};
@@ -34,7 +34,7 @@ impl Lab {
         self.view_with(|_| Detail::full())
     }
 
-    /// A view for the diagram. With more than [`crate::protocol::MOST_STRIPS`] replicas, each has only its last record
+    /// A view for the diagram. With more than [`crate::protocol::MAX_STRIPS`] replicas, each has only its last record
     /// and divergence is not computed. The partitions in `looked_at`, such as `orders-7`, always have full detail.
     pub fn picture(&self, looked_at: &BTreeSet<String>) -> LabView {
         self.view_with(|topics| Detail::of(topics, looked_at))
@@ -146,10 +146,10 @@ impl Lab {
         self.world.process_info(pid).map(|info| self.cluster.node_of(info))
     }
 
-    fn flight_rows(&self) -> Vec<Flight> {
+    fn flight_rows(&self) -> Vec<InFlightFrame> {
         let row = |f: &crate::activity::FrameOnWay| {
             let api = if f.api_key < 0 { "?" } else { ottla_wire::api::api_name(f.api_key) };
-            Some(Flight {
+            Some(InFlightFrame {
                 from: self.node_of(f.from)?,
                 to: self.node_of(f.to)?,
                 api: api.to_owned(),

@@ -3,7 +3,7 @@
 use super::{detail::Detail, stored::StoredLog};
 use crate::{
     Lab,
-    protocol::{BrokerCard, Fate, MOST_CELLS, RecordCell, ReplicaStrip, SegmentBar},
+    protocol::{BrokerCard, MAX_CELLS, RecordCell, ReplicaStrip, SegmentBar, TransactionOutcome},
 };
 use bytes::Bytes;
 use ottla_broker::{BrokerView, PartitionView, ReplicaRole};
@@ -70,7 +70,7 @@ pub(super) fn bars(segments: &[(i64, u64)]) -> (Vec<SegmentBar>, u64) {
 /// The records that a broker recently truncated from a partition.
 pub(super) fn thrown_away(lab: &Lab, node: i32, place: (&str, i32)) -> Vec<RecordCell> {
     let batches = lab.activity.thrown_away(lab.now(), node, &format!("{}-{}", place.0, place.1));
-    if batches.is_empty() { Vec::new() } else { cells_of(lab, place, &batches, MOST_CELLS).0 }
+    if batches.is_empty() { Vec::new() } else { cells_of(lab, place, &batches, MAX_CELLS).0 }
 }
 
 /// Marks where each replica diverges from its leader's log, comparing only the records shown for both.
@@ -126,7 +126,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], most:
     let writer_of = lab.ledger().writers_of(topic, partition);
     let (mut cells, mut markers): Cells = Default::default();
     // The outcome in each producer's next marker.
-    let mut fates: BTreeMap<i64, Fate> = BTreeMap::new();
+    let mut fates: BTreeMap<i64, TransactionOutcome> = BTreeMap::new();
     for batch in batches.iter().rev() {
         if cells.len() >= most {
             break;
@@ -137,10 +137,13 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], most:
             let marker = records.first().and_then(|record| EndTransactionMarker::parse(record).ok());
             let Some(marker) = marker else { continue };
             markers.push((header.base_offset, marker.committed));
-            fates.insert(header.producer_id, if marker.committed { Fate::Committed } else { Fate::Aborted });
+            fates.insert(
+                header.producer_id,
+                if marker.committed { TransactionOutcome::Committed } else { TransactionOutcome::Aborted },
+            );
             continue;
         }
-        let fate = fates.get(&header.producer_id).copied().unwrap_or(Fate::Open);
+        let fate = fates.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
         let (writer, confirmed) = writer_of(header);
         cells.extend(records.iter().rev().take(most - cells.len()).map(|record| RecordCell {
             offset: record.offset,

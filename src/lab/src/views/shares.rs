@@ -2,42 +2,42 @@
 
 use crate::{
     AcknowledgeType, Lab, NodeKind,
-    protocol::{DealtRow, SharedPartition, SharedRun, SharedState, SharedVerdict},
+    protocol::{ShareAcknowledgement, ShareDeliveryRow, ShareDeliveryState, SharePartitionRow, ShareRecordRange},
 };
 use ottla_broker::{ShareRecordState, ShareRunView};
 use std::collections::BTreeMap;
 
 /// The share partitions by group. Members are identified by client id.
-pub(super) fn by_group(lab: &Lab) -> BTreeMap<String, Vec<SharedPartition>> {
+pub(super) fn by_group(lab: &Lab) -> BTreeMap<String, Vec<SharePartitionRow>> {
     let views = || lab.cluster.ids(NodeKind::Broker).filter_map(|id| Some(lab.cluster.broker(&lab.world, id)?.view()));
     let members = views().flat_map(|view| view.groups).flat_map(|group| group.members);
     let names: BTreeMap<String, String> = members.map(|member| (member.member_id, member.client_id)).collect();
-    let mut all: BTreeMap<String, Vec<SharedPartition>> = BTreeMap::new();
+    let mut all: BTreeMap<String, Vec<SharePartitionRow>> = BTreeMap::new();
     for partition in views().flat_map(|view| view.shares) {
-        let run = |run: ShareRunView| SharedRun {
+        let run = |run: ShareRunView| ShareRecordRange {
             first: run.first,
             last: run.last,
             state: match run.state {
-                ShareRecordState::Available => SharedState::Available,
-                ShareRecordState::Acquired => SharedState::Acquired,
-                ShareRecordState::Acknowledged => SharedState::Acknowledged,
-                ShareRecordState::Archived => SharedState::Archived,
+                ShareRecordState::Available => ShareDeliveryState::Available,
+                ShareRecordState::Acquired => ShareDeliveryState::Acquired,
+                ShareRecordState::Acknowledged => ShareDeliveryState::Acknowledged,
+                ShareRecordState::Archived => ShareDeliveryState::Archived,
             },
             deliveries: run.deliveries,
             member: run.member.map(|id| names.get(&id).cloned().unwrap_or(id)),
         };
         let dealt = lab.activity.sharing().dealt(&partition.group, &partition.topic, partition.partition);
-        let dealt = dealt.map(|(offset, dealt)| DealtRow {
+        let dealt = dealt.map(|(offset, dealt)| ShareDeliveryRow {
             offset,
             pid: dealt.pid.0,
             verdict: dealt.acknowledge_type.map(|how| match how {
-                AcknowledgeType::Accepted => SharedVerdict::Accepted,
-                AcknowledgeType::Released => SharedVerdict::Released,
-                AcknowledgeType::Rejected => SharedVerdict::Rejected,
+                AcknowledgeType::Accepted => ShareAcknowledgement::Accepted,
+                AcknowledgeType::Released => ShareAcknowledgement::Released,
+                AcknowledgeType::Rejected => ShareAcknowledgement::Rejected,
             }),
         });
         let dealt = dealt.collect();
-        all.entry(partition.group).or_default().push(SharedPartition {
+        all.entry(partition.group).or_default().push(SharePartitionRow {
             dealt,
             topic: partition.topic,
             partition: partition.partition,

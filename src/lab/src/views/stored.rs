@@ -1,6 +1,6 @@
 //! Reads a replica's log from its broker's disk. It reads from the end, so a long log costs no more than a short one.
 
-use crate::protocol::MOST_CELLS;
+use crate::protocol::MAX_CELLS;
 use ottla_records::{Batch, Batches};
 use ottla_world::{HostId, World};
 
@@ -29,7 +29,7 @@ impl StoredLog<'_> {
     /// This may span many segments, because a compacted log can have one record in each.
     pub(super) fn tail(&self, world: &World, most: usize) -> (Vec<Batch>, bool) {
         let (mut parts, mut records, mut whole_segments) = (Vec::new(), 0, 0);
-        for (base_offset, _) in self.segments.iter().rev().take(MOST_CELLS) {
+        for (base_offset, _) in self.segments.iter().rev().take(MAX_CELLS) {
             let (batches, is_whole) = self.tail_of(world, *base_offset);
             let with_records = batches.iter().filter(|batch| !batch.header.is_control());
             records += with_records.map(|batch| batch.header.records_count.unsigned_abs() as usize).sum::<usize>();

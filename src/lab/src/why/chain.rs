@@ -7,7 +7,7 @@ use crate::{
     activity::Place,
     messages::msg,
     programs::terminal_of,
-    protocol::{Cause, Change, Deed, EventLine, Fault, FaultKind, Happened, PartitionChange, Why},
+    protocol::{Cause, Change, ClientEvent, EventKind, EventLine, Explanation, Fault, FaultKind, PartitionChange},
 };
 use ottla_world::{Pid, Time};
 
@@ -41,7 +41,7 @@ impl<'a> Chain<'a> {
             next = line.because.and_then(|id| self.past.line(id));
             if !is_said_by(line, next) && self.events.iter().all(|event| event.text.is_empty() || event.id != line.id) {
                 let mut line = line.clone();
-                if let (Happened::Decided { changes, .. }, Some(about)) = (&mut line.what, &self.about) {
+                if let (EventKind::Decided { changes, .. }, Some(about)) = (&mut line.what, &self.about) {
                     narrow(changes, about);
                 }
                 self.events.push(line);
@@ -51,8 +51,15 @@ impl<'a> Chain<'a> {
 
     /// Adds a client event that is not in the event log: an action, a response or a missing response. `node` is the
     /// broker involved.
-    pub(super) fn note(&mut self, at: Time, node: Option<i32>, pid: Pid, deed: Deed, (about, number): (&str, i64)) {
-        let what = Happened::Program(pid.0, deed, about.to_owned(), number);
+    pub(super) fn note(
+        &mut self,
+        at: Time,
+        node: Option<i32>,
+        pid: Pid,
+        deed: ClientEvent,
+        (about, number): (&str, i64),
+    ) {
+        let what = EventKind::Program(pid.0, deed, about.to_owned(), number);
         let (at_us, interesting) = (at.as_micros(), true);
         // Use an id that no event log line has.
         let id = u64::MAX - self.events.len() as u64;
@@ -61,7 +68,7 @@ impl<'a> Chain<'a> {
     }
 
     /// Returns the explanation, or `None` if no cause was found.
-    pub(super) fn finish(mut self) -> Option<Why> {
+    pub(super) fn finish(mut self) -> Option<Explanation> {
         // The sort is stable, so among simultaneous events the effect stays before its cause.
         self.events.sort_by_key(|event| std::cmp::Reverse(event.at_us));
         if self.events.len() > MOST {
@@ -72,21 +79,21 @@ impl<'a> Chain<'a> {
         let events = std::mem::take(&mut self.events);
         let chain: Vec<Cause> = events.into_iter().map(|event| Cause { place: self.place(&event), event }).collect();
         let instead = self.instead.map(str::to_owned);
-        (!chain.is_empty()).then_some(Why { chain, instead })
+        (!chain.is_empty()).then_some(Explanation { chain, instead })
     }
 
     /// The diagram element that an event refers to.
     fn place(&self, event: &EventLine) -> Option<String> {
         match &event.what {
-            Happened::Fault(Fault { pid: Some(pid), .. }) | Happened::WriteRefused { pid, .. } => self.program(*pid),
-            Happened::Fault(Fault { node: 0, what: FaultKind::LinkCut { to }, .. }) => self.node(*to),
-            Happened::Fault(fault) => self.node(fault.node),
-            Happened::Program(_, Deed::Unheard, _, number) => self.node(i32::try_from(*number).ok()?),
-            Happened::Program(_, Deed::Told, ..) => self.node(event.node?),
-            Happened::Program(_, Deed::Written, about, _) => Some(format!("topic:{about}")),
-            Happened::Program(pid, ..) => self.program(*pid),
-            Happened::SessionOver { broker: id, .. } | Happened::FollowerLate { follower: id, .. } => self.node(*id),
-            Happened::Decided { changes, .. } => changes.iter().find_map(|change| match change {
+            EventKind::Fault(Fault { pid: Some(pid), .. }) | EventKind::WriteRefused { pid, .. } => self.program(*pid),
+            EventKind::Fault(Fault { node: 0, what: FaultKind::LinkCut { to }, .. }) => self.node(*to),
+            EventKind::Fault(fault) => self.node(fault.node),
+            EventKind::Program(_, ClientEvent::Unheard, _, number) => self.node(i32::try_from(*number).ok()?),
+            EventKind::Program(_, ClientEvent::Told, ..) => self.node(event.node?),
+            EventKind::Program(_, ClientEvent::Written, about, _) => Some(format!("topic:{about}")),
+            EventKind::Program(pid, ..) => self.program(*pid),
+            EventKind::SessionOver { broker: id, .. } | EventKind::FollowerLate { follower: id, .. } => self.node(*id),
+            EventKind::Decided { changes, .. } => changes.iter().find_map(|change| match change {
                 Change::Partition(change) => match moved(change) {
                     Some(id) => self.node(id),
                     None => Some(format!("lane:{}-{}", change.topic, change.partition)),
@@ -95,8 +102,8 @@ impl<'a> Chain<'a> {
                 Change::BrokerFenced(id) | Change::BrokerStopping(id) => self.node(*id),
                 _ => None,
             }),
-            Happened::MemberLate { group, .. } | Happened::Rebalanced { group, .. } => Some(format!("group:{group}")),
-            Happened::TooFewInSync { topic, partition, .. } => Some(format!("lane:{topic}-{partition}")),
+            EventKind::MemberLate { group, .. } | EventKind::Rebalanced { group, .. } => Some(format!("group:{group}")),
+            EventKind::TooFewInSync { topic, partition, .. } => Some(format!("lane:{topic}-{partition}")),
             _ => self.node(event.node?),
         }
     }
@@ -139,32 +146,32 @@ fn narrow(changes: &mut Vec<Change>, (topic, partition): &Place) {
 /// Whether an event is redundant because its cause already says the same.
 fn is_said_by(line: &EventLine, cause: Option<&EventLine>) -> bool {
     match (&line.what, cause.map(|cause| &cause.what)) {
-        (Happened::Leads { .. } | Happened::InSync { .. }, Some(Happened::Decided { .. })) => true,
+        (EventKind::Leads { .. } | EventKind::InSync { .. }, Some(EventKind::Decided { .. })) => true,
         // A disk fault does not say that the broker exited.
-        (Happened::Ended { .. }, Some(Happened::Fault(fault))) => {
+        (EventKind::Ended { .. }, Some(EventKind::Fault(fault))) => {
             !matches!(fault.what, FaultKind::DiskFull | FaultKind::DiskFails)
         }
-        (Happened::Failed, _) => true,
+        (EventKind::Failed, _) => true,
         _ => false,
     }
 }
 
 /// Describes a client event in the style of the event log.
-fn said(pid: Pid, deed: Deed, about: &str, number: i64) -> String {
+fn said(pid: Pid, deed: ClientEvent, about: &str, number: i64) -> String {
     let pid = pid.0;
     match deed {
-        Deed::Started => msg!(event_process_started, pid),
-        Deed::Ended => msg!(event_process_exited, pid, code = number),
-        Deed::Stopped => msg!(event_process_paused, pid),
-        Deed::Told if number == -1 => msg!(event_acknowledged, pid, topic = about, acks = "all"),
-        Deed::Told => msg!(event_acknowledged, pid, topic = about, acks = number),
-        Deed::SentAgain => msg!(event_retried, pid, topic = about),
-        Deed::Unheard => msg!(event_no_response, pid, node = number),
-        Deed::Polled => msg!(event_poll_gap, pid, ms = number),
-        Deed::Began => msg!(event_consuming, pid, topic = about, offset = number),
-        Deed::Written => msg!(event_produce_rate, topic = about, count = number),
-        Deed::Takes => msg!(event_consume_rate, group = about, count = number),
-        Deed::TookOver => msg!(event_transactional_id, pid, id = about),
-        Deed::NoTopic => msg!(event_unknown_topic, pid, topic = about),
+        ClientEvent::Started => msg!(event_process_started, pid),
+        ClientEvent::Ended => msg!(event_process_exited, pid, code = number),
+        ClientEvent::Stopped => msg!(event_process_paused, pid),
+        ClientEvent::Told if number == -1 => msg!(event_acknowledged, pid, topic = about, acks = "all"),
+        ClientEvent::Told => msg!(event_acknowledged, pid, topic = about, acks = number),
+        ClientEvent::SentAgain => msg!(event_retried, pid, topic = about),
+        ClientEvent::Unheard => msg!(event_no_response, pid, node = number),
+        ClientEvent::Polled => msg!(event_poll_gap, pid, ms = number),
+        ClientEvent::Began => msg!(event_consuming, pid, topic = about, offset = number),
+        ClientEvent::Written => msg!(event_produce_rate, topic = about, count = number),
+        ClientEvent::Takes => msg!(event_consume_rate, group = about, count = number),
+        ClientEvent::TookOver => msg!(event_transactional_id, pid, id = about),
+        ClientEvent::NoTopic => msg!(event_unknown_topic, pid, topic = about),
     }
 }

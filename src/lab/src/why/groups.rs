@@ -4,7 +4,7 @@
 use super::chain::Chain;
 use crate::{
     activity::{Hold, MemberDeed, Place},
-    protocol::{Change, Deed, EventLine, Happened, Missed, OffsetsAt, OffsetsPast},
+    protocol::{Change, ClientEvent, EventKind, EventLine, MissedDeadline, OffsetHistory, OffsetsAt},
     views,
 };
 use ottla_world::{Pid, ProcessState, Time};
@@ -35,7 +35,8 @@ impl<'a> Chain<'a> {
         self.instead = Self::has_for_all(topics.len(), members);
         for name in topics {
             let made = Change::TopicCreated(name.to_owned());
-            let is_it = |what: &Happened| matches!(what, Happened::Decided { changes, .. } if changes.contains(&made));
+            let is_it =
+                |what: &EventKind| matches!(what, EventKind::Decided { changes, .. } if changes.contains(&made));
             if let Some(line) = self.past.newest(u64::MAX, |line| is_it(&line.what)) {
                 self.about = Some((name.to_owned(), 0));
                 self.tell(line);
@@ -46,12 +47,12 @@ impl<'a> Chain<'a> {
 
     /// The group's last rebalance.
     fn shared(&self, group: &str) -> Option<&'a EventLine> {
-        self.past.newest(u64::MAX, |line| matches!(&line.what, Happened::Rebalanced { group: of, .. } if of == group))
+        self.past.newest(u64::MAX, |line| matches!(&line.what, EventKind::Rebalanced { group: of, .. } if of == group))
     }
 
     fn started(&mut self, pid: Pid) {
         if let Some(command) = self.lab.activity.commands().iter().rev().find(|command| command.pid == pid) {
-            self.note(command.at, None, pid, Deed::Started, ("", 0));
+            self.note(command.at, None, pid, ClientEvent::Started, ("", 0));
         }
     }
 
@@ -95,7 +96,7 @@ impl<'a> Chain<'a> {
     /// The member's most recent timeout event up to `until_us`.
     pub(super) fn late(&self, pid: Pid, until_us: u64) -> Option<&'a EventLine> {
         let members = self.lab.activity.members();
-        let is_it = |what: &Happened| matches!(what, Happened::MemberLate { member, .. } if members.called(member) == Some(pid));
+        let is_it = |what: &EventKind| matches!(what, EventKind::MemberLate { member, .. } if members.called(member) == Some(pid));
         self.past.newest(until_us, |line| is_it(&line.what))
     }
 
@@ -106,13 +107,13 @@ impl<'a> Chain<'a> {
 
     /// Explains a member's missed heartbeat, poll or rebalance deadline.
     pub(super) fn is_late(&mut self, late: &'a EventLine) -> Option<()> {
-        let Happened::MemberLate { group, member, missed, allowed_ms } = &late.what else { return None };
+        let EventKind::MemberLate { group, member, missed, allowed_ms } = &late.what else { return None };
         self.tell(late);
         let pid = self.lab.activity.members().called(member)?;
         let since_us = late.at_us.saturating_sub(allowed_ms * 1000);
-        if *missed == Missed::Poll {
+        if *missed == MissedDeadline::Poll {
             let allowed = i64::try_from(*allowed_ms).unwrap_or(i64::MAX);
-            self.note(Time::from_micros(since_us), None, pid, Deed::Polled, (group, allowed));
+            self.note(Time::from_micros(since_us), None, pid, ClientEvent::Polled, (group, allowed));
             return Some(());
         }
         let ended = self.ended(pid).filter(|(at, _)| at.as_micros() <= late.at_us);
@@ -143,14 +144,15 @@ impl<'a> Chain<'a> {
 
     /// Adds that a program was killed, has exited or is paused.
     fn gone(&mut self, pid: Pid) {
-        let kill =
-            self.past.newest(u64::MAX, |line| matches!(&line.what, Happened::Fault(fault) if fault.pid == Some(pid.0)));
+        let kill = self
+            .past
+            .newest(u64::MAX, |line| matches!(&line.what, EventKind::Fault(fault) if fault.pid == Some(pid.0)));
         match (self.ended(pid), kill) {
             (_, Some(line)) => self.tell(line),
-            (Some((at, code)), None) => self.note(at, None, pid, Deed::Ended, ("", code.into())),
+            (Some((at, code)), None) => self.note(at, None, pid, ClientEvent::Ended, ("", code.into())),
             (None, None) if self.is_stopped(pid) => {
                 let heard = self.lab.activity.members().of(pid).and_then(|member| member.heartbeat);
-                self.note(heard.unwrap_or(self.lab.now()), None, pid, Deed::Stopped, ("", 0));
+                self.note(heard.unwrap_or(self.lab.now()), None, pid, ClientEvent::Stopped, ("", 0));
             }
             (None, None) => {}
         }
@@ -159,7 +161,7 @@ impl<'a> Chain<'a> {
     /// Explains consumer lag: nothing is consuming the partition, or its consumer is too slow.
     pub(super) fn behind(&mut self, group: &str) -> Option<()> {
         let past = self.lab.activity.offsets_past(group);
-        let lag = |past: &OffsetsPast| past.points.last().map_or(0, |(_, offsets)| offsets.end - done(offsets));
+        let lag = |past: &OffsetHistory| past.points.last().map_or(0, |(_, offsets)| offsets.end - done(offsets));
         let worst = past.iter().filter(|past| lag(past) > 0).max_by_key(|past| lag(past))?;
         let place: Place = (worst.topic.clone(), worst.partition);
         let holds = self.lab.activity.members().holds().iter().rev();
@@ -184,11 +186,11 @@ impl<'a> Chain<'a> {
 
     /// Explains lag when records arrive faster than they are consumed, or when the consumer is catching up after a
     /// period without an owner.
-    fn too_slow(&mut self, group: &str, hold: &Hold, past: &[OffsetsPast], before: Option<Hold>) -> Option<()> {
+    fn too_slow(&mut self, group: &str, hold: &Hold, past: &[OffsetHistory], before: Option<Hold>) -> Option<()> {
         let now_us = self.now_us();
         let then_us = hold.from.as_micros().max(now_us.saturating_sub(SPEED_US));
         let passed_us = (now_us - then_us).max(SECOND_US);
-        let mine = |past: &&OffsetsPast| past.topic == hold.topic;
+        let mine = |past: &&OffsetHistory| past.topic == hold.topic;
         let a_second = |of: fn(&OffsetsAt) -> i64| {
             let moved =
                 past.iter().filter(mine).map(|past| of(&at(past, now_us)) - of(&at(past, then_us))).sum::<i64>();
@@ -198,8 +200,8 @@ impl<'a> Chain<'a> {
         if comes > taken {
             let well = past.iter().filter(mine).flat_map(|past| &past.points).rev().find(|(_, o)| o.end == done(o));
             let since = well.map_or(hold.from, |(at_us, _)| Time::from_micros(*at_us));
-            self.note(since.max(hold.from), None, hold.pid, Deed::Written, (&hold.topic, comes));
-            self.note(hold.from, None, hold.pid, Deed::Takes, (group, taken));
+            self.note(since.max(hold.from), None, hold.pid, ClientEvent::Written, (&hold.topic, comes));
+            self.note(hold.from, None, hold.pid, ClientEvent::Takes, (group, taken));
             return Some(());
         }
         let before = before.filter(|before| before.pid != hold.pid)?;
@@ -226,7 +228,7 @@ impl<'a> Chain<'a> {
         });
         let (before, next, began) = again?;
         let lane = format!("{}-{}", next.topic, next.partition);
-        self.note(next.from, None, next.pid, Deed::Began, (&lane, began));
+        self.note(next.from, None, next.pid, ClientEvent::Began, (&lane, began));
         self.left(before.pid, next.from.as_micros())
     }
 }
@@ -237,7 +239,7 @@ fn done(offsets: &OffsetsAt) -> i64 {
 }
 
 /// The offsets at a point in time.
-fn at(past: &OffsetsPast, at_us: u64) -> OffsetsAt {
+fn at(past: &OffsetHistory, at_us: u64) -> OffsetsAt {
     let before = past.points.iter().rev().find(|(then, _)| *then <= at_us).or(past.points.first());
     before.map_or(OffsetsAt { end: 0, position: None, committed: None }, |(_, offsets)| *offsets)
 }

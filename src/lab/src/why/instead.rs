@@ -6,7 +6,7 @@ use crate::{
     NodeKind,
     activity::Place,
     ledger::Known,
-    protocol::{Change, Happened, PartitionChange},
+    protocol::{Change, EventKind, PartitionChange},
     views,
 };
 
@@ -66,7 +66,7 @@ impl Chain<'_> {
         until_us: u64,
         is_it: impl Fn(&PartitionChange) -> bool,
     ) -> Option<PartitionChange> {
-        let Happened::Decided { changes, .. } = &self.past.decided(place, until_us, &is_it)?.what else { return None };
+        let EventKind::Decided { changes, .. } = &self.past.decided(place, until_us, &is_it)?.what else { return None };
         changes.iter().find_map(|change| match change {
             Change::Partition(change) if (&change.topic, change.partition) == (&place.0, place.1) && is_it(change) => {
                 Some(change.clone())

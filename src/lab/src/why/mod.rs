@@ -15,7 +15,7 @@ mod records;
 use crate::{
     Lab,
     activity::Place,
-    protocol::{LedgerEntryKind, Trouble, Why},
+    protocol::{Explanation, LedgerEntryKind, Symptom},
 };
 use chain::Chain;
 use ottla_world::Pid;
@@ -25,29 +25,29 @@ const NEWEST: usize = 3;
 
 impl Lab {
     /// Explains a problem, if its causes are known.
-    pub fn why(&self, trouble: &Trouble) -> Option<Why> {
+    pub fn why(&self, trouble: &Symptom) -> Option<Explanation> {
         let mut chain = Chain::of(self);
         match trouble {
-            Trouble::Records(kind, lane, offset) => chain.records(*kind, &place_of(lane)?, *offset),
-            Trouble::Complaint(line) => chain.complaint(line),
-            Trouble::Idle(pid) => chain.idle(Pid(*pid)),
-            Trouble::Waits(pid) => chain.waits(Pid(*pid)),
-            Trouble::Refused(pid) => chain.refused(Pid(*pid)),
-            Trouble::PutOut(pid) => chain.put_out(Pid(*pid)),
-            Trouble::Behind(group) => chain.behind(group),
-            Trouble::SharedOut(group) => chain.shared_out(group),
-            Trouble::ReadAgain(group) => chain.read_again(group),
-            Trouble::OutOfSync(lane, broker) => chain.out_of_sync(&place_of(lane)?, *broker),
-            Trouble::Leaderless(lane) => chain.leaderless(&place_of(lane)?),
-            Trouble::Down(node) => chain.down(*node),
-            Trouble::Undecided => chain.undecided(),
+            Symptom::Records(kind, lane, offset) => chain.records(*kind, &place_of(lane)?, *offset),
+            Symptom::Complaint(line) => chain.complaint(line),
+            Symptom::Idle(pid) => chain.idle(Pid(*pid)),
+            Symptom::Waits(pid) => chain.waits(Pid(*pid)),
+            Symptom::Refused(pid) => chain.refused(Pid(*pid)),
+            Symptom::PutOut(pid) => chain.put_out(Pid(*pid)),
+            Symptom::Behind(group) => chain.behind(group),
+            Symptom::SharedOut(group) => chain.shared_out(group),
+            Symptom::ReadAgain(group) => chain.read_again(group),
+            Symptom::OutOfSync(lane, broker) => chain.out_of_sync(&place_of(lane)?, *broker),
+            Symptom::Leaderless(lane) => chain.leaderless(&place_of(lane)?),
+            Symptom::Down(node) => chain.down(*node),
+            Symptom::Undecided => chain.undecided(),
         }?;
         chain.finish()
     }
 
     /// The current problems, most severe first: lost, duplicated and reordered records, leaderless partitions, and
     /// out-of-sync replicas.
-    pub fn troubles(&self) -> Vec<Trouble> {
+    pub fn troubles(&self) -> Vec<Symptom> {
         let view = self.view();
         let rank = |kind| match kind {
             LedgerEntryKind::Lost => 0,
@@ -57,7 +57,7 @@ impl Lab {
         let mut entries: Vec<_> = view.ledger.entries.iter().rev().filter(|entry| !entry.found_again).collect();
         entries.sort_by_key(|entry| rank(entry.kind));
         let records = entries.into_iter().take(NEWEST).map(|entry| {
-            Trouble::Records(entry.kind, format!("{}-{}", entry.topic, entry.partition), entry.first_offset)
+            Symptom::Records(entry.kind, format!("{}-{}", entry.topic, entry.partition), entry.first_offset)
         });
         let partitions = view.topics.iter().filter(|topic| !topic.internal).flat_map(|topic| {
             topic.partitions.iter().map(|partition| (format!("{}-{}", topic.name, partition.partition), partition))
@@ -66,9 +66,9 @@ impl Lab {
         let leaderless = partitions.iter().filter(|(_, row)| row.leader.is_none());
         let behind = partitions.iter().flat_map(|(lane, row)| {
             let out = row.replicas.iter().filter(|id| row.leader.is_some() && !row.isr.contains(id));
-            out.map(|id| Trouble::OutOfSync(lane.clone(), *id))
+            out.map(|id| Symptom::OutOfSync(lane.clone(), *id))
         });
-        records.chain(leaderless.map(|(lane, _)| Trouble::Leaderless(lane.clone()))).chain(behind).collect()
+        records.chain(leaderless.map(|(lane, _)| Symptom::Leaderless(lane.clone()))).chain(behind).collect()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::{
     activity::link,
-    protocol::{Change, EventLine, Fault, FaultKind, Happened, PartitionChange},
+    protocol::{Change, EventKind, EventLine, Fault, FaultKind, PartitionChange},
 };
 
 /// The most recent event log lines, oldest first.
@@ -29,7 +29,7 @@ impl<'a> Past<'a> {
         let fits = |change: &Change| matches!(change, Change::Partition(change) if &change.topic == topic && change.partition == *partition && is_it(change));
         self.newest(
             until_us,
-            |line| matches!(&line.what, Happened::Decided { changes, .. } if changes.iter().any(fits)),
+            |line| matches!(&line.what, EventKind::Decided { changes, .. } if changes.iter().any(fits)),
         )
     }
 
@@ -44,9 +44,9 @@ impl<'a> Past<'a> {
                 break;
             }
             match &line.what {
-                Happened::Ended { .. } if line.node == Some(node) => holds[0] = Some(line),
-                Happened::Started if line.node == Some(node) => (holds[0], holds[1]) = (None, None),
-                Happened::Fault(Fault { node: on, pid: None, what }) => match link(*what) {
+                EventKind::Ended { .. } if line.node == Some(node) => holds[0] = Some(line),
+                EventKind::Started if line.node == Some(node) => (holds[0], holds[1]) = (None, None),
+                EventKind::Fault(Fault { node: on, pid: None, what }) => match link(*what) {
                     Some((to, is_well)) => {
                         let way = [(*on, to) == (node, by), (*on, to) == (by, node)].iter().position(|is_it| *is_it);
                         if let Some(way) = way {

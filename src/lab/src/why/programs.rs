@@ -4,7 +4,7 @@
 use super::chain::Chain;
 use crate::{
     activity::Place,
-    protocol::{Change, Deed, EventLine, FaultKind, Happened},
+    protocol::{Change, ClientEvent, EventKind, EventLine, FaultKind},
     views,
 };
 use ottla_world::{Pid, Time};
@@ -47,7 +47,7 @@ impl Chain<'_> {
     fn unheard(&mut self, until: Time, pid: Pid, nodes: &[(i32, Time)], node: i32) {
         let since = nodes.iter().filter(|(id, since)| *id == node && *since <= until).map(|(_, since)| *since).min();
         if let Some(since) = since {
-            self.note(since, None, pid, Deed::Unheard, ("", node.into()));
+            self.note(since, None, pid, ClientEvent::Unheard, ("", node.into()));
         }
     }
 
@@ -64,9 +64,9 @@ impl Chain<'_> {
             "NOT_ENOUGH_REPLICAS" | "NOT_ENOUGH_REPLICAS_AFTER_APPEND" => {
                 let line = self.past.newest(
                     until_us,
-                    |line| matches!(&line.what, Happened::TooFewInSync { topic: of, .. } if of == topic),
+                    |line| matches!(&line.what, EventKind::TooFewInSync { topic: of, .. } if of == topic),
                 )?;
-                let Happened::TooFewInSync { partition, .. } = &line.what else { return None };
+                let EventKind::TooFewInSync { partition, .. } = &line.what else { return None };
                 let place = (topic.to_owned(), *partition);
                 self.about = Some(place.clone());
                 self.tell(line);
@@ -76,17 +76,17 @@ impl Chain<'_> {
                 let named = self.lab.activity.dealings().named();
                 let mine = named.iter().rev().find(|one| one.pid == pid && one.at <= at)?;
                 let other = named.iter().rev().find(|one| one.pid != pid && one.id == mine.id && one.at > mine.at)?;
-                let is_it = |what: &Happened| matches!(what, Happened::WriteRefused { pid: of, .. } if *of == pid.0);
+                let is_it = |what: &EventKind| matches!(what, EventKind::WriteRefused { pid: of, .. } if *of == pid.0);
                 if let Some(line) = self.past.newest(until_us, |line| is_it(&line.what)) {
                     self.tell(line);
                 }
-                self.note(other.at, None, other.pid, Deed::TookOver, (&other.id, 0));
+                self.note(other.at, None, other.pid, ClientEvent::TookOver, (&other.id, 0));
             }
             "ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "FENCED_MEMBER_EPOCH" => {
                 return self.put_out(pid);
             }
             "KAFKA_STORAGE_ERROR" => {
-                let fails = |what: &Happened| matches!(what, Happened::Fault(fault) if matches!(fault.what, FaultKind::DiskFails | FaultKind::DiskFull));
+                let fails = |what: &EventKind| matches!(what, EventKind::Fault(fault) if matches!(fault.what, FaultKind::DiskFails | FaultKind::DiskFull));
                 let line = self.past.newest(until_us, |line| fails(&line.what))?;
                 self.tell(line);
             }
@@ -140,9 +140,9 @@ impl Chain<'_> {
     /// Explains an unknown topic, including its deletion if it once existed.
     fn no_topic(&mut self, at: Time, pid: Pid) -> Option<()> {
         let topic = self.lab.activity.dealings().unknown().get(&pid)?.first()?.clone();
-        self.note(at, None, pid, Deed::NoTopic, (&topic, 0));
+        self.note(at, None, pid, ClientEvent::NoTopic, (&topic, 0));
         let deleted = Change::TopicDeleted(topic);
-        let is_it = |what: &Happened| matches!(what, Happened::Decided { changes, .. } if changes.contains(&deleted));
+        let is_it = |what: &EventKind| matches!(what, EventKind::Decided { changes, .. } if changes.contains(&deleted));
         if let Some(line) = self.past.newest(at.as_micros(), |line| is_it(&line.what)) {
             self.tell(line);
         }

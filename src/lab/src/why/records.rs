@@ -4,7 +4,7 @@ use super::chain::Chain;
 use crate::{
     activity::Place,
     ledger::Known,
-    protocol::{Deed, Happened, LedgerEntryKind},
+    protocol::{ClientEvent, EventKind, LedgerEntryKind},
 };
 
 impl Chain<'_> {
@@ -20,8 +20,8 @@ impl Chain<'_> {
     /// Explains a loss: the new leader does not have the records.
     fn lost(&mut self, place: &Place, known: Known) -> Option<()> {
         let (leader, epoch) = known.leader?;
-        let is_election = |what: &Happened| {
-            let Happened::Leads { topic, partition, epoch: of } = what else { return false };
+        let is_election = |what: &EventKind| {
+            let EventKind::Leads { topic, partition, epoch: of } = what else { return false };
             (topic, *partition, *of) == (&place.0, place.1, epoch)
         };
         let elected = self.past.newest(u64::MAX, |line| line.node == Some(leader) && is_election(&line.what))?;
@@ -32,7 +32,7 @@ impl Chain<'_> {
         let ended = |line: &crate::protocol::EventLine| {
             line.node == Some(node)
                 && line.at_us >= known.then.as_micros()
-                && matches!(line.what, Happened::Ended { .. })
+                && matches!(line.what, EventKind::Ended { .. })
         };
         if let Some(ended) = self.past.newest(elected.at_us, ended) {
             self.tell(ended);
@@ -41,7 +41,7 @@ impl Chain<'_> {
             // The same broker lost them, because they were not flushed yet.
             return Some(());
         }
-        self.note(known.then, Some(node), pid, Deed::Told, (&name(place), known.acks.into()));
+        self.note(known.then, Some(node), pid, ClientEvent::Told, (&name(place), known.acks.into()));
         if let Some(line) = self.past.silence(leader, node, known.asked.as_micros(), elected.at_us) {
             self.tell(line);
         }
@@ -52,7 +52,7 @@ impl Chain<'_> {
     fn sent_again(&mut self, place: &Place, known: Known) -> Option<()> {
         let (pid, node) = (known.pid?, known.node?);
         self.instead = Some("enable.idempotence=true");
-        self.note(known.then, Some(node), pid, Deed::SentAgain, (&name(place), 0));
+        self.note(known.then, Some(node), pid, ClientEvent::SentAgain, (&name(place), 0));
         let line = self.past.silence(node, 0, known.asked.as_micros(), known.then.as_micros())?;
         self.tell(line);
         Some(())

@@ -1,6 +1,6 @@
 //! Read-only snapshots of the cluster's state and the differences between two of them, for the X-ray.
 
-use crate::protocol::{ChangeRow, Changed};
+use crate::protocol::{ChangeKind, ChangeRow};
 use crate::{Cluster, NodeKind};
 use ottla_broker::ReplicaRole;
 use ottla_controller::{
@@ -51,8 +51,8 @@ impl Reading {
         {
             metadata(old, new, &mut rows);
         }
-        differences(Changed::Group, &self.groups, &later.groups, &mut rows);
-        differences(Changed::Committed, &self.committed, &later.committed, &mut rows);
+        differences(ChangeKind::Group, &self.groups, &later.groups, &mut rows);
+        differences(ChangeKind::Committed, &self.committed, &later.committed, &mut rows);
         let marks = |reading: &Reading, pick: fn(&(i64, i64)) -> i64| -> BTreeMap<String, i64> {
             let marks = reading.logs.iter().map(|((topic, p), log)| (format!("{topic}-{p}"), pick(log)));
             marks.filter(|(_, offset)| *offset > 0).collect()
@@ -60,8 +60,8 @@ impl Reading {
         // A partition that has lost its leader is not reported as removed.
         let known = |name: &ChangeRow| name.after.is_some();
         let mut logs = Vec::new();
-        differences(Changed::LogStart, &marks(self, |log| log.0), &marks(later, |log| log.0), &mut logs);
-        differences(Changed::LogEnd, &marks(self, |log| log.1), &marks(later, |log| log.1), &mut logs);
+        differences(ChangeKind::LogStart, &marks(self, |log| log.0), &marks(later, |log| log.0), &mut logs);
+        differences(ChangeKind::LogEnd, &marks(self, |log| log.1), &marks(later, |log| log.1), &mut logs);
         rows.extend(logs.into_iter().filter(known));
         rows.sort_by_key(|row| row.name.starts_with("__"));
         rows.truncate(MOST_CHANGES);
@@ -75,11 +75,11 @@ fn metadata(old: &MetadataImage, new: &MetadataImage, rows: &mut Vec<ChangeRow>)
         let state = |fenced| if fenced { "fenced" } else { "unfenced" };
         image.brokers().iter().map(|(id, broker)| (id.to_string(), state(broker.fenced))).collect()
     };
-    differences(Changed::Broker, &brokers(old), &brokers(new), rows);
+    differences(ChangeKind::Broker, &brokers(old), &brokers(new), rows);
     let topics = |image: &MetadataImage| -> BTreeMap<String, usize> {
         image.topics().map(|topic| (topic.name.clone(), topic.partitions.len())).collect()
     };
-    differences(Changed::Topic, &topics(old), &topics(new), rows);
+    differences(ChangeKind::Topic, &topics(old), &topics(new), rows);
     for topic in new.topics() {
         // A new or recreated topic has no partition changes to report.
         let Some(before) = old.topic(&topic.name).filter(|before| before.id == topic.id) else { continue };
@@ -89,17 +89,17 @@ fn metadata(old: &MetadataImage, new: &MetadataImage, rows: &mut Vec<ChangeRow>)
             }
         }
     }
-    differences(Changed::Config, &configs(old), &configs(new), rows);
-    differences(Changed::Feature, old.features(), new.features(), rows);
+    differences(ChangeKind::Config, &configs(old), &configs(new), rows);
+    differences(ChangeKind::Feature, old.features(), new.features(), rows);
 }
 
 fn partition_changes(name: &str, old: &PartitionState, new: &PartitionState, rows: &mut Vec<ChangeRow>) {
     let list = |ids: &[i32]| ids.iter().map(i32::to_string).collect::<Vec<_>>().join(", ");
     let leader = |state: &PartitionState| state.has_leader().then(|| state.leader.to_string());
     let pairs = [
-        (Changed::Replicas, Some(list(&old.replicas)), Some(list(&new.replicas))),
-        (Changed::Leader, leader(old), leader(new)),
-        (Changed::Isr, Some(list(&old.isr)), Some(list(&new.isr))),
+        (ChangeKind::Replicas, Some(list(&old.replicas)), Some(list(&new.replicas))),
+        (ChangeKind::Leader, leader(old), leader(new)),
+        (ChangeKind::Isr, Some(list(&old.isr)), Some(list(&new.isr))),
     ];
     let changed = pairs.into_iter().filter(|(_, before, after)| before != after);
     rows.extend(changed.map(|(what, before, after)| ChangeRow { what, name: name.to_owned(), before, after }));
@@ -120,7 +120,7 @@ fn configs(image: &MetadataImage) -> BTreeMap<String, String> {
 }
 
 fn differences<T: PartialEq + Display>(
-    what: Changed,
+    what: ChangeKind,
     old: &BTreeMap<String, T>,
     new: &BTreeMap<String, T>,
     rows: &mut Vec<ChangeRow>,

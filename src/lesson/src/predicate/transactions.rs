@@ -3,7 +3,7 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
-use ottla_lab::protocol::{Fate, RecordCell, ReplicaStrip};
+use ottla_lab::protocol::{RecordCell, ReplicaStrip, TransactionOutcome};
 use ottla_world::Pid;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,7 +79,8 @@ impl TransactionPredicate {
             }
             TransactionPredicate::NothingHangs { topic } => facts.nothing_hangs(topic),
             TransactionPredicate::UncommittedRead { topic } => {
-                let loose: BTreeSet<(i32, i64)> = facts.with_fate(topic, |fate| fate != Fate::Committed).collect();
+                let loose: BTreeSet<(i32, i64)> =
+                    facts.with_fate(topic, |fate| fate != TransactionOutcome::Committed).collect();
                 let mut reads = facts.activity.reads().iter().filter(|read| read.topic == *topic);
                 done_if(reads.any(|read| loose.contains(&(read.partition, read.offset))), || {
                     msg!(goal_no_uncommitted_read, topic)
@@ -109,7 +110,11 @@ impl Facts<'_> {
         self.view.brokers.iter().flat_map(|b| &b.replicas).filter(move |r| r.is_leader && r.topic == topic)
     }
 
-    fn with_fate(&self, topic: &str, is_meant: impl Fn(Fate) -> bool) -> impl Iterator<Item = (i32, i64)> {
+    fn with_fate(
+        &self,
+        topic: &str,
+        is_meant: impl Fn(TransactionOutcome) -> bool,
+    ) -> impl Iterator<Item = (i32, i64)> {
         let cells = self.leading(topic).flat_map(|r| r.cells.iter().map(|cell| (r.partition, cell)));
         let meant = cells.filter(move |(_, cell)| cell.fate.is_some_and(&is_meant));
         meant.map(|(partition, cell)| (partition, cell.offset))
@@ -119,7 +124,7 @@ impl Facts<'_> {
         self.leading(topic).any(|replica| {
             let Some(stable) = replica.last_stable_offset else { return false };
             let behind = |cell: &&RecordCell| (stable..replica.high_watermark).contains(&cell.offset);
-            replica.cells.iter().filter(behind).any(|cell| cell.fate != Some(Fate::Open))
+            replica.cells.iter().filter(behind).any(|cell| cell.fate != Some(TransactionOutcome::Open))
         })
     }
 
@@ -138,15 +143,15 @@ impl Facts<'_> {
     }
 
     fn transaction_aborted(&self, topic: &str) -> Verdict {
-        if self.with_fate(topic, |fate| fate == Fate::Open).next().is_some() {
+        if self.with_fate(topic, |fate| fate == TransactionOutcome::Open).next().is_some() {
             return Verdict::Missing(msg!(goal_transaction_open, topic));
         }
-        let aborted = self.with_fate(topic, |fate| fate == Fate::Aborted).next();
+        let aborted = self.with_fate(topic, |fate| fate == TransactionOutcome::Aborted).next();
         done_if(aborted.is_some(), || msg!(goal_no_transaction_aborted, topic))
     }
 
     fn aborted_skipped(&self, topic: &str) -> Verdict {
-        let aborted: BTreeSet<(i32, i64)> = self.with_fate(topic, |fate| fate == Fate::Aborted).collect();
+        let aborted: BTreeSet<(i32, i64)> = self.with_fate(topic, |fate| fate == TransactionOutcome::Aborted).collect();
         let mut read: BTreeMap<Pid, BTreeSet<(i32, i64)>> = BTreeMap::new();
         for record in self.activity.reads().iter().filter(|read| read.topic == topic) {
             read.entry(record.pid).or_default().insert((record.partition, record.offset));
@@ -166,7 +171,7 @@ impl Facts<'_> {
         let read = self.leading(from).flat_map(|r| &r.cells);
         let mut copies: BTreeMap<KeyAndValue<'_>, u64> = read.map(|cell| (key_and_value(cell), 0)).collect();
         for cell in self.leading(to).flat_map(|r| &r.cells) {
-            if matches!(cell.fate, None | Some(Fate::Committed))
+            if matches!(cell.fate, None | Some(TransactionOutcome::Committed))
                 && let Some(times) = copies.get_mut(&key_and_value(cell))
             {
                 *times += 1;

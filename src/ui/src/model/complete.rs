@@ -3,7 +3,7 @@
 //! Only the word before the cursor changes. Completions are ignored if the text before the cursor has changed since
 //! they were requested.
 
-use ottla_view::Offers;
+use ottla_view::Completions;
 
 /// The result of a completion.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub struct Completion {
 }
 
 /// Completes the current word. Returns `None` if there are no candidates or they are stale.
-pub fn complete(line: &str, offers: &Offers) -> Option<Completion> {
+pub fn complete(line: &str, offers: &Completions) -> Option<Completion> {
     let after = line.strip_prefix(offers.before.as_str())?;
     let start = line.get(..usize::try_from(offers.from).ok()?)?;
     let whole = offers.words.len() == 1;
@@ -48,14 +48,14 @@ fn common_start(words: &[String]) -> Option<&str> {
 mod tests {
     use super::*;
 
-    fn offers(before: &str, from: u32, words: &[&str]) -> Offers {
+    fn offers(before: &str, from: u32, words: &[&str]) -> Completions {
         let words = words.iter().map(|word| (*word).to_owned()).collect();
-        Offers { terminal: 0, before: before.to_owned(), from, words }
+        Completions { terminal: 0, before: before.to_owned(), from, words }
     }
 
     #[test]
     fn words_are_completed() {
-        let done = |line: &str, offers: &Offers| {
+        let done = |line: &str, offers: &Completions| {
             complete(line, offers).map(|done| (done.line, done.cursor, done.choices.len()))
         };
         let one = offers("kafka-to", 0, &["kafka-topics.sh "]);

@@ -1,6 +1,6 @@
 //! Chooses how much detail to draw for each replica. Anything not drawn is still counted.
 
-use ottla_view::{BrokerCard, MOST_STRIPS, ReplicaStrip};
+use ottla_view::{BrokerCard, MAX_STRIPS, ReplicaStrip};
 
 /// The maximum number of replicas drawn as individual rows.
 pub const MOST_ROWS: usize = 400;
@@ -19,7 +19,7 @@ pub enum Density {
 impl Density {
     /// The density for this number of replicas.
     pub fn of(replicas: usize) -> Self {
-        if replicas <= MOST_STRIPS {
+        if replicas <= MAX_STRIPS {
             Self::Strips
         } else if replicas <= MOST_ROWS {
             Self::Rows

@@ -2,7 +2,7 @@
 //!
 //! A marker lies on the line between its two nodes, and is omitted if either node is not drawn.
 
-use ottla_view::Flight;
+use ottla_view::InFlightFrame;
 
 /// A point, in CSS pixels.
 pub type Point = (f64, f64);
@@ -33,8 +33,8 @@ pub struct Spot {
 const MOST: usize = 24;
 
 /// The markers at a given time. `place` returns the centre of a node.
-pub fn marks(flights: &[Flight], now_us: u64, place: &dyn Fn(i32) -> Option<Point>) -> Vec<Spot> {
-    let mark = |flight: &Flight| {
+pub fn marks(flights: &[InFlightFrame], now_us: u64, place: &dyn Fn(i32) -> Option<Point>) -> Vec<Spot> {
+    let mark = |flight: &InFlightFrame| {
         let ends = Ends { from: place(flight.from)?, to: place(flight.to)? };
         let share = share(flight, now_us);
         let between = |from: f64, to: f64| (from + (to - from) * share).round();
@@ -45,7 +45,7 @@ pub fn marks(flights: &[Flight], now_us: u64, place: &dyn Fn(i32) -> Option<Poin
 }
 
 /// A frame's progress, from 0 to 1. This is only for drawing, so floating point cannot affect the simulation.
-fn share(flight: &Flight, now_us: u64) -> f64 {
+fn share(flight: &InFlightFrame, now_us: u64) -> f64 {
     let whole = flight.arrives_us.saturating_sub(flight.sent_us).max(1);
     let gone = now_us.saturating_sub(flight.sent_us).min(whole);
     gone as f64 / whole as f64
@@ -57,8 +57,14 @@ mod tests {
 
     #[test]
     fn marks_lie_on_their_lines() {
-        let flight =
-            |from, to| Flight { from, to, api: "Fetch".into(), is_response: false, sent_us: 100, arrives_us: 300 };
+        let flight = |from, to| InFlightFrame {
+            from,
+            to,
+            api: "Fetch".into(),
+            is_response: false,
+            sent_us: 100,
+            arrives_us: 300,
+        };
         let place = |node: i32| (node < 3).then(|| (f64::from(node) * 100.0, 10.0));
         let flights = [flight(0, 1), flight(2, 1), flight(1, 9)];
         let at = |now| marks(&flights, now, &place).iter().map(|spot| spot.at).collect::<Vec<_>>();

@@ -3,7 +3,7 @@
 
 use super::plot::Frame;
 use crate::model::order::in_order;
-use ottla_view::{GroupRow, HoldRow};
+use ottla_view::{AssignmentSpanRow, GroupRow};
 
 /// A period of ownership, in percent of the visible time range.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,14 +68,14 @@ impl Lanes {
 }
 
 /// A partition's name.
-pub fn partition(hold: &HoldRow) -> String {
+pub fn partition(hold: &AssignmentSpanRow) -> String {
     format!("{}-{}", hold.topic, hold.partition)
 }
 
 /// How long the partition was unassigned before this period, in microseconds; `None` for its first period.
-pub fn pause_before(holds: &[HoldRow], at: usize) -> Option<u64> {
+pub fn pause_before(holds: &[AssignmentSpanRow], at: usize) -> Option<u64> {
     let hold = holds.get(at)?;
-    let same = |other: &&HoldRow| (&other.topic, other.partition) == (&hold.topic, hold.partition);
+    let same = |other: &&AssignmentSpanRow| (&other.topic, other.partition) == (&hold.topic, hold.partition);
     let before = holds[..at].iter().rev().find(same)?;
     Some(hold.from_us.saturating_sub(before.to_us?))
 }
@@ -85,8 +85,8 @@ mod tests {
     use super::*;
     use ottla_view::GenerationRow;
 
-    fn hold(partition: i32, pid: u32, from_us: u64, to_us: Option<u64>) -> HoldRow {
-        HoldRow { topic: "t".into(), partition, pid, from_us, to_us, began: None }
+    fn hold(partition: i32, pid: u32, from_us: u64, to_us: Option<u64>) -> AssignmentSpanRow {
+        AssignmentSpanRow { topic: "t".into(), partition, pid, from_us, to_us, began: None }
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //!
 //! The state comes from the partition's leader. The last recipient comes from the members' own reports.
 
-use ottla_view::{SharedPartition, SharedState, SharedVerdict};
+use ottla_view::{ShareAcknowledgement, ShareDeliveryState, SharePartitionRow};
 
 /// The status of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,22 +26,23 @@ pub enum Job {
 impl Job {
     /// The status of the record at `offset`, and its last recipient's process id if known. Returns `None` if the group
     /// has not reached that offset.
-    pub fn of(partition: &SharedPartition, offset: i64) -> Option<(Job, Option<u32>)> {
+    pub fn of(partition: &SharePartitionRow, offset: i64) -> Option<(Job, Option<u32>)> {
         if offset >= partition.next_offset {
             return None;
         }
         let run = partition.runs.iter().find(|run| (run.first..=run.last).contains(&offset));
         let dealt = partition.dealt.iter().find(|dealt| dealt.offset == offset);
         let verdict = dealt.and_then(|dealt| dealt.verdict);
-        let is_over = |state| matches!(state, None | Some(SharedState::Acknowledged | SharedState::Archived));
+        let is_over =
+            |state| matches!(state, None | Some(ShareDeliveryState::Acknowledged | ShareDeliveryState::Archived));
         let job = match (run.map(|run| run.state), verdict) {
-            (Some(SharedState::Acquired), _) => Job::InWork,
-            (Some(SharedState::Available), _) if run.is_none_or(|run| run.deliveries == 0) => Job::Waits,
-            (Some(SharedState::Available), Some(SharedVerdict::Released)) => Job::Back(run?.deliveries),
-            (Some(SharedState::Available), _) => Job::Late(run?.deliveries),
-            (Some(SharedState::Acknowledged), _) | (None, Some(SharedVerdict::Accepted)) => Job::Done,
-            (state, Some(SharedVerdict::Rejected)) if is_over(state) => Job::Rejected,
-            (Some(SharedState::Archived), _) => Job::GivenUp,
+            (Some(ShareDeliveryState::Acquired), _) => Job::InWork,
+            (Some(ShareDeliveryState::Available), _) if run.is_none_or(|run| run.deliveries == 0) => Job::Waits,
+            (Some(ShareDeliveryState::Available), Some(ShareAcknowledgement::Released)) => Job::Back(run?.deliveries),
+            (Some(ShareDeliveryState::Available), _) => Job::Late(run?.deliveries),
+            (Some(ShareDeliveryState::Acknowledged), _) | (None, Some(ShareAcknowledgement::Accepted)) => Job::Done,
+            (state, Some(ShareAcknowledgement::Rejected)) if is_over(state) => Job::Rejected,
+            (Some(ShareDeliveryState::Archived), _) => Job::GivenUp,
             // A record below the start offset that was delivered but not accepted has reached the delivery limit.
             (None, _) if dealt.is_some() => Job::GivenUp,
             (None, _) => Job::Done,
@@ -54,16 +55,21 @@ impl Job {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ottla_view::{DealtRow, SharedRun};
+    use ottla_view::{ShareDeliveryRow, ShareRecordRange};
 
     #[test]
     fn who_had_what() {
-        use SharedState::{Acquired, Archived, Available};
-        use SharedVerdict::{Accepted, Rejected, Released};
-        let run =
-            |offset, state, deliveries| SharedRun { first: offset, last: offset, state, deliveries, member: None };
-        let dealt = |offset, pid, verdict| DealtRow { offset, pid, verdict };
-        let partition = SharedPartition {
+        use ShareAcknowledgement::{Accepted, Rejected, Released};
+        use ShareDeliveryState::{Acquired, Archived, Available};
+        let run = |offset, state, deliveries| ShareRecordRange {
+            first: offset,
+            last: offset,
+            state,
+            deliveries,
+            member: None,
+        };
+        let dealt = |offset, pid, verdict| ShareDeliveryRow { offset, pid, verdict };
+        let partition = SharePartitionRow {
             topic: "jobs".into(),
             partition: 0,
             start_offset: 4,

@@ -3,7 +3,7 @@
 //! A value holds until the next one, so lines are drawn as steps. The plot and its data table show the same values.
 
 use crate::model::{decimal::Decimal, order::in_order};
-use ottla_view::{OffsetsPast, Series};
+use ottla_view::{OffsetHistory, Series};
 
 /// The maximum number of lines in a plot. Further series appear only in its table.
 pub const MOST_LINES: usize = 8;
@@ -151,8 +151,8 @@ pub fn moments(frame: &Frame) -> Vec<u64> {
 }
 
 /// A group's lag behind the end offset, measured from the committed offset, as one series per partition.
-pub fn lags(past: &[OffsetsPast]) -> Vec<Series> {
-    let line = |past: &OffsetsPast| Series {
+pub fn lags(past: &[OffsetHistory]) -> Vec<Series> {
+    let line = |past: &OffsetHistory| Series {
         name: format!("{}-{}", past.topic, past.partition),
         points: past.points.iter().map(|(at, o)| (*at, o.committed.map(|from| (o.end - from).max(0)))).collect(),
     };

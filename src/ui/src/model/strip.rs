@@ -5,7 +5,7 @@
 
 use super::key_color;
 use crate::text::{cluster as text, units::list};
-use ottla_view::{Fate, RecordCell, ReplicaStrip};
+use ottla_view::{RecordCell, ReplicaStrip, TransactionOutcome};
 
 /// The maximum number of records drawn.
 pub const MOST_CELLS: usize = 8;
@@ -53,7 +53,7 @@ pub struct Cell {
     /// Whether the leader has a different record at this offset, or none.
     pub divergent: bool,
     /// The outcome of its transaction.
-    pub fate: Option<Fate>,
+    pub fate: Option<TransactionOutcome>,
     /// A description with its offset, key and value.
     pub words: String,
 }
@@ -208,7 +208,7 @@ mod tests {
         strip.cells.retain(|cell| ![2, 4].contains(&cell.offset));
         strip.markers = vec![(2, true), (4, false)];
         strip.last_stable_offset = Some(5);
-        strip.cells[0].fate = Some(Fate::Committed);
+        strip.cells[0].fate = Some(TransactionOutcome::Committed);
         assert_eq!(drawn(&strip), "0 1 c2 3 a4 S 5 6 H ]");
         let words = pieces(&strip).into_iter().find_map(|piece| match piece {
             Piece::Cell(cell) => Some(cell.words),

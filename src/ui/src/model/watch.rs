@@ -2,28 +2,28 @@
 
 use super::density::is_internal;
 use ottla_prose::{Scene, Show};
-use ottla_view::{Change, Happened, QuorumRole};
+use ottla_view::{Change, EventKind, QuorumRole};
 
 /// Whether an event is important and affects something that the scene shows.
-pub fn is_about(what: &Happened, scene: &Scene) -> bool {
+pub fn is_about(what: &EventKind, scene: &Scene) -> bool {
     let shown = |all: &[String], name: &str| all.is_empty() || all.iter().any(|one| one == name);
     let topic = |name: &str| !is_internal(name) && shown(&scene.topics, name);
     match what {
-        Happened::Decided { changes, .. } => changes.iter().any(|change| match change {
+        EventKind::Decided { changes, .. } => changes.iter().any(|change| match change {
             Change::Partition(change) => {
                 let is_led_anew = change.leader_before.is_some() && change.leader != change.leader_before;
                 topic(&change.topic) && (is_led_anew || change.isr.len() < change.isr_before.len())
             }
             _ => false,
         }),
-        Happened::Truncated { topic: name, from, to, .. } => from > to && topic(name),
-        Happened::SegmentsDeleted { topic: name, .. }
-        | Happened::WriteRefused { topic: name, .. }
-        | Happened::TooFewInSync { topic: name, .. } => topic(name),
-        Happened::Rebalanced { group, .. } | Happened::MemberLate { group, .. } => {
+        EventKind::Truncated { topic: name, from, to, .. } => from > to && topic(name),
+        EventKind::SegmentsDeleted { topic: name, .. }
+        | EventKind::WriteRefused { topic: name, .. }
+        | EventKind::TooFewInSync { topic: name, .. } => topic(name),
+        EventKind::Rebalanced { group, .. } | EventKind::MemberLate { group, .. } => {
             matches!(scene.show, Show::History | Show::Lanes | Show::Lag) && shown(&scene.groups, group)
         }
-        Happened::ControllerActive { .. } | Happened::Quorum { role: QuorumRole::Candidate, .. } => {
+        EventKind::ControllerActive { .. } | EventKind::Quorum { role: QuorumRole::Candidate, .. } => {
             scene.show == Show::Quorum
         }
         _ => false,
@@ -41,7 +41,7 @@ mod tests {
             let named = |all: &[&str]| all.iter().map(|name| (*name).to_owned()).collect();
             Scene { show, topics: named(topics), groups: named(groups), marks: Vec::new() }
         };
-        let led = |topic: &str, before, now| Happened::Decided {
+        let led = |topic: &str, before, now| EventKind::Decided {
             reason: Reason::SessionOver,
             changes: vec![Change::Partition(PartitionChange {
                 topic: topic.into(),
@@ -53,7 +53,7 @@ mod tests {
                 isr: vec![1],
             })],
         };
-        let shared = |group: &str| Happened::Rebalanced { group: group.into(), generation: 2 };
+        let shared = |group: &str| EventKind::Rebalanced { group: group.into(), generation: 2 };
         let cases = [
             (led("tips", Some(1), Some(2)), scene(Show::Copies, &["tips"], &[]), true),
             (led("tips", Some(1), Some(2)), scene(Show::Copies, &["orders"], &[]), false),
@@ -63,9 +63,9 @@ mod tests {
             (shared("a"), scene(Show::History, &["t"], &["a"]), true),
             (shared("b"), scene(Show::History, &["t"], &["a"]), false),
             (shared("a"), scene(Show::Copies, &["t"], &[]), false),
-            (Happened::ControllerActive { epoch: 2 }, scene(Show::Quorum, &[], &[]), true),
-            (Happened::ControllerActive { epoch: 2 }, scene(Show::Lanes, &[], &[]), false),
-            (Happened::Committed { group: "a".into() }, scene(Show::Lanes, &[], &[]), false),
+            (EventKind::ControllerActive { epoch: 2 }, scene(Show::Quorum, &[], &[]), true),
+            (EventKind::ControllerActive { epoch: 2 }, scene(Show::Lanes, &[], &[]), false),
+            (EventKind::Committed { group: "a".into() }, scene(Show::Lanes, &[], &[]), false),
         ];
         for (what, scene, expected) in cases {
             assert_eq!(is_about(&what, &scene), expected, "{what:?} {scene:?}");

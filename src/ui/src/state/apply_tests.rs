@@ -224,7 +224,7 @@ fn events_are_bounded() {
         at_us,
         node: None,
         text: "e".into(),
-        what: ottla_view::Happened::Other,
+        what: ottla_view::EventKind::Other,
         because: None,
         interesting: false,
     };
@@ -335,7 +335,7 @@ fn a_fresh_lab_begins_at_the_first_step_with_marks_of_its_own() {
     assert_eq!((state.step(), state.picture.marks.letter(41)), (0, 'A'));
 }
 
-fn happened(at_us: u64, what: ottla_view::Happened) -> EventLine {
+fn happened(at_us: u64, what: ottla_view::EventKind) -> EventLine {
     let interesting = what.is_interesting();
     EventLine { id: 0, at_us, node: None, text: String::new(), what, because: None, interesting }
 }
@@ -365,11 +365,11 @@ fn verdict(step: u32, done: &[u32], running: Option<u32>) -> Action {
 
 #[test]
 fn the_line_of_time_answers_no_open_question() {
-    use ottla_view::{Change, Fault, FaultKind, Happened, Reason};
+    use ottla_view::{Change, EventKind, Fault, FaultKind, Reason};
     let made = |at_us| {
-        happened(at_us, Happened::Decided { reason: Reason::Client, changes: vec![Change::TopicCreated("x".into())] })
+        happened(at_us, EventKind::Decided { reason: Reason::Client, changes: vec![Change::TopicCreated("x".into())] })
     };
-    let broken = |at_us| happened(at_us, Happened::Fault(Fault { node: 3, pid: None, what: FaultKind::DiskFails }));
+    let broken = |at_us| happened(at_us, EventKind::Fault(Fault { node: 3, pid: None, what: FaultKind::DiskFails }));
     let mut state = State::new(Some("auto-create".into()), Kept::default());
     state.apply(text("auto-create"));
     state.apply(opened(Some("auto-create")));
@@ -395,7 +395,7 @@ fn the_line_of_time_answers_no_open_question() {
 fn time_slows_for_what_the_step_is_about() {
     let speed = |speed| Effect::Host(WindowRequest::Engine(ClockRequest::Speed(speed).into()));
     let refused = |at_us, topic: &str| {
-        let what = ottla_view::Happened::WriteRefused { topic: topic.into(), pid: 9, error: "E".into() };
+        let what = ottla_view::EventKind::WriteRefused { topic: topic.into(), pid: 9, error: "E".into() };
         heard(ClusterUpdate::Events(vec![happened(at_us, what)]).into())
     };
     let clock = |speed| heard(ClusterUpdate::Clock { playing: true, speed, waits: None }.into());

@@ -93,14 +93,14 @@ mod tests {
         protocol::{ClockRequest, ClusterUpdate, HistoryRequest, HistoryUpdate, SessionUpdate, Update},
         state::{Clock, Kept, action::Action, sample},
     };
-    use ottla_view::{Guess, HoldRow, LabView, LastReader};
+    use ottla_view::{AssignmentSpanRow, LabView, LastReader, PredictionKind};
 
     fn hear(state: &mut State, message: Update) {
         state.apply(Action::Host(WindowEvent::Engine(Box::new(message))));
     }
 
     /// A paused state with an open question whose second answer is correct.
-    fn asked(asks: Guess, old: Option<i64>, next: Option<i64>) -> State {
+    fn asked(asks: PredictionKind, old: Option<i64>, next: Option<i64>) -> State {
         let mut state = State::new(None, Kept::default());
         hear(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into());
         hear(&mut state, ClusterUpdate::View(Box::new(sample::view())).into());
@@ -123,7 +123,7 @@ mod tests {
 
     #[test]
     fn time_runs_once_something_was_said_and_the_picture_has_the_answer() {
-        let mut state = asked(Guess::Leader, Some(1), Some(2));
+        let mut state = asked(PredictionKind::Leader, Some(1), Some(2));
         assert_eq!(state.apply(Action::Guess(Guessing::Say(1)))[0], engine(ClockRequest::Play));
         hear(&mut state, led_by(1, 6_000_000));
         assert_eq!(state.asked.as_ref().map(|asked| asked.came), Some(None));
@@ -136,7 +136,7 @@ mod tests {
 
     #[test]
     fn who_only_watches_is_told_nothing() {
-        let mut state = asked(Guess::Leader, Some(1), Some(2));
+        let mut state = asked(PredictionKind::Leader, Some(1), Some(2));
         hear(&mut state, led_by(1, 6_000_000));
         assert!(state.asked.is_some());
         hear(&mut state, led_by(1, 9_000_000));
@@ -149,7 +149,9 @@ mod tests {
         view.brokers.iter_mut().flat_map(|broker| &mut broker.replicas).for_each(|strip| strip.high_watermark += 1);
         view.controllers.iter_mut().for_each(|card| card.role = "Follower".into());
         let leads = sample::view().controllers.iter().find(|card| card.role == "Leader").map(|card| card.id.into());
-        for (asks, old, next) in [(Guess::Readable, Some(hw), Some(hw + 1)), (Guess::Controller, leads, None)] {
+        for (asks, old, next) in
+            [(PredictionKind::Readable, Some(hw), Some(hw + 1)), (PredictionKind::Controller, leads, None)]
+        {
             let mut state = asked(asks, old, next);
             state.apply(Action::Guess(Guessing::Say(1)));
             hear(&mut state, ClusterUpdate::View(Box::new(view.clone())).into());
@@ -159,10 +161,16 @@ mod tests {
 
     #[test]
     fn what_comes_again_is_what_the_next_reader_asks_for_first() {
-        let mut state = asked(Guess::Again, None, Some(1));
+        let mut state = asked(PredictionKind::Again, None, Some(1));
         state.apply(Action::Guess(Guessing::Say(1)));
-        let hold =
-            |pid, from_us, began| HoldRow { topic: "orders".into(), partition: 0, pid, from_us, to_us: None, began };
+        let hold = |pid, from_us, began| AssignmentSpanRow {
+            topic: "orders".into(),
+            partition: 0,
+            pid,
+            from_us,
+            to_us: None,
+            began,
+        };
         let mut view = LabView { now_us: 6_000_000, ..sample::view() };
         for (next, came) in [
             (hold(7, 2_000_000, Some(0)), None),

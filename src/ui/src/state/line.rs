@@ -12,7 +12,7 @@ use crate::{
     shared::Shared,
     text::moments::marks,
 };
-use ottla_view::{Happened, LabInput, Moment, Offers, OtherRun, Told, Visit};
+use ottla_view::{Branch, Completions, EventKind, LabInput, RewindPosition, TimelineEntry, TimelineEvent};
 
 /// A timeline navigation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,13 +39,13 @@ pub enum Way {
 /// The run's timeline.
 #[derive(Clone, Debug, Default)]
 pub struct Line {
-    moments: Vec<Moment>,
+    moments: Vec<TimelineEntry>,
     /// The markers drawn for its entries.
     pub marks: Shared<Vec<Mark>>,
     /// The other runs of the lab.
-    pub others: Shared<Vec<OtherRun>>,
+    pub others: Shared<Vec<Branch>>,
     /// Set while the history is shown.
-    pub visit: Option<Visit>,
+    pub visit: Option<RewindPosition>,
     /// The terminals as they were before rewinding.
     left: Option<Terminals>,
     /// The time of the seek request in flight.
@@ -66,7 +66,7 @@ impl Line {
     /// The user inputs and their times.
     pub fn deeds(&self) -> impl DoubleEndedIterator<Item = (u64, &LabInput)> {
         self.moments.iter().filter_map(|moment| match &moment.what {
-            Told::Did { input, .. } => Some((moment.at_us, input)),
+            TimelineEvent::Did { input, .. } => Some((moment.at_us, input)),
             _ => None,
         })
     }
@@ -180,7 +180,7 @@ impl State {
     }
 
     /// Handles the engine rewinding to another time.
-    pub(super) fn visiting(&mut self, terminals: u32, at_us: u64, visit: Visit) -> Vec<Effect> {
+    pub(super) fn visiting(&mut self, terminals: u32, at_us: u64, visit: RewindPosition) -> Vec<Effect> {
         let now = self.terminals.turn_back(terminals);
         self.line.left.get_or_insert(now);
         self.line.visit = Some(visit);
@@ -244,14 +244,14 @@ impl State {
     /// Puts an undone line back at its prompt, or removes it from there.
     fn lay_back(&mut self, at_us: u64, stands: bool) {
         let undone = self.line.moments.iter().find_map(|moment| match &moment.what {
-            Told::Did { input: LabInput::Type { terminal, text }, .. } if moment.at_us >= at_us => {
+            TimelineEvent::Did { input: LabInput::Type { terminal, text }, .. } if moment.at_us >= at_us => {
                 Some((*terminal, text.clone()))
             }
             _ => None,
         });
         let Some((terminal, text)) = undone else { return };
         let (before, after) = if stands { (String::new(), text) } else { (text, String::new()) };
-        self.terminals.offer(Offers { terminal, before, from: 0, words: vec![after] });
+        self.terminals.offer(Completions { terminal, before, from: 0, words: vec![after] });
     }
 
     /// Starts a new run at the displayed time, after an input in the history.
@@ -287,14 +287,14 @@ impl State {
     }
 
     /// Stores the list of other runs.
-    pub(super) fn hear_runs(&mut self, runs: Vec<OtherRun>) -> Vec<Effect> {
+    pub(super) fn hear_runs(&mut self, runs: Vec<Branch>) -> Vec<Effect> {
         let made = self.made(&runs);
         self.line.others = Shared::new(runs);
         made
     }
 
     /// Inserts new timeline entries.
-    pub(super) fn hear_line(&mut self, anew: bool, moments: Vec<Moment>) {
+    pub(super) fn hear_line(&mut self, anew: bool, moments: Vec<TimelineEntry>) {
         if anew {
             self.line.moments.clear();
         }
@@ -309,11 +309,11 @@ impl State {
     pub(super) fn renew_marks(&mut self) {
         let untold = self.untold();
         if self.line.untold != Some(untold) {
-            let is_told = |moment: &Moment| {
+            let is_told = |moment: &TimelineEntry| {
                 let is_done = match &moment.what {
                     // The learner's own inputs are never hidden.
-                    Told::Did { .. } => return true,
-                    Told::Happened(event) => matches!(event.what, Happened::Fault(_)),
+                    TimelineEvent::Did { .. } => return true,
+                    TimelineEvent::Happened(event) => matches!(event.what, EventKind::Fault(_)),
                     _ => false,
                 };
                 untold.tells(moment.at_us, is_done)

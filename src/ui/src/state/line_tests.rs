@@ -23,13 +23,13 @@ fn seen(now_us: u64) -> Action {
     heard(ClusterUpdate::View(Box::new(LabView { now_us, ..sample::view() })).into())
 }
 
-fn visiting(at_us: u64, visit: Visit) -> Action {
+fn visiting(at_us: u64, visit: RewindPosition) -> Action {
     heard(HistoryUpdate::Visiting { terminals: 2, at_us, visit }.into())
 }
 
-fn typed(at_us: u64, text: &str) -> Moment {
+fn typed(at_us: u64, text: &str) -> TimelineEntry {
     let input = LabInput::Type { terminal: 0, text: text.into() };
-    Moment { at_us, what: Told::Did { input, reads: false } }
+    TimelineEntry { at_us, what: TimelineEvent::Did { input, reads: false } }
 }
 
 /// Extracts the messages sent to the engine.
@@ -65,7 +65,7 @@ fn state(lines: &[&str]) -> State {
 fn one_goes_from_event_to_event_and_back_to_now() {
     let mut state = state(&["ls", "date"]);
     assert_eq!(travel(&mut state, Way::Event { next: true }), [], "nothing stands beyond now");
-    let visit = Visit { now_us: 4_500_000, undone: false };
+    let visit = RewindPosition { now_us: 4_500_000, undone: false };
     assert_eq!(
         travel(&mut state, Way::Event { next: false }),
         [Request::History(HistoryRequest::Visit { at_us: 4 * SECOND })]
@@ -96,7 +96,7 @@ fn what_was_taken_back_stands_at_its_prompt() {
     let mut state = state(&["ls", "date"]);
     assert_eq!(state.line.deed(state.at_us()), Some("date"));
     assert_eq!(travel(&mut state, Way::Undo), [Request::History(HistoryRequest::Undo)]);
-    state.apply(visiting(4 * SECOND, Visit { now_us: 4_500_000, undone: true }));
+    state.apply(visiting(4 * SECOND, RewindPosition { now_us: 4_500_000, undone: true }));
     assert_eq!(state.terminals.all[0].offers.words, ["date"]);
     assert_eq!(state.line.next(state.at_us()).map(|mark| mark.words.as_str()), Some("date"));
     state.apply(heard(HistoryUpdate::BackNow.into()));
@@ -140,7 +140,7 @@ fn the_lesson_goes_back_and_its_progress_only_when_something_is_done() {
     let mut state = state(&["ls", "ls"]);
     state.apply(verdict(0, &[0]));
     state.apply(verdict(1, &[0]));
-    let visit = Visit { now_us: 4_500_000, undone: false };
+    let visit = RewindPosition { now_us: 4_500_000, undone: false };
     state.apply(visiting(3_500_000, visit));
     assert_eq!(state.apply(verdict(0, &[])), []);
     assert_eq!(progress(&state), [(0, 0), (1, 1)]);
@@ -164,12 +164,12 @@ fn what_is_shown_leaves_the_learners_run_as_it_is() {
     state.apply(verdict(0, &[0]));
     assert_eq!((progress(&state), state.notices.all()), ([(0, 1); 2], &[Notice::Shown][..]));
     let (from_us, to_us) = (4 * SECOND, 4 * SECOND);
-    let own = OtherRun {
+    let own = Branch {
         id: 1,
         from_us,
         to_us,
         did: None,
-        unlike: ottla_view::Unlike::Did,
+        unlike: ottla_view::BranchDifference::Did,
         acknowledged: 0,
         lost: 0,
         moments: Vec::new(),
@@ -199,7 +199,7 @@ fn the_terminals_are_as_they_were_left() {
     state.apply(print("a\nb\n"));
     state.apply(heard(TerminalUpdate::Running(vec![Some(busy), None]).into()));
     state.apply(Action::Run { terminal: 0, command: "ls".into() });
-    let visit = Visit { now_us: 4 * SECOND, undone: false };
+    let visit = RewindPosition { now_us: 4 * SECOND, undone: false };
     state.apply(visiting(3 * SECOND, visit));
     state.apply(print("a\n"));
     state.apply(visiting(2 * SECOND, visit));

@@ -45,11 +45,11 @@ use self::{
 use crate::{
     host::WindowRequest,
     model::{steps::StepRow, vocabulary::Vocabulary},
-    protocol::{CommandName, GoalRow, KeptLab, WaitsFor},
+    protocol::{CommandName, GoalRow, PauseReason, SavedLab},
     shared::Shared,
 };
 use ottla_prose::Block;
-use ottla_view::{Editing, EventLine, ManualPage, Trouble, is_command};
+use ottla_view::{EditRequest, EventLine, ManualPage, Symptom, is_command};
 
 /// The maximum number of entries in the event log.
 pub const MOST_EVENTS: usize = 500;
@@ -82,7 +82,7 @@ pub struct Clock {
     /// The playback speed, in thousandths of real time.
     pub speed: u32,
     /// Set if playback is on but paused automatically for the learner.
-    pub waits: Option<WaitsFor>,
+    pub waits: Option<PauseReason>,
     /// Whether time is briefly slowed down to show an event.
     pub watches: bool,
 }
@@ -131,7 +131,7 @@ pub enum Inspected {
     /// The delivery ledger.
     Ledger,
     /// A problem, and its causes once they have arrived.
-    Why(Trouble, Option<Shared<Answer>>),
+    Why(Symptom, Option<Shared<Answer>>),
 }
 
 /// The complete state of the UI.
@@ -172,7 +172,7 @@ pub struct State {
     /// The active notices.
     pub notices: Notices,
     /// The saved labs, as last listed.
-    pub labs: Shared<Vec<KeptLab>>,
+    pub labs: Shared<Vec<SavedLab>>,
     /// Whether the console is open.
     console: console::ConsoleState,
     /// The pane layout.
@@ -196,7 +196,7 @@ pub struct State {
     /// The available commands; empty until the engine has sent them.
     pub commands: Shared<Vec<CommandName>>,
     /// The files being edited. The first one is shown.
-    pub editing: Vec<Shared<Editing>>,
+    pub editing: Vec<Shared<EditRequest>>,
     /// Whether letter keys act as page shortcuts. This ends when a terminal is used.
     pub page_keys: bool,
     /// The learner has opened a step while the cluster was starting.

@@ -6,8 +6,8 @@ use crate::{
     shared::{Shared, renew_all},
 };
 use ottla_view::{
-    BookCard, BrokerCard, ClientCard, ControllerCard, EndedClient, Flight, GroupRow, LabView, LedgerRow, LinkRow,
-    NetworkView, SearchCard, Seen, TopicRow, WriterPast, ZnodeRow,
+    BrokerCard, ClientCard, ClusterState, ControllerCard, EndedClient, GroupRow, InFlightFrame, LabView, LedgerRow,
+    LinkRow, NetworkView, OrderLedgerCard, ProducerHistory, SearchCard, TopicRow, ZnodeRow,
 };
 
 /// The parts of a view.
@@ -28,17 +28,17 @@ pub struct Picture {
     /// Client programs.
     pub clients: Vec<Shared<ClientCard>>,
     /// Producer metrics over time.
-    pub writers: Shared<Vec<WriterPast>>,
+    pub writers: Shared<Vec<ProducerHistory>>,
     /// Consumer groups.
     pub groups: Vec<Shared<GroupRow>>,
     /// Frames in flight.
-    pub flights: Shared<Vec<Flight>>,
+    pub flights: Shared<Vec<InFlightFrame>>,
     /// Links with faults.
     pub links: Shared<Vec<LinkRow>>,
     /// The delivery ledger.
     pub ledger: LedgerRow,
     /// The external accounting service.
-    pub book: Shared<Option<BookCard>>,
+    pub book: Shared<Option<OrderLedgerCard>>,
     /// The external search service.
     pub search: Shared<Option<SearchCard>>,
     /// The networks of a Docker lab.
@@ -86,7 +86,7 @@ impl Picture {
     }
 }
 
-impl Seen for Picture {
+impl ClusterState for Picture {
     fn brokers(&self) -> impl Iterator<Item = &BrokerCard> {
         self.brokers.iter().map(|card| &**card)
     }

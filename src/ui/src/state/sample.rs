@@ -2,9 +2,9 @@
 
 use super::picture::Picture;
 use ottla_view::{
-    BookCard, BookRow, BrokerCard, ClientCard, ClientKind, ControllerCard, DocumentRow, Flight, GroupMemberRow,
-    GroupRow, HostFaults, IndexRow, LabView, LinkRow, NodeState, OffsetsAt, OffsetsPast, PartitionRow, PositionRow,
-    RecordCell, ReplicaStrip, SearchCard, TopicRow,
+    BrokerCard, ClientCard, ClientKind, ControllerCard, DocumentRow, GroupMemberRow, GroupRow, HostFaults,
+    InFlightFrame, IndexRow, LabView, LinkRow, NodeState, OffsetHistory, OffsetsAt, OrderLedgerCard, OrderLedgerRow,
+    PartitionRow, PositionRow, RecordCell, ReplicaStrip, SearchCard, TopicRow,
 };
 
 /// The sample view.
@@ -38,7 +38,7 @@ pub fn view() -> LabView {
             refused: None,
         }],
         groups: vec![group()],
-        flights: vec![Flight {
+        flights: vec![InFlightFrame {
             from: 2,
             to: 1,
             api: "Fetch".into(),
@@ -69,7 +69,7 @@ fn group() -> GroupRow {
         committed: vec![("orders".into(), 0, 2)],
         holds: Vec::new(),
         generations: Vec::new(),
-        past: vec![OffsetsPast {
+        past: vec![OffsetHistory {
             topic: "orders".into(),
             partition: 0,
             points: vec![(4_000_000, OffsetsAt { end: 2, position: Some(2), committed: Some(0) })],
@@ -139,11 +139,11 @@ fn topic(name: &str, internal: bool) -> TopicRow {
     TopicRow { name: name.into(), internal, partitions: vec![partition] }
 }
 
-fn book() -> BookCard {
-    BookCard {
+fn book() -> OrderLedgerCard {
+    OrderLedgerCard {
         pid: 50,
         port: 7000,
-        entries: vec![BookRow {
+        entries: vec![OrderLedgerRow {
             number: 2,
             order: "1".into(),
             customer: "ada".into(),

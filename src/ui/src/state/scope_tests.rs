@@ -7,7 +7,7 @@ use crate::{
     protocol::{HistoryUpdate, LessonUpdate, Notice, RecoveryReason, SessionRequest, SessionUpdate, Update},
     state::{Dialog, Effect, Inspected, Kept, State, action::Action, notices::Told},
 };
-use ottla_view::{LabInput, TerminalChunk, TerminalStream, Trouble, Visit};
+use ottla_view::{LabInput, RewindPosition, Symptom, TerminalChunk, TerminalStream};
 
 const LESSON: &str = "acks";
 
@@ -28,7 +28,10 @@ fn lesson() -> State {
 }
 
 fn visit(state: &mut State) {
-    hear(state, HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit: Visit { now_us: 9, undone: false } }.into());
+    hear(
+        state,
+        HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit: RewindPosition { now_us: 9, undone: false } }.into(),
+    );
 }
 
 fn recovered(can_restart_step: bool) -> Notice {
@@ -58,7 +61,7 @@ fn panels_and_notices_end_with_their_run() {
         show_me(&mut state);
         hear(&mut state, SessionUpdate::Notice(recovered(true)).into());
         hear(&mut state, SessionUpdate::Notice(Notice::StorageFull).into());
-        state.apply(Action::Inspect(Some(Inspected::Why(Trouble::Down(1), None))));
+        state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
         state.apply(Action::Xray(3));
         assert_eq!((state.notices.all().len(), state.dialog), (3, Some(Dialog::Xray)));
         change(&mut state);

@@ -7,7 +7,7 @@ use crate::{
         moments::{Kind, last},
         route::Route,
     },
-    protocol::{HistoryRequest, NoLink, Notice, SessionRequest},
+    protocol::{HistoryRequest, LinkRefusal, Notice, SessionRequest},
     shared::Shared,
     text::moments::{BEGINS, sentence},
 };
@@ -20,7 +20,7 @@ pub struct Sharing {
     /// Whether to show the lesson beside the run.
     pub with_lesson: bool,
     /// The encoded run, or why it cannot be shared; `None` until the engine responds.
-    pub link: Option<Result<String, NoLink>>,
+    pub link: Option<Result<String, LinkRefusal>>,
 }
 
 /// The state of a run opened from a link.
@@ -161,7 +161,7 @@ mod tests {
         protocol::{ClusterUpdate, HistoryRequest, HistoryUpdate, Request, SessionRequest, SessionUpdate, Update},
         state::{Kept, action::Action, sample},
     };
-    use ottla_view::{LabInput, LabView, Visit};
+    use ottla_view::{LabInput, LabView, RewindPosition};
 
     fn heard(message: Update) -> Action {
         Action::Host(WindowEvent::Engine(Box::new(message)))
@@ -186,7 +186,7 @@ mod tests {
         let text = Effect::Host(WindowRequest::Text { lesson: "acks".into() });
         let linked = HistoryUpdate::Linked { says: "Look.".into(), lesson: Some("acks".into()) }.into();
         assert_eq!(state.apply(heard(linked)), [text], "the lesson is read beside it");
-        let visit = Visit { now_us: 9, undone: false };
+        let visit = RewindPosition { now_us: 9, undone: false };
         state.apply(heard(HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit }.into()));
         state.apply(heard(ClusterUpdate::View(Box::new(LabView { now_us: 5, ..sample::view() })).into()));
         assert_eq!(state.linked.says.as_deref(), Some("Look."));
@@ -212,8 +212,8 @@ mod tests {
             })))]
         };
         assert_eq!(state.apply(Action::Share(None, true)), share("Start of the run.", true));
-        state.apply(heard(HistoryUpdate::Link(Err(NoLink::TooLong)).into()));
-        assert_eq!(state.sharing.link, Some(Err(NoLink::TooLong)));
+        state.apply(heard(HistoryUpdate::Link(Err(LinkRefusal::TooLong)).into()));
+        assert_eq!(state.sharing.link, Some(Err(LinkRefusal::TooLong)));
         assert_eq!(state.apply(Action::Share(Some("Look!".into()), false)), share("Look!", false));
         assert_eq!((state.sharing.link.is_none(), state.dialog), (true, Some(Dialog::Share)));
     }

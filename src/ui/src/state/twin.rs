@@ -3,7 +3,7 @@
 
 use super::{Effect, State, apply::engine, line::Way, picture::Picture};
 use crate::protocol::HistoryRequest;
-use ottla_view::{Comparison, LabView, OtherRun, Variation};
+use ottla_view::{Branch, Comparison, LabView, Variation};
 
 /// The state of a what-if run.
 #[derive(Clone, Debug, Default)]
@@ -65,11 +65,11 @@ impl State {
     }
 
     /// Handles a new list of runs by opening the what-if run that was just computed.
-    pub(super) fn made(&mut self, runs: &[OtherRun]) -> Vec<Effect> {
+    pub(super) fn made(&mut self, runs: &[Branch]) -> Vec<Effect> {
         if !self.twin.plays {
             return Vec::new();
         }
-        let is_new = |run: &&OtherRun| self.line.others.iter().all(|known| known.id != run.id);
+        let is_new = |run: &&Branch| self.line.others.iter().all(|known| known.id != run.id);
         match runs.last().filter(is_new).map(|run| run.id) {
             Some(run) => self.differ(Differ::Compare(run)),
             // The replay failed, so let the learner choose another change.
@@ -100,12 +100,12 @@ mod tests {
 
     #[test]
     fn a_run_that_could_not_be_played_leaves_nobody_waiting() {
-        let run = |id| OtherRun {
+        let run = |id| Branch {
             id,
             from_us: 0,
             to_us: 0,
             did: None,
-            unlike: ottla_view::Unlike::Did,
+            unlike: ottla_view::BranchDifference::Did,
             acknowledged: 0,
             lost: 0,
             moments: Vec::new(),

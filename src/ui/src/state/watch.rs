@@ -5,7 +5,7 @@
 
 use super::{Effect, State, apply::engine};
 use crate::{model::watch::is_about, protocol::ClockRequest, shared::Shared};
-use ottla_view::{EventLine, Happened};
+use ottla_view::{EventKind, EventLine};
 
 /// The normal and the slow-motion speed, in thousandths of real time.
 const REAL_TIME: u32 = 1000;
@@ -80,7 +80,7 @@ impl State {
         let untold = self.untold();
         let until_us = if self.line.visit.is_some() { self.picture.now_us } else { u64::MAX };
         let is_told = |event: &&EventLine| {
-            event.at_us <= until_us && untold.tells(event.at_us, matches!(event.what, Happened::Fault(_)))
+            event.at_us <= until_us && untold.tells(event.at_us, matches!(event.what, EventKind::Fault(_)))
         };
         if self.events.iter().all(|event| is_told(&event)) {
             return self.events.clone();

@@ -10,7 +10,7 @@ use crate::{
     shared::Shared,
     text::why::YOURS,
 };
-use ottla_view::{Cause, Change, EventLine, Happened, Trouble, Why};
+use ottla_view::{Cause, Change, EventKind, EventLine, Explanation, Symptom};
 
 /// The explanation of a problem.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,11 +31,11 @@ impl State {
     }
 
     /// Handles the engine's answer.
-    pub(super) fn answer(&mut self, why: Option<Box<Why>>) {
+    pub(super) fn answer(&mut self, why: Option<Box<Explanation>>) {
         let untold = self.untold();
         let Some(Inspected::Why(trouble, answer)) = &mut self.inspected else { return };
-        let Why { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
-        let is_told = |event: &EventLine| untold.tells(event.at_us, matches!(event.what, Happened::Fault(_)));
+        let Explanation { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
+        let is_told = |event: &EventLine| untold.tells(event.at_us, matches!(event.what, EventKind::Fault(_)));
         // The suggested fix would give away a hidden cause.
         let instead = instead.filter(|_| chain.iter().all(|cause| is_told(&cause.event)));
         let until_us = until(&chain);
@@ -44,7 +44,7 @@ impl State {
             .and_then(|setting| otherwise::with(done, topic(trouble, &chain), &setting, self.picture.znodes.is_some()));
         for cause in chain.iter_mut().filter(|cause| !is_told(&cause.event)) {
             (cause.place, cause.event.node) = (None, None);
-            (cause.event.what, cause.event.text) = (Happened::Other, YOURS.to_owned());
+            (cause.event.what, cause.event.text) = (EventKind::Other, YOURS.to_owned());
         }
         *answer = Some(Shared::new(Answer { causes: chain, instead }));
     }
@@ -52,17 +52,17 @@ impl State {
 
 /// The time of the latest client event in the chain, or else of the latest cause.
 fn until(chain: &[Cause]) -> u64 {
-    let by_program = chain.iter().find(|cause| matches!(cause.event.what, Happened::Program(..)));
+    let by_program = chain.iter().find(|cause| matches!(cause.event.what, EventKind::Program(..)));
     by_program.or(chain.first()).map_or(0, |cause| cause.event.at_us)
 }
 
 /// The topic that a problem concerns: that of its partition, or else one created in the chain of causes.
-fn topic<'t>(trouble: &'t Trouble, chain: &'t [Cause]) -> &'t str {
-    if let Trouble::Records(_, lane, _) | Trouble::Leaderless(lane) = trouble {
+fn topic<'t>(trouble: &'t Symptom, chain: &'t [Cause]) -> &'t str {
+    if let Symptom::Records(_, lane, _) | Symptom::Leaderless(lane) = trouble {
         return lane.rsplit_once('-').map_or("", |(topic, _)| topic);
     }
     let changes = chain.iter().filter_map(|cause| match &cause.event.what {
-        Happened::Decided { changes, .. } => Some(changes),
+        EventKind::Decided { changes, .. } => Some(changes),
         _ => None,
     });
     let mut made = changes.flatten().filter_map(|change| match change {
@@ -85,14 +85,14 @@ mod tests {
     fn an_answer_goes_where_it_was_asked_for() {
         let mut state = State::new(None, Kept::default());
         state.layout.tables = true;
-        let asks = |state: &mut State| state.apply(Action::Inspect(Some(Inspected::Why(Trouble::Down(1), None))));
-        assert_eq!(asks(&mut state), [engine(InspectRequest::Why(Trouble::Down(1)))]);
+        let asks = |state: &mut State| state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
+        assert_eq!(asks(&mut state), [engine(InspectRequest::Why(Symptom::Down(1)))]);
         assert!(!state.layout.tables && state.layout.current == Pane::Cluster);
-        let what = Happened::Fault(Fault { node: 1, pid: None, what: FaultKind::Killed });
+        let what = EventKind::Fault(Fault { node: 1, pid: None, what: FaultKind::Killed });
         let event =
             EventLine { id: 1, at_us: 1, node: None, text: String::new(), what, because: None, interesting: true };
         let chain = vec![Cause { event, place: Some("broker:1".into()) }];
-        let why = Why { chain, instead: Some("min.insync.replicas=2".into()) };
+        let why = Explanation { chain, instead: Some("min.insync.replicas=2".into()) };
         state.answer(Some(Box::new(why.clone())));
         let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { panic!("{:?}", state.inspected) };
         assert_eq!(answer.causes, why.chain);

@@ -11,7 +11,8 @@ use crate::{
     model::time::{ago, grouped},
 };
 use ottla_view::{
-    ClientCard, ClientKind, ControllerCard, Flight, GroupMemberRow, GroupRow, LedgerRow, LinkRow, MemberRow, QuorumRow,
+    ClientCard, ClientKind, ControllerCard, GroupMemberRow, GroupRow, InFlightFrame, LedgerRow, LinkRow, MemberRow,
+    QuorumRow,
 };
 
 pub const VIEW: &str = msg!(cluster_view);
@@ -182,7 +183,7 @@ pub fn committed(topic: &str, partition: i32, offset: i64, lag: Option<i64>) -> 
 }
 
 /// The sender and receiver of a request or response.
-pub fn way(flight: &Flight) -> String {
+pub fn way(flight: &InFlightFrame) -> String {
     format!(" {} \u{2192} {}", node_name(flight.from), node_name(flight.to))
 }
 

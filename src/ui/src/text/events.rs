@@ -9,9 +9,9 @@ use crate::{
     model::{order::distinct, stage::is_alone},
 };
 use ottla_view::{
-    Change, EventLine, Fault,
+    Change, EventKind, EventLine, Fault,
     FaultKind::{self, LinkCut, LinkHealed},
-    Happened, Missed, PartitionChange, QuorumRole,
+    MissedDeadline, PartitionChange, QuorumRole,
 };
 
 pub const HEAD: &[&str] =
@@ -25,33 +25,33 @@ pub fn in_words(event: &EventLine, events: &[EventLine], internal: bool) -> Opti
     let node = event.node.map_or_else(|| msg!(event_some_broker).to_owned(), node_name);
     let text = match &event.what {
         // A log message is quoted as it is.
-        Happened::Other if event.interesting => return Some(super::event(event)),
-        Happened::Started => msg!(event_started, node),
-        Happened::Ended { code: Some(0 | 143) } => msg!(event_stopped, node),
-        Happened::Ended { code: Some(1) } => msg!(event_failed, node),
-        Happened::Fault(fault) if fault.what.is_of_link() => link_fault(fault, events_at(events, event.at_us))?,
-        Happened::Fault(fault) => host_fault(fault)?,
-        Happened::FollowerLate { topic, follower, behind_ms, .. } if shown(topic) => {
+        EventKind::Other if event.interesting => return Some(super::event(event)),
+        EventKind::Started => msg!(event_started, node),
+        EventKind::Ended { code: Some(0 | 143) } => msg!(event_stopped, node),
+        EventKind::Ended { code: Some(1) } => msg!(event_failed, node),
+        EventKind::Fault(fault) if fault.what.is_of_link() => link_fault(fault, events_at(events, event.at_us))?,
+        EventKind::Fault(fault) => host_fault(fault)?,
+        EventKind::FollowerLate { topic, follower, behind_ms, .. } if shown(topic) => {
             msg!(event_follower_lagging, follower, topic, duration = duration(*behind_ms))
         }
-        Happened::TooFewInSync { topic, isr, needed, .. } if shown(topic) => {
+        EventKind::TooFewInSync { topic, isr, needed, .. } if shown(topic) => {
             msg!(event_under_min_isr, topic, size = isr.len(), needed)
         }
-        Happened::WriteRefused { topic, error, .. } if shown(topic) => rejected(topic, error),
-        Happened::Truncated { topic, from, to, .. } if shown(topic) && from > to => {
+        EventKind::WriteRefused { topic, error, .. } if shown(topic) => rejected(topic, error),
+        EventKind::Truncated { topic, from, to, .. } if shown(topic) && from > to => {
             msg!(event_truncated, count = from - to, node, topic)
         }
-        Happened::SegmentsDeleted { topic, .. } if shown(topic) => msg!(event_segments_deleted, topic),
-        Happened::Compacted { topic, .. } if shown(topic) => msg!(event_compacted, topic),
-        Happened::ControllerActive { .. } => msg!(event_controller_active, node),
-        Happened::Quorum { role: QuorumRole::Candidate, .. } => msg!(event_candidate, node),
-        Happened::SessionOver { broker, allowed_ms } => {
+        EventKind::SegmentsDeleted { topic, .. } if shown(topic) => msg!(event_segments_deleted, topic),
+        EventKind::Compacted { topic, .. } if shown(topic) => msg!(event_compacted, topic),
+        EventKind::ControllerActive { .. } => msg!(event_controller_active, node),
+        EventKind::Quorum { role: QuorumRole::Candidate, .. } => msg!(event_candidate, node),
+        EventKind::SessionOver { broker, allowed_ms } => {
             msg!(event_session_expired, broker, duration = duration(*allowed_ms))
         }
-        Happened::Decided { changes, .. } => metadata_change(changes, shown)?,
-        Happened::Rebalanced { group, .. } if !is_alone(Some(group)) => msg!(event_rebalanced, group),
-        Happened::Committed { group } => msg!(event_committed, group),
-        Happened::MemberLate { group, missed, allowed_ms, .. } => member_removed(group, *missed, *allowed_ms),
+        EventKind::Decided { changes, .. } => metadata_change(changes, shown)?,
+        EventKind::Rebalanced { group, .. } if !is_alone(Some(group)) => msg!(event_rebalanced, group),
+        EventKind::Committed { group } => msg!(event_committed, group),
+        EventKind::MemberLate { group, missed, allowed_ms, .. } => member_removed(group, *missed, *allowed_ms),
         _ => return None,
     };
     Some(capitalized(&text))
@@ -95,14 +95,14 @@ fn host_fault(fault: &Fault) -> Option<String> {
 /// A fault of a network link. Each direction has its own event; `simultaneous` shows whether both were affected.
 fn link_fault(fault: &Fault, simultaneous: &[EventLine]) -> Option<String> {
     let is_mirrored = |node: i32, what: FaultKind| {
-        let reverse = Happened::Fault(Fault { node, pid: None, what });
+        let reverse = EventKind::Fault(Fault { node, pid: None, what });
         simultaneous.iter().any(|event| event.what == reverse)
     };
     // Both directions get the same text, so that the timeline shows it once.
     let ends = |to: i32| (host(fault.node.min(to)), host(fault.node.max(to)));
     // Healing a link also resets its latency and packet loss, even if it had none.
     let is_healed = || {
-        simultaneous.iter().any(|event| matches!(&event.what, Happened::Fault(Fault { what: LinkHealed { .. }, .. })))
+        simultaneous.iter().any(|event| matches!(&event.what, EventKind::Fault(Fault { what: LinkHealed { .. }, .. })))
     };
     let from = host(fault.node);
     Some(match fault.what {
@@ -184,21 +184,21 @@ fn rejected(topic: &str, error: &str) -> String {
 }
 
 /// Describes the event if it is the removal of a member from `group`.
-pub fn lost_reader(what: &Happened, group: &str) -> Option<String> {
+pub fn lost_reader(what: &EventKind, group: &str) -> Option<String> {
     match what {
-        Happened::MemberLate { group: of, missed, allowed_ms, .. } if of == group => {
+        EventKind::MemberLate { group: of, missed, allowed_ms, .. } if of == group => {
             Some(member_removed(group, *missed, *allowed_ms))
         }
         _ => None,
     }
 }
 
-fn member_removed(group: &str, missed: Missed, allowed_ms: u64) -> String {
+fn member_removed(group: &str, missed: MissedDeadline, allowed_ms: u64) -> String {
     let timeout = duration(allowed_ms);
     match missed {
-        Missed::Heartbeat => msg!(event_missed_heartbeat, group, timeout),
-        Missed::Poll => msg!(event_missed_poll, group, timeout),
-        Missed::Rebalance => msg!(event_missed_rebalance, group, timeout),
+        MissedDeadline::Heartbeat => msg!(event_missed_heartbeat, group, timeout),
+        MissedDeadline::Poll => msg!(event_missed_poll, group, timeout),
+        MissedDeadline::Rebalance => msg!(event_missed_rebalance, group, timeout),
     }
 }
 
@@ -230,7 +230,7 @@ mod tests {
     use super::*;
     use ottla_view::Reason;
 
-    fn describe(node: Option<i32>, what: Happened) -> Option<String> {
+    fn describe(node: Option<i32>, what: EventKind) -> Option<String> {
         let interesting = what.is_interesting();
         let event = EventLine { id: 0, at_us: 1, node, text: String::new(), what, because: None, interesting };
         in_words(&event, std::slice::from_ref(&event), false)
@@ -270,7 +270,7 @@ mod tests {
         ];
         for (changes, expected) in cases {
             assert_eq!(
-                describe(Some(11), Happened::Decided { reason: Reason::SessionOver, changes }).as_deref(),
+                describe(Some(11), EventKind::Decided { reason: Reason::SessionOver, changes }).as_deref(),
                 expected
             );
         }
@@ -284,7 +284,7 @@ mod tests {
             (LinkCut { to: 2 }, "The link from the laptop to broker 2 was cut"),
         ];
         for (what, expected) in cases {
-            assert_eq!(describe(None, Happened::Fault(Fault { node: 0, pid: None, what })).as_deref(), Some(expected));
+            assert_eq!(describe(None, EventKind::Fault(Fault { node: 0, pid: None, what })).as_deref(), Some(expected));
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::node_name;
 use crate::messages::msg;
-use ottla_view::{Guess, Question};
+use ottla_view::{PredictionKind, Question};
 
 pub const ASK: &str = msg!(guess_ask);
 /// Shown while the engine simulates ahead.
@@ -13,11 +13,11 @@ pub const LEAVE: &str = msg!(guess_leave);
 pub fn question(question: &Question) -> String {
     let Question { topic, partition, old, reader, .. } = question;
     match (question.asks, old) {
-        (Guess::Leader, Some(_)) => msg!(guess_next_leader, leader = answer(question, *old), topic, partition),
-        (Guess::Leader, None) => msg!(guess_first_leader, topic, partition),
-        (Guess::Controller, _) => msg!(guess_controller).to_owned(),
-        (Guess::Readable, _) => msg!(guess_readable, topic, partition, offset = old.unwrap_or(0)),
-        (Guess::Again, _) => {
+        (PredictionKind::Leader, Some(_)) => msg!(guess_next_leader, leader = answer(question, *old), topic, partition),
+        (PredictionKind::Leader, None) => msg!(guess_first_leader, topic, partition),
+        (PredictionKind::Controller, _) => msg!(guess_controller).to_owned(),
+        (PredictionKind::Readable, _) => msg!(guess_readable, topic, partition, offset = old.unwrap_or(0)),
+        (PredictionKind::Again, _) => {
             let group = reader.as_ref().map_or("", |consumer| &consumer.group);
             msg!(guess_redelivered, topic, partition, group)
         }
@@ -29,15 +29,15 @@ pub fn answer(question: &Question, value: Option<i64>) -> String {
     let Some(value) = value else { return msg!(guess_answer_no_node).to_owned() };
     let position = question.reader.as_ref().map_or(0, |consumer| consumer.read_to);
     match question.asks {
-        Guess::Again => match position - value {
+        PredictionKind::Again => match position - value {
             0 => msg!(guess_answer_no_records).to_owned(),
             1 => msg!(guess_answer_offset, offset = value),
             2.. => msg!(guess_answer_offsets, first = value, last = position - 1),
             _ => msg!(guess_answer_skipped, offset = value),
         },
-        Guess::Readable if Some(value) == question.old => msg!(guess_answer_no_more).to_owned(),
-        Guess::Readable => msg!(guess_answer_up_to, offset = value - 1),
-        Guess::Leader | Guess::Controller => node_name(i32::try_from(value).unwrap_or(0)),
+        PredictionKind::Readable if Some(value) == question.old => msg!(guess_answer_no_more).to_owned(),
+        PredictionKind::Readable => msg!(guess_answer_up_to, offset = value - 1),
+        PredictionKind::Leader | PredictionKind::Controller => node_name(i32::try_from(value).unwrap_or(0)),
     }
 }
 
@@ -52,15 +52,15 @@ pub fn because(question: &Question, isr: &[i32], outcome: Option<i64>) -> String
     let was_in_sync = isr.iter().any(|id| Some(i64::from(*id)) == outcome);
     match question.asks {
         _ if outcome == question.old => msg!(guess_because_unchanged),
-        Guess::Readable => msg!(guess_because_high_watermark),
-        Guess::Again if committed.is_none() => msg!(guess_because_reset),
-        Guess::Again if outcome == committed => msg!(guess_because_committed),
-        Guess::Again => msg!(guess_because_later_commit),
-        Guess::Controller if outcome.is_none() => msg!(guess_because_no_majority),
-        Guess::Controller => msg!(guess_because_votes),
-        Guess::Leader if outcome.is_none() => msg!(guess_because_no_isr),
-        Guess::Leader if was_in_sync => msg!(guess_because_isr),
-        Guess::Leader => msg!(guess_because_outside_isr),
+        PredictionKind::Readable => msg!(guess_because_high_watermark),
+        PredictionKind::Again if committed.is_none() => msg!(guess_because_reset),
+        PredictionKind::Again if outcome == committed => msg!(guess_because_committed),
+        PredictionKind::Again => msg!(guess_because_later_commit),
+        PredictionKind::Controller if outcome.is_none() => msg!(guess_because_no_majority),
+        PredictionKind::Controller => msg!(guess_because_votes),
+        PredictionKind::Leader if outcome.is_none() => msg!(guess_because_no_isr),
+        PredictionKind::Leader if was_in_sync => msg!(guess_because_isr),
+        PredictionKind::Leader => msg!(guess_because_outside_isr),
     }
     .to_owned()
 }

@@ -8,7 +8,10 @@ use crate::{
         moments::{Kind, Mark, Row, add},
     },
 };
-use ottla_view::{Change, EventLine, Fault, FaultKind, Happened, LabInput, Moment, OtherRun, QuorumRole, Told, Unlike};
+use ottla_view::{
+    Branch, BranchDifference, Change, EventKind, EventLine, Fault, FaultKind, LabInput, QuorumRole, TimelineEntry,
+    TimelineEvent,
+};
 
 /// The accessible name of the slider.
 pub const MOMENT: &str = msg!(timeline_moment);
@@ -49,25 +52,25 @@ pub fn runs(count: usize) -> String {
 }
 
 /// Names another run by how it differs from this one.
-pub fn run(run: &OtherRun, marks: &[Mark]) -> String {
+pub fn run(run: &Branch, marks: &[Mark]) -> String {
     match (&run.unlike, run.did.as_ref().map(|input| did(input).1)) {
-        (Unlike::Setting(setting), _) => setting.clone(),
-        (Unlike::Default(key), _) => msg!(timeline_run_default, key),
-        (Unlike::Chance, _) => OTHER_SEED.to_owned(),
+        (BranchDifference::Setting(setting), _) => setting.clone(),
+        (BranchDifference::Default(key), _) => msg!(timeline_run_default, key),
+        (BranchDifference::Chance, _) => OTHER_SEED.to_owned(),
         (_, None) => msg!(timeline_run_identical).to_owned(),
-        (Unlike::Without, Some(action)) => msg!(timeline_run_without, action),
-        (Unlike::Moved(by_ms), Some(action)) => match ((by_ms.unsigned_abs() + 500) / 1000, *by_ms < 0) {
+        (BranchDifference::Without, Some(action)) => msg!(timeline_run_without, action),
+        (BranchDifference::Moved(by_ms), Some(action)) => match ((by_ms.unsigned_abs() + 500) / 1000, *by_ms < 0) {
             (0, true) => msg!(timeline_run_slightly_earlier, action),
             (0, false) => msg!(timeline_run_slightly_later, action),
             (seconds, true) => msg!(timeline_run_earlier, action, seconds),
             (seconds, false) => msg!(timeline_run_later, action, seconds),
         },
-        (Unlike::Did, Some(action)) => changed_setting(action, run, marks),
+        (BranchDifference::Did, Some(action)) => changed_setting(action, run, marks),
     }
 }
 
 /// Shortens a command to the setting in which it differs from this run's command, if there is one.
-fn changed_setting(name: String, run: &OtherRun, marks: &[Mark]) -> String {
+fn changed_setting(name: String, run: &Branch, marks: &[Mark]) -> String {
     let here = marks.iter().filter(|mark| mark.at_us >= run.from_us).find_map(|mark| mark.deed.as_deref());
     let here = here.filter(|here| here.split(' ').next() == name.split(' ').next()).unwrap_or_default();
     if here.is_empty() {
@@ -112,7 +115,7 @@ pub fn sentence(text: &str) -> String {
 }
 
 /// The marks of a run, oldest first, for the moments that `is_told` accepts.
-pub fn marks(moments: &[Moment], is_told: &dyn Fn(&Moment) -> bool) -> Vec<Mark> {
+pub fn marks(moments: &[TimelineEntry], is_told: &dyn Fn(&TimelineEntry) -> bool) -> Vec<Mark> {
     let mut marks = Vec::new();
     for (at, moment) in moments.iter().enumerate().filter(|(_, moment)| is_told(moment)) {
         if let Some(mark) = mark(moment, &moments[..=at], &moments[at + 1..]) {
@@ -131,19 +134,19 @@ fn several(kind: Kind) -> Option<&'static str> {
     }
 }
 
-fn mark(moment: &Moment, before: &[Moment], after: &[Moment]) -> Option<Mark> {
+fn mark(moment: &TimelineEntry, before: &[TimelineEntry], after: &[TimelineEntry]) -> Option<Mark> {
     let (kind, on, words, row) = match &moment.what {
-        Told::Did { input, reads } => {
+        TimelineEvent::Did { input, reads } => {
             let (row, words) = did(input);
             let on = if *reads { ">" } else { "$" }.to_owned();
             return Some(Mark { at_us: moment.at_us, kind: Kind::Typed, on, deed: Some(words.clone()), words, row });
         }
-        Told::Happened(event) if !event.interesting => return None,
-        Told::Happened(event) => {
-            let is_fault = matches!(event.what, Happened::Fault(_));
+        TimelineEvent::Happened(event) if !event.interesting => return None,
+        TimelineEvent::Happened(event) => {
+            let is_fault = matches!(event.what, EventKind::Fault(_));
             let words = if is_fault {
                 // A link's text depends on whether its other direction changed at the same time.
-                let same = |moment: &&Moment| moment.at_us == event.at_us;
+                let same = |moment: &&TimelineEntry| moment.at_us == event.at_us;
                 let then = before.iter().rev().take_while(same).chain(after.iter().take_while(same));
                 let then: Vec<EventLine> = then.filter_map(line).cloned().collect();
                 in_words(event, &then, false)
@@ -153,8 +156,10 @@ fn mark(moment: &Moment, before: &[Moment], after: &[Moment]) -> Option<Mark> {
             let (kind, on) = kind(event);
             (kind, on, words, if is_fault { Row::Faults } else { Row::Cluster })
         }
-        Told::Complained { terminal, text } => (Kind::Error, "!".to_owned(), complaint(text), Row::Terminal(*terminal)),
-        Told::Lost { topic, records, .. } => {
+        TimelineEvent::Complained { terminal, text } => {
+            (Kind::Error, "!".to_owned(), complaint(text), Row::Terminal(*terminal))
+        }
+        TimelineEvent::Lost { topic, records, .. } => {
             let words = msg!(timeline_records_lost, count = *records, topic);
             (Kind::Lost, String::new(), words, Row::Cluster)
         }
@@ -175,8 +180,8 @@ fn complaint(line: &str) -> String {
 }
 
 /// The moment's entry in the event log, if it has one.
-fn line(moment: &Moment) -> Option<&EventLine> {
-    if let Told::Happened(event) = &moment.what { Some(event) } else { None }
+fn line(moment: &TimelineEntry) -> Option<&EventLine> {
+    if let TimelineEvent::Happened(event) = &moment.what { Some(event) } else { None }
 }
 
 /// The row and the text for a user's input.
@@ -224,16 +229,16 @@ fn brief(line: &str) -> String {
 /// The kind of an event's mark, and its label.
 fn kind(event: &EventLine) -> (Kind, String) {
     let (kind, id) = match &event.what {
-        Happened::Fault(fault) => return fault_kind(fault),
-        Happened::Decided { changes, .. } => decided(changes),
-        Happened::TooFewInSync { .. } | Happened::WriteRefused { .. } => return (Kind::Error, "!".to_owned()),
-        Happened::Rebalanced { .. } | Happened::MemberLate { .. } => return (Kind::Shares, "\u{21c4}".to_owned()),
-        Happened::Truncated { .. } | Happened::SegmentsDeleted { .. } => (Kind::CutOff, None),
-        Happened::ControllerActive { .. } => (Kind::Leads, event.node),
-        Happened::Quorum { role: QuorumRole::Candidate, .. } => (Kind::Vote, event.node),
-        Happened::SessionOver { broker, .. } => (Kind::Out, Some(*broker)),
-        Happened::FollowerLate { follower, .. } => (Kind::Out, Some(*follower)),
-        Happened::Ended { .. } => (Kind::Down, event.node),
+        EventKind::Fault(fault) => return fault_kind(fault),
+        EventKind::Decided { changes, .. } => decided(changes),
+        EventKind::TooFewInSync { .. } | EventKind::WriteRefused { .. } => return (Kind::Error, "!".to_owned()),
+        EventKind::Rebalanced { .. } | EventKind::MemberLate { .. } => return (Kind::Shares, "\u{21c4}".to_owned()),
+        EventKind::Truncated { .. } | EventKind::SegmentsDeleted { .. } => (Kind::CutOff, None),
+        EventKind::ControllerActive { .. } => (Kind::Leads, event.node),
+        EventKind::Quorum { role: QuorumRole::Candidate, .. } => (Kind::Vote, event.node),
+        EventKind::SessionOver { broker, .. } => (Kind::Out, Some(*broker)),
+        EventKind::FollowerLate { follower, .. } => (Kind::Out, Some(*follower)),
+        EventKind::Ended { .. } => (Kind::Down, event.node),
         _ => (Kind::Other, event.node),
     };
     let other = || if kind == Kind::Other { "\u{2022}" } else { "" }.to_owned();
@@ -289,25 +294,25 @@ mod tests {
     use super::*;
     use ottla_view::{NodeAction, PartitionChange, Reason};
 
-    fn happened(at_us: u64, node: Option<i32>, what: Happened) -> Moment {
+    fn happened(at_us: u64, node: Option<i32>, what: EventKind) -> TimelineEntry {
         let interesting = what.is_interesting();
         let event = EventLine { id: 0, at_us, node, text: String::new(), what, because: None, interesting };
-        Moment { at_us, what: Told::Happened(Box::new(event)) }
+        TimelineEntry { at_us, what: TimelineEvent::Happened(Box::new(event)) }
     }
 
-    fn typed(at_us: u64, terminal: u32, text: &str, reads: bool) -> Moment {
+    fn typed(at_us: u64, terminal: u32, text: &str, reads: bool) -> TimelineEntry {
         let input = LabInput::Type { terminal, text: text.into() };
-        Moment { at_us, what: Told::Did { input, reads } }
+        TimelineEntry { at_us, what: TimelineEvent::Did { input, reads } }
     }
 
     /// The kind, label and text of each mark.
-    fn told(moments: &[Moment]) -> Vec<(Kind, String, String)> {
+    fn told(moments: &[TimelineEntry]) -> Vec<(Kind, String, String)> {
         marks(moments, &|_| true).into_iter().map(|mark| (mark.kind, mark.on, mark.words)).collect()
     }
 
     #[test]
     fn marks_describe_input_and_events() {
-        let fault = |node, what| Happened::Fault(Fault { node, pid: None, what });
+        let fault = |node, what| EventKind::Fault(Fault { node, pid: None, what });
         let led = Change::Partition(PartitionChange {
             topic: "tips".into(),
             partition: 0,
@@ -326,11 +331,14 @@ mod tests {
             typed(3 * second, 2, "fault link 1 2 cut", false),
             happened(3 * second + 9, None, fault(1, FaultKind::LinkCut { to: 2 })),
             happened(3 * second + 9, None, fault(2, FaultKind::LinkCut { to: 1 })),
-            Moment { at_us: 5 * second, what: Told::Did { input: chosen, reads: false } },
+            TimelineEntry { at_us: 5 * second, what: TimelineEvent::Did { input: chosen, reads: false } },
             happened(5 * second, None, fault(1, FaultKind::Killed)),
-            happened(6 * second, Some(11), Happened::Decided { reason: Reason::SessionOver, changes: vec![led] }),
-            happened(7 * second, Some(2), Happened::Committed { group: "billing".into() }),
-            Moment { at_us: 8 * second, what: Told::Lost { topic: "tips".into(), partition: 0, records: 1 } },
+            happened(6 * second, Some(11), EventKind::Decided { reason: Reason::SessionOver, changes: vec![led] }),
+            happened(7 * second, Some(2), EventKind::Committed { group: "billing".into() }),
+            TimelineEntry {
+                at_us: 8 * second,
+                what: TimelineEvent::Lost { topic: "tips".into(), partition: 0, records: 1 },
+            },
         ];
         let expected = [
             (Kind::Typed, "$", "console-producer --topic tips"),
@@ -364,8 +372,8 @@ mod tests {
 
     #[test]
     fn repeated_events_get_one_mark() {
-        let cut = |from, to| Happened::Fault(Fault { node: from, pid: None, what: FaultKind::LinkCut { to } });
-        let deleted = |partition| Happened::SegmentsDeleted {
+        let cut = |from, to| EventKind::Fault(Fault { node: from, pid: None, what: FaultKind::LinkCut { to } });
+        let deleted = |partition| EventKind::SegmentsDeleted {
             topic: "clicks".into(),
             partition,
             segments: 1,
@@ -377,7 +385,7 @@ mod tests {
             happened(1_000_000, None, cut(3, 0)),
             happened(2_000_000, Some(1), deleted(0)),
             happened(3_000_000, Some(2), deleted(0)),
-            happened(4_000_000, Some(2), Happened::Committed { group: "billing".into() }),
+            happened(4_000_000, Some(2), EventKind::Committed { group: "billing".into() }),
         ];
         let told: Vec<(u64, String)> =
             marks(&moments, &|_| true).into_iter().map(|mark| (mark.at_us, mark.words)).collect();

@@ -1,7 +1,7 @@
 //! Names of nodes, clients and requests.
 
 use crate::messages::msg;
-use ottla_view::{ClientKind, EventLine, Flight, LAPTOP, NodeState};
+use ottla_view::{ClientKind, EventLine, InFlightFrame, LAPTOP, NodeState};
 
 /// A node's name. Controller ids start at 11 and ZooKeeper server ids at 21.
 pub fn node_name(id: i32) -> String {
@@ -50,7 +50,7 @@ pub fn client_kind(kind: ClientKind) -> &'static str {
 }
 
 /// A request or response by its API, such as `Produce request`.
-pub fn frame_name(flight: &Flight) -> String {
+pub fn frame_name(flight: &InFlightFrame) -> String {
     let api = &flight.api;
     if flight.is_response { msg!(name_response, api) } else { msg!(name_request, api) }
 }

@@ -2,7 +2,7 @@
 
 use super::units::number;
 use crate::messages::msg;
-use ottla_view::{BookCard, BookRow, DocumentRow, IndexRow};
+use ottla_view::{DocumentRow, IndexRow, OrderLedgerCard, OrderLedgerRow};
 
 pub const OUTSIDE: &str = msg!(outside_title);
 pub const BOOK: &str = msg!(outside_ledger);
@@ -40,7 +40,7 @@ pub fn document_note(row: &DocumentRow) -> String {
     }
 }
 
-pub fn sum(book: &BookCard) -> String {
+pub fn sum(book: &OrderLedgerCard) -> String {
     let (count, entries, orders) = (book.entry_count, number(book.entry_count), number(book.orders));
     if book.orders == 1 {
         msg!(outside_entries_single_order, count, entries)
@@ -49,17 +49,17 @@ pub fn sum(book: &BookCard) -> String {
     }
 }
 
-pub fn repeated(book: &BookCard) -> String {
+pub fn repeated(book: &OrderLedgerCard) -> String {
     msg!(outside_duplicate_orders, count = book.repeated)
 }
 
 /// Duplicate bookings that the ledger discarded.
-pub fn ignored(book: &BookCard) -> String {
+pub fn ignored(book: &OrderLedgerCard) -> String {
     msg!(outside_ignored, count = book.ignored)
 }
 
 /// Empty unless the entry is a duplicate.
-pub fn note(row: &BookRow) -> String {
+pub fn note(row: &OrderLedgerRow) -> String {
     match row.time {
         0 | 1 => String::new(),
         2 => msg!(outside_duplicate).to_owned(),
@@ -68,7 +68,7 @@ pub fn note(row: &BookRow) -> String {
 }
 
 /// The cells of an entry, without the note.
-pub fn cells(row: &BookRow) -> [String; 5] {
-    let BookRow { number, order, customer, amount, record, .. } = row;
+pub fn cells(row: &OrderLedgerRow) -> [String; 5] {
+    let OrderLedgerRow { number, order, customer, amount, record, .. } = row;
     [number.to_string(), order.clone(), customer.clone(), amount.to_string(), record.clone()]
 }

@@ -1,8 +1,8 @@
 //! Why the simulation is paused, and restarting a lesson.
 
 use super::node_name;
-use crate::{messages::msg, protocol::OtherLeader};
-use ottla_view::messages::WaitsFor;
+use crate::{messages::msg, protocol::LeaderChange};
+use ottla_view::messages::PauseReason;
 
 /// The shortcut for Play and Pause that also works while typing.
 pub const KEY: &str = "Alt-P";
@@ -14,25 +14,25 @@ pub const AGAIN_ABOUT: &str = msg!(pause_restart_about);
 pub const STAY: &str = msg!(pause_cancel);
 
 /// Why the simulation is paused. `None` means that the user paused it.
-pub fn sentence(waits: Option<WaitsFor>) -> &'static str {
+pub fn sentence(waits: Option<PauseReason>) -> &'static str {
     match waits {
         None => msg!(pause_by_user),
-        Some(WaitsFor::Answer(_)) => msg!(pause_until_answer),
-        Some(WaitsFor::Step) => msg!(pause_until_step),
+        Some(PauseReason::Answer(_)) => msg!(pause_until_answer),
+        Some(PauseReason::Step) => msg!(pause_until_step),
     }
 }
 
 /// The short form of [`sentence`], shown on the timeline.
-pub fn state(waits: WaitsFor) -> &'static str {
+pub fn state(waits: PauseReason) -> &'static str {
     match waits {
-        WaitsFor::Answer(_) => WAITS_FOR_ANSWER,
-        WaitsFor::Step => WAITS,
+        PauseReason::Answer(_) => WAITS_FOR_ANSWER,
+        PauseReason::Step => WAITS,
     }
 }
 
 /// Separates a terminal's restored output from new output after a reload, and lists the leaders that changed.
-pub fn past(changes: &[OtherLeader]) -> String {
-    let changes = changes.iter().map(|OtherLeader { partition, before, now }| {
+pub fn past(changes: &[LeaderChange]) -> String {
+    let changes = changes.iter().map(|LeaderChange { partition, before, now }| {
         let before = node_name(*before);
         match now.map(node_name) {
             Some(leader) => msg!(pause_leader_changed, partition, before, leader),

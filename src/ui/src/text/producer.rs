@@ -4,7 +4,7 @@ pub use super::units::number;
 
 use super::units::list;
 use crate::messages::msg;
-use ottla_view::{ProducerRow, WritingRow};
+use ottla_view::{ProducerPartitionRow, ProducerRow};
 
 pub const HEAD: &[&str] = &[
     msg!(producer_column_partition),
@@ -49,7 +49,7 @@ pub fn blocked(count: u64) -> String {
 }
 
 /// How full each of a partition's batches is.
-pub fn batches(row: &WritingRow) -> String {
+pub fn batches(row: &ProducerPartitionRow) -> String {
     if row.filled_percent.is_empty() {
         return msg!(producer_no_batches).to_owned();
     }
@@ -58,7 +58,7 @@ pub fn batches(row: &WritingRow) -> String {
 }
 
 /// A partition's buffered records, and the failed attempts to send its first batch.
-pub fn waiting(row: &WritingRow) -> String {
+pub fn waiting(row: &ProducerPartitionRow) -> String {
     let records = number(row.waiting);
     match row.attempts {
         0 => records,
@@ -76,7 +76,8 @@ mod tests {
         assert_eq!(about(&row), ["acks=all", "linger.ms=5", "no producer id yet"]);
         (row.acks, row.is_idempotent) = (1, false);
         assert_eq!(about(&row), ["acks=1", "linger.ms=5", "not idempotent"]);
-        let mut queue = WritingRow { filled_percent: vec![100, 7], waiting: 1200, ..WritingRow::default() };
+        let mut queue =
+            ProducerPartitionRow { filled_percent: vec![100, 7], waiting: 1200, ..ProducerPartitionRow::default() };
         assert_eq!(batches(&queue), "filled to 100%, 7%");
         queue.attempts = 2;
         assert_eq!(waiting(&queue), "1,200 (2 failed attempts)");

@@ -5,7 +5,7 @@ use crate::{
     messages::msg,
     model::{density::TopicCount, time::grouped},
 };
-use ottla_view::{Fate, ReplicaStrip, SegmentBar};
+use ottla_view::{ReplicaStrip, SegmentBar, TransactionOutcome};
 
 pub const LEADER: &str = msg!(replica_leader);
 pub const IN_SYNC: &str = msg!(replica_in_sync);
@@ -32,11 +32,11 @@ pub fn segments(replica: &ReplicaStrip) -> String {
 }
 
 /// The state of a record's transaction.
-pub fn fate(fate: Fate) -> &'static str {
+pub fn fate(fate: TransactionOutcome) -> &'static str {
     match fate {
-        Fate::Open => msg!(replica_record_open),
-        Fate::Committed => msg!(replica_record_committed),
-        Fate::Aborted => msg!(replica_record_aborted),
+        TransactionOutcome::Open => msg!(replica_record_open),
+        TransactionOutcome::Committed => msg!(replica_record_committed),
+        TransactionOutcome::Aborted => msg!(replica_record_aborted),
     }
 }
 
@@ -119,7 +119,9 @@ pub fn replica(replica: &ReplicaStrip) -> String {
     properties.extend(replica.diverges_at.map(|offset| msg!(replica_spoken_diverges, offset)));
     properties.extend(replica.last_stable_offset.map(|offset| msg!(replica_spoken_last_stable, offset)));
     properties.extend(
-        [Fate::Open, Fate::Committed, Fate::Aborted].into_iter().filter_map(|fate| transactional(replica, fate)),
+        [TransactionOutcome::Open, TransactionOutcome::Committed, TransactionOutcome::Aborted]
+            .into_iter()
+            .filter_map(|fate| transactional(replica, fate)),
     );
     if replica.segments.len() > 1 {
         let offsets = list(replica.segments.iter().map(|segment| segment.base_offset));
@@ -129,13 +131,13 @@ pub fn replica(replica: &ReplicaStrip) -> String {
 }
 
 /// The offsets of the records whose transaction is in the given state.
-fn transactional(replica: &ReplicaStrip, fate: Fate) -> Option<String> {
+fn transactional(replica: &ReplicaStrip, fate: TransactionOutcome) -> Option<String> {
     let cells = replica.cells.iter().filter(|cell| cell.fate == Some(fate));
     let offsets = cells.map(|cell| cell.offset.to_string()).collect::<Vec<_>>().join(" ");
     (!offsets.is_empty()).then(|| match fate {
-        Fate::Open => msg!(replica_spoken_open, offsets),
-        Fate::Committed => msg!(replica_spoken_committed, offsets),
-        Fate::Aborted => msg!(replica_spoken_aborted, offsets),
+        TransactionOutcome::Open => msg!(replica_spoken_open, offsets),
+        TransactionOutcome::Committed => msg!(replica_spoken_committed, offsets),
+        TransactionOutcome::Aborted => msg!(replica_spoken_aborted, offsets),
     })
 }
 

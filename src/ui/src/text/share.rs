@@ -1,6 +1,6 @@
 //! Sharing a run as a link, and opening such a link.
 
-use crate::{messages::msg, protocol::NoLink};
+use crate::{messages::msg, protocol::LinkRefusal};
 
 pub const SHARE: &str = msg!(share_button);
 pub const TITLE: &str = msg!(share_title);
@@ -16,9 +16,9 @@ pub fn about(length: usize) -> String {
     msg!(share_about, length)
 }
 
-pub fn no_link(reason: NoLink) -> &'static str {
+pub fn no_link(reason: LinkRefusal) -> &'static str {
     match reason {
-        NoLink::TooLong => msg!(share_too_long),
-        NoLink::FromDisks => msg!(share_from_disks),
+        LinkRefusal::TooLong => msg!(share_too_long),
+        LinkRefusal::FromDisks => msg!(share_from_disks),
     }
 }

@@ -1,7 +1,7 @@
 //! The state of records in share groups.
 
 use crate::{messages::msg, model::time::grouped};
-use ottla_view::{SharedPartition, SharedRun, SharedState};
+use ottla_view::{ShareDeliveryState, SharePartitionRow, ShareRecordRange};
 
 pub const CAPTION: &str = msg!(share_group_caption);
 pub const HEAD: &[&str] = &[
@@ -15,30 +15,30 @@ pub const HEAD: &[&str] = &[
 ];
 
 /// The range of offsets that the group has in flight.
-pub fn about(shared: &SharedPartition) -> String {
+pub fn about(shared: &SharePartitionRow) -> String {
     let (start, next) = (grouped(shared.start_offset), grouped(shared.next_offset));
     msg!(share_group_window, topic = &shared.topic, partition = shared.partition, start, next)
 }
 
-pub fn sign(state: SharedState) -> &'static str {
+pub fn sign(state: ShareDeliveryState) -> &'static str {
     match state {
-        SharedState::Available => "\u{25cb}",
-        SharedState::Acquired => "\u{25cf}",
-        SharedState::Acknowledged => "\u{2713}",
-        SharedState::Archived => "\u{2715}",
+        ShareDeliveryState::Available => "\u{25cb}",
+        ShareDeliveryState::Acquired => "\u{25cf}",
+        ShareDeliveryState::Acknowledged => "\u{2713}",
+        ShareDeliveryState::Archived => "\u{2715}",
     }
 }
 
-pub fn state(state: SharedState) -> &'static str {
+pub fn state(state: ShareDeliveryState) -> &'static str {
     match state {
-        SharedState::Available => msg!(share_group_available),
-        SharedState::Acquired => msg!(share_group_acquired),
-        SharedState::Acknowledged => msg!(share_group_acknowledged),
-        SharedState::Archived => msg!(share_group_archived),
+        ShareDeliveryState::Available => msg!(share_group_available),
+        ShareDeliveryState::Acquired => msg!(share_group_acquired),
+        ShareDeliveryState::Acknowledged => msg!(share_group_acknowledged),
+        ShareDeliveryState::Archived => msg!(share_group_archived),
     }
 }
 
-pub fn offsets(run: &SharedRun) -> String {
+pub fn offsets(run: &ShareRecordRange) -> String {
     if run.first == run.last {
         grouped(run.first)
     } else {
@@ -47,13 +47,13 @@ pub fn offsets(run: &SharedRun) -> String {
 }
 
 /// The member that holds the records, or else their state, and the delivery count if it is above one.
-pub fn fate(run: &SharedRun) -> String {
+pub fn fate(run: &ShareRecordRange) -> String {
     let label = run.member.as_deref().unwrap_or(state(run.state));
     if run.deliveries > 1 { format!("{label} \u{d7}{}", run.deliveries) } else { label.to_owned() }
 }
 
 /// The tooltip of a range of records.
-pub fn run(run: &SharedRun) -> String {
+pub fn run(run: &ShareRecordRange) -> String {
     let (offsets, state, deliveries) = (offsets(run), state(run.state), run.deliveries);
     match &run.member {
         Some(member) => msg!(share_group_range_by_member, offsets, state, member, deliveries),
@@ -67,11 +67,17 @@ mod tests {
 
     #[test]
     fn describes_ranges() {
-        let acquired =
-            SharedRun { first: 3, last: 5, state: SharedState::Acquired, deliveries: 2, member: Some("w1".into()) };
+        let acquired = ShareRecordRange {
+            first: 3,
+            last: 5,
+            state: ShareDeliveryState::Acquired,
+            deliveries: 2,
+            member: Some("w1".into()),
+        };
         assert_eq!(run(&acquired), "3\u{2013}5: acquired by w1, delivery count 2");
         assert_eq!(fate(&acquired), "w1 \u{d7}2");
-        let done = SharedRun { first: 3, last: 3, state: SharedState::Archived, deliveries: 1, member: None };
+        let done =
+            ShareRecordRange { first: 3, last: 3, state: ShareDeliveryState::Archived, deliveries: 1, member: None };
         assert_eq!((run(&done).as_str(), fate(&done).as_str()), ("3: archived, delivery count 1", "archived"));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::units::seconds;
 use crate::{messages::msg, model::time::length};
-use ottla_view::{Bill, Comparison};
+use ottla_view::{Comparison, RunOutcome};
 
 pub const THIS: &str = super::moments::THIS_RUN;
 pub const OTHER: &str = msg!(what_if_other);
@@ -35,7 +35,7 @@ pub fn moved(by_ms: i64) -> String {
 }
 
 /// The totals of one run, each with its CSS class.
-pub fn costs(bill: &Bill) -> Vec<(&'static str, String)> {
+pub fn costs(bill: &RunOutcome) -> Vec<(&'static str, String)> {
     let warning = |count: u64, label: fn(u64) -> String| (count > 0).then(|| ("is-waiting", label(count)));
     let waited_s = if bill.waited_ms >= NOTABLE_WAIT_MS { bill.waited_ms / 1000 } else { 0 };
     let totals = [
@@ -52,7 +52,7 @@ pub fn costs(bill: &Bill) -> Vec<(&'static str, String)> {
 
 /// One sentence for each total in which the two runs differ.
 pub fn verdict(both: &Comparison) -> String {
-    let compare = |total: fn(&Bill) -> u64, sentence: fn(u64, u64) -> String| {
+    let compare = |total: fn(&RunOutcome) -> u64, sentence: fn(u64, u64) -> String| {
         let (this, other) = (total(&both.this), total(&both.other));
         (this != other).then(|| sentence(this, other))
     };
@@ -82,18 +82,18 @@ mod tests {
 
     #[test]
     fn the_verdict_names_only_the_differences() {
-        let healthy = Bill { acknowledged: 4, waited_ms: 900, ..Bill::default() };
-        let rejecting = Bill { acknowledged: 1, refused: 3, ..healthy };
+        let healthy = RunOutcome { acknowledged: 4, waited_ms: 900, ..RunOutcome::default() };
+        let rejecting = RunOutcome { acknowledged: 1, refused: 3, ..healthy };
         let table = [
-            (healthy, Bill { waited_ms: 1_100, ..healthy }, ALWAYS_SAME),
+            (healthy, RunOutcome { waited_ms: 1_100, ..healthy }, ALWAYS_SAME),
             (
-                Bill { lost: 1, ..healthy },
-                Bill { waited_ms: 12_345, ..healthy },
+                RunOutcome { lost: 1, ..healthy },
+                RunOutcome { waited_ms: 12_345, ..healthy },
                 "This run lost 1 acknowledged record; the what-if run lost 0. \
                  The longest producer wait was 900 ms in this run and 12.3 s in the what-if run.",
             ),
             (
-                Bill { lost: 3, ..healthy },
+                RunOutcome { lost: 3, ..healthy },
                 rejecting,
                 "This run lost 3 acknowledged records; the what-if run lost 0. \
                  This run rejected 0 records; the what-if run rejected 3.",
@@ -104,15 +104,15 @@ mod tests {
                 "This run acknowledged 1 record; the what-if run acknowledged 4. \
                  This run rejected 3 records; the what-if run rejected 0.",
             ),
-            (Bill { duplicated: 2, ..healthy }, healthy, "This run wrote 2 duplicates; the what-if run wrote 0."),
+            (RunOutcome { duplicated: 2, ..healthy }, healthy, "This run wrote 2 duplicates; the what-if run wrote 0."),
             (
                 healthy,
-                Bill { fetched_again: 1, ..healthy },
+                RunOutcome { fetched_again: 1, ..healthy },
                 "This run redelivered 0 records; the what-if run redelivered 1.",
             ),
             (
-                Bill { revoked: 6, ..healthy },
-                Bill { revoked: 1, ..healthy },
+                RunOutcome { revoked: 6, ..healthy },
+                RunOutcome { revoked: 1, ..healthy },
                 "This run revoked 6 partitions; the what-if run revoked 1.",
             ),
         ];
@@ -120,7 +120,7 @@ mod tests {
             assert_eq!(verdict(&Comparison { run: 1, differs_us: Some(3), this, other }), sentence);
         }
         let totals: Vec<_> =
-            costs(&Bill { waited_ms: 12_345, ..rejecting }).into_iter().map(|(_, label)| label).collect();
+            costs(&RunOutcome { waited_ms: 12_345, ..rejecting }).into_iter().map(|(_, label)| label).collect();
         assert_eq!(totals, ["\u{2713} 1 acknowledged", "0 lost", "3 rejected", "longest wait 12 s"]);
     }
 }

@@ -3,9 +3,9 @@
 use super::{node_name, units::capitalized};
 use crate::messages::msg;
 use ottla_view::{
-    Deed, EventLine, Happened,
+    ClientEvent, EventKind, EventLine,
     LedgerEntryKind::{Duplicated, Lost, OutOfOrder},
-    Trouble,
+    Symptom,
 };
 
 /// The exit code of a process that received SIGKILL.
@@ -26,71 +26,73 @@ pub fn see_it(setting: &str) -> String {
 }
 
 /// The question about a problem. `name` gives a client's name from its process id.
-pub fn question(trouble: &Trouble, name: impl Fn(u32) -> String) -> String {
+pub fn question(trouble: &Symptom, name: impl Fn(u32) -> String) -> String {
     match trouble {
-        Trouble::Records(Lost, partition, offset) => msg!(why_lost, offset, partition),
-        Trouble::Records(Duplicated, partition, offset) => msg!(why_duplicated, offset, partition),
-        Trouble::Records(OutOfOrder, partition, offset) => msg!(why_out_of_order, offset, partition),
-        Trouble::Complaint(_) => msg!(why_logged).to_owned(),
-        Trouble::Idle(pid) => msg!(why_idle, client = name(*pid)),
-        Trouble::Waits(pid) => msg!(why_waiting, client = name(*pid)),
-        Trouble::Refused(pid) => msg!(why_rejected, client = name(*pid)),
-        Trouble::PutOut(pid) => msg!(why_removed, client = name(*pid)),
-        Trouble::Behind(group) => msg!(why_lagging, group),
-        Trouble::SharedOut(group) => msg!(why_rebalanced, group),
-        Trouble::ReadAgain(group) => msg!(why_redelivered, group),
-        Trouble::OutOfSync(_, id) => msg!(why_out_of_sync, node = node_name(*id)),
-        Trouble::Leaderless(partition) => msg!(why_leaderless, partition),
-        Trouble::Down(id) => msg!(why_down, node = node_name(*id)),
-        Trouble::Undecided => msg!(why_no_controller).to_owned(),
+        Symptom::Records(Lost, partition, offset) => msg!(why_lost, offset, partition),
+        Symptom::Records(Duplicated, partition, offset) => msg!(why_duplicated, offset, partition),
+        Symptom::Records(OutOfOrder, partition, offset) => msg!(why_out_of_order, offset, partition),
+        Symptom::Complaint(_) => msg!(why_logged).to_owned(),
+        Symptom::Idle(pid) => msg!(why_idle, client = name(*pid)),
+        Symptom::Waits(pid) => msg!(why_waiting, client = name(*pid)),
+        Symptom::Refused(pid) => msg!(why_rejected, client = name(*pid)),
+        Symptom::PutOut(pid) => msg!(why_removed, client = name(*pid)),
+        Symptom::Behind(group) => msg!(why_lagging, group),
+        Symptom::SharedOut(group) => msg!(why_rebalanced, group),
+        Symptom::ReadAgain(group) => msg!(why_redelivered, group),
+        Symptom::OutOfSync(_, id) => msg!(why_out_of_sync, node = node_name(*id)),
+        Symptom::Leaderless(partition) => msg!(why_leaderless, partition),
+        Symptom::Down(id) => msg!(why_down, node = node_name(*id)),
+        Symptom::Undecided => msg!(why_no_controller).to_owned(),
     }
 }
 
 /// The general explanation of a problem, and advice. Either may be empty.
-pub fn answer(trouble: &Trouble) -> [&'static str; 2] {
+pub fn answer(trouble: &Symptom) -> [&'static str; 2] {
     match trouble {
-        Trouble::Records(Lost, ..) => [msg!(why_lost_answer), msg!(why_lost_advice)],
-        Trouble::Records(Duplicated, ..) => [msg!(why_duplicated_answer), msg!(why_duplicated_advice)],
-        Trouble::Records(OutOfOrder, ..) => [msg!(why_out_of_order_answer), msg!(why_out_of_order_advice)],
-        Trouble::Complaint(_) => ["", msg!(why_logged_advice)],
-        Trouble::Idle(_) => [msg!(why_idle_answer), msg!(why_idle_advice)],
-        Trouble::Waits(_) => [msg!(why_waiting_answer), ""],
-        Trouble::Refused(_) => [msg!(why_rejected_answer), ""],
-        Trouble::PutOut(_) => [msg!(why_removed_answer), msg!(why_removed_advice)],
-        Trouble::Behind(_) => [msg!(why_lagging_answer), msg!(why_lagging_advice)],
-        Trouble::SharedOut(_) => [msg!(why_rebalanced_answer), ""],
-        Trouble::ReadAgain(_) => [msg!(why_redelivered_answer), msg!(why_redelivered_advice)],
-        Trouble::OutOfSync(..) => [msg!(why_out_of_sync_answer), msg!(why_out_of_sync_advice)],
-        Trouble::Leaderless(_) => [msg!(why_leaderless_answer), msg!(why_leaderless_advice)],
-        Trouble::Down(_) => ["", msg!(why_down_advice)],
-        Trouble::Undecided => [msg!(why_no_controller_answer), msg!(why_no_controller_advice)],
+        Symptom::Records(Lost, ..) => [msg!(why_lost_answer), msg!(why_lost_advice)],
+        Symptom::Records(Duplicated, ..) => [msg!(why_duplicated_answer), msg!(why_duplicated_advice)],
+        Symptom::Records(OutOfOrder, ..) => [msg!(why_out_of_order_answer), msg!(why_out_of_order_advice)],
+        Symptom::Complaint(_) => ["", msg!(why_logged_advice)],
+        Symptom::Idle(_) => [msg!(why_idle_answer), msg!(why_idle_advice)],
+        Symptom::Waits(_) => [msg!(why_waiting_answer), ""],
+        Symptom::Refused(_) => [msg!(why_rejected_answer), ""],
+        Symptom::PutOut(_) => [msg!(why_removed_answer), msg!(why_removed_advice)],
+        Symptom::Behind(_) => [msg!(why_lagging_answer), msg!(why_lagging_advice)],
+        Symptom::SharedOut(_) => [msg!(why_rebalanced_answer), ""],
+        Symptom::ReadAgain(_) => [msg!(why_redelivered_answer), msg!(why_redelivered_advice)],
+        Symptom::OutOfSync(..) => [msg!(why_out_of_sync_answer), msg!(why_out_of_sync_advice)],
+        Symptom::Leaderless(_) => [msg!(why_leaderless_answer), msg!(why_leaderless_advice)],
+        Symptom::Down(_) => ["", msg!(why_down_advice)],
+        Symptom::Undecided => [msg!(why_no_controller_answer), msg!(why_no_controller_advice)],
     }
 }
 
 /// Describes one cause, or returns `None` if another event already covers it.
 pub fn cause(event: &EventLine, name: impl Fn(u32) -> String) -> Option<String> {
-    let Happened::Program(pid, deed, subject, number) = &event.what else {
+    let EventKind::Program(pid, deed, subject, number) = &event.what else {
         return super::events::in_words(event, &[], true);
     };
     let (client, number) = (name(*pid), *number);
     Some(match deed {
-        Deed::Started => msg!(why_cause_started, client),
-        Deed::Ended if number == KILLED => msg!(why_cause_killed, client),
-        Deed::Ended => msg!(why_cause_exited, client),
-        Deed::Stopped => msg!(why_cause_suspended, client),
-        Deed::Told => {
+        ClientEvent::Started => msg!(why_cause_started, client),
+        ClientEvent::Ended if number == KILLED => msg!(why_cause_killed, client),
+        ClientEvent::Ended => msg!(why_cause_exited, client),
+        ClientEvent::Stopped => msg!(why_cause_suspended, client),
+        ClientEvent::Told => {
             let node = event.node.map_or_else(|| msg!(event_some_broker).to_owned(), node_name);
             let acks = if number == -1 { "all".to_owned() } else { number.to_string() };
             capitalized(&msg!(why_cause_acknowledged, node, client, acks))
         }
-        Deed::SentAgain => msg!(why_cause_retried, client),
-        Deed::Unheard => msg!(why_cause_no_response, client, node = node_name(i32::try_from(number).unwrap_or(0))),
-        Deed::Polled => msg!(why_cause_slow_poll, client, seconds = number / 1000),
-        Deed::Began => msg!(why_cause_resumed, client, partition = subject, offset = number),
-        Deed::Written => msg!(why_cause_produce_rate, rate = number, topic = subject),
-        Deed::Takes => msg!(why_cause_consume_rate, rate = number, group = subject),
-        Deed::TookOver => msg!(why_cause_same_id, client, id = subject),
-        Deed::NoTopic => msg!(why_cause_no_topic, topic = subject),
+        ClientEvent::SentAgain => msg!(why_cause_retried, client),
+        ClientEvent::Unheard => {
+            msg!(why_cause_no_response, client, node = node_name(i32::try_from(number).unwrap_or(0)))
+        }
+        ClientEvent::Polled => msg!(why_cause_slow_poll, client, seconds = number / 1000),
+        ClientEvent::Began => msg!(why_cause_resumed, client, partition = subject, offset = number),
+        ClientEvent::Written => msg!(why_cause_produce_rate, rate = number, topic = subject),
+        ClientEvent::Takes => msg!(why_cause_consume_rate, rate = number, group = subject),
+        ClientEvent::TookOver => msg!(why_cause_same_id, client, id = subject),
+        ClientEvent::NoTopic => msg!(why_cause_no_topic, topic = subject),
     })
 }
 
@@ -102,11 +104,11 @@ mod tests {
     fn questions_name_their_subject() {
         let name = |pid: u32| format!("Terminal {pid}");
         for (trouble, expected) in [
-            (Trouble::Records(Lost, "tips-0".into(), 1), "Why was the record at offset 1 of tips-0 lost?"),
-            (Trouble::Idle(2), "Why is Terminal 2 idle?"),
-            (Trouble::OutOfSync("tips-0".into(), 3), "Why is broker 3 not in the ISR?"),
-            (Trouble::Leaderless("tips-0".into()), "Why does tips-0 have no leader?"),
-            (Trouble::Down(11), "Why is controller 11 not responding?"),
+            (Symptom::Records(Lost, "tips-0".into(), 1), "Why was the record at offset 1 of tips-0 lost?"),
+            (Symptom::Idle(2), "Why is Terminal 2 idle?"),
+            (Symptom::OutOfSync("tips-0".into(), 3), "Why is broker 3 not in the ISR?"),
+            (Symptom::Leaderless("tips-0".into()), "Why does tips-0 have no leader?"),
+            (Symptom::Down(11), "Why is controller 11 not responding?"),
         ] {
             assert_eq!(question(&trouble, name), expected);
         }
@@ -115,7 +117,7 @@ mod tests {
     #[test]
     fn causes_name_the_client() {
         let line = |deed, number| {
-            let what = Happened::Program(2, deed, "tips-0".into(), number);
+            let what = EventKind::Program(2, deed, "tips-0".into(), number);
             let event = EventLine {
                 id: 0,
                 at_us: 0,
@@ -127,8 +129,8 @@ mod tests {
             };
             cause(&event, |pid| format!("Terminal {pid}")).unwrap()
         };
-        assert_eq!(line(Deed::Told, -1), "Broker 1 acknowledged the record to Terminal 2 (acks=all)");
-        assert_eq!(line(Deed::Unheard, 3), "Terminal 2 received no response from broker 3");
-        assert_eq!(line(Deed::Ended, 137), "Terminal 2 was killed");
+        assert_eq!(line(ClientEvent::Told, -1), "Broker 1 acknowledged the record to Terminal 2 (acks=all)");
+        assert_eq!(line(ClientEvent::Unheard, 3), "Terminal 2 received no response from broker 3");
+        assert_eq!(line(ClientEvent::Ended, 137), "Terminal 2 was killed");
     }
 }

@@ -4,7 +4,7 @@ pub use super::{node_name as node, units::decimal_millis as after};
 
 use super::units::number;
 use crate::messages::msg;
-use ottla_view::{Changed, ExchangeRow};
+use ottla_view::{ChangeKind, ExchangeRow};
 
 pub const TITLE: &str = msg!(xray_title);
 pub const WAIT: &str = msg!(xray_wait);
@@ -73,19 +73,19 @@ pub fn type_it(tool: &str, terminal: u32) -> String {
     msg!(xray_run_equivalent, tool, number = terminal + 1)
 }
 
-pub fn changed(what: Changed) -> &'static str {
+pub fn changed(what: ChangeKind) -> &'static str {
     match what {
-        Changed::Broker => msg!(xray_changed_broker),
-        Changed::Topic => msg!(xray_changed_topic),
-        Changed::Replicas => msg!(xray_changed_replicas),
-        Changed::Leader => msg!(xray_changed_leader),
-        Changed::Isr => msg!(xray_changed_isr),
-        Changed::Config => msg!(xray_changed_config),
-        Changed::Feature => msg!(xray_changed_feature),
-        Changed::Group => msg!(xray_changed_group),
-        Changed::Committed => msg!(xray_changed_committed),
-        Changed::LogStart => msg!(xray_changed_log_start),
-        Changed::LogEnd => msg!(xray_changed_log_end),
+        ChangeKind::Broker => msg!(xray_changed_broker),
+        ChangeKind::Topic => msg!(xray_changed_topic),
+        ChangeKind::Replicas => msg!(xray_changed_replicas),
+        ChangeKind::Leader => msg!(xray_changed_leader),
+        ChangeKind::Isr => msg!(xray_changed_isr),
+        ChangeKind::Config => msg!(xray_changed_config),
+        ChangeKind::Feature => msg!(xray_changed_feature),
+        ChangeKind::Group => msg!(xray_changed_group),
+        ChangeKind::Committed => msg!(xray_changed_committed),
+        ChangeKind::LogStart => msg!(xray_changed_log_start),
+        ChangeKind::LogEnd => msg!(xray_changed_log_end),
     }
 }
 

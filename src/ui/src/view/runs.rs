@@ -10,7 +10,7 @@ use crate::{
     state::{action::Action, line::Way, twin::Differ},
     text::{moments as words, terminal, twin},
 };
-use ottla_view::OtherRun;
+use ottla_view::Branch;
 use yew::prelude::*;
 
 /// The rows of the expanded timeline.
@@ -22,7 +22,7 @@ pub fn rows(line: &Drawn<'_>, act: &Callback<Action>) -> Html {
     let rows = rows.chain([(Row::Faults, words::FAULTS.to_owned()), (Row::Cluster, words::CLUSTER.to_owned())]);
     let rows: Vec<(Row, String)> = rows.collect();
     let others = &state.line.others;
-    let name = |run: &OtherRun| words::run(run, &state.line.marks);
+    let name = |run: &Branch| words::run(run, &state.line.marks);
     let content = html! {
         <>
             { for rows.iter().map(|(row, _)| html! { <span class="time-row">{ moments(line, *row) }</span> }) }
@@ -62,7 +62,7 @@ fn moments(line: &Drawn<'_>, row: Row) -> Html {
 }
 
 /// Another run, drawn as a line that branches off where it differs.
-fn branch(line: &Drawn<'_>, nth: usize, run: &OtherRun) -> Html {
+fn branch(line: &Drawn<'_>, nth: usize, run: &Branch) -> Html {
     let (from, to) = (line.scale.place(run.from_us), line.scale.place(run.to_us));
     let style = format!("{}; inline-size: {}%; --up: {}", at(from), Decimal((to - from) * 100.0), nth + 1);
     let marks = words::marks(&run.moments, &|_| true);
@@ -81,7 +81,7 @@ fn bill(lost: u64) -> Html {
     html! { <small {class}>{ words::lost(lost) }</small> }
 }
 
-fn does(run: &OtherRun, name: &str, act: &Callback<Action>) -> Html {
+fn does(run: &Branch, name: &str, act: &Callback<Action>) -> Html {
     let id = run.id;
     html! {
         <span>

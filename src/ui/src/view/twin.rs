@@ -12,7 +12,7 @@ use crate::{
     state::{State, action::Action, line::Way, picture::Picture, twin::Differ},
     text::{moments, twin as words},
 };
-use ottla_view::Bill;
+use ottla_view::RunOutcome;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -84,7 +84,7 @@ fn side(
     state: &State,
     picture: &Picture,
     (kind, name): (&'static str, String),
-    bill: Option<Bill>,
+    bill: Option<RunOutcome>,
     beside: bool,
 ) -> Html {
     let costs = bill.as_ref().map(words::costs);

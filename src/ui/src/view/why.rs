@@ -9,7 +9,7 @@ use crate::{
     text::{stage::program, why as words},
 };
 use ottla_prose::Place;
-use ottla_view::{Cause, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, Trouble};
+use ottla_view::{Cause, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, Symptom};
 use yew::prelude::*;
 
 /// A group counts as lagging if a member's lag in a partition exceeds this.
@@ -19,7 +19,7 @@ const FEW: i64 = 8;
 pub const ASK: &str = ".ask-why";
 
 /// A button that asks why a problem occurred.
-pub fn ask(act: &Callback<Action>, trouble: Trouble, label: impl Into<AttrValue>) -> Html {
+pub fn ask(act: &Callback<Action>, trouble: Symptom, label: impl Into<AttrValue>) -> Html {
     let onclick = act.reform(move |event: MouseEvent| {
         // Otherwise a click inside a terminal would focus its input.
         event.stop_propagation();
@@ -31,7 +31,7 @@ pub fn ask(act: &Callback<Action>, trouble: Trouble, label: impl Into<AttrValue>
 /// The "Why?" button for a ledger entry.
 pub fn ask_of(act: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
     let lane = format!("{}-{}", entry.topic, entry.partition);
-    ask(act, Trouble::Records(entry.kind, lane, entry.first_offset), words::WHY)
+    ask(act, Symptom::Records(entry.kind, lane, entry.first_offset), words::WHY)
 }
 
 /// The "Why?" button for the most recently lost records.
@@ -46,12 +46,12 @@ pub fn ask_about(act: &Callback<Action>, picture: &Picture, what: &Inspected) ->
     found.map(|trouble| ask(act, trouble.clone(), question(picture, &trouble))).unwrap_or_default()
 }
 
-fn trouble(picture: &Picture, what: &Inspected) -> Option<Trouble> {
+fn trouble(picture: &Picture, what: &Inspected) -> Option<Symptom> {
     match what {
         Inspected::Node(id) => {
             let brokers = picture.brokers.iter().map(|card| (card.id, card.state));
             let mut nodes = brokers.chain(picture.controllers.iter().map(|card| (card.id, card.state)));
-            nodes.any(|(node, state)| node == *id && state != NodeState::Running).then_some(Trouble::Down(*id))
+            nodes.any(|(node, state)| node == *id && state != NodeState::Running).then_some(Symptom::Down(*id))
         }
         Inspected::Program(pid) => program_trouble(picture, *pid),
         Inspected::Lane(lane) => {
@@ -60,38 +60,38 @@ fn trouble(picture: &Picture, what: &Inspected) -> Option<Trouble> {
             let row = topic.partitions.iter().find(|row| row.partition.to_string() == number)?;
             let out = row.replicas.iter().find(|id| !row.isr.contains(id));
             match row.leader {
-                None => Some(Trouble::Leaderless(lane.clone())),
-                Some(_) => out.map(|id| Trouble::OutOfSync(lane.clone(), *id)),
+                None => Some(Symptom::Leaderless(lane.clone())),
+                Some(_) => out.map(|id| Symptom::OutOfSync(lane.clone(), *id)),
             }
         }
         _ => None,
     }
 }
 
-fn program_trouble(picture: &Picture, pid: u32) -> Option<Trouble> {
+fn program_trouble(picture: &Picture, pid: u32) -> Option<Symptom> {
     let card = picture.clients.iter().find(|card| card.pid == pid)?;
     if card.refused.is_some() {
-        return Some(Trouble::Refused(pid));
+        return Some(Symptom::Refused(pid));
     }
     if card.producer.iter().flat_map(|producer| &producer.partitions).any(|row| row.waiting + row.in_flight > 0) {
-        return Some(Trouble::Waits(pid));
+        return Some(Symptom::Waits(pid));
     }
     let group = picture.groups.iter().find(|group| Some(&group.id) == card.group.as_ref())?;
     let id = || group.id.clone();
     let lag = |row: &PositionRow| row.end.unwrap_or(0) - row.committed.or(row.position).unwrap_or(0);
     if card.member.is_some() && card.positions.is_empty() && group.members.len() > 1 {
-        Some(Trouble::Idle(pid))
+        Some(Symptom::Idle(pid))
     } else if picture.book.as_ref().is_some_and(|book| book.repeated > 0) {
-        Some(Trouble::ReadAgain(id()))
+        Some(Symptom::ReadAgain(id()))
     } else if card.positions.iter().any(|row| lag(row) > FEW) {
-        Some(Trouble::Behind(id()))
+        Some(Symptom::Behind(id()))
     } else {
-        (group.generation > 1).then(|| Trouble::SharedOut(id()))
+        (group.generation > 1).then(|| Symptom::SharedOut(id()))
     }
 }
 
 /// The text of the question.
-pub fn question(picture: &Picture, trouble: &Trouble) -> String {
+pub fn question(picture: &Picture, trouble: &Symptom) -> String {
     words::question(trouble, |pid| called(picture, pid))
 }
 
@@ -107,7 +107,7 @@ fn called(picture: &Picture, pid: u32) -> String {
 pub fn answer(
     act: &Callback<Action>,
     picture: &Picture,
-    trouble: &Trouble,
+    trouble: &Symptom,
     Answer { causes, instead }: &Answer,
 ) -> Html {
     let [because, helps] = words::answer(trouble);

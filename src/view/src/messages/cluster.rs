@@ -37,7 +37,7 @@ pub enum ClusterUpdate {
         speed: u32,
         /// Set if playback is on but paused automatically for the learner.
         #[serde(default)]
-        waits: Option<WaitsFor>,
+        waits: Option<PauseReason>,
     },
     /// New entries in the event log.
     Events(Vec<EventLine>),
@@ -46,7 +46,7 @@ pub enum ClusterUpdate {
 /// What an automatically paused lesson is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum WaitsFor {
+pub enum PauseReason {
     /// The answer to the question with this zero-based index.
     Answer(u32),
     /// The learner's next action.

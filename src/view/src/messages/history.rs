@@ -1,6 +1,6 @@
 //! Messages for the timeline, rewind, what-if runs and share links.
 
-use crate::{Comparison, LabView, Moment, OtherRun, Question, TerminalChunk, Variation, Visit};
+use crate::{Branch, Comparison, LabView, Question, RewindPosition, TerminalChunk, TimelineEntry, Variation};
 use serde::{Deserialize, Serialize};
 
 /// A request about the history of the run, or about other runs.
@@ -66,7 +66,7 @@ pub enum HistoryUpdate {
         /// The displayed time, in microseconds.
         at_us: u64,
         /// The run's present time, and whether an input was undone.
-        visit: Visit,
+        visit: RewindPosition,
     },
     /// The lab is back at the present. Its terminals are as they were before rewinding.
     BackNow,
@@ -83,10 +83,10 @@ pub enum HistoryUpdate {
         /// Whether these replace the page's entries, which belong to another run.
         anew: bool,
         /// The entries.
-        moments: Vec<Moment>,
+        moments: Vec<TimelineEntry>,
     },
     /// The other runs of this lab.
-    OtherRuns(Vec<OtherRun>),
+    OtherRuns(Vec<Branch>),
     /// A side-by-side comparison started, or ended (`None`). Playing, rewinding and stepping work as they do in the
     /// past, and update both views.
     Compared(Option<Comparison>),
@@ -95,7 +95,7 @@ pub enum HistoryUpdate {
     /// A prediction question, if there is anything worth asking.
     Question(Option<Box<Question>>),
     /// The run encoded as a URL fragment.
-    Link(Result<String, NoLink>),
+    Link(Result<String, LinkRefusal>),
     /// A shared run was opened from a link.
     Linked {
         /// The sender's message.
@@ -108,7 +108,7 @@ pub enum HistoryUpdate {
 /// Why a run cannot be shared as a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum NoLink {
+pub enum LinkRefusal {
     /// The run has too many inputs and must be shared as a file.
     TooLong,
     /// The run started from saved disks.

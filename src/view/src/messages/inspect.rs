@@ -1,6 +1,6 @@
 //! Read-only queries about the lab, and their results.
 
-use crate::{OpenedExchange, Trouble, Why, XrayView};
+use crate::{Explanation, OpenedExchange, Symptom, XrayView};
 use serde::{Deserialize, Serialize};
 
 /// A query that does not change the lab.
@@ -23,7 +23,7 @@ pub enum InspectRequest {
         number: u32,
     },
     /// Requests the causes of a problem.
-    Why(Trouble),
+    Why(Symptom),
     /// Requests the typed commands as a bash script.
     Script {
         /// The zero-based terminal index; `None` for all terminals.
@@ -54,7 +54,7 @@ pub enum InspectUpdate {
     /// The decoded fields of a request and its response.
     XrayExchange(Box<OpenedExchange>),
     /// The causes of the most recently queried problem; `None` if they are unknown.
-    Why(Option<Box<Why>>),
+    Why(Option<Box<Explanation>>),
     /// The typed commands as a bash script.
     Script {
         /// The terminal; `None` for all terminals.

@@ -72,7 +72,7 @@ pub enum SessionUpdate {
     /// New lines of the run's journal; after [`SessionUpdate::Opened`] it begins with its header. An input is told before it is done.
     Run(Vec<String>),
     /// The saved labs.
-    Labs(Vec<KeptLab>),
+    Labs(Vec<SavedLab>),
     /// The available commands, sent once before any lab is opened.
     Commands(Vec<CommandName>),
     /// A tool's manual page, if it has one.
@@ -119,7 +119,7 @@ pub struct CommandName {
 
 /// A saved lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptLab {
+pub struct SavedLab {
     /// Its key, for requests.
     pub key: String,
     /// The id of its lesson, or `sandbox`.

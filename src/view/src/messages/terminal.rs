@@ -1,6 +1,6 @@
 //! Messages that carry the user's input and the terminals' output.
 
-use crate::{CommandMark, Editing, LabInput, Offers, Running, TerminalChunk};
+use crate::{CommandMark, Completions, EditRequest, LabInput, Running, TerminalChunk};
 use serde::{Deserialize, Serialize};
 
 /// Input from the user.
@@ -28,7 +28,7 @@ pub enum TerminalUpdate {
         /// The terminals' previous output.
         terminals: Vec<TerminalChunk>,
         /// The partitions whose leader has changed.
-        others: Vec<OtherLeader>,
+        others: Vec<LeaderChange>,
     },
     /// Text for terminals.
     #[serde(rename = "terminal")]
@@ -38,14 +38,14 @@ pub enum TerminalUpdate {
     /// The typed lines that have a trace.
     Marks(Vec<CommandMark>),
     /// Tab completions.
-    Offers(Offers),
+    Offers(Completions),
     /// Opens a file in the editor.
-    Edit(Editing),
+    Edit(EditRequest),
 }
 
 /// A partition whose leader has changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OtherLeader {
+pub struct LeaderChange {
     /// The partition, as `orders-0`.
     pub partition: String,
     /// The previous leader.

@@ -2,7 +2,7 @@
 
 use super::{Engine, clock};
 use ottla_lab::{Lab, protocol::LabInput};
-use ottla_lesson::WaitsFor;
+use ottla_lesson::PauseReason;
 use ottla_view::messages::{ClusterUpdate, Update};
 use ottla_world::Time;
 
@@ -87,7 +87,7 @@ impl Engine {
     }
 
     /// The reason that time is auto-paused while the clock is playing.
-    pub(super) fn waits_for(&self) -> Option<WaitsFor> {
+    pub(super) fn waits_for(&self) -> Option<PauseReason> {
         self.patience.holds().filter(|_| self.clock.is_playing() && !self.clock.is_fast())
     }
 }

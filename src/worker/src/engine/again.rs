@@ -6,7 +6,7 @@ use ottla_lab::{
     Lab,
     protocol::{LabInput, LabView, PartitionRow},
 };
-use ottla_view::messages::{OtherLeader, TerminalUpdate, Update};
+use ottla_view::messages::{LeaderChange, TerminalUpdate, Update};
 
 /// The timeout for replicas to rejoin the ISR, and for a command to finish, in milliseconds of virtual time.
 const PATIENCE_MS: u64 = 20_000;
@@ -35,7 +35,7 @@ impl Engine {
         let others = screen.moved.iter().filter_map(|moved| {
             let leader = now(&moved.topic, moved.partition)?.1.leader;
             let partition = format!("{}-{}", moved.topic, moved.partition);
-            (leader != Some(moved.leader)).then_some(OtherLeader { partition, before: moved.leader, now: leader })
+            (leader != Some(moved.leader)).then_some(LeaderChange { partition, before: moved.leader, now: leader })
         });
         Some(TerminalUpdate::Past { terminals: screen.chunks(), others: others.collect() }.into())
     }

@@ -2,7 +2,7 @@
 
 use super::{Engine, playback::Playback, times::Player};
 use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput};
-use ottla_view::messages::{HistoryUpdate, NoLink, Notice, SessionUpdate, Update};
+use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, Update};
 use ottla_world::Time;
 
 /// The contents of a link other than its main run.
@@ -50,8 +50,8 @@ impl Engine {
         let lesson = self.session.as_ref().filter(|_| with_lesson).map(|session| session.lesson().id.clone());
         let link = self.newest().comparison_link(self.compared_journal().as_ref(), self.lab.now(), lesson, says);
         HistoryUpdate::Link(link.map_err(|error| match error {
-            LinkError::FromDisks => NoLink::FromDisks,
-            _ => NoLink::TooLong,
+            LinkError::FromDisks => LinkRefusal::FromDisks,
+            _ => LinkRefusal::TooLong,
         }))
         .into()
     }

@@ -34,7 +34,7 @@ use ottla_lab::{
     Lab,
     protocol::{LabView, LessonStatus, Running},
 };
-use ottla_lesson::{GoalState, Patience, Session, WaitsFor};
+use ottla_lesson::{GoalState, Patience, PauseReason, Session};
 use ottla_view::messages::Update;
 use playback::Playback;
 use run::RunWriter;
@@ -65,7 +65,7 @@ pub struct Engine {
     /// Pauses time while the learner is reading the lesson.
     patience: Patience,
     /// The auto-pause reason last sent to the page.
-    waits: Option<WaitsFor>,
+    waits: Option<PauseReason>,
     /// `None` if the lab is not saved. Disk changes are then not tracked.
     keeper: Option<Keeper>,
     run_writer: RunWriter,

@@ -13,7 +13,7 @@ fn type_line(engine: &mut Engine, line: &str) -> Vec<Update> {
     engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: line.to_owned() }).into())
 }
 
-fn waits(messages: &[Update]) -> Option<Option<WaitsFor>> {
+fn waits(messages: &[Update]) -> Option<Option<PauseReason>> {
     let mut clocks = messages.iter().filter_map(|message| match message {
         Update::Cluster(ClusterUpdate::Clock { waits, .. }) => Some(*waits),
         _ => None,
@@ -22,7 +22,7 @@ fn waits(messages: &[Update]) -> Option<Option<WaitsFor>> {
 }
 
 /// Ticks until time auto-pauses. Returns the reason and the virtual seconds that passed.
-fn until_it_waits(engine: &mut Engine) -> (WaitsFor, u64) {
+fn until_it_waits(engine: &mut Engine) -> (PauseReason, u64) {
     let before = engine.lab().now();
     for _ in 0..1000 {
         if let Some(Some(found)) = waits(&engine.advance(TICK_US)) {
@@ -42,18 +42,18 @@ fn at_a_question() -> Engine {
 #[test]
 fn time_waits_for_an_answer_and_goes_on_with_each_step() {
     let mut engine = at_a_question();
-    assert_eq!(until_it_waits(&mut engine), (WaitsFor::Answer(0), 1), "what came before the question is done");
+    assert_eq!(until_it_waits(&mut engine), (PauseReason::Answer(0), 1), "what came before the question is done");
     let stands = engine.lab().now();
     (0..100).for_each(|_| drop(engine.advance(TICK_US)));
     assert_eq!(engine.lab().now(), stands);
     assert_eq!(waits(&type_line(&mut engine, "help")), Some(None), "what was typed answers");
-    assert_eq!(until_it_waits(&mut engine), (WaitsFor::Answer(0), 1));
+    assert_eq!(until_it_waits(&mut engine), (PauseReason::Answer(0), 1));
     assert_eq!(
         waits(&engine.handle_request(&ClockRequest::Speed(10_000).into())),
         Some(None),
         "whoever turns time up wants it to pass"
     );
-    assert_eq!(waits(&engine.handle_request(&ClockRequest::Speed(1000).into())), Some(Some(WaitsFor::Answer(0))));
+    assert_eq!(waits(&engine.handle_request(&ClockRequest::Speed(1000).into())), Some(Some(PauseReason::Answer(0))));
     let answer = LessonRequest::Predict { question: 0, answer: "Write another record".to_owned() }.into();
     assert_eq!(waits(&engine.handle_request(&answer)), Some(None));
     assert!((0..200).all(|_| waits(&engine.advance(TICK_US)).is_none()), "it waits once a question");
@@ -76,7 +76,7 @@ fn read(id: &str) -> Vec<String> {
     let mut pass = |engine: &mut Engine, ticks: u64| {
         for _ in 0..ticks {
             let messages = engine.advance(TICK_US);
-            if let Some(Some(WaitsFor::Answer(question))) = waits(&messages) {
+            if let Some(Some(PauseReason::Answer(question))) = waits(&messages) {
                 engine.handle_request(&LessonRequest::Predict { question, answer: String::new() }.into());
             }
             goals.extend(

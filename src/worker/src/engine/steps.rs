@@ -2,7 +2,7 @@
 
 use super::{AT_ONCE, Engine};
 use ottla_lesson::{Lesson, Session};
-use ottla_view::messages::{LessonUpdate, Update, WaitsFor};
+use ottla_view::messages::{LessonUpdate, PauseReason, Update};
 use std::collections::BTreeSet;
 
 impl Engine {
@@ -55,7 +55,7 @@ impl Engine {
         if let Some(newest) = self.times.newest().and_then(|newest| newest.session.as_ref()) {
             self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);
         }
-        let is_held = !is_past && self.waits == Some(WaitsFor::Step);
+        let is_held = !is_past && self.waits == Some(PauseReason::Step);
         // Until the page passes on what an earlier release stored, a verdict would overwrite it.
         let session = self.session.as_mut().filter(|session| session.has_progress() || !self.restored || is_past)?;
         let status = session.status(&self.lab, is_held);

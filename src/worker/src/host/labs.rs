@@ -15,7 +15,7 @@ use crate::{
     },
 };
 use js_sys::{Array, Uint8Array};
-use ottla_view::messages::{KeptLab, LabsRequest, Notice, SessionUpdate};
+use ottla_view::messages::{LabsRequest, Notice, SavedLab, SessionUpdate};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File};
@@ -46,7 +46,7 @@ pub(super) fn answer(host: &Shared, request: LabsRequest) {
     });
 }
 
-async fn list(shared: &Shared) -> Result<Vec<KeptLab>, StoreError> {
+async fn list(shared: &Shared) -> Result<Vec<SavedLab>, StoreError> {
     let labs = store(shared).await?.labs().await?;
     let running = {
         let mut host = shared.borrow_mut();
@@ -56,7 +56,7 @@ async fn list(shared: &Shared) -> Result<Vec<KeptLab>, StoreError> {
         let summary = Summary::of(text);
         let lab = if let LabKey::First(lab) = key { lab.clone() } else { summary.lab };
         let newest = current(&labs, &lab).is_some_and(|(newest, _)| newest == key);
-        KeptLab {
+        SavedLab {
             key: key.to_text(),
             lab,
             running: matches!((key, running), (LabKey::Number(number), Some(running)) if *number == running),

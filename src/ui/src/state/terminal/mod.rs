@@ -10,7 +10,7 @@ pub use self::{
     queue::{Keys, Queue, Turn},
 };
 use crate::{shared::Shared, text::terminal as words};
-use ottla_view::{CommandMark, LabInput, Offers, Running, TerminalChunk, TerminalStream};
+use ottla_view::{CommandMark, Completions, LabInput, Running, TerminalChunk, TerminalStream};
 
 /// One terminal.
 #[derive(Clone, Debug, Default)]
@@ -22,7 +22,7 @@ pub struct Terminal {
     /// Whether it was opened before the lab was ready.
     pub is_new: bool,
     /// The latest tab completions.
-    pub offers: Shared<Offers>,
+    pub offers: Shared<Completions>,
     /// Whether a command is waiting for a response while time is paused.
     pub in_vain: bool,
     /// Whether it shows its contents at an earlier time.
@@ -178,7 +178,7 @@ impl Terminals {
     }
 
     /// Stores tab completions for their terminal.
-    pub fn offer(&mut self, offers: Offers) {
+    pub fn offer(&mut self, offers: Completions) {
         let index = usize::try_from(offers.terminal).unwrap_or(0).min(self.all.len() - 1);
         self.at(index).offers = Shared::new(offers);
     }

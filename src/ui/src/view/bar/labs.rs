@@ -3,7 +3,7 @@
 use crate::{
     course,
     model::time,
-    protocol::{KeptLab, LabsRequest},
+    protocol::{LabsRequest, SavedLab},
     shared::Shared,
     state::action::Action,
     text::labs as words,
@@ -16,7 +16,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct KeptLabsProps {
     /// The labs.
-    pub labs: Shared<Vec<KeptLab>>,
+    pub labs: Shared<Vec<SavedLab>>,
 }
 
 /// The saved labs, with buttons to download, open and delete them.
@@ -48,7 +48,7 @@ pub fn KeptLabs(props: &KeptLabsProps) -> Html {
     }
 }
 
-fn row(act: &Callback<Action>, lab: &KeptLab) -> Html {
+fn row(act: &Callback<Action>, lab: &SavedLab) -> Html {
     let name = course::title(&lab.lab);
     let on = |request: fn(String) -> LabsRequest| {
         let key = lab.key.clone();

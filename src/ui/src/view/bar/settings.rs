@@ -2,7 +2,7 @@
 
 use super::labs::KeptLabs;
 use crate::{
-    protocol::{InspectRequest, KeptLab, SessionRequest},
+    protocol::{InspectRequest, SavedLab, SessionRequest},
     shared::Shared,
     state::{
         action::Action,
@@ -17,7 +17,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The Settings dialog.
-pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<KeptLab>>, act: &Callback<Action>) -> Html {
+pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, act: &Callback<Action>) -> Html {
     let theme = |theme: Theme, label: &'static str| {
         html! {
             <label class="choice">

@@ -5,11 +5,11 @@ use crate::{
     text::{cluster, outside as words},
     view::kit::Glyph,
 };
-use ottla_view::{BookCard, BookRow};
+use ottla_view::{OrderLedgerCard, OrderLedgerRow};
 use yew::prelude::*;
 
 /// The accounting service's card; empty if the service is not running.
-pub fn book_view(book: &Shared<Option<BookCard>>) -> Html {
+pub fn book_view(book: &Shared<Option<OrderLedgerCard>>) -> Html {
     let Some(book) = &**book else { return Html::default() };
     html! {
             <article class="card book" aria-label={words::BOOK}>
@@ -35,7 +35,7 @@ pub fn book_view(book: &Shared<Option<BookCard>>) -> Html {
     }
 }
 
-fn entry_html(row: &BookRow) -> Html {
+fn entry_html(row: &OrderLedgerRow) -> Html {
     let [number, order, customer, amount, record] = words::cells(row);
     let note = words::note(row);
     html! {

@@ -8,11 +8,11 @@ use crate::{
     text::{self, cluster as words, plot::NO_VALUE},
     view::kit::use_act,
 };
-use ottla_view::{ClientCard, LAPTOP, LabInput, PositionRow, WriterPast};
+use ottla_view::{ClientCard, LAPTOP, LabInput, PositionRow, ProducerHistory};
 use yew::prelude::*;
 
 /// The client programs on the laptop.
-pub fn clients(clients: &[Shared<ClientCard>], past: &Shared<Vec<WriterPast>>, now_us: u64) -> Html {
+pub fn clients(clients: &[Shared<ClientCard>], past: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
     html! {
         <>
             <h3 class="picture-name">{ words::CLIENTS }</h3>

@@ -9,7 +9,7 @@ use crate::{
     state::Clock,
     text::{self, cluster as words},
 };
-use ottla_view::Flight;
+use ottla_view::InFlightFrame;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ const IN_LIST: usize = 6;
 #[derive(Properties, PartialEq)]
 pub struct FlightsProps {
     /// The frames.
-    pub flights: Shared<Vec<Flight>>,
+    pub flights: Shared<Vec<InFlightFrame>>,
     /// Virtual time, in microseconds.
     pub now_us: u64,
     /// The playback state.

@@ -2,11 +2,11 @@
 
 use super::{book::book_view, search::search_view};
 use crate::{shared::Shared, text::outside as words};
-use ottla_view::{BookCard, SearchCard};
+use ottla_view::{OrderLedgerCard, SearchCard};
 use yew::prelude::*;
 
 /// The cards of the external services that applications write to.
-pub fn outside(book: &Shared<Option<BookCard>>, search: &Shared<Option<SearchCard>>) -> Html {
+pub fn outside(book: &Shared<Option<OrderLedgerCard>>, search: &Shared<Option<SearchCard>>) -> Html {
     if book.is_none() && search.is_none() {
         return Html::default();
     }

@@ -3,7 +3,7 @@
 //! The bars are part of a table that gives the same data as numbers. Its rows stay in place as batches come and go.
 
 use crate::{shared::Shared, text::producer as words, view::kit::Plot};
-use ottla_view::{ProducerRow, Series, WriterPast, WritingRow};
+use ottla_view::{ProducerHistory, ProducerPartitionRow, ProducerRow, Series};
 use yew::prelude::*;
 
 /// The producer section of a client's card.
@@ -25,11 +25,11 @@ pub fn holding(row: &ProducerRow) -> Html {
     }
 }
 
-fn batches(partitions: &[WritingRow]) -> Html {
+fn batches(partitions: &[ProducerPartitionRow]) -> Html {
     let bar = |percent: &u8| {
         html! { <span class={classes!("batch", (*percent >= 100).then_some("is-full"))} ~style={format!("--filled: {percent}%")} /> }
     };
-    let row = |partition: &WritingRow| {
+    let row = |partition: &ProducerPartitionRow| {
         html! {
             <tr>
                 <th scope="row">{ &partition.partition }</th>
@@ -53,11 +53,11 @@ fn batches(partitions: &[WritingRow]) -> Html {
 type Points = Vec<(u64, Option<i64>)>;
 
 /// Plots of each producer's metrics over time, for comparing successive producers.
-pub fn writers(writers: &Shared<Vec<WriterPast>>, now_us: u64) -> Html {
+pub fn writers(writers: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
     if writers.is_empty() {
         return Html::default();
     }
-    let plot = |(title, unit): (&'static str, &'static str), line: fn(&WriterPast) -> &Points| {
+    let plot = |(title, unit): (&'static str, &'static str), line: fn(&ProducerHistory) -> &Points| {
         let series = writers.iter().map(|writer| Series { name: writer.name.clone(), points: line(writer).clone() });
         html! { <Plot {title} {unit} now_us={now_us} series={series.collect::<Vec<_>>()} /> }
     };

@@ -1,14 +1,14 @@
 //! A share group's in-flight records, with one box per range. Each box has a symbol and a label as well as a colour.
 
 use crate::text::shares as words;
-use ottla_view::{SharedPartition, SharedRun, SharedState};
+use ottla_view::{ShareDeliveryState, SharePartitionRow, ShareRecordRange};
 use yew::prelude::*;
 
 /// The maximum number of ranges shown per partition. The last ones are shown.
 const MOST: usize = 24;
 
 /// A share group's state for one partition.
-pub fn shared_view(partition: &SharedPartition) -> Html {
+pub fn shared_view(partition: &SharePartitionRow) -> Html {
     let hidden = partition.runs.len().saturating_sub(MOST);
     html! {
         <li class="shared">
@@ -21,12 +21,12 @@ pub fn shared_view(partition: &SharedPartition) -> Html {
     }
 }
 
-fn run_html(run: &SharedRun) -> Html {
+fn run_html(run: &ShareRecordRange) -> Html {
     let class = match run.state {
-        SharedState::Available => "is-available",
-        SharedState::Acquired => "is-acquired",
-        SharedState::Acknowledged => "is-acknowledged",
-        SharedState::Archived => "is-archived",
+        ShareDeliveryState::Available => "is-available",
+        ShareDeliveryState::Acquired => "is-acquired",
+        ShareDeliveryState::Acknowledged => "is-acknowledged",
+        ShareDeliveryState::Archived => "is-archived",
     };
     html! {
         <span class={classes!("shared-run", class)} title={words::run(run)}>

@@ -10,7 +10,7 @@ use crate::{
     text::cluster as says,
     view::kit::Glyph,
 };
-use ottla_view::{Fate, ReplicaStrip};
+use ottla_view::{ReplicaStrip, TransactionOutcome};
 use yew::prelude::*;
 
 /// The properties of a replica's strip or row.
@@ -112,11 +112,11 @@ fn cell_html(cell: &Cell) -> Html {
 
 /// The CSS class for a transactional record: a dashed underline while open, a solid one once committed, and struck
 /// through if aborted.
-fn fate_class(fate: Fate) -> &'static str {
+fn fate_class(fate: TransactionOutcome) -> &'static str {
     match fate {
-        Fate::Open => "in-open",
-        Fate::Committed => "in-committed",
-        Fate::Aborted => "in-aborted",
+        TransactionOutcome::Open => "in-open",
+        TransactionOutcome::Committed => "in-committed",
+        TransactionOutcome::Aborted => "in-aborted",
     }
 }
 

@@ -3,11 +3,11 @@
 
 use super::Button;
 use crate::{state::action::Action, text};
-use ottla_view::messages::WaitsFor;
+use ottla_view::messages::PauseReason;
 use yew::prelude::*;
 
 /// Explains why time is paused. `None` means that the user paused it.
-pub fn time_stands(waits: Option<WaitsFor>, act: &Callback<Action>) -> Html {
+pub fn time_stands(waits: Option<PauseReason>, act: &Callback<Action>) -> Html {
     html! {
         <span class="time-stands">
             <span>{ text::pause::sentence(waits) }</span>

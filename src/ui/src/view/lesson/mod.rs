@@ -40,7 +40,7 @@ use crate::{
     text::{self, lesson as words, steps as step_words},
 };
 use ottla_prose::Block;
-use ottla_view::messages::WaitsFor;
+use ottla_view::messages::PauseReason;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -71,7 +71,7 @@ pub struct LessonPaneProps {
     /// The commands that the terminals know.
     pub commands: Shared<Vec<CommandName>>,
     /// What the automatic pause is waiting for, if time is paused.
-    pub waits: Option<WaitsFor>,
+    pub waits: Option<PauseReason>,
     /// The state of the New cluster form.
     pub new_cluster: NewCluster,
     /// Whether the pane is maximized.
@@ -218,7 +218,7 @@ fn continuous(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<A
                 question += 1;
                 let chosen = props.progress.lessons.get(lesson.id).and_then(|all| all.answers.get(&number)).copied();
                 {
-                    let waits = props.waits == Some(WaitsFor::Answer(number));
+                    let waits = props.waits == Some(PauseReason::Answer(number));
                     let (question, correct) = (asked.as_str(), *correct);
                     predict(
                         key,

@@ -7,7 +7,7 @@ use crate::{
     text::lesson as words,
     view::kit::{Glyph, time_stands},
 };
-use ottla_view::messages::WaitsFor;
+use ottla_view::messages::PauseReason;
 use yew::prelude::*;
 
 /// A prediction question and its state.
@@ -48,7 +48,7 @@ pub fn predict(key: String, props: &Question<'_>, act: &Callback<Action>) -> Htm
         <section {key} class="predict" aria-label={words::PREDICT}>
             <p class="predict-question">{ props.question }</p>
             <ul>{ for order(props.lesson, number, props.answers.len()).into_iter().map(answer) }</ul>
-            if props.waits && props.chosen.is_none() { { time_stands(Some(WaitsFor::Answer(number)), act) } }
+            if props.waits && props.chosen.is_none() { { time_stands(Some(PauseReason::Answer(number)), act) } }
             <div class="predict-because" role="status">
                 if let Some(chosen) = props.chosen {
                     <p><b>{ if chosen == props.correct { words::RIGHT } else { words::WRONG } }</b>{ " " }{ props.because }</p>

@@ -20,7 +20,7 @@ use crate::{
 };
 use gloo_timers::callback::Interval;
 use ottla_prose::{Block, Place};
-use ottla_view::{LessonStatus, messages::WaitsFor};
+use ottla_view::{LessonStatus, messages::PauseReason};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub struct Steps<'p> {
     /// The lesson's feedback on anticipated mistakes.
     pub said: &'p [String],
     /// What the automatic pause is waiting for, if time is paused.
-    pub waits: Option<WaitsFor>,
+    pub waits: Option<PauseReason>,
     /// The engine's verdict on the open step.
     pub status: &'p LessonStatus,
 }
@@ -165,7 +165,7 @@ fn piece_html(props: &Steps<'_>, nth: &str, piece: &Piece, act: &Callback<Action
             let chosen = props.progress.answers.get(&piece.number).copied();
             {
                 let (number, lesson, correct) = (piece.number, props.lesson.id, *correct);
-                let waits = props.waits == Some(WaitsFor::Answer(number));
+                let waits = props.waits == Some(PauseReason::Answer(number));
                 predict(key, &Question { lesson, number, question, answers, correct, because, chosen, waits }, act)
             }
         }

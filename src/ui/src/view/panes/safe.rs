@@ -2,7 +2,7 @@
 
 use super::PaneFrame;
 use crate::{
-    protocol::KeptLab,
+    protocol::SavedLab,
     shared::Shared,
     state::{Crash, action::Action, layout::Pane},
     text::{safe as words, settings},
@@ -14,7 +14,7 @@ use crate::{
 use yew::prelude::*;
 
 /// The recovery options for a lab that keeps crashing the engine.
-pub fn safe_start(crash: &Crash, labs: &Shared<Vec<KeptLab>>, act: &Callback<Action>) -> Html {
+pub fn safe_start(crash: &Crash, labs: &Shared<Vec<SavedLab>>, act: &Callback<Action>) -> Html {
     html! {
         <PaneFrame pane={Pane::Cluster} full={false}>
             <div class="safe" tabindex="0" role="group" aria-labelledby="safe-title">

@@ -16,7 +16,7 @@ use crate::{
     text::stage as words,
 };
 use ottla_prose::{Mark, Scene};
-use ottla_view::{BookCard, ClientCard, PartitionRow, RecordCell, TopicRow};
+use ottla_view::{ClientCard, OrderLedgerCard, PartitionRow, RecordCell, TopicRow};
 use yew::prelude::*;
 
 /// An application that consumes a topic and writes elsewhere, as `flow` describes.
@@ -67,7 +67,7 @@ pub fn transactions(s: &Scenery<'_>) -> Html {
 }
 
 /// The number of times a record was booked; `None` if it was skipped.
-fn bookings(book: &BookCard, lane: &str, record: &RecordCell) -> Option<usize> {
+fn bookings(book: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option<usize> {
     let offsets = || {
         book.entries.iter().filter_map(|entry| entry.record.strip_prefix(lane)?.strip_prefix('@')?.parse::<i64>().ok())
     };

@@ -10,7 +10,7 @@ use crate::{
     model::stage::{is_alone, short},
     state::{Inspected, action::Action},
 };
-use ottla_view::{ClientCard, GroupRow, OffsetsPast, PartitionRow, TopicRow};
+use ottla_view::{ClientCard, GroupRow, OffsetHistory, PartitionRow, TopicRow};
 use yew::prelude::*;
 
 /// A topic with more partitions than this is drawn as tiles.
@@ -18,7 +18,7 @@ pub const MOST_LANES: usize = 6;
 /// The number of clients that a line names. The others are only counted.
 const NAMED: usize = 6;
 
-fn lag(past: &OffsetsPast) -> u64 {
+fn lag(past: &OffsetHistory) -> u64 {
     let lag = past.points.last().map_or(0, |(_, at)| at.end - at.committed.or(at.position).unwrap_or(at.end));
     u64::try_from(lag).unwrap_or(0)
 }

@@ -15,7 +15,7 @@ use crate::{
     state::Inspected,
 };
 use ottla_prose::Mark;
-use ottla_view::{OffsetsAt, OffsetsPast, PartitionRow, Series, TopicRow};
+use ottla_view::{OffsetHistory, OffsetsAt, PartitionRow, Series, TopicRow};
 use yew::prelude::*;
 
 /// The visible time range, and the interval over which the trend is measured, in microseconds.
@@ -36,7 +36,7 @@ fn trend(now: i64, before: i64) -> (&'static str, &'static str) {
     }
 }
 
-fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetsPast>, scale: i64) -> Html {
+fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetHistory>, scale: i64) -> Html {
     let name = format!("{topic}-{}", row.partition);
     let now = s.picture.now_us;
     let points: Vec<(u64, Option<i64>)> =
@@ -71,7 +71,7 @@ pub fn draw(s: &Scenery<'_>) -> Html {
     let s = &Scenery { scene: &scene, ..*s };
     let part = |topic: &TopicRow| {
         let group = s.groups().find(|group| group.past.iter().any(|past| past.topic == topic.name));
-        let pasts: Vec<&OffsetsPast> =
+        let pasts: Vec<&OffsetHistory> =
             group.iter().flat_map(|group| &group.past).filter(|past| past.topic == topic.name).collect();
         let highest = pasts.iter().flat_map(|past| &past.points).map(|(_, at)| behind(at)).max().unwrap_or(0).max(10);
         let scale = [10, 20, 50, 100, 200, 500, 1000, 10_000, 100_000]

@@ -20,7 +20,7 @@ use crate::{
     text::stage as words,
 };
 use ottla_prose::Mark;
-use ottla_view::{Fate, PartitionRow, RecordCell, ReplicaStrip, TopicRow};
+use ottla_view::{PartitionRow, RecordCell, ReplicaStrip, TopicRow, TransactionOutcome};
 use yew::prelude::*;
 
 /// The width of a lane's name, the log end marker and the paddings, in CSS pixels.
@@ -165,8 +165,8 @@ fn look(s: &Scenery<'_>, topic: &str, partition: i32, strip: &ReplicaStrip, reco
         return look;
     }
     match record.fate {
-        Some(Fate::Open) => return with("is-early", msg!(diagram_record_open), "mark:open"),
-        Some(Fate::Aborted) => return with("is-wrong", msg!(diagram_record_aborted), "mark:aborted"),
+        Some(TransactionOutcome::Open) => return with("is-early", msg!(diagram_record_open), "mark:open"),
+        Some(TransactionOutcome::Aborted) => return with("is-wrong", msg!(diagram_record_aborted), "mark:aborted"),
         _ => {}
     }
     if record.offset >= strip.high_watermark {

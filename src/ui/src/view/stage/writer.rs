@@ -16,7 +16,7 @@ use crate::{
     state::Inspected,
     text::stage as words,
 };
-use ottla_view::{ClientCard, ProducerRow, Series, TopicRow, WritingRow};
+use ottla_view::{ClientCard, ProducerPartitionRow, ProducerRow, Series, TopicRow};
 use yew::prelude::*;
 
 /// The visible time range, in microseconds.
@@ -27,7 +27,7 @@ const MOST_BATCHES: usize = 12;
 fn opened(s: &Scenery<'_>, client: &ClientCard, producer: &ProducerRow) -> Html {
     let used = producer.buffer_bytes.saturating_sub(producer.free_bytes);
     let full = 100 * used / producer.buffer_bytes.max(1);
-    let sum = |count: fn(&WritingRow) -> u64| producer.partitions.iter().map(count).sum::<u64>();
+    let sum = |count: fn(&ProducerPartitionRow) -> u64| producer.partitions.iter().map(count).sum::<u64>();
     let (waiting, in_flight) = (sum(|row| row.waiting), sum(|row| row.in_flight));
     let attempts = producer.partitions.iter().map(|row| row.attempts).max().unwrap_or(0);
     let batches = producer.partitions.iter().flat_map(|row| &row.filled_percent).take(MOST_BATCHES);

@@ -9,7 +9,7 @@ use crate::{
     text::editor as words,
     view::kit::{Button, Dialog, use_act},
 };
-use ottla_view::Editing;
+use ottla_view::EditRequest;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
     /// The file being edited.
-    pub editing: Shared<Editing>,
+    pub editing: Shared<EditRequest>,
 }
 
 /// The editor.

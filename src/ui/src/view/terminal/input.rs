@@ -21,7 +21,7 @@ use crate::{
     view::kit::use_act,
 };
 use gloo_timers::callback::Interval;
-use ottla_view::{LabInput, Offers};
+use ottla_view::{Completions, LabInput};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -270,7 +270,7 @@ impl Keys {
     }
 
     /// Applies completions from the engine.
-    fn offered(&self, offers: &Offers) {
+    fn offered(&self, offers: &Completions) {
         let input = dom::element(&input_id(self.index)).and_then(|input| input.dyn_into::<HtmlInputElement>().ok());
         let Some(input) = input else { return };
         if let Some(done) = complete(&input.value(), offers) {

@@ -28,7 +28,7 @@ use crate::{
     },
     text::{terminal as words, xray::script},
 };
-use ottla_view::messages::WaitsFor;
+use ottla_view::messages::PauseReason;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub struct TerminalsPane {
     /// Whether another terminal can be opened.
     pub has_room: bool,
     /// What the automatic pause is waiting for, if time is paused.
-    pub waits: Option<WaitsFor>,
+    pub waits: Option<PauseReason>,
     /// The engine's status.
     pub engine: Engine,
 }
@@ -101,7 +101,7 @@ struct TerminalViewProps {
     vocabulary: Shared<Vocabulary>,
     current: bool,
     beside: bool,
-    waits: Option<WaitsFor>,
+    waits: Option<PauseReason>,
     engine: Engine,
     elsewhere: Option<usize>,
 }

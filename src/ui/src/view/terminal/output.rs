@@ -14,7 +14,7 @@ use crate::{
         why::ask,
     },
 };
-use ottla_view::{TerminalStream, Trouble};
+use ottla_view::{Symptom, TerminalStream};
 use yew::prelude::*;
 
 /// Output of more than this many lines at once is not announced to screen readers.
@@ -75,7 +75,7 @@ fn line_html(line: &Line, act: &Callback<Action>) -> Html {
         return html! {
             <div class={classes!("terminal-row", "is-error", line.severity.is_some().then_some("is-complaint"))} title={words::STDERR}>
                 <span class="sr">{ words::STDERR_SPOKEN }</span>{ pieces(line) }
-                if let Some(said) = line.warning() { <span aria-live="off">{ ask(act, Trouble::Complaint(said.to_owned()), WHY) }</span> }
+                if let Some(said) = line.warning() { <span aria-live="off">{ ask(act, Symptom::Complaint(said.to_owned()), WHY) }</span> }
             </div>
         };
     }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::store::memory::MemoryStore;
 use ottla_view::{
-    Told,
+    TimelineEvent,
     messages::{
         ClockRequest, ClusterUpdate, HistoryRequest, HistoryUpdate, InputRequest, LessonRequest, Request,
         SessionUpdate, TerminalUpdate, Update,
@@ -156,7 +156,7 @@ fn programs_faults_counts_and_progress_survive_a_reload() {
         assert!(has(&|m| matches!(m, Update::Terminal(TerminalUpdate::Marks(marks)) if marks.len() >= 2)));
         assert!(has(&|m| matches!(m, Update::Cluster(ClusterUpdate::Events(lines)) if !lines.is_empty())));
         assert!(has(&|m| matches!(m, Update::History(HistoryUpdate::Line { moments, .. })
-            if moments.iter().any(|moment| matches!(moment.what, Told::Lost { .. })))));
+            if moments.iter().any(|moment| matches!(moment.what, TimelineEvent::Lost { .. })))));
     }
 }
 

@@ -4,10 +4,10 @@
 use super::Engine;
 use ottla_lab::{
     Lab,
-    protocol::{GroupRow, HoldRow, LabInput, LabView, NodeState, OffsetsPast, PartitionRow},
+    protocol::{AssignmentSpanRow, GroupRow, LabInput, LabView, NodeState, OffsetHistory, PartitionRow},
 };
 use ottla_view::{
-    Guess, LastReader, Question, Seen as _,
+    ClusterState as _, LastReader, PredictionKind, Question,
     messages::{HistoryUpdate, Update},
 };
 use ottla_world::{Pid, ProcessState};
@@ -39,7 +39,7 @@ fn question(lab: &Lab) -> Option<Question> {
 /// Adds the correct answer and alternatives to a question. Returns `None` if nothing happens soon.
 fn answered(lab: &Lab, asked: Question) -> Option<Question> {
     let (next, then_us) = ahead(lab.clone(), &asked)?;
-    if asked.asks == Guess::Readable && then_us < lab.now().as_micros() + HELD_US {
+    if asked.asks == PredictionKind::Readable && then_us < lab.now().as_micros() + HELD_US {
         return None;
     }
     // Alternatives come from the outcomes with other seeds and from the question's own candidates.
@@ -70,7 +70,7 @@ fn orphan(view: &LabView) -> Option<Question> {
 
 /// Asks about the next active controller while there is none.
 fn headless(view: &LabView) -> Option<Question> {
-    let asked = Question { asks: Guess::Controller, ..Question::default() };
+    let asked = Question { asks: PredictionKind::Controller, ..Question::default() };
     if view.znodes.is_some() || asked.value(view).is_some() {
         return None;
     }
@@ -84,7 +84,7 @@ fn held_back(view: &LabView) -> Option<Question> {
         let strip = view.led(topic, row).filter(|strip| strip.high_watermark < strip.log_end_offset)?;
         let (old, answers) = (Some(strip.high_watermark), vec![Some(strip.high_watermark), Some(strip.log_end_offset)]);
         let (topic, partition) = (topic.to_owned(), row.partition);
-        Some(Question { asks: Guess::Readable, topic, partition, old, answers, ..Question::default() })
+        Some(Question { asks: PredictionKind::Readable, topic, partition, old, answers, ..Question::default() })
     })
 }
 
@@ -100,13 +100,13 @@ fn deserted(lab: &Lab, view: &LabView) -> Option<Question> {
         let begins = view.led(&topic, row)?.log_start_offset;
         let answers = vec![Some(begins), reader.committed.or(Some(begins)), Some(reader.read_to)];
         let reader = Some(reader);
-        Some(Question { asks: Guess::Again, topic, partition, answers, reader, ..Question::default() })
+        Some(Question { asks: PredictionKind::Again, topic, partition, answers, reader, ..Question::default() })
     })
 }
 
 /// The group's last consumer of a partition, if its position is ahead of the committed offset.
-fn left_behind<'v>(group: &'v GroupRow, past: &OffsetsPast) -> Option<(&'v HoldRow, LastReader)> {
-    let is_it = |hold: &&HoldRow| hold.topic == past.topic && hold.partition == past.partition;
+fn left_behind<'v>(group: &'v GroupRow, past: &OffsetHistory) -> Option<(&'v AssignmentSpanRow, LastReader)> {
+    let is_it = |hold: &&AssignmentSpanRow| hold.topic == past.topic && hold.partition == past.partition;
     let hold = group.holds.iter().rev().filter(is_it).find(|hold| hold.began.is_some())?;
     let read_to = past.points.iter().rev().find_map(|(_, offsets)| offsets.position)?;
     let committed = group.committed.iter().find(|(topic, n, _)| *topic == past.topic && *n == past.partition);
@@ -116,7 +116,7 @@ fn left_behind<'v>(group: &'v GroupRow, past: &OffsetsPast) -> Option<(&'v HoldR
 }
 
 /// Whether a member has lost its partition or is about to: it is stopped, or would exceed `max.poll.interval.ms`.
-fn is_leaving(lab: &Lab, view: &LabView, hold: &HoldRow) -> bool {
+fn is_leaving(lab: &Lab, view: &LabView, hold: &AssignmentSpanRow) -> bool {
     let stands = |pid| lab.world().process_info(pid).is_none_or(|info| info.state == ProcessState::Stopped);
     let card = view.clients.iter().find(|card| card.pid == hold.pid);
     let works_until = card

@@ -4,7 +4,7 @@
 use crate::engine::files::for_timeline;
 use ottla_lab::{Lab, protocol::*};
 use ottla_view::{
-    Moment, Told,
+    TimelineEntry, TimelineEvent,
     messages::{HistoryUpdate, Update},
 };
 use ottla_world::{JournalEntry, Time};
@@ -22,9 +22,9 @@ const COMPLAINT_US: u64 = 5_000_000;
 pub(super) struct Line {
     /// The end of the lesson's setup. Earlier entries are not recorded.
     from_us: u64,
-    moments: Vec<Moment>,
+    moments: Vec<TimelineEntry>,
     /// The entries that have not been sent to the page yet.
-    untold: Vec<Moment>,
+    untold: Vec<TimelineEntry>,
     /// Whether the page needs the whole list, because its copy is from another run or has removed entries.
     anew: bool,
     complained_us: BTreeMap<u32, u64>,
@@ -74,13 +74,13 @@ impl Line {
             }
             _ => false,
         };
-        self.add(lab.now().as_micros(), Told::Did { input: for_timeline(input), reads });
+        self.add(lab.now().as_micros(), TimelineEvent::Did { input: for_timeline(input), reads });
     }
 
     /// Records the interesting events among these event log lines.
     pub(super) fn happened(&mut self, events: &[EventLine]) {
         for event in events.iter().filter(|event| event.interesting) {
-            self.add(event.at_us, Told::Happened(Box::new(event.clone())));
+            self.add(event.at_us, TimelineEvent::Happened(Box::new(event.clone())));
         }
     }
 
@@ -94,7 +94,7 @@ impl Line {
             }
             if let Some(text) = chunk.text.lines().next() {
                 self.complained_us.insert(chunk.terminal, now_us);
-                self.add(now_us, Told::Complained { terminal: chunk.terminal, text: text.to_owned() });
+                self.add(now_us, TimelineEvent::Complained { terminal: chunk.terminal, text: text.to_owned() });
             }
         }
     }
@@ -106,16 +106,16 @@ impl Line {
             let place = (topic.clone(), partition, entry.first_offset);
             let at_us = entry.events.iter().map(|event| event.at_us).max().unwrap_or(now_us);
             if self.lost_us.insert(place, at_us).is_none() {
-                self.add(at_us, Told::Lost { topic: topic.clone(), partition, records: entry.records });
+                self.add(at_us, TimelineEvent::Lost { topic: topic.clone(), partition, records: entry.records });
             }
         }
     }
 
-    fn add(&mut self, at_us: u64, what: Told) {
+    fn add(&mut self, at_us: u64, what: TimelineEvent) {
         if at_us < self.from_us {
             return;
         }
-        let moment = Moment { at_us, what };
+        let moment = TimelineEntry { at_us, what };
         let place = self.moments.partition_point(|other| other.at_us <= at_us);
         self.moments.insert(place, moment.clone());
         self.untold.push(moment);
@@ -127,7 +127,9 @@ impl Line {
     /// Removes the oldest entries, evicting events and warnings before user inputs and losses.
     fn thin(&mut self) {
         let mut spare = self.moments.len() - LEFT;
-        let is_spare = |moment: &Moment| matches!(moment.what, Told::Happened(_) | Told::Complained { .. });
+        let is_spare = |moment: &TimelineEntry| {
+            matches!(moment.what, TimelineEvent::Happened(_) | TimelineEvent::Complained { .. })
+        };
         self.moments.retain(|moment| {
             let goes = spare > 0 && is_spare(moment);
             spare -= usize::from(goes);
@@ -145,7 +147,7 @@ impl Line {
             same.into_iter().any(|entry| entry.at.as_micros() == at_us && for_timeline(&entry.input) == *input)
         };
         self.moments.retain(|moment| match &moment.what {
-            Told::Did { input, .. } => moment.at_us < now_us || done(moment.at_us, input),
+            TimelineEvent::Did { input, .. } => moment.at_us < now_us || done(moment.at_us, input),
             _ => moment.at_us <= now_us,
         });
         self.complained_us.retain(|_, at_us| *at_us <= now_us);
@@ -159,7 +161,7 @@ impl Line {
     }
 
     /// The entries from `at_us` on.
-    pub(super) fn since(&self, at_us: u64) -> Vec<Moment> {
+    pub(super) fn since(&self, at_us: u64) -> Vec<TimelineEntry> {
         self.moments.iter().filter(|moment| moment.at_us >= at_us).cloned().collect()
     }
 

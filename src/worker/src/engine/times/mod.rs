@@ -19,7 +19,7 @@ pub(super) use self::{line::is_deed, player::Player, step_starts::LessonProgress
 use super::{AT_ONCE, Engine, snapshot::Snapshot};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
-    EventLine, LabView, TerminalChunk, Visit,
+    EventLine, LabView, RewindPosition, TerminalChunk,
     messages::{HistoryRequest, HistoryUpdate, Notice, SessionUpdate, Update},
 };
 use ottla_world::{JournalEntry, Time};
@@ -207,7 +207,8 @@ impl Engine {
         self.clock.set(false, self.clock.speed());
         let now_us = self.newest().now().as_micros();
         let (terminals, at_us) = (self.terminals, self.lab.now().as_micros());
-        let mut all = vec![HistoryUpdate::Visiting { terminals, at_us, visit: Visit { now_us, undone } }.into()];
+        let mut all =
+            vec![HistoryUpdate::Visiting { terminals, at_us, visit: RewindPosition { now_us, undone } }.into()];
         all.extend(self.screen.messages());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));

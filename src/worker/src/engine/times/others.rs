@@ -11,7 +11,7 @@ use super::{
 use crate::engine::files::for_timeline;
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, LabJournal};
-use ottla_view::{Moment, OtherRun, Told};
+use ottla_view::{Branch, TimelineEntry, TimelineEvent};
 use ottla_world::Time;
 
 /// The maximum number of inactive branches.
@@ -146,30 +146,30 @@ impl Others {
     }
 
     /// The view of one branch.
-    pub(super) fn row(&self, id: u32, newest: &Lab) -> Option<OtherRun> {
+    pub(super) fn row(&self, id: u32, newest: &Lab) -> Option<Branch> {
         self.rows(newest).into_iter().find(|row| row.id == id)
     }
 
     /// The views of all branches, described relative to the open run.
-    pub(super) fn rows(&self, newest: &Lab) -> Vec<OtherRun> {
+    pub(super) fn rows(&self, newest: &Lab) -> Vec<Branch> {
         let asleep = self.asleep.iter().map(|run| run.row(newest));
         asleep.chain(self.all.iter().map(|other| other.row(newest))).collect()
     }
 }
 
 impl Asleep {
-    fn row(&self, newest: &Lab) -> OtherRun {
+    fn row(&self, newest: &Lab) -> Branch {
         let entries = &self.journal.entries;
         let config = self.journal.header.lab.get("config").and_then(|json| serde_json::from_value(json.clone()).ok());
         let config = config.as_ref().unwrap_or(newest.config());
         let Parting { from_us, did, unlike } = Parting::of(config, entries, end(&self.journal), newest);
         let since = entries.iter().filter(|entry| is_deed(&entry.input) && entry.at.as_micros() >= from_us);
-        let moments = since.map(|entry| Moment {
+        let moments = since.map(|entry| TimelineEntry {
             at_us: entry.at.as_micros(),
-            what: Told::Did { input: for_timeline(&entry.input), reads: false },
+            what: TimelineEvent::Did { input: for_timeline(&entry.input), reads: false },
         });
         let (to_us, moments) = (end(&self.journal).as_micros(), moments.collect());
-        OtherRun { id: self.id, from_us, to_us, did, unlike, acknowledged: self.acknowledged, lost: self.lost, moments }
+        Branch { id: self.id, from_us, to_us, did, unlike, acknowledged: self.acknowledged, lost: self.lost, moments }
     }
 }
 
@@ -178,12 +178,12 @@ impl Other {
         LessonProgress::of(self.newest.session.as_ref(), &self.checkpoints)
     }
 
-    fn row(&self, newest: &Lab) -> OtherRun {
+    fn row(&self, newest: &Lab) -> Branch {
         let lab = &self.newest.lab;
         let Parting { from_us, did, unlike } = Parting::of(lab.config(), lab.entries(), lab.now(), newest);
         let ledger = lab.view().ledger;
         let (to_us, moments) = (lab.now().as_micros(), self.line.since(from_us));
-        OtherRun {
+        Branch {
             id: self.id,
             from_us,
             to_us,

@@ -4,7 +4,7 @@
 use super::deeds;
 use crate::engine::files::for_timeline;
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
-use ottla_view::Unlike;
+use ottla_view::BranchDifference;
 use ottla_world::{JournalEntry, Time};
 
 type Deed<'a> = &'a JournalEntry<LabInput>;
@@ -14,7 +14,7 @@ type Deed<'a> = &'a JournalEntry<LabInput>;
 pub(super) struct Parting {
     pub(super) from_us: u64,
     pub(super) did: Option<LabInput>,
-    pub(super) unlike: Unlike,
+    pub(super) unlike: BranchDifference,
 }
 
 impl Parting {
@@ -34,17 +34,17 @@ impl Parting {
     }
 }
 
-fn configured(mine: &LabConfig, theirs: &LabConfig) -> Option<Unlike> {
+fn configured(mine: &LabConfig, theirs: &LabConfig) -> Option<BranchDifference> {
     let set = mine.settings.iter().find(|(key, value)| theirs.settings.get(*key) != Some(value));
     let unset = theirs.settings.keys().find(|key| !mine.settings.contains_key(*key));
-    set.map(|(key, value)| Unlike::Setting(format!("{key}={value}")))
-        .or_else(|| unset.cloned().map(Unlike::Default))
-        .or_else(|| (mine.seed != theirs.seed).then_some(Unlike::Chance))
+    set.map(|(key, value)| BranchDifference::Setting(format!("{key}={value}")))
+        .or_else(|| unset.cloned().map(BranchDifference::Default))
+        .or_else(|| (mine.seed != theirs.seed).then_some(BranchDifference::Chance))
 }
 
 /// Classifies the difference, given the user actions from the first that differs. An action counts as moved or omitted
 /// only if the run has all the other actions up to its end.
-fn done<'a>(mine: &[Deed<'a>], theirs: &[Deed<'a>], end: Time) -> (Option<Deed<'a>>, Unlike) {
+fn done<'a>(mine: &[Deed<'a>], theirs: &[Deed<'a>], end: Time) -> (Option<Deed<'a>>, BranchDifference) {
     let only = |these: &[Deed<'a>], those: &[Deed<'a>]| -> Vec<Deed<'a>> {
         let is_there = |deed: Deed<'_>| {
             let then = &those[those.partition_point(|other| other.at < deed.at)..];
@@ -54,10 +54,11 @@ fn done<'a>(mine: &[Deed<'a>], theirs: &[Deed<'a>], end: Time) -> (Option<Deed<'
     };
     let meanwhile = &theirs[..theirs.partition_point(|deed| deed.at < end)];
     match (only(mine, theirs).as_slice(), only(meanwhile, mine).as_slice()) {
-        ([], [left_out]) => (Some(left_out), Unlike::Without),
-        ([here], [there]) if here.input == there.input => {
-            (Some(here), Unlike::Moved(here.at.as_millis().cast_signed() - there.at.as_millis().cast_signed()))
-        }
-        _ => (mine.first().copied(), Unlike::Did),
+        ([], [left_out]) => (Some(left_out), BranchDifference::Without),
+        ([here], [there]) if here.input == there.input => (
+            Some(here),
+            BranchDifference::Moved(here.at.as_millis().cast_signed() - there.at.as_millis().cast_signed()),
+        ),
+        _ => (mine.first().copied(), BranchDifference::Did),
     }
 }

@@ -8,7 +8,7 @@ use super::{
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::protocol::LabInput;
 use ottla_view::{
-    Editing, EventLine,
+    EditRequest, EventLine,
     messages::{ClusterUpdate, HistoryUpdate, TerminalUpdate, Update},
 };
 use ottla_world::{JournalEntry, Time};
@@ -36,7 +36,7 @@ pub(in crate::engine) struct Player {
     /// The last lines of the event log.
     events: VecDeque<EventLine>,
     /// Editors that are still open.
-    editing: Vec<Editing>,
+    editing: Vec<EditRequest>,
 }
 
 impl Player {

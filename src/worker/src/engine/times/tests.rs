@@ -5,7 +5,7 @@ use super::*;
 use crate::store::memory::MemoryStore;
 use ottla_lab::protocol::NodeAction;
 use ottla_view::{
-    Guess, Question, Told, Variation,
+    PredictionKind, Question, TimelineEvent, Variation,
     messages::{
         ClockRequest, ClusterUpdate, HistoryRequest, HistoryUpdate, InputRequest, Request, SessionUpdate,
         TerminalUpdate, Update,
@@ -200,7 +200,10 @@ fn the_last_deed_is_taken_back_and_the_one_before_it() {
     engine.handle_request(&InputRequest::Apply(LabInput::Node { node: 2, action: NodeAction::Kill }).into());
     pass(&mut engine, 300);
     let undone = engine.handle_request(&HistoryRequest::Undo.into());
-    assert!(matches!(undone[0], Update::History(HistoryUpdate::Visiting { visit: Visit { undone: true, .. }, .. })));
+    assert!(matches!(
+        undone[0],
+        Update::History(HistoryUpdate::Visiting { visit: RewindPosition { undone: true, .. }, .. })
+    ));
     assert!(engine.lab().node_is_alive(2) && engine.lab().entries().iter().any(|entry| is_deed(&entry.input)));
     engine.handle_request(&HistoryRequest::Undo.into());
     assert!(!engine.lab().entries().iter().any(|entry| is_deed(&entry.input)));
@@ -221,9 +224,9 @@ fn the_line_tells_what_was_done_and_what_was_lost() {
         panic!("{all:?}")
     };
     assert!(line.is_sorted_by_key(|moment| moment.at_us));
-    let did = line.iter().filter(|moment| matches!(moment.what, Told::Did { reads: false, .. })).count();
+    let did = line.iter().filter(|moment| matches!(moment.what, TimelineEvent::Did { reads: false, .. })).count();
     assert_eq!(did, 5);
-    let down = |moment: &ottla_view::Moment| matches!(&moment.what, Told::Happened(event) if event.node == Some(2));
+    let down = |moment: &ottla_view::TimelineEntry| matches!(&moment.what, TimelineEvent::Happened(event) if event.node == Some(2));
     assert!(line.iter().any(down), "broker 2 died");
     engine.handle_request(&HistoryRequest::Visit { at_us: moments[3].0 }.into());
     let quiet = pass(&mut engine, 500);
@@ -354,11 +357,13 @@ fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
         broker.replicas.iter().find(|strip| strip.topic == question.topic && strip.partition == question.partition)
     };
     let came = match question.asks {
-        Guess::Leader => leader().map(i64::from),
-        Guess::Readable => strip().map(|strip| strip.high_watermark),
-        Guess::Controller => view.controllers.iter().find(|card| card.role == "Leader").map(|card| card.id.into()),
+        PredictionKind::Leader => leader().map(i64::from),
+        PredictionKind::Readable => strip().map(|strip| strip.high_watermark),
+        PredictionKind::Controller => {
+            view.controllers.iter().find(|card| card.role == "Leader").map(|card| card.id.into())
+        }
         // The first fetch offset of the newest consumer, taken from its own frames.
-        Guess::Again => {
+        PredictionKind::Again => {
             let mut began = engine.lab().activity().story().began().iter();
             began.rfind(|((_, topic, _), _)| *topic == question.topic).map(|(_, offset)| *offset)
         }
@@ -370,11 +375,11 @@ fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
 #[test]
 fn what_will_happen_is_asked_before_it_does() {
     let question = guessed(&[(0, "fault kill 1", 500)]);
-    assert!(question.asks == Guess::Leader && question.old == Some(1), "{question:?}");
+    assert!(question.asks == PredictionKind::Leader && question.old == Some(1), "{question:?}");
     assert!(question.answers.len() >= 3 && question.answers.last() == Some(&None), "{question:?}");
     let write = format!("echo rent | kafka-console-producer.sh {SERVER} --topic payments");
     let question = guessed(&[(1, "fault pause 3", 200), (0, &write, 1_500)]);
-    assert!(question.asks == Guess::Readable && question.answers.len() == 2, "{question:?}");
+    assert!(question.asks == PredictionKind::Readable && question.answers.len() == 2, "{question:?}");
 }
 
 #[test]
@@ -383,7 +388,7 @@ fn who_decides_next_is_asked_while_nobody_does() {
     let view = engine.lab().view();
     let leads = view.controllers.iter().find(|card| card.role == "Leader").unwrap().id;
     let question = guessed(&[(0, &format!("fault kill {leads}"), 100)]);
-    assert!(question.asks == Guess::Controller && question.answers.len() == 3, "{question:?}");
+    assert!(question.asks == PredictionKind::Controller && question.answers.len() == 3, "{question:?}");
 }
 
 #[test]
@@ -409,7 +414,7 @@ fn what_comes_twice_is_asked_before_somebody_reads_it_again() {
         let question = guessed(&lines.each_ref().map(|(terminal, line, ms)| (*terminal, line.as_str(), *ms)));
         let reader = question.reader.as_ref().unwrap();
         assert_eq!((reader.group.as_str(), reader.read_to, reader.committed), ("g", 5, committed), "{question:?}");
-        assert_eq!((question.asks, &question.answers), (Guess::Again, &answers), "{question:?}");
+        assert_eq!((question.asks, &question.answers), (PredictionKind::Again, &answers), "{question:?}");
         assert_eq!(question.answers[question.right as usize], Some(committed.unwrap_or(0)));
     }
 }

@@ -5,7 +5,7 @@ use super::{Engine, line::is_deed, player::Player, until_deed};
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
-    Bill, Comparison, Variation,
+    Comparison, RunOutcome, Variation,
     messages::{HistoryUpdate, Update},
 };
 use ottla_world::{JournalEntry, Time};
@@ -189,14 +189,14 @@ fn set_in(input: &mut LabInput, key: &str, value: &str) {
 /// The outcome of a run so far.
 #[derive(Clone, Copy, Debug, Default)]
 struct Account {
-    bill: Bill,
+    bill: RunOutcome,
     waits_since_us: Option<u64>,
 }
 
 impl Account {
     fn look(&mut self, lab: &Lab) {
         let (view, activity) = (lab.view(), lab.activity());
-        self.bill = Bill {
+        self.bill = RunOutcome {
             acknowledged: view.ledger.acknowledged,
             lost: view.ledger.lost,
             duplicated: view.ledger.duplicated,
@@ -215,7 +215,7 @@ impl Account {
     }
 
     /// The outcome without the waiting time, which varies with the seed.
-    fn counts(&self) -> Bill {
-        Bill { waited_ms: 0, ..self.bill }
+    fn counts(&self) -> RunOutcome {
+        RunOutcome { waited_ms: 0, ..self.bill }
     }
 }

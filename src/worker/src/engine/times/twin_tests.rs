@@ -5,7 +5,7 @@ use super::{
     *,
 };
 use ottla_view::{
-    Comparison, OtherRun, Unlike, Variation,
+    Branch, BranchDifference, Comparison, Variation,
     messages::{HistoryUpdate, InputRequest, Update},
 };
 
@@ -28,7 +28,7 @@ fn lines_with(engine: &Engine, words: &str) -> Vec<(u64, LabInput)> {
     found.map(|entry| (entry.at.as_micros(), entry.input.clone())).collect()
 }
 
-fn beside(engine: &mut Engine, change: Variation) -> (OtherRun, Comparison) {
+fn beside(engine: &mut Engine, change: Variation) -> (Branch, Comparison) {
     let Update::History(HistoryUpdate::OtherRuns(mut runs)) = engine.differently(&change).remove(0) else {
         panic!("no runs")
     };
@@ -47,15 +47,15 @@ const STOPS: (u32, &str, u64) = (1, "fault stop 2; fault stop 3", 6_000);
 fn a_setting_holds_for_a_topic_with_its_own_and_refusals_are_on_the_bill() {
     let mut engine = played(Some("min-isr"), &[PAYS, (0, "rent", 2_000), STOPS, (0, "coffee", 6_000)]);
     let (run, both) = beside(&mut engine, Variation::Setting { key: "min.insync.replicas".into(), value: "1".into() });
-    assert_eq!(run.unlike, Unlike::Setting("min.insync.replicas=1".into()));
+    assert_eq!(run.unlike, BranchDifference::Setting("min.insync.replicas=1".into()));
     assert_eq!([both.this, both.other].map(|bill| (bill.acknowledged, bill.refused)), [(1, 1), (2, 0)]);
     let typed_us = lines_with(&engine, "coffee")[0].0;
     assert!((typed_us..typed_us + 2_000_000).contains(&both.differs_us.unwrap()), "{both:?}");
-    assert_eq!(beside(&mut engine, Variation::Chance { seed: 99 }).0.unlike, Unlike::Chance);
+    assert_eq!(beside(&mut engine, Variation::Chance { seed: 99 }).0.unlike, BranchDifference::Chance);
 
     engine.go_on_with(run.id);
     let first = engine.times.others.rows(engine.lab()).pop().unwrap();
-    assert_eq!(first.unlike, Unlike::Default("min.insync.replicas".into()));
+    assert_eq!(first.unlike, BranchDifference::Default("min.insync.replicas".into()));
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn what_is_taken_at_a_later_attempt_is_not_refused() {
     let mut engine = played(Some("min-isr"), &lines);
     let (at_us, did) = lines_with(&engine, "fault start").remove(0);
     let (run, both) = beside(&mut engine, Variation::Deed { at_us, did: did.clone(), instead: None });
-    assert_eq!((run.did, run.unlike), (Some(did), Unlike::Without));
+    assert_eq!((run.did, run.unlike), (Some(did), BranchDifference::Without));
     assert_eq!([both.this, both.other].map(|bill| (bill.acknowledged, bill.refused)), [(1, 0), (0, 1)]);
 }
 
@@ -95,6 +95,6 @@ fn a_reader_that_dies_after_its_commit_leaves_nothing_to_fetch_again() {
     let mut engine = played(None, &lines);
     let (at_us, did) = lines_with(&engine, "kill").remove(0);
     let (run, both) = beside(&mut engine, Variation::Moved { at_us, did: did.clone(), by_ms: 5_000 });
-    assert_eq!((run.did, run.unlike), (Some(did), Unlike::Moved(5_000)));
+    assert_eq!((run.did, run.unlike), (Some(did), BranchDifference::Moved(5_000)));
     assert_eq!((both.this.fetched_again, both.other.fetched_again), (3, 0));
 }

@@ -3,11 +3,12 @@
 //! The engine uses this to look ahead and the page to detect the outcome, so the two always agree.
 
 use crate::{
-    BrokerCard, ControllerCard, GroupRow, Guess, LabView, NodeState, PartitionRow, Question, ReplicaStrip, TopicRow,
+    BrokerCard, ControllerCard, GroupRow, LabView, NodeState, PartitionRow, PredictionKind, Question, ReplicaStrip,
+    TopicRow,
 };
 
 /// Access to a view of the lab, independent of how its lists are stored.
-pub trait Seen {
+pub trait ClusterState {
     /// See [`LabView::brokers`].
     fn brokers(&self) -> impl Iterator<Item = &BrokerCard>;
     /// See [`LabView::controllers`].
@@ -24,7 +25,7 @@ pub trait Seen {
     }
 }
 
-impl Seen for LabView {
+impl ClusterState for LabView {
     fn brokers(&self) -> impl Iterator<Item = &BrokerCard> {
         self.brokers.iter()
     }
@@ -44,21 +45,21 @@ impl Seen for LabView {
 
 impl Question {
     /// The partition that the question is about.
-    pub fn row<'s>(&self, seen: &'s impl Seen) -> Option<&'s PartitionRow> {
+    pub fn row<'s>(&self, seen: &'s impl ClusterState) -> Option<&'s PartitionRow> {
         let topic = seen.topics().iter().find(|topic| topic.name == self.topic)?;
         topic.partitions.iter().find(|row| row.partition == self.partition)
     }
 
     /// The current value of what the question asks about; `None` if there is none, such as no leader.
-    pub fn value(&self, seen: &impl Seen) -> Option<i64> {
+    pub fn value(&self, seen: &impl ClusterState) -> Option<i64> {
         match self.asks {
-            Guess::Controller => {
+            PredictionKind::Controller => {
                 let mut leads = seen.controllers().filter(|card| card.role == "Leader");
                 leads.find(|card| card.state == NodeState::Running).map(|card| card.id.into())
             }
-            Guess::Leader => self.row(seen)?.leader.map(i64::from),
-            Guess::Readable => seen.led(&self.topic, self.row(seen)?).map(|strip| strip.high_watermark),
-            Guess::Again => {
+            PredictionKind::Leader => self.row(seen)?.leader.map(i64::from),
+            PredictionKind::Readable => seen.led(&self.topic, self.row(seen)?).map(|strip| strip.high_watermark),
+            PredictionKind::Again => {
                 let last = self.reader.as_ref()?;
                 let group = seen.groups().find(|group| group.id == last.group)?;
                 let mut next = group.holds.iter().filter(|hold| hold.from_us > last.since_us);

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
-pub enum Happened {
+pub enum EventKind {
     /// An event described only by its text.
     #[default]
     Other,
@@ -59,16 +59,16 @@ pub enum Happened {
     /// A group committed offsets. Reported at most once per second.
     Committed { group: String },
     /// A member missed a deadline and was removed from its group.
-    MemberLate { group: String, member: String, missed: Missed, allowed_ms: u64 },
+    MemberLate { group: String, member: String, missed: MissedDeadline, allowed_ms: u64 },
     /// A client event: process id, kind, text and number. The kind determines what the last two mean. These events
     /// appear only in cause chains, not in the event log.
-    Program(u32, Deed, String, i64),
+    Program(u32, ClientEvent, String, i64),
 }
 
 /// The kind of a client event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Deed {
+pub enum ClientEvent {
     /// The client started.
     Started,
     /// The client exited with this code.
@@ -236,7 +236,7 @@ pub struct PartitionChange {
 /// A deadline that a group member missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Missed {
+pub enum MissedDeadline {
     /// Sending a heartbeat (`session.timeout.ms`).
     Heartbeat,
     /// Polling (`max.poll.interval.ms`).
@@ -245,18 +245,18 @@ pub enum Missed {
     Rebalance,
 }
 
-impl Happened {
+impl EventKind {
     /// Whether skipping ahead should stop at this event: an election, ISR change, rebalance, fault, data loss or
     /// rejected write.
     pub fn is_interesting(&self) -> bool {
         match self {
-            Happened::Other
-            | Happened::Started
-            | Happened::Registered
-            | Happened::Compacted { .. }
-            | Happened::Loaded { .. }
-            | Happened::Committed { .. } => false,
-            Happened::Decided { changes, .. } => {
+            EventKind::Other
+            | EventKind::Started
+            | EventKind::Registered
+            | EventKind::Compacted { .. }
+            | EventKind::Loaded { .. }
+            | EventKind::Committed { .. } => false,
+            EventKind::Decided { changes, .. } => {
                 changes.iter().any(|change| !matches!(change, Change::BrokerRegistered(_)))
             }
             _ => true,

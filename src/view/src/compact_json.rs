@@ -1,7 +1,7 @@
 //! JSON deserialization with a small code size.
 //!
 //! `serde` derives two visitor methods for each struct: one for maps, which handles field names, duplicates and missing
-//! fields, and one for sequences. The map methods would be a fifth of the window's binary. [`Lean`] uses only the
+//! fields, and one for sequences. The map methods would be a fifth of the window's binary. [`Compact`] uses only the
 //! sequence methods, with [`Fields`] supplying the values in declaration order.
 //!
 //! Structs must still be JSON objects, with fields in any order. An `Option` field that may be omitted needs
@@ -20,13 +20,13 @@ use std::fmt;
 /// Fails if the text is not valid JSON for `T`.
 pub fn from_str<'a, T: Deserialize<'a>>(text: &'a str) -> Result<T, serde_json::Error> {
     let mut reader = serde_json::Deserializer::from_str(text);
-    let value = T::deserialize(Lean(&mut reader))?;
+    let value = T::deserialize(Compact(&mut reader))?;
     reader.end()?;
     Ok(value)
 }
 
 /// Wraps a `serde` deserializer, visitor or accessor so that nested structs are read through their sequence visitors.
-struct Lean<T>(T);
+struct Compact<T>(T);
 
 /// A struct's visitor and its field names.
 struct Struct<V> {
@@ -50,17 +50,17 @@ enum Found<'de> {
 }
 
 /// Matches a key against the expected field name. Yields the key if it differs.
-struct Is(&'static str);
+struct ExpectedName(&'static str);
 
 macro_rules! pass_on {
     ($($name:ident($($argument:ident: $of:ty),*)),+ $(,)?) => {
         $(fn $name<V: Visitor<'de>>(self, $($argument: $of,)* visitor: V) -> Result<V::Value, Self::Error> {
-            self.0.$name($($argument,)* Lean(visitor))
+            self.0.$name($($argument,)* Compact(visitor))
         })+
     };
 }
 
-impl<'de, D: Deserializer<'de>> Deserializer<'de> for Lean<D> {
+impl<'de, D: Deserializer<'de>> Deserializer<'de> for Compact<D> {
     type Error = D::Error;
 
     pass_on! {
@@ -94,7 +94,7 @@ macro_rules! hand_over {
     };
 }
 
-impl<'de, V: Visitor<'de>> Visitor<'de> for Lean<V> {
+impl<'de, V: Visitor<'de>> Visitor<'de> for Compact<V> {
     type Value = V::Value;
 
     hand_over! {
@@ -116,31 +116,31 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for Lean<V> {
     }
 
     fn visit_some<D: Deserializer<'de>>(self, inner: D) -> Result<V::Value, D::Error> {
-        self.0.visit_some(Lean(inner))
+        self.0.visit_some(Compact(inner))
     }
 
     fn visit_newtype_struct<D: Deserializer<'de>>(self, inner: D) -> Result<V::Value, D::Error> {
-        self.0.visit_newtype_struct(Lean(inner))
+        self.0.visit_newtype_struct(Compact(inner))
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<V::Value, A::Error> {
-        self.0.visit_seq(Lean(items))
+        self.0.visit_seq(Compact(items))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<V::Value, A::Error> {
-        self.0.visit_map(Lean(entries))
+        self.0.visit_map(Compact(entries))
     }
 
     fn visit_enum<A: EnumAccess<'de>>(self, variant: A) -> Result<V::Value, A::Error> {
-        self.0.visit_enum(Lean(variant))
+        self.0.visit_enum(Compact(variant))
     }
 }
 
-impl<'de, S: DeserializeSeed<'de>> DeserializeSeed<'de> for Lean<S> {
+impl<'de, S: DeserializeSeed<'de>> DeserializeSeed<'de> for Compact<S> {
     type Value = S::Value;
 
     fn deserialize<D: Deserializer<'de>>(self, reader: D) -> Result<S::Value, D::Error> {
-        self.0.deserialize(Lean(reader))
+        self.0.deserialize(Compact(reader))
     }
 }
 
@@ -174,7 +174,7 @@ impl<'de, A: MapAccess<'de>> Fields<'de, A> {
         if let Some(at) = self.early.iter().position(|(early, _)| early == name) {
             return Ok(Found::Early(self.early.swap_remove(at).1));
         }
-        while let Some(other) = self.entries.next_key_seed(Is(name))? {
+        while let Some(other) = self.entries.next_key_seed(ExpectedName(name))? {
             match other {
                 None => return Ok(Found::Next),
                 Some(other) => self.early.push((other, self.entries.next_value()?)),
@@ -189,18 +189,18 @@ impl<'de, A: MapAccess<'de>> SeqAccess<'de> for &mut Fields<'de, A> {
 
     fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, A::Error> {
         match self.find()? {
-            Found::Next => self.entries.next_value_seed(Lean(seed)).map(Some),
+            Found::Next => self.entries.next_value_seed(Compact(seed)).map(Some),
             Found::Early(value) => {
                 let mut reader: serde_json::Deserializer<StrRead<'de>> =
                     serde_json::Deserializer::from_str(value.get());
-                seed.deserialize(Lean(&mut reader)).map(Some).map_err(A::Error::custom)
+                seed.deserialize(Compact(&mut reader)).map(Some).map_err(A::Error::custom)
             }
             Found::Nowhere => Ok(None),
         }
     }
 }
 
-impl<'de> DeserializeSeed<'de> for Is {
+impl<'de> DeserializeSeed<'de> for ExpectedName {
     type Value = Option<String>;
 
     fn deserialize<D: Deserializer<'de>>(self, reader: D) -> Result<Option<String>, D::Error> {
@@ -208,7 +208,7 @@ impl<'de> DeserializeSeed<'de> for Is {
     }
 }
 
-impl Visitor<'_> for Is {
+impl Visitor<'_> for ExpectedName {
     type Value = Option<String>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -220,11 +220,11 @@ impl Visitor<'_> for Is {
     }
 }
 
-impl<'de, A: SeqAccess<'de>> SeqAccess<'de> for Lean<A> {
+impl<'de, A: SeqAccess<'de>> SeqAccess<'de> for Compact<A> {
     type Error = A::Error;
 
     fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, A::Error> {
-        self.0.next_element_seed(Lean(seed))
+        self.0.next_element_seed(Compact(seed))
     }
 
     fn size_hint(&self) -> Option<usize> {
@@ -232,7 +232,7 @@ impl<'de, A: SeqAccess<'de>> SeqAccess<'de> for Lean<A> {
     }
 }
 
-impl<'de, A: MapAccess<'de>> MapAccess<'de> for Lean<A> {
+impl<'de, A: MapAccess<'de>> MapAccess<'de> for Compact<A> {
     type Error = A::Error;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, A::Error> {
@@ -240,21 +240,21 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Lean<A> {
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, A::Error> {
-        self.0.next_value_seed(Lean(seed))
+        self.0.next_value_seed(Compact(seed))
     }
 }
 
-impl<'de, A: EnumAccess<'de>> EnumAccess<'de> for Lean<A> {
+impl<'de, A: EnumAccess<'de>> EnumAccess<'de> for Compact<A> {
     type Error = A::Error;
-    type Variant = Lean<A::Variant>;
+    type Variant = Compact<A::Variant>;
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Self::Variant), A::Error> {
         let (name, rest) = self.0.variant_seed(seed)?;
-        Ok((name, Lean(rest)))
+        Ok((name, Compact(rest)))
     }
 }
 
-impl<'de, A: VariantAccess<'de>> VariantAccess<'de> for Lean<A> {
+impl<'de, A: VariantAccess<'de>> VariantAccess<'de> for Compact<A> {
     type Error = A::Error;
 
     fn unit_variant(self) -> Result<(), A::Error> {
@@ -262,11 +262,11 @@ impl<'de, A: VariantAccess<'de>> VariantAccess<'de> for Lean<A> {
     }
 
     fn newtype_variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<S::Value, A::Error> {
-        self.0.newtype_variant_seed(Lean(seed))
+        self.0.newtype_variant_seed(Compact(seed))
     }
 
     fn tuple_variant<V: Visitor<'de>>(self, len: usize, visitor: V) -> Result<V::Value, A::Error> {
-        self.0.tuple_variant(len, Lean(visitor))
+        self.0.tuple_variant(len, Compact(visitor))
     }
 
     fn struct_variant<V: Visitor<'de>>(self, names: &'static [&'static str], visitor: V) -> Result<V::Value, A::Error> {
