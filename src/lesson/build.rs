@@ -1,7 +1,7 @@
 //! Embeds the course: each lesson's file verbatim, for the check, and the part that a lab needs as JSON, so that the
 //! site needs no TOML or markdown parser.
 
-use ottla_prose::{Block, Chapter, Given, blocks, course, halves};
+use ottla_prose::{Block, Chapter, CommandHint, blocks, course, halves};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
@@ -53,7 +53,9 @@ fn parts(text: &str) -> Result<(String, String), String> {
 fn without_prose(mut block: Block) -> Block {
     match &mut block {
         Block::Predict { question, answers, because, .. } => (*question, *answers, *because) = Default::default(),
-        Block::Find { given: Given::Words(text) | Given::Blank { instruction: text, .. }, .. } => text.clear(),
+        Block::Find { given: CommandHint::Words(text) | CommandHint::Blank { instruction: text, .. }, .. } => {
+            text.clear()
+        }
         Block::Step(head) => (head.later, head.scene) = (None, None),
         _ => {}
     }

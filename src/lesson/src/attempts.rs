@@ -2,7 +2,7 @@
 //! solutions must be accepted. After a wrong attempt, the lesson must still be winnable or offer a step to go back to.
 
 use crate::{
-    Block, Finding, Given, Lesson, Step,
+    Block, CommandHint, Finding, Lesson, Step,
     check::LOOK_MS,
     task::{Arguments, Requirement, Task},
     walk::{Blocked, Walker},
@@ -173,7 +173,11 @@ fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
 
 /// The command with its blank left empty, and with a slightly different answer.
 fn wrong_blanks(block: &Block, task: &Task) -> Vec<Attempt> {
-    let Block::Find { command, given: Given::AllBut(before, after) | Given::Blank { before, after, .. }, .. } = block
+    let Block::Find {
+        command,
+        given: CommandHint::AllBut(before, after) | CommandHint::Blank { before, after, .. },
+        ..
+    } = block
     else {
         return Vec::new();
     };

@@ -28,7 +28,7 @@ pub use error_index::ErrorIndex;
 pub use facts::Facts;
 pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, Wrong};
 pub use glossary::{Term, glossary, parse_glossary};
-pub use ottla_prose::{Block, Chapter, Given, StepHead, blocks, course};
+pub use ottla_prose::{Block, Chapter, CommandHint, StepHead, blocks, course};
 pub use ottla_view::messages::PauseReason;
 pub use patience::Patience;
 pub use predicate::{
@@ -38,6 +38,9 @@ pub use predicate::{
 };
 pub use session::{GoalState, SavedSession, Session};
 pub use step::{Step, StepError};
+
+#[allow(deprecated)]
+pub use ottla_prose::Given;
 
 #[allow(deprecated)]
 pub use ottla_view::messages::WaitsFor;

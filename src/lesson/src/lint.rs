@@ -1,7 +1,7 @@
 //! Static checks of a lesson: its position in the course, its terms and its length. Each finding says what is wrong and
 //! where.
 
-use crate::{Block, Finding, Given, Lesson, StepHead, Term, course};
+use crate::{Block, CommandHint, Finding, Lesson, StepHead, Term, course};
 
 /// The allowed duration of a lesson, in minutes.
 const MINUTES: std::ops::RangeInclusive<u32> = 3..=8;
@@ -80,7 +80,9 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
             }
             Block::Step(step) => all
                 .extend([Some(&step.name), step.later.as_ref()].into_iter().flatten().filter_map(|text| shouts(text))),
-            Block::Find { given: Given::Words(words) | Given::Blank { instruction: words, .. }, .. } => {
+            Block::Find {
+                given: CommandHint::Words(words) | CommandHint::Blank { instruction: words, .. }, ..
+            } => {
                 all.extend(shouts(words));
             }
             Block::Run { .. } | Block::Type { .. } | Block::Find { .. } | Block::Check(_) => {}

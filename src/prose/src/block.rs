@@ -48,7 +48,7 @@ pub enum Block {
         /// The whole command.
         command: String,
         /// The part of it that is shown.
-        given: Given,
+        given: CommandHint,
     },
     /// A caption for an element of the diagram, shown while that element is present.
     Look {
@@ -91,7 +91,7 @@ pub struct DocLink {
 
 /// The part that is shown of a command that the learner has to work out.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Given {
+pub enum CommandHint {
     /// The command with one blank: the text before and after it.
     AllBut(String, String),
     /// Only an instruction that says what the command must do.

@@ -2,7 +2,7 @@
 //!
 //! HTML is generated only from Markdown. Raw HTML in a lesson is shown as text.
 
-use crate::{Block, Given, Place, Reference, Scene, StepHead};
+use crate::{Block, CommandHint, Place, Reference, Scene, StepHead};
 use pulldown_cmark::{Event, Options, Parser, html};
 use serde::Deserialize;
 
@@ -13,13 +13,13 @@ struct Question {
     answers: Vec<String>,
     correct: u32,
     because: String,
-    #[serde(default = "patience")]
+    #[serde(default = "default_delay_seconds")]
     after: u64,
 }
 
 /// The default delay before a prediction pauses time, in virtual seconds. Most lessons' commands finish their output
 /// within it.
-fn patience() -> u64 {
+fn default_delay_seconds() -> u64 {
     15
 }
 
@@ -118,11 +118,14 @@ fn find(name: &str, rest: &str, inner: &str) -> Result<Block, String> {
         if instruction.is_empty() {
             return Err(format!(":::{name}: add an instruction, or a blank between [[ and ]]"));
         }
-        return Ok(Block::Find { terminal, command: inner.to_owned(), given: Given::Words(instruction) });
+        return Ok(Block::Find { terminal, command: inner.to_owned(), given: CommandHint::Words(instruction) });
     };
     let (command, before, after) = (format!("{before}{answer}{after}"), before.to_owned(), after.to_owned());
-    let given =
-        if instruction.is_empty() { Given::AllBut(before, after) } else { Given::Blank { instruction, before, after } };
+    let given = if instruction.is_empty() {
+        CommandHint::AllBut(before, after)
+    } else {
+        CommandHint::Blank { instruction, before, after }
+    };
     Ok(Block::Find { terminal, command, given })
 }
 
@@ -188,9 +191,10 @@ mod tests {
                     :::find 1 Test it\n[[ -f x ]]\n:::\n:::summary\n- One\n:::\n:::reference\nsettings = [\"acks\"]\n:::\n";
         let all = blocks(body).unwrap();
         assert_eq!(all[0], Block::Objective("<p>Learn <code>acks</code>.</p>\n".into()));
-        let given = Given::Blank { instruction: "Add the option".into(), before: "ls ".into(), after: " x".into() };
+        let given =
+            CommandHint::Blank { instruction: "Add the option".into(), before: "ls ".into(), after: " x".into() };
         assert_eq!(all[1], Block::Find { terminal: 0, command: "ls -l x".into(), given });
-        let given = Given::Words("Test it".into());
+        let given = CommandHint::Words("Test it".into());
         assert_eq!(all[2], Block::Find { terminal: 0, command: "[[ -f x ]]".into(), given });
         assert_eq!(all[3], Block::Summary("<ul>\n<li>One</li>\n</ul>\n".into()));
         assert_eq!(all[4], Block::Reference(Reference { settings: vec!["acks".into()], ..Reference::default() }));
@@ -211,9 +215,9 @@ mod tests {
             (&["tips".to_owned()][..], Some(false))
         );
         assert_eq!(all[2], Block::Type { terminal: 1, line: "two euros".into() });
-        let given = Given::AllBut("ls ".into(), " x".into());
+        let given = CommandHint::AllBut("ls ".into(), " x".into());
         assert_eq!(all[3], Block::Find { terminal: 0, command: "ls -l x".into(), given });
-        let given = Given::Words("List all files".into());
+        let given = CommandHint::Words("List all files".into());
         assert_eq!(all[4], Block::Find { terminal: 0, command: "ls -a".into(), given });
         assert!(matches!(&all[5], Block::Look { place, .. } if place.as_str() == "record:tips-0@1"));
         assert!(matches!(&all[6], Block::Step(head) if head.scene.is_none()));

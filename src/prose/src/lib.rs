@@ -6,19 +6,23 @@
 mod block;
 mod body;
 mod check;
+mod command_name;
+mod compat;
 mod course;
-mod deed;
 mod definitions;
 mod prose;
 mod scene;
 
-pub use block::{Block, DocLink, Given, Reference, StepHead};
+pub use block::{Block, CommandHint, DocLink, Reference, StepHead};
 pub use body::blocks;
 pub use check::{Outcome, TaskCheck};
-pub use course::{Chapter, LearningPath, course, paths};
 #[allow(deprecated)]
-pub use deed::does;
-pub use deed::tool;
+pub use command_name::does;
+pub use command_name::tool;
+pub use course::{Chapter, LearningPath, course, paths};
 pub use definitions::Definitions;
 pub use prose::{Prose, halves};
 pub use scene::{MARKS, Mark, PLACES, Place, PlaceError, Scene, Show};
+
+#[allow(deprecated)]
+pub use crate::compat::Given;

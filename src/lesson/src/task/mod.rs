@@ -17,7 +17,7 @@ mod tests;
 pub(crate) use arguments::Arguments;
 pub(crate) use requirement::Requirement;
 
-use crate::{Block, Given, Lesson};
+use crate::{Block, CommandHint, Lesson};
 use ottla_lab::{Action, ActionId, Lab};
 use ottla_prose::TaskCheck;
 use ottla_view::{Mistake, TaskStatus};
@@ -125,10 +125,10 @@ pub(crate) fn tasks(lesson: &Lesson) -> Vec<Task> {
             }
             Block::Find { terminal, command, given } => {
                 let shown = match given {
-                    Given::AllBut(before, after) | Given::Blank { before, after, .. } => {
+                    CommandHint::AllBut(before, after) | CommandHint::Blank { before, after, .. } => {
                         Some(format!("{before}{after}"))
                     }
-                    Given::Words(_) => None,
+                    CommandHint::Words(_) => None,
                 };
                 (terminal, command, requirement::derive(command, shown.as_deref(), &check))
             }

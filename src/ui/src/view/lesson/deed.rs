@@ -6,7 +6,7 @@ use crate::{
     text::{lesson as lesson_words, steps as words},
     view::kit::{Button, Glyph, use_act},
 };
-use ottla_prose::{Block, Given};
+use ottla_prose::{Block, CommandHint};
 use ottla_view::TaskStatus;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -88,7 +88,7 @@ fn type_line(key: &str, terminal: u32, line: &str, act: &Callback<Action>) -> Ht
 struct FindProps {
     terminal: u32,
     command: String,
-    given: Given,
+    given: CommandHint,
 }
 
 /// A command that the learner works out, by filling in a blank or by typing it from a description.
@@ -109,8 +109,10 @@ fn Find(props: &FindProps) -> Html {
         })
     };
     let (before, behind) = match &props.given {
-        Given::AllBut(before, behind) | Given::Blank { before, after: behind, .. } => (before.clone(), behind.clone()),
-        Given::Words(words) => {
+        CommandHint::AllBut(before, behind) | CommandHint::Blank { before, after: behind, .. } => {
+            (before.clone(), behind.clone())
+        }
+        CommandHint::Words(words) => {
             return html! {
                 <div class="command is-find" data-terminal={props.terminal.to_string()}>
                     <p><b>{ words }</b>{ " " }<span class="muted">{ words::in_terminal(props.terminal) }</span></p>
@@ -130,7 +132,7 @@ fn Find(props: &FindProps) -> Html {
     let (class, style) = box_attributes(&props.command);
     html! {
         <form class={classes!(class, "is-gap")} ~style={style} data-terminal={props.terminal.to_string()} {onsubmit}>
-            if let Given::Blank { instruction, .. } = &props.given { <p>{ instruction }</p> }
+            if let CommandHint::Blank { instruction, .. } = &props.given { <p>{ instruction }</p> }
             <div class="command-gap">
                 <code>{ highlighted(&before) }</code>
                 <input ref={gap} type="text" class="mono" aria-label={words::GAP} placeholder={words::GAP} autocapitalize="off"
