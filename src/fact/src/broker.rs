@@ -68,14 +68,14 @@ pub struct MemberFact {
     /// The member's id.
     pub member: String,
     /// What it had to do.
-    pub missed: Missed,
+    pub missed: MissedDeadline,
     /// How long that was waited for, in milliseconds.
     pub allowed_ms: u64,
 }
 
 /// What a member of a group has to do in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Missed {
+pub enum MissedDeadline {
     /// To send a heartbeat (`session.timeout.ms`).
     Heartbeat,
     /// To ask for the next records (`max.poll.interval.ms`).
@@ -88,9 +88,9 @@ impl Display for MemberFact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let MemberFact { group, member, missed, allowed_ms } = self;
         f.write_str(&match missed {
-            Missed::Heartbeat => msg!(event_member_expired, group, member, allowed_ms),
-            Missed::Poll => msg!(event_member_poll_timeout, group, member, allowed_ms),
-            Missed::Rebalance => msg!(event_member_rebalance_timeout, group, member, allowed_ms),
+            MissedDeadline::Heartbeat => msg!(event_member_expired, group, member, allowed_ms),
+            MissedDeadline::Poll => msg!(event_member_poll_timeout, group, member, allowed_ms),
+            MissedDeadline::Rebalance => msg!(event_member_rebalance_timeout, group, member, allowed_ms),
         })
     }
 }

@@ -4,6 +4,7 @@
 //! Code reads a fact's fields. Its `Display` text is only for people and is never parsed.
 
 mod broker;
+mod compat;
 mod controller;
 mod log;
 mod partition;
@@ -12,15 +13,18 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-pub use broker::{BrokerFact, MemberFact, Missed};
+pub use broker::{BrokerFact, MemberFact, MissedDeadline};
 pub use controller::{BrokerChange, Change, ControllerFact, Decision, PartitionChange, QuorumFact, Reason, RoleName};
-pub use log::{Because, DeletedSegment, LogFact, Stored};
+pub use log::{CoordinatorState, DeletedSegment, DeletionCause, LogFact};
 pub use partition::TopicPartition;
 
 /// The name of a partition in facts.
 pub type PartitionName = TopicPartition;
 
 use std::fmt::{Display, Formatter, Result};
+
+#[allow(deprecated)]
+pub use crate::compat::{Because, Missed, Stored};
 
 /// An event in a broker or a controller.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -80,12 +80,12 @@ pub enum LogFact {
         bytes: [u64; 2],
     },
     /// A coordinator has read what its partition holds, and serves.
-    Loaded(Stored),
+    Loaded(CoordinatorState),
 }
 
 /// Whose state a partition of one of Kafka's own topics holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stored {
+pub enum CoordinatorState {
     /// That of groups.
     Groups,
     /// That of transactions, in this epoch of the coordinator.
@@ -100,12 +100,12 @@ pub struct DeletedSegment {
     /// Its first offset.
     pub base_offset: i64,
     /// Why.
-    pub because: Because,
+    pub because: DeletionCause,
 }
 
 /// Why a segment went.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Because {
+pub enum DeletionCause {
     /// It lay before the log start offset.
     LogStart,
     /// The log was larger than this (`retention.bytes`).
@@ -147,9 +147,11 @@ impl Display for LogFact {
                 bytes_after = bytes[1],
                 bytes_before = bytes[0]
             )),
-            LogFact::Loaded(Stored::Groups) => f.write_str(msg!(event_groups_loaded)),
-            LogFact::Loaded(Stored::Transactions(epoch)) => f.write_str(&msg!(event_transactions_loaded, epoch)),
-            LogFact::Loaded(Stored::ShareStates) => f.write_str(msg!(event_share_state_loaded)),
+            LogFact::Loaded(CoordinatorState::Groups) => f.write_str(msg!(event_groups_loaded)),
+            LogFact::Loaded(CoordinatorState::Transactions(epoch)) => {
+                f.write_str(&msg!(event_transactions_loaded, epoch))
+            }
+            LogFact::Loaded(CoordinatorState::ShareStates) => f.write_str(msg!(event_share_state_loaded)),
         }
     }
 }
@@ -158,9 +160,9 @@ impl Display for DeletedSegment {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let offset = self.base_offset;
         f.write_str(&match self.because {
-            Because::LogStart => msg!(event_segment_below_start, offset),
-            Because::Size(bytes) => msg!(event_segment_over_size, offset, bytes),
-            Because::Time(ms) => msg!(event_segment_expired, offset, ms),
+            DeletionCause::LogStart => msg!(event_segment_below_start, offset),
+            DeletionCause::Size(bytes) => msg!(event_segment_over_size, offset, bytes),
+            DeletionCause::Time(ms) => msg!(event_segment_expired, offset, ms),
         })
     }
 }

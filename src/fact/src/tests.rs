@@ -35,7 +35,7 @@ fn sentences() {
             Fact::Log(
                 place(),
                 LogFact::SegmentsDeleted {
-                    segments: vec![deleted(0, Because::Time(20_000)), deleted(2, Because::Size(100))],
+                    segments: vec![deleted(0, DeletionCause::Time(20_000)), deleted(2, DeletionCause::Size(100))],
                     rolled: true,
                     log_start_offset: 3,
                 },

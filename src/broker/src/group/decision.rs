@@ -6,7 +6,7 @@ pub(super) use crate::refusal::Refusal;
 use super::{record::GroupRecord, share::StateWork};
 use crate::connections::RequestId;
 use bytes::Bytes;
-use ottla_fact::{MemberFact, Missed};
+use ottla_fact::{MemberFact, MissedDeadline};
 use ottla_wire::ResponseKind;
 use std::collections::BTreeMap;
 
@@ -45,7 +45,7 @@ pub(super) struct Outcome {
 
 impl Outcome {
     /// A member did not do in time what it had to.
-    pub(super) fn put_out(&mut self, group: &str, member: &str, missed: Missed, allowed_ms: i32) {
+    pub(super) fn put_out(&mut self, group: &str, member: &str, missed: MissedDeadline, allowed_ms: i32) {
         let allowed_ms = u64::try_from(allowed_ms).unwrap_or(0);
         self.late.push(MemberFact { group: group.to_owned(), member: member.to_owned(), missed, allowed_ms });
     }

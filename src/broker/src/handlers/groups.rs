@@ -10,7 +10,7 @@ use crate::{
     share::STATE_TOPIC,
 };
 use bytes::Bytes;
-use ottla_fact::{Fact, LogFact, PartitionName, Stored};
+use ottla_fact::{CoordinatorState, Fact, LogFact, PartitionName};
 use ottla_log::Verification;
 use ottla_records::{BatchBuilder, Compression, EndTransactionMarker, Limits, TimestampType};
 use ottla_wire::{
@@ -326,7 +326,7 @@ impl Broker {
             }
         });
         self.groups.loaded(index, cx.now(), cx.wall_ms(), self.image.as_ref());
-        cx.note(Fact::Log(PartitionName::new(OFFSETS_TOPIC, index), LogFact::Loaded(Stored::Groups)));
+        cx.note(Fact::Log(PartitionName::new(OFFSETS_TOPIC, index), LogFact::Loaded(CoordinatorState::Groups)));
     }
 }
 

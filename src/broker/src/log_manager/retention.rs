@@ -2,7 +2,7 @@
 //! invariant: a replica deletes by its own clock and its own configs, below its own high watermark.
 
 use crate::node::Broker;
-use ottla_fact::{Because, DeletedSegment, Fact, LogFact, PartitionName};
+use ottla_fact::{DeletedSegment, DeletionCause, Fact, LogFact, PartitionName};
 use ottla_log::{Deleted, DeletionReason, LogConfig};
 use ottla_world::Context;
 
@@ -38,9 +38,9 @@ impl Broker {
 
 fn told(deleted: &Deleted, config: &LogConfig, log_start_offset: i64) -> LogFact {
     let because = |reason| match reason {
-        DeletionReason::LogStartOffset => Because::LogStart,
-        DeletionReason::RetentionSize => Because::Size(config.retention_bytes),
-        DeletionReason::RetentionTime => Because::Time(config.retention_ms),
+        DeletionReason::LogStartOffset => DeletionCause::LogStart,
+        DeletionReason::RetentionSize => DeletionCause::Size(config.retention_bytes),
+        DeletionReason::RetentionTime => DeletionCause::Time(config.retention_ms),
     };
     let one = |(base, reason): &(i64, DeletionReason)| DeletedSegment { base_offset: *base, because: because(*reason) };
     let segments = deleted.segments.iter().map(one).collect();

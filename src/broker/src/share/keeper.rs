@@ -13,7 +13,7 @@ use crate::{
     replica::{TopicIdPartition, coordinator_error},
 };
 use bytes::Bytes;
-use ottla_fact::{Fact, LogFact, PartitionName, Stored};
+use ottla_fact::{CoordinatorState, Fact, LogFact, PartitionName};
 use ottla_log::Verification;
 use ottla_records::{BatchBuilder, Compression, Limits, TimestampType};
 use ottla_wire::{ErrorCode, RequestKind};
@@ -154,7 +154,7 @@ impl Broker {
                 }
             }
         });
-        cx.note(Fact::Log(PartitionName::new(STATE_TOPIC, place.1), LogFact::Loaded(Stored::ShareStates)));
+        cx.note(Fact::Log(PartitionName::new(STATE_TOPIC, place.1), LogFact::Loaded(CoordinatorState::ShareStates)));
     }
 
     /// Writes old states anew from time to time, and lets go of what the log holds before them.

@@ -8,7 +8,7 @@ use super::protocol::LastAssignment;
 use super::{Asked, Consumer};
 use crate::network::{Outcome, coordinator_node_id};
 use crate::{JavaError, Node};
-use ottla_fact::{Fact, MemberFact, Missed};
+use ottla_fact::{Fact, MemberFact, MissedDeadline};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, group_id,
     messages::{FindCoordinatorRequest, FindCoordinatorResponse, HeartbeatRequest},
@@ -271,7 +271,7 @@ impl Consumer {
         cx.note(Fact::Member(MemberFact {
             group: self.config.group_id.clone().unwrap_or_default(),
             member: self.coordinator.member_id.clone(),
-            missed: Missed::Poll,
+            missed: MissedDeadline::Poll,
             allowed_ms: self.config.max_poll_interval_ms,
         }));
     }

@@ -56,9 +56,9 @@ fn of_log(topic: String, partition: i32, what: &LogFact) -> EventKind {
 
 fn of_member(late: &MemberFact) -> EventKind {
     let missed = match late.missed {
-        fact::Missed::Heartbeat => MissedDeadline::Heartbeat,
-        fact::Missed::Poll => MissedDeadline::Poll,
-        fact::Missed::Rebalance => MissedDeadline::Rebalance,
+        fact::MissedDeadline::Heartbeat => MissedDeadline::Heartbeat,
+        fact::MissedDeadline::Poll => MissedDeadline::Poll,
+        fact::MissedDeadline::Rebalance => MissedDeadline::Rebalance,
     };
     let (group, member) = (late.group.clone(), late.member.clone());
     EventKind::MemberLate { group, member, missed, allowed_ms: late.allowed_ms }

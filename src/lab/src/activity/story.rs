@@ -2,7 +2,7 @@
 //! the clients' own frames, except for segment deletions, which the brokers report.
 
 use super::remembered::Remembered;
-use ottla_fact::{Because, DeletedSegment, PartitionName};
+use ottla_fact::{DeletedSegment, DeletionCause, PartitionName};
 use ottla_records::{Batch, Limits, Record, TimestampType};
 use ottla_world::{Pid, Time};
 use std::collections::BTreeMap;
@@ -194,9 +194,9 @@ impl Story {
     pub(super) fn retire(&mut self, at: Time, name: &PartitionName, segments: &[DeletedSegment]) {
         for segment in segments {
             let by = match segment.because {
-                Because::Time(_) => RetiredBy::Time,
-                Because::Size(_) => RetiredBy::Size,
-                Because::LogStart => RetiredBy::LogStart,
+                DeletionCause::Time(_) => RetiredBy::Time,
+                DeletionCause::Size(_) => RetiredBy::Size,
+                DeletionCause::LogStart => RetiredBy::LogStart,
             };
             let (topic, partition) = (name.topic.clone(), name.partition);
             self.retired.push(Retired { at, topic, partition, base_offset: segment.base_offset, by });

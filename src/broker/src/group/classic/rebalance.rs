@@ -5,7 +5,7 @@ use super::{
     super::{Clock, Outcome},
     ClassicGroup, ClassicGroupState, JoinTimer, Member, join, sync,
 };
-use ottla_fact::Missed;
+use ottla_fact::MissedDeadline;
 use ottla_wire::{ErrorCode, ResponseKind};
 use ottla_world::mutation::{self, Mutation};
 use std::collections::BTreeMap;
@@ -87,7 +87,7 @@ impl ClassicGroup {
         let missing: Vec<String> = self.members.values().filter(missing).map(|m| m.id.clone()).collect();
         let allowed_ms = self.rebalance_timeout_ms() as i32;
         for id in missing {
-            out.put_out(&self.id, &id, Missed::Rebalance, allowed_ms);
+            out.put_out(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
             self.remove(&id);
         }
         if !self.elect_joined_leader() && !self.members.is_empty() {

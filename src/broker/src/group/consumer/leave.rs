@@ -10,7 +10,7 @@ use super::{
     record::{Current, MemberState, Owned},
     step::Step,
 };
-use ottla_fact::Missed;
+use ottla_fact::MissedDeadline;
 use ottla_wire::{
     ErrorCode,
     messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse},
@@ -125,8 +125,8 @@ impl Step<'_> {
             _ => {
                 let Some(member) = self.members.get(id) else { return };
                 let (missed, allowed_ms) = match due {
-                    Due::Session => (Missed::Heartbeat, self.session_timeout_ms(id)),
-                    _ => (Missed::Rebalance, member.subscription.rebalance_timeout_ms),
+                    Due::Session => (MissedDeadline::Heartbeat, self.session_timeout_ms(id)),
+                    _ => (MissedDeadline::Rebalance, member.subscription.rebalance_timeout_ms),
                 };
                 let group = self.id.clone();
                 self.out.put_out(&group, id, missed, allowed_ms);

@@ -10,7 +10,7 @@ use crate::{
     group::consumer::record::StoredEpoch,
     share::{ShareKey, StateOp, UNKNOWN},
 };
-use ottla_fact::Missed;
+use ottla_fact::MissedDeadline;
 use std::{borrow::Cow, ops::Deref};
 
 /// What is decided so far. It reads like the group that it will be.
@@ -103,7 +103,7 @@ impl<'a> ShareStep<'a> {
     pub(in crate::group) fn time_is_up(&mut self, id: &str) {
         if self.members.contains_key(id) {
             let allowed_ms = self.setting_ms("share.session.timeout.ms", self.scene.config.share.session_timeout_ms);
-            self.out.put_out(&self.group.id, id, Missed::Heartbeat, allowed_ms);
+            self.out.put_out(&self.group.id, id, MissedDeadline::Heartbeat, allowed_ms);
             self.fence(id);
         }
     }

@@ -20,7 +20,7 @@ use crate::{
     replica::{TopicIdPartition, coordinator_error},
     transaction::{Home, Moment, TransactionCoordinator, Write, record, state::TransactionVersion},
 };
-use ottla_fact::{Fact, LogFact, PartitionName, Stored};
+use ottla_fact::{CoordinatorState, Fact, LogFact, PartitionName};
 use ottla_log::Verification as Proof;
 use ottla_records::{BatchBuilder, Compression, Limits, TimestampType};
 use ottla_wire::{ApiKey, ErrorCode, Request, TopicPartition};
@@ -239,7 +239,7 @@ impl Broker {
             }
         });
         coordinator.loaded(place.1, cx.now());
-        let what = LogFact::Loaded(Stored::Transactions(epoch));
+        let what = LogFact::Loaded(CoordinatorState::Transactions(epoch));
         cx.note(Fact::Log(PartitionName::new(TRANSACTION_TOPIC, place.1), what));
     }
 }
