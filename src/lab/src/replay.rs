@@ -88,7 +88,7 @@ pub(crate) fn digest(disks: &DiskContents) -> u64 {
             all.extend_from_slice(&content.tail());
         }
     }
-    Extent::of(all).hash() as u64
+    Extent::intern(all).hash() as u64
 }
 
 impl StoredOrigin {

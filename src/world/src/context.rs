@@ -2,8 +2,8 @@
 //! after the input is handled; only the host's own disk is written at once (its page cache).
 
 use crate::{
-    ConnectionId, Disk, Ends, Fd, FlushId, HostId, Ids, Note, Noted, OtherDisks, Pid, Process, ProcessInfo, Resolver,
-    Rng, Signal, Sink, Stdio, TerminalId, Time,
+    ConnectionId, Disk, Ends, Fd, FlushId, HostId, Ids, Note, NoteData, OtherDisks, Pid, Process, ProcessInfo,
+    Resolver, Rng, Signal, Sink, Stdio, TerminalId, Time,
     containers::{Containers, NO_CONTAINERS},
 };
 use bytes::Bytes;
@@ -304,7 +304,7 @@ impl<'a> Context<'a> {
     }
 
     /// Tells those who watch what happened: a fact that can say itself, or a text.
-    pub fn note(&mut self, what: impl Noted) {
+    pub fn note(&mut self, what: impl NoteData) {
         self.outputs.push(Output::Note { note: Note::new(what) });
     }
 

@@ -88,8 +88,8 @@ impl JournalHeader {
 /// JSON that says something else than expected is no damage if another version wrote it.
 fn blame(other_version: Option<&str>, line: usize, error: &serde_json::Error) -> JournalError {
     // Each line is a text of its own for the reader of JSON, and a value has no place.
-    let (place, told) = (format!(" at line {} column {}", error.line(), error.column()), error.to_string());
-    let reason = told.strip_suffix(&place).unwrap_or(&told).to_owned();
+    let (place, error_of) = (format!(" at line {} column {}", error.line(), error.column()), error.to_string());
+    let reason = error_of.strip_suffix(&place).unwrap_or(&error_of).to_owned();
     match other_version.filter(|_| error.is_data()) {
         Some(engine) => JournalError::Foreign { line, engine: engine.escape_debug().to_string(), reason },
         None => JournalError::Line { line, reason },
@@ -166,12 +166,12 @@ mod tests {
         let other = parse(&format!("\u{feff}{}\r\n{entry}\r\n\r\n", header("99.1", ""))).unwrap();
         assert_eq!((other.header.other_version(), other.entries.len()), (Some("99.1"), 1));
         assert_eq!(parse(&header(ENGINE_VERSION, "")).unwrap().header.other_version(), None);
-        let told = |text: &str| parse(text).unwrap_err().to_string();
-        let newer = told(&header("99.1", r#","zone":1"#));
+        let error_of = |text: &str| parse(text).unwrap_err().to_string();
+        let newer = error_of(&header("99.1", r#","zone":1"#));
         assert!(newer.starts_with("line 1: version 99.1 of Ottla wrote this") && newer.contains("`zone`"), "{newer}");
-        let newer = told(&format!("{}\n{entry}\n\n{{\"at\":1,\"input\":{{\"warp\":9}}}}", header("99.1", "")));
+        let newer = error_of(&format!("{}\n{entry}\n\n{{\"at\":1,\"input\":{{\"warp\":9}}}}", header("99.1", "")));
         assert!(newer.starts_with("line 4: version 99.1") && !newer.contains("column"), "{newer}");
-        let ours = told(&header(ENGINE_VERSION, r#","zone":1"#));
+        let ours = error_of(&header(ENGINE_VERSION, r#","zone":1"#));
         assert!(ours.starts_with("line 1: unknown field `zone`"), "{ours}");
     }
 }

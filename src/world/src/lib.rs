@@ -4,6 +4,7 @@
 //! A world is a plain value, so cloning it creates a checkpoint. The same seed and inputs give the same run, natively
 //! and in wasm. This crate knows nothing about Kafka.
 
+mod compat;
 mod containers;
 mod context;
 mod digest;
@@ -30,11 +31,14 @@ pub use fault::Fault;
 pub use ids::{CaptureId, ConnectionId, FlushId, HostId, Ids, Pid, PipeId, TerminalId};
 pub use journal::{ENGINE_VERSION, Journal, JournalEntry, JournalError, JournalHeader};
 pub use link::Link;
-pub use note::{Note, Noted};
+pub use note::{Note, NoteData};
 pub use ottla_text::{TextError, plain, text_of};
-pub use process::{ConnectError, ExitStatus, Input, Process, ProcessInfo, ProcessState, Signal, Stated};
+pub use process::{ConnectError, ExitStatus, Input, Process, ProcessDigest, ProcessInfo, ProcessState, Signal};
 pub use rng::Rng;
 pub use stdio::{Fd, Sink, Source, Stdio};
 pub use time::Time;
 pub use trace::TraceEvent;
 pub use world::{Ends, OtherDisks, Terminal, World, WorldConfig};
+
+#[allow(deprecated)]
+pub use crate::compat::{Noted, Stated};

@@ -40,7 +40,7 @@ pub struct Link {
 
 /// What becomes of a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Passage {
+pub(crate) enum Delivery {
     /// It arrives after so many microseconds.
     Arrives(u64),
     /// It is lost. What becomes of it next depends on the link as it is then.
@@ -58,10 +58,10 @@ pub(crate) struct Retransmission {
 
 impl Link {
     /// Draws what becomes of a segment; `syn` asks for a connection.
-    pub(crate) fn draw(&mut self, syn: bool) -> Passage {
+    pub(crate) fn draw(&mut self, syn: bool) -> Delivery {
         let travel_us = self.travel_us();
         if self.lose_next == 0 && !self.is_lost() {
-            return Passage::Arrives(travel_us);
+            return Delivery::Arrives(travel_us);
         }
         self.lose_next = self.lose_next.saturating_sub(1);
         let (timeout_us, left) = match syn {
@@ -69,16 +69,16 @@ impl Link {
             false => ((RTO_MIN_US + 2 * (self.latency_us + self.extra_us)).min(RTO_MAX_US), MAX_RETRANSMISSIONS),
         };
         match self.loss_percent {
-            0 => Passage::Arrives(timeout_us + travel_us),
-            _ => Passage::Lost(Retransmission { timeout_us, left }),
+            0 => Delivery::Arrives(timeout_us + travel_us),
+            _ => Delivery::Lost(Retransmission { timeout_us, left }),
         }
     }
 
     /// Draws what becomes of a segment whose timeout is over; `None` if its sender gives up.
-    pub(crate) fn draw_again(&mut self, last: Retransmission) -> Option<Passage> {
+    pub(crate) fn draw_again(&mut self, last: Retransmission) -> Option<Delivery> {
         let next =
             Retransmission { timeout_us: (2 * last.timeout_us).min(RTO_MAX_US), left: last.left.checked_sub(1)? };
-        Some(if self.cut || self.is_lost() { Passage::Lost(next) } else { Passage::Arrives(self.travel_us()) })
+        Some(if self.cut || self.is_lost() { Delivery::Lost(next) } else { Delivery::Arrives(self.travel_us()) })
     }
 
     fn travel_us(&mut self) -> u64 {

@@ -8,17 +8,17 @@ use std::{
 };
 
 /// What can be noted: data of any type that has a sentence.
-pub trait Noted: Any + Debug + Display + Send + Sync {}
+pub trait NoteData: Any + Debug + Display + Send + Sync {}
 
-impl<T: Any + Debug + Display + Send + Sync> Noted for T {}
+impl<T: Any + Debug + Display + Send + Sync> NoteData for T {}
 
 /// Something that a process noted.
 #[derive(Clone)]
-pub struct Note(Arc<dyn Noted>);
+pub struct Note(Arc<dyn NoteData>);
 
 impl Note {
     /// A note of this.
-    pub fn new(what: impl Noted) -> Note {
+    pub fn new(what: impl NoteData) -> Note {
         Note(Arc::new(what))
     }
 

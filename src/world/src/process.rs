@@ -9,17 +9,17 @@ use std::{any::Any, fmt::Debug};
 /// What a digest of a run takes from a process: all of its state. Without the feature `digest` nobody asks, and the page does without the
 /// code that writes out every type there is.
 #[cfg(feature = "digest")]
-pub trait Stated: Debug {}
+pub trait ProcessDigest: Debug {}
 
 #[cfg(feature = "digest")]
-impl<T: Debug> Stated for T {}
+impl<T: Debug> ProcessDigest for T {}
 
 /// What a digest of a run takes from a process: nothing, where none is made.
 #[cfg(not(feature = "digest"))]
-pub trait Stated {}
+pub trait ProcessDigest {}
 
 #[cfg(not(feature = "digest"))]
-impl<T> Stated for T {}
+impl<T> ProcessDigest for T {}
 
 #[cfg(not(feature = "digest"))]
 impl Debug for dyn Process {
@@ -32,7 +32,7 @@ impl Debug for dyn Process {
 ///
 /// `handle` is called with one input at a time and answers through the context. `next_wakeup` is asked after each input:
 /// timers are data of the process, the world only rings once.
-pub trait Process: Stated {
+pub trait Process: ProcessDigest {
     /// The name `jps` and `ps` show, such as `Kafka`.
     fn name(&self) -> &str;
     /// Takes one input; all effects go through `cx`.

@@ -54,7 +54,7 @@ impl Assembly {
 
     /// Adds a chunk. Its bytes are shared with identical extents in other files and labs.
     pub fn chunk(&mut self, data: impl Into<Bytes>) {
-        let extent = Extent::of(data);
+        let extent = Extent::intern(data);
         self.chunks.insert(extent.hash(), extent);
     }
 

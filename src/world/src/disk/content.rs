@@ -43,7 +43,7 @@ impl Content {
             let tail = Arc::make_mut(&mut self.tail);
             data = tail.append(data);
             if tail.len() as u64 == EXTENT_BYTES {
-                let extent = Extent::of(std::mem::take(tail).bytes());
+                let extent = Extent::intern(std::mem::take(tail).bytes());
                 Arc::make_mut(&mut self.full).push(extent);
             }
         }

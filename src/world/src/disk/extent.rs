@@ -17,7 +17,7 @@ pub struct Extent {
 
 impl Extent {
     /// The extent with these bytes, shared with those that have the same.
-    pub fn of(data: impl Into<Bytes>) -> Extent {
+    pub fn intern(data: impl Into<Bytes>) -> Extent {
         let bytes = data.into();
         let hash = XxHash3_128::oneshot(&bytes);
         POOL.with_borrow_mut(|pool| Extent { hash, bytes: pool.shared(hash, bytes) })
@@ -97,7 +97,7 @@ mod tests {
     fn equal_bytes_are_kept_once_and_let_go() {
         let_go();
         let data = |n: u8| vec![n; EXTENT_BYTES as usize];
-        let (one, same, other) = (Extent::of(data(1)), Extent::of(data(1)), Extent::of(data(2)));
+        let (one, same, other) = (Extent::intern(data(1)), Extent::intern(data(1)), Extent::intern(data(2)));
         assert_eq!(one.bytes().as_ptr(), same.bytes().as_ptr());
         assert_ne!(one.hash(), other.hash());
         assert_eq!(held(), 2);

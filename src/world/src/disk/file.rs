@@ -85,9 +85,9 @@ impl File {
         let extra = self.data.len().saturating_sub(durable.len());
         let mut left = durable.clone();
         if appended_only && extra > 0 && rng.chance(1, 2) {
-            let kept = rng.between(0, extra);
-            let torn = rng.below(kept.min(16) + 1);
-            left.append(&self.data.read(durable.len(), kept - torn));
+            let retained = rng.between(0, extra);
+            let torn = rng.below(retained.min(16) + 1);
+            left.append(&self.data.read(durable.len(), retained - torn));
             left.append(&vec![0xa5; torn as usize]);
         }
         self.durable = Durable::Prefix(left.len());

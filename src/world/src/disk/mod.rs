@@ -5,18 +5,18 @@
 //! system. A failing device changes nothing any more, as a file system that was remounted read-only: what stands in the
 //! page cache can still be read, every change and every flush is refused. Cloning shares all data.
 
+mod allowance;
 mod change;
 mod content;
 mod extent;
 mod file;
-mod room;
 mod tail;
 
+pub(crate) use allowance::{Allowance, LOW_BYTES};
 pub use change::DiskChange;
 pub use content::Content;
 pub(crate) use extent::let_go;
 pub use extent::{EXTENT_BYTES, Extent};
-pub(crate) use room::{LOW_BYTES, Room};
 
 use crate::{Digest, Rng};
 use bytes::Bytes;
@@ -48,7 +48,7 @@ pub struct Disk {
     dirty_files: u64,
     capacity_bytes: Option<u64>,
     /// Its part of the room that it shares with others, if it does.
-    room: Option<Room>,
+    room: Option<Allowance>,
     failing: bool,
     refused: Option<DiskError>,
     changes: Option<Vec<DiskChange>>,
@@ -101,11 +101,11 @@ impl Disk {
         self.refused.take()
     }
 
-    pub(crate) fn set_room(&mut self, room: Option<Room>) {
+    pub(crate) fn set_room(&mut self, room: Option<Allowance>) {
         self.room = room;
     }
 
-    pub(crate) fn room_mut(&mut self) -> Option<&mut Room> {
+    pub(crate) fn room_mut(&mut self) -> Option<&mut Allowance> {
         self.room.as_mut()
     }
 

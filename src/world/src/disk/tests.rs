@@ -87,8 +87,8 @@ fn an_append_is_told_by_what_was_appended() {
     disk.append("a", b"more").unwrap();
     disk.flush("a").unwrap();
     disk.rename("a", "b").unwrap();
-    let told: u64 = disk.take_changes().iter().map(DiskChange::bytes).sum();
-    assert_eq!(told, 4);
+    let reported: u64 = disk.take_changes().iter().map(DiskChange::bytes).sum();
+    assert_eq!(reported, 4);
     disk.stop_tracking();
     disk.append("b", b"x").unwrap();
     disk.flush("b").unwrap();

@@ -4,34 +4,34 @@
 //! Invariant: events happen in the order (time, sequence number); everything a process does is applied before the next
 //! event.
 
-mod ends;
+mod disk_budget;
 mod event;
+mod external;
 mod faults;
 mod network;
-mod others;
+mod other_disks;
 mod output;
-mod outside;
+mod pipe_ends;
 mod queue;
 mod routing;
-mod space;
 mod streams;
 mod table;
 #[cfg(test)]
 mod tests;
 
-pub use ends::Ends;
-pub use others::OtherDisks;
+pub use other_disks::OtherDisks;
+pub use pipe_ends::Ends;
 pub use streams::Terminal;
 
 use crate::{
     CaptureId, ConnectionId, Digest, Disk, FlushId, HostId, Ids, Input, Link, Pid, PipeId, Process, ProcessInfo, Rng,
     Time, TraceEvent, containers::Containers,
 };
+use disk_budget::DiskBudget;
 use event::Event;
+use external::ExternalConnection;
 use network::Connection;
-use outside::Outside;
 use queue::Queue;
-use space::Space;
 use std::collections::{BTreeMap, VecDeque};
 use streams::Pipe;
 
@@ -116,7 +116,7 @@ pub struct World {
     queue: Queue,
     ids: Ids,
     hosts: Vec<Host>,
-    space: Option<Space>,
+    space: Option<DiskBudget>,
     ports: BTreeMap<u16, HostId>,
     listeners: BTreeMap<(u16, HostId), routing::Listener>,
     containers: Containers,
@@ -130,7 +130,7 @@ pub struct World {
     captures: BTreeMap<CaptureId, Vec<u8>>,
     /// What processes ask of whoever runs the world.
     questions: Vec<(Pid, Vec<String>)>,
-    outside: Outside,
+    outside: ExternalConnection,
     trace: Option<Vec<TraceEvent>>,
     digest: Digest,
     spins: u32,
@@ -167,7 +167,7 @@ impl World {
             pipes: BTreeMap::new(),
             captures: BTreeMap::new(),
             questions: Vec::new(),
-            outside: Outside::default(),
+            outside: ExternalConnection::default(),
             trace: None,
             digest: Digest::default(),
             spins: 0,

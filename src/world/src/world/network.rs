@@ -5,7 +5,7 @@
 
 use super::{World, event::Event};
 use crate::containers::Interface;
-use crate::link::{Passage, Retransmission};
+use crate::link::{Delivery, Retransmission};
 use crate::{ConnectError, ConnectionId, HostId, Input, Link, Pid, Rng, Time, TraceEvent};
 use bytes::Bytes;
 use std::collections::VecDeque;
@@ -161,11 +161,11 @@ impl World {
         let now = self.now;
         let sender = self.connections.get_mut(&id)?.end(!to_server);
         match passage {
-            Passage::Arrives(delay) if sender.waiting.is_empty() => {
+            Delivery::Arrives(delay) if sender.waiting.is_empty() => {
                 return self.bring(id, to_server, segment, now + delay);
             }
-            Passage::Arrives(delay) => sender.waiting.push_back((segment, Some(now + delay))),
-            Passage::Lost(last) => {
+            Delivery::Arrives(delay) => sender.waiting.push_back((segment, Some(now + delay))),
+            Delivery::Lost(last) => {
                 let number = sender.waited + sender.waiting.len() as u64;
                 sender.waiting.push_back((segment, None));
                 self.schedule(now + last.timeout_us, Event::Retransmit { connection: id, to_server, number, last });
@@ -180,8 +180,8 @@ impl World {
         let (now, to, sender) = (self.now, connection.end(to_server).host, connection.end(!to_server));
         let (from, Some(place)) = (sender.host, number.checked_sub(sender.waited)) else { return };
         let delay = match self.link(from, to).draw_again(last) {
-            Some(Passage::Arrives(delay)) => delay,
-            Some(Passage::Lost(last)) => {
+            Some(Delivery::Arrives(delay)) => delay,
+            Some(Delivery::Lost(last)) => {
                 return self
                     .schedule(now + last.timeout_us, Event::Retransmit { connection: id, to_server, number, last });
             }

@@ -4,7 +4,7 @@
 use super::World;
 use crate::{
     HostId,
-    disk::{Content, EXTENT_BYTES, LOW_BYTES, Room},
+    disk::{Allowance, Content, EXTENT_BYTES, LOW_BYTES},
 };
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ const RESERVE_BYTES: u64 = 64 << 20;
 
 /// The budget.
 #[derive(Clone, Debug)]
-pub(super) struct Space {
+pub(super) struct DiskBudget {
     hosts: Vec<HostId>,
     bytes: u64,
     /// Bytes in all files when the room was worked out last.
@@ -25,10 +25,10 @@ impl World {
     /// that was set before is gone.
     pub fn set_disk_budget(&mut self, hosts: Vec<HostId>, bytes: u64, is_vital: fn(&str) -> bool) {
         for host in &hosts {
-            let room = Room { left: 0, reserve: 0, is_vital, is_granted: false };
+            let room = Allowance { left: 0, reserve: 0, is_vital, is_granted: false };
             self.hosts[host.0 as usize].disk.set_room(Some(room));
         }
-        self.space = Some(Space { hosts, bytes, used_then: 0 });
+        self.space = Some(DiskBudget { hosts, bytes, used_then: 0 });
         self.work_out_room();
     }
 
@@ -59,7 +59,7 @@ impl World {
         }
     }
 
-    fn used_by(&self, space: &Space) -> u64 {
+    fn used_by(&self, space: &DiskBudget) -> u64 {
         space.hosts.iter().map(|host| self.disk(*host).used_bytes()).sum()
     }
 

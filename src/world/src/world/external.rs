@@ -12,14 +12,14 @@ const OUTSIDE: Pid = Pid(0);
 
 /// What waits at the door.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Outside {
+pub(super) struct ExternalConnection {
     /// For the host, in order.
     inputs: Vec<Input>,
     /// Frames sent inside that no process has read yet, by connection.
     unread: BTreeMap<ConnectionId, u32>,
 }
 
-impl Outside {
+impl ExternalConnection {
     /// Keeps an input for the host, if it is for the outside; inputs of the dead are for nobody.
     pub(super) fn receive(&mut self, pid: Pid, input: Input) {
         if pid != OUTSIDE {

@@ -6,7 +6,7 @@ pub(crate) const LOW_BYTES: u64 = 1 << 20;
 
 /// Room for one disk.
 #[derive(Clone, Debug)]
-pub(crate) struct Room {
+pub(crate) struct Allowance {
     /// Bytes for everything.
     pub(crate) left: u64,
     /// Bytes for files that a system can't do without.
@@ -17,7 +17,7 @@ pub(crate) struct Room {
     pub(crate) is_granted: bool,
 }
 
-impl Room {
+impl Allowance {
     /// Takes the bytes, if there is room for them.
     pub(super) fn take(&mut self, path: &str, bytes: u64) -> bool {
         let reserve = if (self.is_vital)(path) { self.reserve } else { 0 };

@@ -33,13 +33,13 @@ impl World {
         self.let_go(pid, before, &ends.readers);
     }
 
-    /// The process has these ends no more; of `kept` it holds others.
-    pub(super) fn let_go(&mut self, pid: Pid, ends: Ends, kept: &[PipeId]) {
+    /// The process has these ends no more; of `retained` it holds others.
+    pub(super) fn let_go(&mut self, pid: Pid, ends: Ends, retained: &[PipeId]) {
         ends.writers.into_iter().for_each(|id| self.writer_left(id));
         for id in ends.readers {
             let Some(pipe) = self.pipes.get_mut(&id) else { continue };
             pipe.holders -= 1;
-            if !kept.contains(&id) && pipe.reader == Some(PipeReader { pid, as_stdin: false }) {
+            if !retained.contains(&id) && pipe.reader == Some(PipeReader { pid, as_stdin: false }) {
                 pipe.reader = None;
             }
             if pipe.holders == 0 && pipe.writers == 0 {
