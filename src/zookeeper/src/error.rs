@@ -20,7 +20,7 @@ macro_rules! errors {
             }
 
             /// The error of a number; one that is not known is a system error.
-            pub const fn of(code: i32) -> ZkError {
+            pub const fn from_code(code: i32) -> ZkError {
                 match code {
                     $($code => ZkError::$name,)*
                     _ => ZkError::SystemError,
@@ -88,9 +88,9 @@ mod tests {
     #[test]
     fn codes_go_there_and_back() {
         for code in [0, -4, -101, -110, -123] {
-            assert_eq!(ZkError::of(code).code(), code);
+            assert_eq!(ZkError::from_code(code).code(), code);
         }
-        assert_eq!(ZkError::of(77), ZkError::SystemError);
+        assert_eq!(ZkError::from_code(77), ZkError::SystemError);
         assert_eq!(ZkError::NoNode.to_string(), "KeeperErrorCode = NoNode");
     }
 }

@@ -6,6 +6,7 @@
 
 mod acl;
 mod client;
+mod compat;
 mod date;
 mod digest;
 mod error;

@@ -26,7 +26,7 @@ pub struct Txn {
 
 /// How long a node lives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Life {
+pub enum NodeLifetime {
     /// Until it is deleted.
     Persistent,
     /// Until the session ends that created it.
@@ -44,7 +44,7 @@ pub enum Change {
         path: String,
         data: Option<Bytes>,
         acl: Vec<Acl>,
-        life: Life,
+        life: NodeLifetime,
         parent_cversion: i32,
         with_stat: bool,
     },
@@ -83,7 +83,7 @@ const FAILED: i32 = -1;
 impl Change {
     fn code(&self) -> i32 {
         let op = match self {
-            Change::Create { life: Life::Container, .. } => Op::CreateContainer,
+            Change::Create { life: NodeLifetime::Container, .. } => Op::CreateContainer,
             Change::Create { with_stat: true, .. } => Op::Create2,
             Change::Create { .. } => Op::Create,
             Change::Delete { .. } => Op::Delete,
@@ -102,8 +102,8 @@ impl Change {
         match self {
             Change::Create { path, data, acl, life, parent_cversion, .. } => {
                 to.string(path).buffer(data.as_deref()).list(acl, |to, entry| entry.write(to));
-                if *life != Life::Container {
-                    to.bool(*life == Life::Ephemeral);
+                if *life != NodeLifetime::Container {
+                    to.bool(*life == NodeLifetime::Ephemeral);
                 }
                 to.int(*parent_cversion);
             }
@@ -138,15 +138,15 @@ impl Change {
 
     fn read(code: i32, from: &mut Reader) -> Result<Change, Malformed> {
         if code == FAILED {
-            return Ok(Change::Failed(ZkError::of(from.int()?)));
+            return Ok(Change::Failed(ZkError::from_code(from.int()?)));
         }
-        Ok(match Op::of(code).ok_or(Malformed)? {
+        Ok(match Op::from_code(code).ok_or(Malformed)? {
             op @ (Op::Create | Op::Create2 | Op::CreateContainer) => {
                 let (path, data, acl) = (from.string()?, from.buffer()?, from.list(Acl::read)?);
                 let life = match op {
-                    Op::CreateContainer => Life::Container,
-                    _ if from.bool()? => Life::Ephemeral,
-                    _ => Life::Persistent,
+                    Op::CreateContainer => NodeLifetime::Container,
+                    _ if from.bool()? => NodeLifetime::Ephemeral,
+                    _ => NodeLifetime::Persistent,
                 };
                 Change::Create { path, data, acl, life, parent_cversion: from.int()?, with_stat: op != Op::Create }
             }
@@ -194,14 +194,14 @@ mod tests {
             acl: Acl::open(),
             life,
             parent_cversion: 3,
-            with_stat: life == Life::Container,
+            with_stat: life == NodeLifetime::Container,
         };
         let changes = [
-            create(Life::Container),
-            create(Life::Ephemeral),
+            create(NodeLifetime::Container),
+            create(NodeLifetime::Ephemeral),
             Change::SetAcl { path: "/a".into(), acl: Acl::open(), version: 1 },
             Change::Multi(vec![
-                create(Life::Persistent),
+                create(NodeLifetime::Persistent),
                 Change::Failed(ZkError::NoNode),
                 Change::Delete { path: "/b".into() },
             ]),

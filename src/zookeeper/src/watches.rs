@@ -129,7 +129,7 @@ mod tests {
 
     const ME: ConnectionId = ConnectionId(1);
 
-    fn told(watches: &mut Watches, kind: EventKind, path: &str) -> usize {
+    fn count_notified(watches: &mut Watches, kind: EventKind, path: &str) -> usize {
         watches.take(&WatchedEvent { kind, path: path.into() }).len()
     }
 
@@ -138,8 +138,8 @@ mod tests {
         let mut watches = Watches::default();
         watches.watch_data("/a", ME);
         watches.watch_children("/a", ME);
-        assert_eq!(told(&mut watches, EventKind::NodeDeleted, "/a"), 1);
-        assert_eq!((told(&mut watches, EventKind::NodeCreated, "/a"), watches.count()), (0, 0));
+        assert_eq!(count_notified(&mut watches, EventKind::NodeDeleted, "/a"), 1);
+        assert_eq!((count_notified(&mut watches, EventKind::NodeCreated, "/a"), watches.count()), (0, 0));
     }
 
     #[test]
@@ -147,9 +147,9 @@ mod tests {
         let mut watches = Watches::default();
         watches.watch_always("/a", true, ME);
         for _ in 0..2 {
-            assert_eq!(told(&mut watches, EventKind::NodeCreated, "/a/b/c"), 1);
+            assert_eq!(count_notified(&mut watches, EventKind::NodeCreated, "/a/b/c"), 1);
         }
-        assert_eq!(told(&mut watches, EventKind::NodeChildrenChanged, "/a/b"), 0);
+        assert_eq!(count_notified(&mut watches, EventKind::NodeChildrenChanged, "/a/b"), 0);
         assert!(watches.has("/a", WatcherKind::Data, ME) && watches.remove("/a", WatcherKind::Any, ME));
         assert!(!watches.remove("/a", WatcherKind::Any, ME));
     }

@@ -39,7 +39,7 @@ fn masked(ops: &BTreeMap<i32, i32>, frame: &Bytes) -> String {
     let mut frame = frame.clone();
     let mut reader = Reader::new(frame.clone());
     if let (Ok(xid), Ok(_), Ok(0)) = (reader.int(), reader.long(), reader.int())
-        && let Some(op) = ops.get(&xid).and_then(|code| Op::of(*code))
+        && let Some(op) = ops.get(&xid).and_then(|code| Op::from_code(*code))
         && matches!(op, Op::GetChildren | Op::GetChildren2 | Op::GetEphemerals)
         && let Ok(mut answer) = Answer::read(op, &mut reader)
     {

@@ -56,8 +56,8 @@ fn a_node_of_a_session_goes_with_it_and_who_watches_is_told() {
     bench.until(45);
     assert!(!bench.has("/controller"));
     let heard = bench.heard(watcher);
-    let told = |event: &SessionEvent| matches!(event, SessionEvent::Watched(e) if e.kind == EventKind::NodeDeleted);
-    assert_eq!(heard.iter().filter(|event| told(event)).count(), 1);
+    let notified = |event: &SessionEvent| matches!(event, SessionEvent::Watched(e) if e.kind == EventKind::NodeDeleted);
+    assert_eq!(heard.iter().filter(|event| notified(event)).count(), 1);
     assert!(answers(&heard).iter().all(|answer| matches!(answer, Ok(Answer::Stat(stat)) if stat.ephemeral_owner != 0)));
 }
 

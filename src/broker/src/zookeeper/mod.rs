@@ -123,7 +123,7 @@ impl BesideZooKeeper {
         let mut beside = BesideZooKeeper {
             version: config.version,
             me: config.node_id,
-            session: Session::of(connect.clone(), session_ms),
+            session: Session::from_connect_string(connect.clone(), session_ms),
             connect,
             session_ms,
             errands: BTreeMap::new(),

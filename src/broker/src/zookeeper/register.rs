@@ -56,7 +56,7 @@ impl Broker {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         cx.note("the session with ZooKeeper is over; another one begins");
         beside.errands.clear();
-        beside.session = Session::of(beside.connect.clone(), beside.session_ms);
+        beside.session = Session::from_connect_string(beside.connect.clone(), beside.session_ms);
         beside.ask_for_settings_again();
         beside.begin(&self.config);
         self.register_beside(cx);

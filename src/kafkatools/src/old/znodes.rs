@@ -83,7 +83,7 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
             Input::Start => match self.command.start(tool) {
                 Ok(servers) => {
                     let connect = ConnectString::parse(&servers).unwrap_or_default();
-                    self.session = Some(Session::of(connect, TIMEOUT_MS));
+                    self.session = Some(Session::from_connect_string(connect, TIMEOUT_MS));
                     self.patience = Some(tool.cx.now().plus_millis(u64::from(TIMEOUT_MS)));
                     self.next(tool);
                 }

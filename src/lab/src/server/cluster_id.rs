@@ -29,7 +29,7 @@ impl ClusterIdLookup {
         let is_stored = String::from_utf8_lossy(&meta).lines().any(|line| line.starts_with("cluster.id="));
         // An empty ZooKeeper is a new cluster, whatever the broker has stored.
         let new_id = if is_stored { uuid_text(random_uuid(|| cx.rng().uuid_bytes())) } else { plan.cluster_id.clone() };
-        let mut session = Session::of(connect, SESSION_TIMEOUT_MS);
+        let mut session = Session::from_connect_string(connect, SESSION_TIMEOUT_MS);
         session.send(Request::create("/cluster", None, CreateMode::Persistent));
         session.send(Request::create(CLUSTER_ID, Some(cluster_json(&new_id).into()), CreateMode::Persistent));
         let read = session.send(Request::get(CLUSTER_ID, false));

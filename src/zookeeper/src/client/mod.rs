@@ -6,8 +6,8 @@
 
 mod address;
 mod link;
-mod times;
-mod watched;
+mod timeouts;
+mod watches;
 
 pub use address::ConnectString;
 
@@ -22,8 +22,8 @@ use bytes::Bytes;
 use link::Link;
 use ottla_world::{ConnectionId, Context, Input, Time};
 use std::collections::VecDeque;
-use times::Times;
-use watched::Watching;
+use timeouts::Timeouts;
+use watches::ClientWatches;
 
 /// A request, to know its answer by.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,7 +58,7 @@ struct InFlight {
 #[derive(Clone, Debug)]
 pub struct Session {
     link: Link,
-    times: Times,
+    times: Timeouts,
     chroot: Chroot,
     id: i64,
     password: Bytes,
@@ -69,7 +69,7 @@ pub struct Session {
     in_flight: VecDeque<InFlight>,
     next_xid: i32,
     next_id: u64,
-    watching: Watching,
+    watching: ClientWatches,
     /// Whether what waits fails with an attempt to connect.
     is_impatient: bool,
     /// Who the client said it is, for the next server.
@@ -91,7 +91,7 @@ impl Session {
     /// A session that looks for one of these servers. It asks to outlive `timeout_ms` of silence.
     pub fn new(servers: Vec<(String, u16)>, timeout_ms: u32) -> Session {
         Session {
-            times: Times::new(timeout_ms, servers.len()),
+            times: Timeouts::new(timeout_ms, servers.len()),
             link: Link::new(servers),
             chroot: Chroot::default(),
             id: 0,
@@ -102,7 +102,7 @@ impl Session {
             in_flight: VecDeque::new(),
             next_xid: 1,
             next_id: 1,
-            watching: Watching::default(),
+            watching: ClientWatches::default(),
             is_impatient: false,
             identities: Vec::new(),
             unconfirmed: VecDeque::new(),
@@ -110,7 +110,7 @@ impl Session {
     }
 
     /// The session for what `zookeeper.connect` says: servers, and the node that stands for the root.
-    pub fn of(connect: ConnectString, timeout_ms: u32) -> Session {
+    pub fn from_connect_string(connect: ConnectString, timeout_ms: u32) -> Session {
         Session { chroot: Chroot::new(connect.chroot), ..Session::new(connect.servers, timeout_ms) }
     }
 
@@ -268,13 +268,13 @@ impl Session {
         match header.xid {
             PING_XID | SET_WATCHES_XID => {}
             AUTH_XID => {
-                let answer = if header.err == 0 { Ok(Answer::Done) } else { Err(ZkError::of(header.err)) };
+                let answer = if header.err == 0 { Ok(Answer::Done) } else { Err(ZkError::from_code(header.err)) };
                 let id = self.unconfirmed.pop_front().flatten();
                 events.extend(id.map(|id| SessionEvent::Answered(id, answer)));
             }
             NOTIFICATION_XID => {
                 let mut event = WatchedEvent::read(&mut reader)?;
-                self.watching.told(&event);
+                self.watching.on_event(&event);
                 self.chroot.leave(&mut event.path);
                 events.push(SessionEvent::Watched(event));
             }
@@ -282,7 +282,7 @@ impl Session {
                 let sent = self.in_flight.pop_front_if(|sent| sent.xid == xid).ok_or(crate::jute::Malformed)?;
                 let answer = match header.err {
                     0 => Ok(Answer::read(sent.request.op(), &mut reader)?),
-                    code => Err(ZkError::of(code)),
+                    code => Err(ZkError::from_code(code)),
                 };
                 self.finish(cx, sent, answer, events);
             }

@@ -19,7 +19,7 @@ pub(super) fn header() -> Bytes {
 }
 
 /// A transaction's entry.
-pub(super) fn of(txn: &Txn) -> Bytes {
+pub(super) fn encode(txn: &Txn) -> Bytes {
     let txn = Writer::record(txn);
     let mut writer = Writer::default();
     writer.long(i64::from(adler32(&txn))).buffer(Some(&txn)).raw(&[END]);

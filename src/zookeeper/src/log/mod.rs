@@ -15,7 +15,7 @@ use crate::txn::Txn;
 use ottla_world::{Disk, DiskError, Rng};
 
 /// So many snapshots are kept, with the logs that go on from them (`autopurge.snapRetainCount`).
-const KEPT_SNAPSHOTS: usize = 3;
+const RETAINED_SNAPSHOTS: usize = 3;
 
 /// The two epochs that a server of a quorum remembers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,7 +98,7 @@ impl Storage {
                 self.file.insert(path).clone()
             }
         };
-        disk.append(&path, &entry::of(txn))?;
+        disk.append(&path, &entry::encode(txn))?;
         self.count += 1;
         Ok(path)
     }
@@ -121,10 +121,10 @@ impl Storage {
 
     fn purge(&self, disk: &mut Disk) {
         let snapshots = self.files(disk, "snapshot.");
-        let Some(first_kept) = snapshots.len().checked_sub(KEPT_SNAPSHOTS) else { return };
-        let needed = self.logs_from(disk, snapshots[first_kept].0);
+        let Some(first_retained) = snapshots.len().checked_sub(RETAINED_SNAPSHOTS) else { return };
+        let needed = self.logs_from(disk, snapshots[first_retained].0);
         let logs = self.files(disk, "log.").into_iter().filter(|log| !needed.contains(log));
-        let old: Vec<String> = snapshots[..first_kept].iter().cloned().chain(logs).map(|(_, path)| path).collect();
+        let old: Vec<String> = snapshots[..first_retained].iter().cloned().chain(logs).map(|(_, path)| path).collect();
         for path in old {
             disk.remove(&path);
         }

@@ -25,11 +25,15 @@ pub(crate) fn write(tree: &Tree) -> Bytes {
     });
     let acls = write_acls(&mut to, tree);
     for (path, node) in tree.nodes() {
-        let kept = &node.kept;
+        let stored = &node.stored;
         to.string(if path == "/" { "" } else { path }).buffer(node.data.as_deref());
         to.long(acls.get(&node.acl).copied().unwrap_or(OPEN));
-        to.long(kept.czxid).long(kept.mzxid).long(kept.ctime).long(kept.mtime);
-        to.int(kept.version).int(kept.cversion).int(kept.aversion).long(kept.ephemeral_owner).long(kept.pzxid);
+        to.long(stored.czxid).long(stored.mzxid).long(stored.ctime).long(stored.mtime);
+        to.int(stored.version)
+            .int(stored.cversion)
+            .int(stored.aversion)
+            .long(stored.ephemeral_owner)
+            .long(stored.pzxid);
     }
     to.string("/");
     let content = to.finish();

@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::message::{CreateMode, Request};
-use crate::tree::Asker;
+use crate::tree::Requester;
 use crate::txn::Change;
 use bytes::Bytes;
 
 fn txn(tree: &Tree, request: &Request) -> Txn {
-    let change = tree.decide(Asker { session: 1, ids: &[] }, request).unwrap_or_else(Change::Failed);
+    let change = tree.decide(Requester { session: 1, ids: &[] }, request).unwrap_or_else(Change::Failed);
     Txn { session: 1, cxid: 1, zxid: tree.zxid() + 1, time: 1000, change }
 }
 
@@ -34,7 +34,7 @@ fn snapshots_and_logs_give_the_tree_again() {
         let (storage, disk, tree) = filled(95, snap_count);
         assert_eq!(storage.recover(&disk).0, tree);
         let kept = |kind| storage.files(&disk, kind).len();
-        assert!(kept("snapshot.") <= KEPT_SNAPSHOTS && kept("log.") <= KEPT_SNAPSHOTS + 1);
+        assert!(kept("snapshot.") <= RETAINED_SNAPSHOTS && kept("log.") <= RETAINED_SNAPSHOTS + 1);
     }
 }
 

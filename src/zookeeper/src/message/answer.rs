@@ -165,8 +165,8 @@ fn read_parts(from: &mut Reader) -> Result<Vec<Result<Answer, ZkError>>, Malform
         let (code, done, _) = (from.int()?, from.bool()?, from.int()?);
         parts.push(match code {
             _ if done => return Ok(parts),
-            FAILED => Err(ZkError::of(from.int()?)),
-            code => match Op::of(code).ok_or(Malformed)? {
+            FAILED => Err(ZkError::from_code(from.int()?)),
+            code => match Op::from_code(code).ok_or(Malformed)? {
                 // Parts are no multis: an answer has no depth.
                 Op::Multi | Op::MultiRead => return Err(Malformed),
                 op => Ok(Answer::read(op, from)?),

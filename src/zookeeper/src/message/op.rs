@@ -17,7 +17,7 @@ macro_rules! ops {
             }
 
             /// The operation of a number.
-            pub const fn of(code: i32) -> Option<Op> {
+            pub const fn from_code(code: i32) -> Option<Op> {
                 match code {
                     $($code => Some(Op::$name),)*
                     _ => None,
@@ -154,7 +154,7 @@ impl CreateMode {
     }
 
     /// The mode of a number.
-    pub const fn of(flag: i32) -> Option<CreateMode> {
+    pub const fn from_flag(flag: i32) -> Option<CreateMode> {
         Some(match flag {
             0 => CreateMode::Persistent,
             1 => CreateMode::Ephemeral,

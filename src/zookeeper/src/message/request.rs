@@ -323,7 +323,7 @@ fn write_create(to: &mut Writer, path: &str, data: Option<&Bytes>, acl: &[Acl], 
 fn read_create(op: Op, from: &mut Reader) -> Result<Request, ZkError> {
     let mut fields = || Ok::<_, Malformed>((from.string()?, from.buffer()?, from.list(Acl::read)?, from.int()?));
     let (path, data, acl, flag) = fields().map_err(|_| ZkError::MarshallingError)?;
-    let mode = CreateMode::of(flag).ok_or(ZkError::BadArguments)?;
+    let mode = CreateMode::from_flag(flag).ok_or(ZkError::BadArguments)?;
     Ok(match op {
         Op::CreateTtl => {
             let ttl_ms = from.long().map_err(|_| ZkError::MarshallingError)?;
@@ -365,7 +365,7 @@ fn read_parts(from: &mut Reader) -> Result<Vec<Request>, ZkError> {
         if done {
             return Ok(parts);
         }
-        let op = Op::of(code).filter(|op| op.is_part()).ok_or(ZkError::MarshallingError)?;
+        let op = Op::from_code(code).filter(|op| op.is_part()).ok_or(ZkError::MarshallingError)?;
         parts.push(Request::read(op, from)?);
     }
 }

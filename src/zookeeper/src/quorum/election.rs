@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// How long a majority is given to hear of somebody better, in milliseconds.
 const SETTLE_MS: u64 = 200;
 /// Between two calls into the silence: twice as long each time, up to this.
-const MOST_BETWEEN_CALLS_MS: u64 = 60_000;
+const MAX_NOTIFICATION_INTERVAL_MS: u64 = 60_000;
 
 /// Whom a server wants to lead. The better one is the greater one: the later epoch, then the longer log, then the higher number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,7 +22,7 @@ pub(crate) struct Vote {
 
 /// What a server does while it says how it votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Standing {
+pub(crate) enum PeerState {
     Looking,
     Following,
     Leading,
@@ -32,7 +32,7 @@ pub(crate) enum Standing {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Notification {
     pub(crate) from: u32,
-    pub(crate) standing: Standing,
+    pub(crate) standing: PeerState,
     pub(crate) round: i64,
     pub(crate) vote: Vote,
 }
@@ -74,18 +74,18 @@ impl Election {
 
     /// What it says to the others.
     pub(crate) fn notification(&self) -> Notification {
-        Notification { from: self.id, standing: Standing::Looking, round: self.round, vote: self.vote }
+        Notification { from: self.id, standing: PeerState::Looking, round: self.round, vote: self.vote }
     }
 
     /// Hears how another votes; whether it is to say so in its turn: to all, or only to that one.
-    pub(crate) fn hear(&mut self, now: Time, heard: &Notification) -> Option<Tell> {
-        if heard.standing != Standing::Looking {
+    pub(crate) fn hear(&mut self, now: Time, heard: &Notification) -> Option<Recipients> {
+        if heard.standing != PeerState::Looking {
             self.settled.insert(heard.from, *heard);
             return None;
         }
         let before = (self.round, self.vote);
         if heard.round < self.round {
-            return Some(Tell::Sender);
+            return Some(Recipients::Sender);
         }
         if heard.round > self.round {
             self.round = heard.round;
@@ -101,7 +101,7 @@ impl Election {
             true => _ = self.decided_at.get_or_insert(now.plus_millis(SETTLE_MS)),
             false => self.decided_at = None,
         }
-        (before != (self.round, self.vote)).then_some(Tell::All)
+        (before != (self.round, self.vote)).then_some(Recipients::All)
     }
 
     /// Whether it is time to call into the silence.
@@ -109,7 +109,7 @@ impl Election {
         let is_due = self.call_at <= now;
         if is_due {
             self.call_at = now.plus_millis(self.pause_ms);
-            self.pause_ms = (self.pause_ms * 2).min(MOST_BETWEEN_CALLS_MS);
+            self.pause_ms = (self.pause_ms * 2).min(MAX_NOTIFICATION_INTERVAL_MS);
         }
         is_due
     }
@@ -123,7 +123,7 @@ impl Election {
         self.settled.values().find_map(|heard| {
             let leader = heard.vote.leader;
             let agree = self.settled.values().filter(|other| other.vote.leader == leader).count();
-            let leads = self.settled.get(&leader).is_some_and(|own| own.standing == Standing::Leading);
+            let leads = self.settled.get(&leader).is_some_and(|own| own.standing == PeerState::Leading);
             (leads && agree >= self.majority && leader != self.id).then_some((leader, heard.round))
         })
     }
@@ -135,7 +135,7 @@ impl Election {
 
 /// Whom a server tells how it votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tell {
+pub(crate) enum Recipients {
     All,
     Sender,
 }
@@ -148,9 +148,9 @@ impl Record for Notification {
 
     fn read(from: &mut Reader) -> Result<Notification, Malformed> {
         let standing = match from.int()? {
-            0 => Standing::Looking,
-            1 => Standing::Following,
-            2 => Standing::Leading,
+            0 => PeerState::Looking,
+            1 => PeerState::Following,
+            2 => PeerState::Leading,
             _ => return Err(Malformed),
         };
         let (sender, round) = (from.int()? as u32, from.long()?);
@@ -190,9 +190,9 @@ mod tests {
         let mut late = elections().remove(0);
         let vote = Vote { epoch: 2, zxid: 7, leader: 3 };
         let said = |from, standing| Notification { from, standing, round: 8, vote };
-        late.hear(Time::ZERO, &said(2, Standing::Following));
+        late.hear(Time::ZERO, &said(2, PeerState::Following));
         assert_eq!(late.outcome(Time::ZERO), None);
-        late.hear(Time::ZERO, &said(3, Standing::Leading));
+        late.hear(Time::ZERO, &said(3, PeerState::Leading));
         assert_eq!(late.outcome(Time::ZERO), Some((3, 8)));
     }
 }

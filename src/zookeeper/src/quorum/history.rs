@@ -4,7 +4,7 @@ use crate::txn::Txn;
 use std::collections::VecDeque;
 
 /// So many are kept; whoever lacks more gets the whole tree.
-const KEPT: usize = 500;
+const MAX_TRANSACTIONS: usize = 500;
 
 /// The last transactions.
 #[derive(Clone, Debug, Default)]
@@ -27,7 +27,7 @@ impl History {
 
     pub(crate) fn push(&mut self, txn: Txn) {
         self.txns.push_back(txn);
-        if self.txns.len() > KEPT {
+        if self.txns.len() > MAX_TRANSACTIONS {
             self.base = self.txns.pop_front().map_or(self.base, |txn| txn.zxid);
         }
     }

@@ -15,7 +15,7 @@ pub(crate) enum Stage {
     /// It has said who it is, and the last epoch it knows.
     Known { epoch: i64 },
     /// It was told the leader's epoch.
-    Told,
+    EpochSent,
     /// It has agreed, and said how far its log is.
     Agreed { epoch: i64, zxid: i64 },
     /// It was sent what it lacks.

@@ -9,7 +9,7 @@ mod leader;
 mod packet;
 mod voters;
 
-pub(crate) use election::{Election, Notification, Standing, Tell, Vote};
+pub(crate) use election::{Election, Notification, PeerState, Recipients, Vote};
 pub(crate) use follower::Follower;
 pub(crate) use history::History;
 pub(crate) use leader::{Leader, Learner, Stage};

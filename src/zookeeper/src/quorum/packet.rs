@@ -121,7 +121,7 @@ impl Record for Packet {
                 server: from.int()? as u32,
                 session: from.long()?,
                 cxid: from.int()?,
-                op: Op::of(from.int()?).ok_or(Malformed)?,
+                op: Op::from_code(from.int()?).ok_or(Malformed)?,
                 body: from.buffer()?.unwrap_or_default(),
                 ids: from.list(Id::read)?,
             }),

@@ -9,7 +9,7 @@ use ottla_world::{ConnectionId, Context, Input, Time};
 use std::collections::BTreeMap;
 
 /// An attempt to connect is given up after so long, in milliseconds.
-const PATIENCE_MS: u64 = 5000;
+const CONNECT_TIMEOUT_MS: u64 = 5000;
 
 #[derive(Clone, Debug)]
 struct Voter {
@@ -46,7 +46,7 @@ impl Voters {
         let frame = Writer::record(said);
         match voter.connection {
             Some((connection, _)) if voter.is_open => return cx.send(connection, frame),
-            Some((connection, since)) if cx.now().millis_since(since) > PATIENCE_MS => {
+            Some((connection, since)) if cx.now().millis_since(since) > CONNECT_TIMEOUT_MS => {
                 cx.close(connection);
                 voter.connection = None;
             }

@@ -1,7 +1,7 @@
 //! What becomes of a client's requests: those that write go to whoever decides, the others are answered from this server's tree in their turn
 //! (`FinalRequestProcessor`).
 
-use super::client::{Asked, Stage};
+use super::client::{PendingRequest, Stage};
 use super::config::Release;
 use super::primary::Submission;
 use super::role::Role;
@@ -11,7 +11,7 @@ use crate::acl::{Id, perms};
 use crate::jute::{Reader, Writer};
 use crate::message::{Answer, EventKind, Op, ReplyHeader, Request, Watched, WatchedEvent, answer_frame, event_frame};
 use crate::quorum::Packet;
-use crate::tree::{Asker, Node};
+use crate::tree::{Node, Requester};
 use crate::txn::Txn;
 use bytes::Bytes;
 use ottla_world::{ConnectionId, Context};
@@ -35,7 +35,7 @@ impl Running {
         let mut reader = Reader::new(frame);
         let (Ok(xid), Ok(code)) = (reader.int(), reader.int()) else { return self.end(cx, Some(connection)) };
         let knows = |op: &Op| *op != Op::CreateSession && (self.config.release >= Release::V3_8 || !op.is_later());
-        let Some(op) = Op::of(code).filter(knows) else {
+        let Some(op) = Op::from_code(code).filter(knows) else {
             let error = ReplyHeader { xid, zxid: -1, err: ZkError::Unimplemented.code() };
             self.send(cx, connection, Writer::record(&error));
             return self.end(cx, Some(connection));
@@ -54,7 +54,7 @@ impl Running {
             role => _ = role.deciding().map(|primary| primary.sessions.touch(at, session)),
         }
         if op.writes() {
-            client.queue.push_back(Asked { xid, op, request: Ok(Request::Ping), waits: true, at });
+            client.queue.push_back(PendingRequest { xid, op, request: Ok(Request::Ping), waits: true, at });
             let ids = client.ids.clone();
             self.submit(cx, Submission { server, session, cxid: xid, op, body, ids });
         } else {
@@ -65,7 +65,7 @@ impl Running {
             } else {
                 None
             };
-            client.queue.push_back(Asked { xid, op, request, waits: asks.is_some(), at });
+            client.queue.push_back(PendingRequest { xid, op, request, waits: asks.is_some(), at });
             match asks {
                 Some(follower) => follower.tell(cx, &Packet::Sync { session, cxid: xid }),
                 None => self.serve(cx, connection),
@@ -129,7 +129,7 @@ impl Running {
         &mut self,
         cx: &mut Context<'_>,
         connection: ConnectionId,
-        asked: &Asked,
+        asked: &PendingRequest,
         answer: &Result<Answer, ZkError>,
     ) {
         let zxid = self.tree.zxid();
@@ -146,7 +146,7 @@ impl Running {
 
     fn read(&mut self, cx: &mut Context<'_>, client: ConnectionId, request: &Request) -> Result<Answer, ZkError> {
         let (session, ids) = self.clients.get(&client).map(|c| (c.session, c.ids.clone())).unwrap_or_default();
-        let asker = Asker { session, ids: &ids };
+        let asker = Requester { session, ids: &ids };
         match request {
             Request::Exists { path, watch } => {
                 if path.contains('\0') {
@@ -244,7 +244,7 @@ impl Running {
         for path in &watched.data {
             match self.tree.node(path) {
                 None => tell(EventKind::NodeDeleted, path),
-                Some(node) if node.kept.mzxid > watched.since => tell(EventKind::NodeDataChanged, path),
+                Some(node) if node.stored.mzxid > watched.since => tell(EventKind::NodeDataChanged, path),
                 Some(_) => self.watches.watch_data(path, client),
             }
         }
@@ -257,7 +257,7 @@ impl Running {
         for path in &watched.children {
             match self.tree.node(path) {
                 None => tell(EventKind::NodeDeleted, path),
-                Some(node) if node.kept.pzxid > watched.since => tell(EventKind::NodeChildrenChanged, path),
+                Some(node) if node.stored.pzxid > watched.since => tell(EventKind::NodeChildrenChanged, path),
                 Some(_) => self.watches.watch_children(path, client),
             }
         }

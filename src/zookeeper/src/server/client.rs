@@ -20,7 +20,7 @@ pub(super) enum Stage {
 
 /// A request without an answer.
 #[derive(Clone, Debug)]
-pub(super) struct Asked {
+pub(super) struct PendingRequest {
     pub(super) xid: i32,
     pub(super) op: Op,
     /// Of one that writes only the leader looks at the fields.
@@ -40,13 +40,13 @@ pub(super) struct Client {
     /// What it said of servers that can only read, to be answered alike.
     pub(super) read_only: Option<bool>,
     pub(super) ids: Vec<Id>,
-    pub(super) queue: VecDeque<Asked>,
-    pub(super) said: Said,
+    pub(super) queue: VecDeque<PendingRequest>,
+    pub(super) said: ConnectionStats,
 }
 
 /// What the plain-text commands tell of a connection.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Said {
+pub(super) struct ConnectionStats {
     pub(super) received: u64,
     pub(super) sent: u64,
     pub(super) since_ms: i64,
@@ -94,7 +94,7 @@ impl Client {
             // Everybody comes by `localhost` here.
             ids: vec![Id::new("ip", "127.0.0.1")],
             queue: VecDeque::new(),
-            said: Said { since_ms: wall_ms, ..Said::default() },
+            said: ConnectionStats { since_ms: wall_ms, ..ConnectionStats::default() },
         }
     }
 }

@@ -4,7 +4,7 @@ use super::role::Role;
 use super::running::Running;
 use crate::jute::{Reader, Record};
 use crate::log::Epoch;
-use crate::quorum::{Election, Follower, Leader, Learner, Notification, Packet, Stage, Standing, Tell, Vote};
+use crate::quorum::{Election, Follower, Leader, Learner, Notification, Packet, PeerState, Recipients, Stage, Vote};
 use bytes::Bytes;
 use ottla_world::{ConnectionId, Context, Input, Time};
 
@@ -127,12 +127,12 @@ impl Running {
                 let tell = election.hear(cx.now(), heard);
                 let said = election.notification();
                 match tell {
-                    Some(Tell::All) => self.voters.tell_all(cx, &said),
-                    Some(Tell::Sender) => self.voters.tell(cx, heard.from, &said),
+                    Some(Recipients::All) => self.voters.tell_all(cx, &said),
+                    Some(Recipients::Sender) => self.voters.tell(cx, heard.from, &said),
                     None => {}
                 }
             }
-            role if heard.standing == Standing::Looking => {
+            role if heard.standing == PeerState::Looking => {
                 let (round, vote) = self.vote;
                 let said = Notification { from: self.config.id, standing: role.standing(), round, vote };
                 self.voters.tell(cx, heard.from, &said);

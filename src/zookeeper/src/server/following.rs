@@ -1,6 +1,6 @@
 //! What a follower does with what its leader says.
 
-use super::client::Asked;
+use super::client::PendingRequest;
 use super::role::Role;
 use super::running::Running;
 use crate::log::{Epoch, snapshot};
@@ -82,7 +82,7 @@ impl Running {
         let Some(connection) = self.client_of(session) else { return };
         let Some(client) = self.clients.get_mut(&connection) else { return };
         let Some(asked) = client.queue.pop_front_if(|asked| asked.waits && asked.xid == cxid) else { return };
-        if let Asked { request: Ok(Request::Sync { path }), .. } = &asked {
+        if let PendingRequest { request: Ok(Request::Sync { path }), .. } = &asked {
             let answer = Ok(Answer::Synced { path: path.clone() });
             self.answer(cx, connection, &asked, &answer);
         }

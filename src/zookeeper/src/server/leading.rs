@@ -48,7 +48,7 @@ impl Running {
             let epoch = leader.epoch;
             for (connection, learner) in &mut leader.learners {
                 if matches!(learner.stage, Stage::Known { .. }) {
-                    learner.stage = Stage::Told;
+                    learner.stage = Stage::EpochSent;
                     cx.send(*connection, Writer::record(&Packet::LeaderInfo { epoch }));
                 }
             }
@@ -66,7 +66,7 @@ impl Running {
                 _ => None,
             })
             .collect();
-        if leader.primary.is_none() && leader.epoch > 0 && leader.has_majority(|l| l.stage > Stage::Told) {
+        if leader.primary.is_none() && leader.epoch > 0 && leader.has_majority(|l| l.stage > Stage::EpochSent) {
             let own = (self.storage.epoch(cx.disk(), Epoch::Current), self.history.last());
             if agreed.iter().any(|(_, theirs)| *theirs > own) {
                 // That one should lead.
@@ -132,7 +132,7 @@ impl Running {
                 learner.id = id;
                 learner.stage = Stage::Known { epoch };
             }
-            Packet::AckEpoch { epoch, zxid } if learner.stage == Stage::Told => {
+            Packet::AckEpoch { epoch, zxid } if learner.stage == Stage::EpochSent => {
                 learner.stage = Stage::Agreed { epoch, zxid };
             }
             Packet::Ack { zxid } => {

@@ -6,12 +6,12 @@ mod config;
 mod connect;
 mod ensemble;
 mod following;
+mod four_letter_words;
 mod leading;
 mod primary;
 mod role;
 mod running;
 mod view;
-mod words;
 
 pub use config::{Member, Release, ServerConfig};
 pub use view::{ServerRole, ServerView, SessionView};

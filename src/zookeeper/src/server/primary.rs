@@ -9,7 +9,7 @@ use crate::acl::Id;
 use crate::jute::Reader;
 use crate::message::{Op, Request};
 use crate::sessions::Sessions;
-use crate::tree::{Asker, Tree};
+use crate::tree::{Requester, Tree};
 use crate::txn::{Change, Txn};
 use bytes::Bytes;
 use ottla_world::Time;
@@ -80,7 +80,7 @@ impl Primary {
         {
             parts.iter_mut().for_each(forget_stat);
         }
-        let asker = Asker { session: asked.session, ids: &asked.ids };
+        let asker = Requester { session: asked.session, ids: &asked.ids };
         match &request {
             Request::Multi(parts) => Ok(self.tree.decide_multi(asker, parts, number)),
             _ => self.tree.decide(asker, &request),
@@ -90,8 +90,8 @@ impl Primary {
     /// The containers that have had children and have none any more.
     pub(crate) fn empty_containers(&self) -> Vec<String> {
         let is_done = |node: &crate::tree::Node| {
-            node.kept.ephemeral_owner == crate::tree::CONTAINER_OWNER
-                && node.kept.cversion > 0
+            node.stored.ephemeral_owner == crate::tree::CONTAINER_OWNER
+                && node.stored.cversion > 0
                 && node.children().len() == 0
         };
         self.tree.nodes().filter(|(_, node)| is_done(node)).map(|(path, _)| path.to_owned()).collect()

@@ -2,7 +2,7 @@
 
 use super::primary::Primary;
 use super::view::ServerRole;
-use crate::quorum::{Election, Follower, Leader, Stage, Standing};
+use crate::quorum::{Election, Follower, Leader, PeerState, Stage};
 use ottla_world::Time;
 
 /// What a server does for the others.
@@ -27,11 +27,11 @@ impl Role {
     }
 
     /// What it says of itself when another asks for votes.
-    pub(super) fn standing(&self) -> Standing {
+    pub(super) fn standing(&self) -> PeerState {
         match self {
-            Role::Looking(_) => Standing::Looking,
-            Role::Following(_) => Standing::Following,
-            Role::Alone(_) | Role::Leading(_) => Standing::Leading,
+            Role::Looking(_) => PeerState::Looking,
+            Role::Following(_) => PeerState::Following,
+            Role::Alone(_) | Role::Leading(_) => PeerState::Leading,
         }
     }
 

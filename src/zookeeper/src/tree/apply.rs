@@ -5,7 +5,7 @@ use crate::ZkError;
 use crate::message::{Answer, EventKind, WatchedEvent};
 use crate::path::parent_of;
 use crate::stat::Stat;
-use crate::txn::{Change, Life, Txn};
+use crate::txn::{Change, NodeLifetime, Txn};
 use std::sync::Arc;
 
 /// What came of a transaction.
@@ -39,7 +39,7 @@ impl Tree {
             Change::SetData { path, data, version } => {
                 let stat = self.alter(path, |node| {
                     node.data = data.clone();
-                    node.kept = Stat { version: *version, mzxid: txn.zxid, mtime: txn.time, ..node.kept };
+                    node.stored = Stat { version: *version, mzxid: txn.zxid, mtime: txn.time, ..node.stored };
                 })?;
                 events.push(WatchedEvent { kind: EventKind::NodeDataChanged, path: path.clone() });
                 Ok(Answer::Stat(stat))
@@ -47,7 +47,7 @@ impl Tree {
             Change::SetAcl { path, acl, version } => {
                 let stat = self.alter(path, |node| {
                     node.acl = acl.as_slice().into();
-                    node.kept.aversion = *version;
+                    node.stored.aversion = *version;
                 })?;
                 Ok(Answer::Stat(stat))
             }
@@ -99,12 +99,12 @@ impl Tree {
             return Err(ZkError::NodeExists);
         }
         let ephemeral_owner = match life {
-            Life::Persistent => 0,
-            Life::Ephemeral => txn.session,
-            Life::Container => CONTAINER_OWNER,
+            NodeLifetime::Persistent => 0,
+            NodeLifetime::Ephemeral => txn.session,
+            NodeLifetime::Container => CONTAINER_OWNER,
         };
         let (zxid, time) = (txn.zxid, txn.time);
-        let kept = Stat {
+        let stored = Stat {
             czxid: zxid,
             mzxid: zxid,
             pzxid: zxid,
@@ -116,10 +116,10 @@ impl Tree {
         // Most nodes have their parent's rights: one list for both.
         let theirs = self.node(parent).ok_or(ZkError::NoNode)?.acl.clone();
         let acl = if *theirs == **acl { theirs } else { acl.as_slice().into() };
-        self.put(path, Some(Arc::new(Node::new(data.clone(), acl, kept))));
+        self.put(path, Some(Arc::new(Node::new(data.clone(), acl, stored))));
         self.change(parent, |parent| {
-            parent.kept.cversion = parent.kept.cversion.max(*parent_cversion);
-            parent.kept.pzxid = parent.kept.pzxid.max(zxid);
+            parent.stored.cversion = parent.stored.cversion.max(*parent_cversion);
+            parent.stored.pzxid = parent.stored.pzxid.max(zxid);
         });
         events.push(WatchedEvent { kind: EventKind::NodeCreated, path: path.to_owned() });
         events.push(WatchedEvent { kind: EventKind::NodeChildrenChanged, path: parent.to_owned() });
@@ -134,7 +134,7 @@ impl Tree {
         self.put(path, None);
         events.push(WatchedEvent { kind: EventKind::NodeDeleted, path: path.to_owned() });
         if let Some(parent) = parent_of(path) {
-            self.change(parent, |parent| parent.kept.pzxid = parent.kept.pzxid.max(txn.zxid));
+            self.change(parent, |parent| parent.stored.pzxid = parent.stored.pzxid.max(txn.zxid));
             events.push(WatchedEvent { kind: EventKind::NodeChildrenChanged, path: parent.to_owned() });
         }
         Ok(Answer::Deleted)

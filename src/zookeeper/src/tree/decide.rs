@@ -6,13 +6,13 @@ use crate::ZkError;
 use crate::acl::{self, Acl, Id, perms};
 use crate::message::{CreateMode, Request};
 use crate::path::{check_path, parent_of};
-use crate::txn::{Change, Life, Txn};
+use crate::txn::{Change, NodeLifetime, Txn};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
 /// Who asks.
 #[derive(Clone, Copy, Debug)]
-pub struct Asker<'a> {
+pub struct Requester<'a> {
     /// The session.
     pub session: i64,
     /// Who the client is known to be.
@@ -24,7 +24,7 @@ impl Tree {
     ///
     /// # Errors
     /// It can't be done.
-    pub fn decide(&self, asker: Asker<'_>, request: &Request) -> Result<Change, ZkError> {
+    pub fn decide(&self, asker: Requester<'_>, request: &Request) -> Result<Change, ZkError> {
         match request {
             Request::Create { path, data, acl, mode, with_stat } => {
                 self.decide_create(asker, path, data.as_ref(), acl, *mode, *with_stat)
@@ -35,7 +35,7 @@ impl Tree {
                 let parent = parent_for_delete(path)?;
                 self.allowed(parent, perms::DELETE, asker)?;
                 let node = self.node(path).ok_or(ZkError::NoNode)?;
-                next_version(node.kept.version, *version)?;
+                next_version(node.stored.version, *version)?;
                 if node.children().len() > 0 {
                     Err(ZkError::NotEmpty)
                 } else {
@@ -52,17 +52,17 @@ impl Tree {
                 }
             }
             Request::SetData { path, data, version } => {
-                let now = self.checked(path, perms::WRITE, asker)?.kept.version;
+                let now = self.checked(path, perms::WRITE, asker)?.stored.version;
                 Ok(Change::SetData { path: path.clone(), data: data.clone(), version: next_version(now, *version)? })
             }
             Request::SetAcl { path, acl, version } => {
                 check_path(path).map_err(|_| ZkError::BadArguments)?;
                 let acl = acl::fixed(acl, asker.ids)?;
-                let now = self.checked(path, perms::ADMIN, asker)?.kept.aversion;
+                let now = self.checked(path, perms::ADMIN, asker)?.stored.aversion;
                 Ok(Change::SetAcl { path: path.clone(), acl, version: next_version(now, *version)? })
             }
             Request::Check { path, version } => {
-                let now = self.checked(path, perms::READ, asker)?.kept.version;
+                let now = self.checked(path, perms::READ, asker)?.stored.version;
                 Ok(Change::Check { path: path.clone(), version: next_version(now, *version)? })
             }
             Request::Reconfig { .. } => Err(ZkError::ReconfigDisabled),
@@ -72,7 +72,7 @@ impl Tree {
     }
 
     /// Decides a multi part by part, each on what those before it leave, and leaves the tree as it was.
-    pub(crate) fn decide_multi(&mut self, asker: Asker<'_>, parts: &[Request], number: &Txn) -> Change {
+    pub(crate) fn decide_multi(&mut self, asker: Requester<'_>, parts: &[Request], number: &Txn) -> Change {
         let mut before = BTreeMap::new();
         let mut changes = Vec::new();
         let mut failed = None;
@@ -102,20 +102,20 @@ impl Tree {
     }
 
     /// The node of a path, if the asker has this right there.
-    fn checked(&self, path: &str, perm: i32, asker: Asker<'_>) -> Result<&super::Node, ZkError> {
+    fn checked(&self, path: &str, perm: i32, asker: Requester<'_>) -> Result<&super::Node, ZkError> {
         check_path(path).map_err(|_| ZkError::BadArguments)?;
         self.allowed(path, perm, asker)
     }
 
     /// A node, if it gives the asker this right.
-    pub(crate) fn allowed(&self, path: &str, perm: i32, asker: Asker<'_>) -> Result<&super::Node, ZkError> {
+    pub(crate) fn allowed(&self, path: &str, perm: i32, asker: Requester<'_>) -> Result<&super::Node, ZkError> {
         let node = self.node(path).ok_or(ZkError::NoNode)?;
         if acl::allows(&node.acl, perm, asker.ids) { Ok(node) } else { Err(ZkError::NoAuth) }
     }
 
     fn decide_create(
         &self,
-        asker: Asker<'_>,
+        asker: Requester<'_>,
         path: &str,
         data: Option<&Bytes>,
         acl: &[Acl],
@@ -126,7 +126,7 @@ impl Tree {
         let parent = if slash == 0 { "/" } else { &path[..slash] };
         let acl = acl::fixed(acl, asker.ids)?;
         let above = self.allowed(parent, perms::CREATE, asker)?;
-        let created = above.kept.cversion;
+        let created = above.stored.cversion;
         let path = if mode.is_sequential() { format!("{path}{created:010}") } else { path.to_owned() };
         check_path(&path).map_err(|_| ZkError::BadArguments)?;
         if self.node(&path).is_some() {
@@ -136,9 +136,9 @@ impl Tree {
             return Err(ZkError::NoChildrenForEphemerals);
         }
         let life = match mode {
-            CreateMode::Container => Life::Container,
-            _ if mode.is_ephemeral() => Life::Ephemeral,
-            _ => Life::Persistent,
+            CreateMode::Container => NodeLifetime::Container,
+            _ if mode.is_ephemeral() => NodeLifetime::Ephemeral,
+            _ => NodeLifetime::Persistent,
         };
         let parent_cversion = created.wrapping_add(1);
         Ok(Change::Create { path, data: data.cloned(), acl, life, parent_cversion, with_stat })

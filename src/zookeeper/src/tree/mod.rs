@@ -8,7 +8,7 @@ mod decide;
 #[cfg(test)]
 mod tests;
 
-pub use decide::Asker;
+pub use decide::Requester;
 
 use crate::acl::{Acl, perms};
 use crate::path::{child_of, name_of, parent_of};
@@ -32,13 +32,13 @@ pub struct Node {
     /// Who may do what with it.
     pub acl: Arc<[Acl]>,
     /// As it is kept: `cversion` counts the children that were created, and what follows from the rest is 0.
-    pub(crate) kept: Stat,
+    pub(crate) stored: Stat,
     children: BTreeSet<Box<str>>,
 }
 
 impl Node {
-    pub(crate) fn new(data: Option<Bytes>, acl: Arc<[Acl]>, kept: Stat) -> Node {
-        Node { data, acl, kept, children: BTreeSet::new() }
+    pub(crate) fn new(data: Option<Bytes>, acl: Arc<[Acl]>, stored: Stat) -> Node {
+        Node { data, acl, stored, children: BTreeSet::new() }
     }
 
     /// What clients are told of it.
@@ -46,11 +46,11 @@ impl Node {
         let count = self.children.len() as i32;
         Stat {
             // Each child that is gone was created and deleted: two changes.
-            cversion: self.kept.cversion.wrapping_mul(2).wrapping_sub(count),
+            cversion: self.stored.cversion.wrapping_mul(2).wrapping_sub(count),
             data_length: self.data.as_ref().map_or(0, Bytes::len) as i32,
             num_children: count,
-            ephemeral_owner: if self.is_ephemeral() { self.kept.ephemeral_owner } else { 0 },
-            ..self.kept
+            ephemeral_owner: if self.is_ephemeral() { self.stored.ephemeral_owner } else { 0 },
+            ..self.stored
         }
     }
 
@@ -60,7 +60,7 @@ impl Node {
     }
 
     fn is_ephemeral(&self) -> bool {
-        !matches!(self.kept.ephemeral_owner, 0 | CONTAINER_OWNER)
+        !matches!(self.stored.ephemeral_owner, 0 | CONTAINER_OWNER)
     }
 }
 
@@ -83,8 +83,8 @@ impl Default for Tree {
             let rights = if path == "/zookeeper/config" { perms::READ } else { perms::ALL };
             // The rights of this one were set without looking at their version.
             let aversion = if path == "/zookeeper/config" { -1 } else { 0 };
-            let kept = Stat { aversion, ..Stat::default() };
-            let node = Node::new(Some(Bytes::new()), Acl::world(rights).into(), kept);
+            let stored = Stat { aversion, ..Stat::default() };
+            let node = Node::new(Some(Bytes::new()), Acl::world(rights).into(), stored);
             tree.put(path, Some(Arc::new(node)));
         }
         tree
@@ -145,7 +145,7 @@ impl Tree {
 
     /// Puts a node in its place, or takes it away, and keeps the lists right.
     pub(crate) fn put(&mut self, path: &str, node: Option<Arc<Node>>) {
-        let owner = |node: &Arc<Node>| Some(node.kept.ephemeral_owner).filter(|_| node.is_ephemeral());
+        let owner = |node: &Arc<Node>| Some(node.stored.ephemeral_owner).filter(|_| node.is_ephemeral());
         if let Some(owner) = self.nodes.get(path).and_then(owner)
             && let Some(paths) = self.ephemerals.get_mut(&owner)
         {

@@ -5,7 +5,7 @@ use crate::ZkError;
 use crate::message::{Answer, CreateMode, Request};
 use crate::txn::{Change, Txn};
 
-const ME: Asker<'_> = Asker { session: 7, ids: &[] };
+const ME: Requester<'_> = Requester { session: 7, ids: &[] };
 
 fn number(tree: &Tree) -> Txn {
     Txn { session: 7, cxid: 1, zxid: tree.zxid() + 1, time: 5, change: Change::CloseSession }

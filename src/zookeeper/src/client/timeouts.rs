@@ -4,11 +4,11 @@
 use ottla_world::Time;
 
 /// Nobody is silent for longer than this.
-const MOST_BETWEEN_PINGS_MS: u64 = 10_000;
+const MAX_PING_INTERVAL_MS: u64 = 10_000;
 
 /// A session's times.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Times {
+pub(super) struct Timeouts {
     /// What the client wants.
     pub(super) asked_ms: u64,
     /// What it got.
@@ -19,10 +19,10 @@ pub(super) struct Times {
     pub(super) heard: Time,
 }
 
-impl Times {
-    pub(super) fn new(asked_ms: u32, servers: usize) -> Times {
+impl Timeouts {
+    pub(super) fn new(asked_ms: u32, servers: usize) -> Timeouts {
         let asked_ms = u64::from(asked_ms);
-        Times { asked_ms, session_ms: asked_ms, servers: servers.max(1) as u64, sent: Time::ZERO, heard: Time::ZERO }
+        Timeouts { asked_ms, session_ms: asked_ms, servers: servers.max(1) as u64, sent: Time::ZERO, heard: Time::ZERO }
     }
 
     fn read_ms(&self) -> u64 {
@@ -31,14 +31,14 @@ impl Times {
 
     /// When a server that says nothing is given up.
     pub(super) fn silent_until(&self, connected: bool) -> Time {
-        let patience_ms = if connected { self.read_ms() } else { self.session_ms / self.servers };
-        self.heard.plus_millis(patience_ms.max(1))
+        let timeout_ms = if connected { self.read_ms() } else { self.session_ms / self.servers };
+        self.heard.plus_millis(timeout_ms.max(1))
     }
 
     /// When the server must hear something.
     pub(super) fn ping_at(&self) -> Time {
         let half = self.read_ms() / 2;
         let early = if half > 2000 { half - 1000 } else { half };
-        self.sent.plus_millis(early.clamp(1, MOST_BETWEEN_PINGS_MS))
+        self.sent.plus_millis(early.clamp(1, MAX_PING_INTERVAL_MS))
     }
 }

@@ -3,7 +3,7 @@
 //! Serves people with `nc`, and monitoring. Invariant: what is told is what this server has; of ZooKeeper's hundreds of figures those are
 //! told that mean something here.
 
-use super::client::{Client, Said};
+use super::client::{Client, ConnectionStats};
 use super::config::Release;
 use super::running::Running;
 use crate::date::java_date;
@@ -57,7 +57,9 @@ impl Running {
                 format!("datadir_size: {bytes}\nlogdir_size: {bytes}\n")
             }
             "crst" => {
-                self.clients.values_mut().for_each(|c| c.said = Said { since_ms: c.said.since_ms, ..Said::default() });
+                self.clients
+                    .values_mut()
+                    .for_each(|c| c.said = ConnectionStats { since_ms: c.said.since_ms, ..ConnectionStats::default() });
                 "Connection stats reset.\n".to_owned()
             }
             "srst" => {
@@ -225,7 +227,7 @@ fn address(id: ConnectionId) -> String {
 
 fn short(id: ConnectionId, client: &Client) -> String {
     let (open, queued) = (u8::from(client.session != 0), client.queue.len());
-    let Said { received, sent, .. } = client.said;
+    let ConnectionStats { received, sent, .. } = client.said;
     format!("{}[{open}](queued={queued},recved={received},sent={sent})", address(id))
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 /// The watches of a session.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Watching {
+pub(super) struct ClientWatches {
     data: BTreeSet<String>,
     missing: BTreeSet<String>,
     children: BTreeSet<String>,
@@ -15,7 +15,7 @@ pub(super) struct Watching {
     recursive: BTreeSet<String>,
 }
 
-impl Watching {
+impl ClientWatches {
     /// A request has its answer: perhaps it left a watch.
     pub(super) fn answered(&mut self, request: &Request, answer: &Result<Answer, ZkError>) {
         let is_there = answer.is_ok();
@@ -53,7 +53,7 @@ impl Watching {
     }
 
     /// A watch has told, and is gone.
-    pub(super) fn told(&mut self, event: &WatchedEvent) {
+    pub(super) fn on_event(&mut self, event: &WatchedEvent) {
         let kind = match event.kind {
             EventKind::NodeChildrenChanged => WatcherKind::Children,
             EventKind::NodeCreated | EventKind::NodeDataChanged => WatcherKind::Data,
