@@ -61,7 +61,7 @@ impl Compression {
     /// The implementation.
     #[must_use]
     pub fn codec(self) -> &'static dyn Codec {
-        codec::of(self)
+        codec::for_compression(self)
     }
 }
 

@@ -26,7 +26,7 @@ pub trait Codec: Sync {
 }
 
 /// The implementation of a codec.
-pub(crate) fn of(compression: Compression) -> &'static dyn Codec {
+pub(crate) fn for_compression(compression: Compression) -> &'static dyn Codec {
     match compression {
         Compression::None => &none::None,
         Compression::Gzip => &gzip::Gzip,
