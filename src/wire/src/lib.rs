@@ -5,7 +5,7 @@
 //!
 //! - [`frame`]: encodes and decodes requests and responses.
 //! - [`guide`]: explains frames field by field, for display.
-//! - [`allowed`]: the authorized operations that responses report.
+//! - [`acl_ops`]: the authorized operations that responses report.
 //! - [`api`]: the APIs and versions that brokers and controllers support.
 //! - [`error_code`]: Kafka's errors by number, name, exception and message.
 //! - [`config`]: definitions and validation of configuration keys, with Kafka's own messages.
@@ -13,8 +13,9 @@
 //! - [`KafkaVersion`]: the Kafka version of a cluster.
 //! - [`java`]: the Java library behavior that shows in Kafka's output (hash codes, hash order, UUID text).
 
-pub mod allowed;
+pub mod acl_ops;
 pub mod api;
+mod compat;
 pub mod config;
 pub mod error_code;
 pub mod frame;
@@ -52,6 +53,9 @@ pub use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Message,
 pub use ottla_fact::TopicPartition;
 pub use uuid;
 pub use uuid::Uuid;
+
+#[allow(deprecated)]
+pub use crate::compat::allowed;
 
 /// A partition, by its topic's id (Kafka's `TopicIdPartition`).
 pub type TopicIdPartition = (Uuid, i32);

@@ -67,7 +67,7 @@ fn try_body(api_key: ApiKey, version: i16, pattern: &[u8], phase: usize) {
     LARGEST_BYTES.store(0, Ordering::Relaxed);
     let _ = decode_request(&frame);
     let _ = decode_response(api_key, version, &body);
-    let most = (frame.len() + 1024 + 2) * LARGEST_ELEMENT_BYTES;
+    let max = (frame.len() + 1024 + 2) * LARGEST_ELEMENT_BYTES;
     let largest = LARGEST_BYTES.load(Ordering::Relaxed);
-    assert!(largest <= most, "{api_key:?} v{version}, {pattern:x?} at {phase}: {largest} bytes at once");
+    assert!(largest <= max, "{api_key:?} v{version}, {pattern:x?} at {phase}: {largest} bytes at once");
 }

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{connections::RequestId, handlers::OFFSETS_TOPIC};
 use ottla_wire::{
-    ErrorCode, GroupId, ResponseKind, allowed,
+    ErrorCode, GroupId, ResponseKind, acl_ops,
     indexmap::IndexSet,
     java::{order_as_timeline, order_by_hash, string_hash, topic_partition_hash},
     messages::{
@@ -77,7 +77,7 @@ impl GroupCoordinator {
             let row = DescribedGroup::default().with_group_id(id.clone()).with_authorized_operations(i32::MIN);
             let text = match self.group(id) {
                 Ok((_, Group::Classic(group))) => {
-                    let operations = allowed::if_asked(r.include_authorized_operations, allowed::ON_GROUP);
+                    let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
                     return described(row, group).with_authorized_operations(operations);
                 }
                 Ok(_) => format!("Group {} is not a classic group.", &**id),
@@ -105,7 +105,7 @@ impl GroupCoordinator {
             let (error, text) = match self.group(id) {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Consumer(group))) => {
-                    let operations = allowed::if_asked(r.include_authorized_operations, allowed::ON_GROUP);
+                    let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
                     return group.described(assignor, asked.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a consumer group.", &**id))),

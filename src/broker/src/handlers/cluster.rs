@@ -4,7 +4,7 @@
 use crate::{connections::RequestId, node::Broker};
 use ottla_controller::wrong_endpoint;
 use ottla_wire::{
-    BrokerId, ResponseKind, allowed,
+    BrokerId, ResponseKind, acl_ops,
     api::Role,
     messages::{DescribeClusterRequest, DescribeClusterResponse, describe_cluster_response::DescribeClusterBroker},
     str_bytes,
@@ -37,7 +37,7 @@ impl Broker {
         };
         let brokers: Vec<DescribeClusterBroker> = shown.filter_map(row).collect();
         let controller = self.named_controller(cx, brokers.iter().map(|broker| broker.broker_id));
-        let operations = allowed::if_asked(request.include_cluster_authorized_operations, allowed::ON_CLUSTER);
+        let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
         let response = DescribeClusterResponse::default()
             .with_endpoint_type(1)
             .with_cluster_id(str_bytes(&self.config.cluster_id))

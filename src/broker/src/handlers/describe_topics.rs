@@ -5,7 +5,7 @@ use super::metadata::{ids, is_internal, is_valid_name};
 use crate::{connections::RequestId, node::Broker};
 use ottla_controller::image::PartitionState;
 use ottla_wire::{
-    BrokerId, ErrorCode, ResponseKind, allowed,
+    BrokerId, ErrorCode, ResponseKind, acl_ops,
     messages::{
         DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse,
         describe_topic_partitions_request::TopicRequest,
@@ -71,7 +71,7 @@ impl Broker {
         let row = DescribeTopicPartitionsResponseTopic::default()
             .with_name(Some(topic_name(name)))
             .with_is_internal(is_internal(name))
-            .with_topic_authorized_operations(allowed::ON_TOPIC);
+            .with_topic_authorized_operations(acl_ops::ON_TOPIC);
         let Some(topic) = self.image.topic(name) else {
             let valid = is_valid_name(name);
             let error = if valid { ErrorCode::UnknownTopicOrPartition } else { ErrorCode::InvalidTopicException };
@@ -111,7 +111,7 @@ fn refused(request: &DescribeTopicPartitionsRequest) -> ResponseKind {
         DescribeTopicPartitionsResponseTopic::default()
             .with_error_code(ErrorCode::InvalidRequest.code())
             .with_name(Some(topic.name.clone()))
-            .with_topic_authorized_operations(allowed::NOT_ASKED_FOR)
+            .with_topic_authorized_operations(acl_ops::NOT_ASKED_FOR)
     };
     DescribeTopicPartitionsResponse::default().with_topics(request.topics.iter().map(row).collect()).into()
 }

@@ -7,7 +7,7 @@ use ottla_controller::image::{PartitionState, TopicImage};
 use ottla_fact::{BrokerFact, Fact};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind, TopicName, Uuid,
-    allowed::{self, NOT_ASKED_FOR},
+    acl_ops::{self, NOT_ASKED_FOR},
     indexmap::IndexSet,
     java::unsized_hash_map_order,
     messages::{
@@ -127,7 +127,7 @@ impl Broker {
         }
         if request.include_topic_authorized_operations {
             let known = topics.iter_mut().filter(|topic| topic.name.is_some());
-            known.for_each(|topic| topic.topic_authorized_operations = allowed::ON_TOPIC);
+            known.for_each(|topic| topic.topic_authorized_operations = acl_ops::ON_TOPIC);
         }
         if creates {
             // What can't be created is told before what is being created.
@@ -147,7 +147,7 @@ impl Broker {
                 self.auto_create(cx.now(), &name);
             }
         }
-        let operations = allowed::if_asked(request.include_cluster_authorized_operations, allowed::ON_CLUSTER);
+        let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
         let controller = self.named_controller(cx, brokers.iter().map(|broker| broker.node_id));
         let response = MetadataResponse::default()
             .with_brokers(brokers)

@@ -14,7 +14,7 @@ use ottla_wire::messages::{
     ApiVersionsRequest, ApiVersionsResponse, DescribeClusterRequest, DescribeClusterResponse, DescribeQuorumRequest,
     DescribeQuorumResponse, describe_quorum_request,
 };
-use ottla_wire::{ApiKey, BrokerId, ErrorCode, KafkaVersion, allowed, str_bytes, topic_name};
+use ottla_wire::{ApiKey, BrokerId, ErrorCode, KafkaVersion, acl_ops, str_bytes, topic_name};
 use ottla_world::Time;
 
 /// The first version in which clients say what they are.
@@ -183,7 +183,7 @@ pub(super) fn describe_cluster(
     if let Some(refusal) = wrong_endpoint(Role::Controller, version, request) {
         return refusal;
     }
-    let operations = allowed::if_asked(request.include_cluster_authorized_operations, allowed::ON_CLUSTER);
+    let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
     let response = DescribeClusterResponse::default()
         .with_endpoint_type(2)
         .with_error_message(None)

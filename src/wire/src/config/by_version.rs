@@ -1,7 +1,7 @@
 //! The settings of Kafka 2.8 and 3.9: today's, but for what is said here. Serves brokers and tools of those versions; invariant: for
 //! the newest version each function gives what the registry gives.
 
-use super::{ConfigKey, ConfigKind, DESCRIBE_ORDER, Validator, config_keys, former};
+use super::{ConfigKey, ConfigKind, DESCRIBE_ORDER, Validator, config_keys, removed};
 use crate::{KafkaVersion, java::string_hash};
 use ConfigKind::{Admin, Broker, Consumer, Producer, Topic};
 use std::sync::OnceLock;
@@ -97,7 +97,7 @@ const DEFAULTS_3_9: &[Default] = &[
 
 /// A segment could be as small as the header of one message.
 const SEGMENT_SIZES: [&str; 2] = ["log.segment.bytes", "segment.bytes"];
-const LEAST_SEGMENT_BYTES: i64 = 14;
+const MIN_SEGMENT_BYTES: i64 = 14;
 
 /// The defaults of a version that are not today's, by name.
 pub fn defaults_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Item = (&'static str, &'static str)> {
@@ -112,11 +112,11 @@ pub fn defaults_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Ite
 /// The settings of a version that Kafka 4 has no more.
 fn gone(version: KafkaVersion, kind: ConfigKind) -> &'static [&'static [ConfigKey]] {
     match (kind, version) {
-        (Topic, _) => &[former::TOPIC],
-        (Broker, KafkaVersion::V2_8) => &[former::BROKER, former::BROKER_2_8],
-        (Broker, _) => &[former::BROKER, former::BROKER_3_9, former::JMX_3_9],
+        (Topic, _) => &[removed::TOPIC],
+        (Broker, KafkaVersion::V2_8) => &[removed::BROKER, removed::BROKER_2_8],
+        (Broker, _) => &[removed::BROKER, removed::BROKER_3_9, removed::JMX_3_9],
         (_, KafkaVersion::V2_8) => &[],
-        _ => &[former::JMX_3_9],
+        _ => &[removed::JMX_3_9],
     }
 }
 
@@ -135,7 +135,7 @@ fn table(version: KafkaVersion, kind: ConfigKind) -> Vec<ConfigKey> {
         }
         key.is_internal |= is_among(hidden, key.name);
         if SEGMENT_SIZES.contains(&key.name) {
-            key.validator = Validator::AtLeast(LEAST_SEGMENT_BYTES);
+            key.validator = Validator::AtLeast(MIN_SEGMENT_BYTES);
         }
         keys.insert(keys.partition_point(|other| other.name < key.name), key);
     }

@@ -107,8 +107,8 @@ mod tests {
             ("speed", "1", "Unknown client metrics configuration: speed"),
         ];
         for (name, value, expected) in cases {
-            let told = validate_client_metrics(name, value).err().map(|error| error.to_string());
-            assert_eq!(told.unwrap_or_default(), expected, "{name}={value}");
+            let message = validate_client_metrics(name, value).err().map(|error| error.to_string());
+            assert_eq!(message.unwrap_or_default(), expected, "{name}={value}");
         }
         for key in KEYS {
             assert_eq!(validate_client_metrics(key.name, key.default.unwrap()), Ok(()));

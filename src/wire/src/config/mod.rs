@@ -3,20 +3,19 @@
 //! Serves brokers, controllers and tools that take `key=value`: the same key gives the same complaint everywhere.
 //! Invariant: a definition's default passes its own validation.
 
-mod absent;
 mod broker;
 mod by_version;
 mod client;
 mod client_metrics;
-mod former;
 mod group;
 mod registry;
+mod removed;
 mod synonym;
 mod topic;
+mod unsupported;
 mod validator;
 mod value;
 
-pub use absent::{absence, absence_in, group_absence, server_absences, server_absences_in};
 pub use broker::broker_synonyms;
 pub use by_version::{config_key_in, config_keys_in, defaults_in, described_place};
 pub use client_metrics::{ClientMetricsError, client_metrics_configs, validate_client_metrics};
@@ -24,6 +23,7 @@ pub use group::{GroupConfigKey, group_config, group_configs};
 pub use registry::{ConfigKind, config_key, config_keys, number_of, value_of};
 pub use synonym::{Synonym, SynonymUnit};
 pub use topic::{DESCRIBE_ORDER, topic_config, topic_configs, validate_topic_configs, validate_topic_configs_in};
+pub use unsupported::{absence, absence_in, group_absence, server_absences, server_absences_in};
 pub use validator::Validator;
 pub use value::ConfigValue;
 

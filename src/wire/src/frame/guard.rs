@@ -36,7 +36,7 @@ impl Guard {
         Guard { bytes, cutting, has_cut: false }
     }
 
-    fn most_elements(&self, bytes_ahead: usize) -> u64 {
+    fn max_elements(&self, bytes_ahead: usize) -> u64 {
         (self.bytes.len() as u64).saturating_sub(bytes_ahead as u64) + SLACK
     }
 
@@ -86,7 +86,7 @@ impl Buf for Guard {
     /// Varints are read byte by byte through this call; booleans, the only other users, are 0 or 1.
     fn try_get_u8(&mut self) -> Result<u8, TryGetError> {
         if let Some((value, size)) = self.peek_varint()
-            && value > self.most_elements(size) + 1
+            && value > self.max_elements(size) + 1
         {
             return Err(TryGetError { requested: value as usize, available: self.bytes.len() });
         }
@@ -95,10 +95,10 @@ impl Buf for Guard {
 
     fn try_get_i32(&mut self) -> Result<i32, TryGetError> {
         let value = self.bytes.try_get_i32()?;
-        let most = self.most_elements(0);
-        if self.cutting && i64::from(value) > most as i64 {
+        let max = self.max_elements(0);
+        if self.cutting && i64::from(value) > max as i64 {
             self.has_cut = true;
-            return Ok((most + 1) as i32);
+            return Ok((max + 1) as i32);
         }
         Ok(value)
     }

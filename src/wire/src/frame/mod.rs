@@ -4,11 +4,11 @@
 //! removes it ([`length_prefixed`], [`FrameSplitter`]). Decoding never panics and never reserves more array elements
 //! than the frame has bytes for (see `guard.rs`): what it cannot read is a [`WireError`].
 
-mod early;
 mod error;
 mod fit;
 mod guard;
 pub mod later;
+mod legacy;
 mod list;
 mod older;
 mod request;
@@ -18,9 +18,9 @@ mod streams;
 mod throttle;
 pub mod zk;
 
-pub use early::is_early;
 pub use error::WireError;
 pub use fit::fit_response;
+pub use legacy::is_early;
 #[cfg(test)]
 pub(crate) use list::with_every_api;
 pub use older::{fit_request, lift_response};

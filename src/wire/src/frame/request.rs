@@ -9,7 +9,7 @@ use kafka_protocol::protocol::{Decodable, Encodable, Message, Request as Protoco
 use super::guard::{Decoded, Guard, decode_bounded};
 use super::later::{self, Side};
 use super::list::with_every_api;
-use super::{WireError, early};
+use super::{WireError, legacy};
 use crate::text::str_bytes;
 
 /// A request as a server reads it.
@@ -73,7 +73,7 @@ pub fn decode_request(frame: &Bytes) -> Result<Request, WireError> {
     let (key, version, correlation_id) = peek_api(frame).ok_or(WireError::TruncatedHeader { size_bytes })?;
     let api_key =
         ApiKey::try_from(key).map_err(|()| WireError::UnknownApi { api_key: key, version, correlation_id })?;
-    let (range, lifted) = (codec_versions(api_key), early::codec_version(key, version));
+    let (range, lifted) = (codec_versions(api_key), legacy::codec_version(key, version));
     if (version < range.0 && lifted.is_none()) || version > range.1 {
         return Err(WireError::UnsupportedVersion { api_key: key, version, correlation_id });
     }
@@ -85,7 +85,7 @@ pub fn decode_request(frame: &Bytes) -> Result<Request, WireError> {
     };
     let malformed = |reason| WireError::Malformed { api_key: key, version, reason };
     let frame = match lifted {
-        Some(_) => early::lift_request(frame).map_err(|error| malformed(error.to_string()))?,
+        Some(_) => legacy::lift_request(frame).map_err(|error| malformed(error.to_string()))?,
         None => later::from_wire(Side::Request, key, version, frame.clone())?,
     };
     let ((header, body), _) = decode_bounded(&frame, read).map_err(malformed)?;

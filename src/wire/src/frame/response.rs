@@ -11,7 +11,7 @@ use super::guard::{Decoded, Guard, decode_bounded};
 use super::later::{self, Side};
 use super::list::with_every_api;
 use super::request::codec_versions;
-use super::{WireError, early};
+use super::{WireError, legacy};
 use crate::error_code::ErrorCode;
 
 /// Writes the response to a request of type `R`.
@@ -27,12 +27,12 @@ pub fn encode_response_message<R: ProtocolRequest>(
     let api_key = ApiKey::try_from(R::KEY).map_err(|()| fail("unknown API".to_owned()))?;
     let header = ResponseHeader::default().with_correlation_id(correlation_id);
     let mut bytes = BytesMut::new();
-    let early = early::codec_version(R::KEY, version);
+    let early = legacy::codec_version(R::KEY, version);
     let header_version = api_key.response_header_version(early.unwrap_or(version));
     header.encode(&mut bytes, header_version).map_err(|error| fail(error.to_string()))?;
     if let Some(codec_version) = early {
         body.encode(&mut bytes, codec_version).map_err(|error| fail(error.to_string()))?;
-        return early::lower_response(R::KEY, version, bytes.freeze()).map_err(|error| fail(error.to_string()));
+        return legacy::lower_response(R::KEY, version, bytes.freeze()).map_err(|error| fail(error.to_string()));
     }
     let codec_version = later::codec_version(Side::Response, R::KEY, version);
     body.encode(&mut bytes, codec_version).map_err(|error| fail(error.to_string()))?;

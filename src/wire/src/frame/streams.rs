@@ -16,7 +16,7 @@ const DESCRIBE: i16 = 89;
 pub const STREAMS_APIS: [(i16, i16, i16); 2] = [(HEARTBEAT, 0, 0), (DESCRIBE, 0, 0)];
 
 /// Groups that are asked for in one request, at most.
-const MOST_GROUPS: u32 = 10_000;
+const MAX_GROUPS: u32 = 10_000;
 
 /// The answer to a request about streams groups: members are told that there is no such protocol, and of groups that are to be
 /// described `missing` says why they are not there.
@@ -90,7 +90,7 @@ fn described_groups(frame: &Bytes) -> Result<Vec<&str>, SchemaError> {
         cursor.take(size as usize)?;
     }
     let count = cursor.varint()?.saturating_sub(1);
-    if count > MOST_GROUPS {
+    if count > MAX_GROUPS {
         return Err(SchemaError::BadLength);
     }
     let group = |_| {

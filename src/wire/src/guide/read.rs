@@ -7,9 +7,9 @@ use bytes::Bytes;
 use uuid::Uuid;
 
 /// Fields that are explained, at most: what follows is said to be there.
-const MOST_PARTS: usize = 4_000;
+const MAX_PARTS: usize = 4_000;
 /// Letters of a text, bytes of a value and numbers of a list that are shown, at most.
-const MOST_SHOWN: usize = 400;
+const MAX_SHOWN: usize = 400;
 
 pub(super) type Read<T> = Result<T, String>;
 
@@ -121,7 +121,7 @@ impl<'f> Reader<'f> {
         (part.start, part.end) = (start as u32, self.at as u32);
         into.push(part);
         self.parts += 1;
-        if self.parts > MOST_PARTS { Err(msg!(xray_too_many_fields, limit = MOST_PARTS)) } else { Ok(()) }
+        if self.parts > MAX_PARTS { Err(msg!(xray_too_many_fields, limit = MAX_PARTS)) } else { Ok(()) }
     }
 
     fn list(&mut self, field: &Field, part: &mut Part) -> Read<()> {
@@ -143,13 +143,13 @@ impl<'f> Reader<'f> {
         for index in 0..length {
             let mut item = Part::default();
             self.value(field, &mut item)?;
-            if index < MOST_SHOWN {
+            if index < MAX_SHOWN {
                 values.push(item.value);
             }
         }
         let values = values.join(", ");
         let values =
-            if length > MOST_SHOWN { msg!(xray_more_values, values, count = length - MOST_SHOWN) } else { values };
+            if length > MAX_SHOWN { msg!(xray_more_values, values, count = length - MAX_SHOWN) } else { values };
         part.value = format!("[{values}]");
         Ok(())
     }
@@ -195,7 +195,7 @@ impl<'f> Reader<'f> {
                 Some(length) => {
                     let start = self.at;
                     self.take(length)?;
-                    part.parts = records::explain(self.frame.slice(start..self.at), start, MOST_PARTS - self.parts);
+                    part.parts = records::explain(self.frame.slice(start..self.at), start, MAX_PARTS - self.parts);
                     self.parts += part.parts.iter().map(|batch| batch.parts.len()).sum::<usize>();
                     if length == 0 { msg!(xray_no_records).to_owned() } else { String::new() }
                 }
@@ -209,7 +209,7 @@ impl<'f> Reader<'f> {
 /// Text between quotation marks, cut if it is long.
 pub(super) fn shown_text(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
-    match text.char_indices().nth(MOST_SHOWN) {
+    match text.char_indices().nth(MAX_SHOWN) {
         Some((end, _)) => msg!(xray_long_text, text = quoted(&text[..end]), count = bytes.len()),
         None => quoted(&text),
     }

@@ -27,8 +27,8 @@ const HEADER: &[(&str, usize)] = &[
 ];
 
 /// The batches, which begin at a byte of the frame; so many fields at most.
-pub(super) fn explain(bytes: Bytes, start: usize, most: usize) -> Vec<Part> {
-    let (mut parts, mut at, mut left) = (Vec::new(), start, most);
+pub(super) fn explain(bytes: Bytes, start: usize, max: usize) -> Vec<Part> {
+    let (mut parts, mut at, mut left) = (Vec::new(), start, max);
     for (index, batch) in Batches::new(bytes.clone()).map_while(Result::ok).enumerate() {
         let end = at + batch.bytes.len();
         let inner = fields(&batch, at, left);
@@ -49,7 +49,7 @@ pub(super) fn explain(bytes: Bytes, start: usize, most: usize) -> Vec<Part> {
     parts
 }
 
-fn fields(batch: &Batch, start: usize, most: usize) -> Vec<Part> {
+fn fields(batch: &Batch, start: usize, max: usize) -> Vec<Part> {
     let mut at = start;
     let mut parts: Vec<Part> = Vec::new();
     for (name, size) in HEADER {
@@ -70,7 +70,7 @@ fn fields(batch: &Batch, start: usize, most: usize) -> Vec<Part> {
     let records = batch.records(&Limits::default()).unwrap_or_default();
     let mut places =
         if batch.header.compression() == Compression::None { places(body) } else { Vec::new() }.into_iter();
-    for record in records.iter().take(most.saturating_sub(parts.len()) / 4) {
+    for record in records.iter().take(max.saturating_sub(parts.len()) / 4) {
         let (from, to) = places.next().unwrap_or((0, body.len()));
         parts.push(explain_record(record, (at + from) as u32, (at + to) as u32));
     }

@@ -41,10 +41,10 @@ pub fn unsized_hash_map_order<'a>(keys: impl IntoIterator<Item = &'a str>) -> Ve
     keys
 }
 
-/// Puts keys of any kind in the order of a `HashMap` whose table has `least` places or, if these are too few, more.
-pub fn order_by_hash<T>(keys: &mut [T], hash: impl Fn(&T) -> i32, least: u64) {
+/// Puts keys of any kind in the order of a `HashMap` whose table has `min` places or, if these are too few, more.
+pub fn order_by_hash<T>(keys: &mut [T], hash: impl Fn(&T) -> i32, min: u64) {
     let count = keys.len() as u64;
-    let capacity = count.next_power_of_two().max(least);
+    let capacity = count.next_power_of_two().max(min);
     let capacity = if 4 * count > 3 * capacity { 2 * capacity } else { capacity };
     keys.sort_by_key(|key| {
         let hash = hash(key) as u32;

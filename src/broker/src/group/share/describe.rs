@@ -7,7 +7,7 @@ use crate::{
     group::{Asked, Decision, GroupCoordinator, TopicLookup, kinds::Group, partitions::Partitions},
 };
 use ottla_wire::{
-    ErrorCode, GroupId, ResponseKind, Uuid, allowed,
+    ErrorCode, GroupId, ResponseKind, Uuid, acl_ops,
     java::{order_as_timeline, string_hash},
     messages::{
         ShareGroupDescribeRequest, ShareGroupDescribeResponse,
@@ -30,7 +30,7 @@ impl GroupCoordinator {
             let (error, text) = match self.group(id) {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Share(group))) => {
-                    let operations = allowed::if_asked(r.include_authorized_operations, allowed::ON_GROUP);
+                    let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
                     return group.described(asked.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a share group.", &**id))),

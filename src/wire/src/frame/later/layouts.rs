@@ -2,38 +2,44 @@
 //! here in the order of Kafka's own message definitions.
 
 use super::{
-    ACK_WHEN_COMMITTED, ACQUISITION_LOCK_TIMEOUT_MS, DELIVERY_COMPLETE_COUNT, IS_CORDONED, IS_RENEW_ACK, LAG, Later,
-    Layout, SHARE_ACQUIRE_MODE, TOPIC_ID, TRANSACTION_VERSION, rewrite::Part,
+    ACK_WHEN_COMMITTED, ACQUISITION_LOCK_TIMEOUT_MS, DELIVERY_COMPLETE_COUNT, IS_CORDONED, IS_RENEW_ACK, LAG, Layout,
+    NewerVersions, SHARE_ACQUIRE_MODE, TOPIC_ID, TRANSACTION_VERSION, rewrite::Part,
 };
 use Layout::{Known, Of, Same};
 use Part::{Added, Fixed, InsteadOfText, Items, Structs, Structure, Text};
 use kafka_protocol::messages::ApiKey;
 
-pub(super) const LATER: &[Later] = &[
+pub(super) const LATER: &[NewerVersions] = &[
     // It can ask for the earliest offset that waits to be tiered.
-    Later { api_key: ApiKey::ListOffsets, codec: 10, newest: 11, request: Same, response: Same },
-    Later { api_key: ApiKey::OffsetCommit, codec: 9, newest: 10, request: Of(OFFSET_COMMIT), response: Known },
-    Later { api_key: ApiKey::OffsetFetch, codec: 9, newest: 10, request: Of(OFFSET_FETCH), response: Known },
-    Later { api_key: ApiKey::WriteTxnMarkers, codec: 1, newest: 2, request: Of(WRITE_MARKERS), response: Same },
-    Later { api_key: ApiKey::DescribeLogDirs, codec: 4, newest: 5, request: Same, response: Of(LOG_DIRS) },
-    Later { api_key: ApiKey::AddRaftVoter, codec: 0, newest: 1, request: Of(ADD_VOTER), response: Same },
-    Later { api_key: ApiKey::ShareFetch, codec: 1, newest: 2, request: Of(SHARE_FETCH), response: Same },
-    Later {
+    NewerVersions { api_key: ApiKey::ListOffsets, codec: 10, newest: 11, request: Same, response: Same },
+    NewerVersions { api_key: ApiKey::OffsetCommit, codec: 9, newest: 10, request: Of(OFFSET_COMMIT), response: Known },
+    NewerVersions { api_key: ApiKey::OffsetFetch, codec: 9, newest: 10, request: Of(OFFSET_FETCH), response: Known },
+    NewerVersions { api_key: ApiKey::WriteTxnMarkers, codec: 1, newest: 2, request: Of(WRITE_MARKERS), response: Same },
+    NewerVersions { api_key: ApiKey::DescribeLogDirs, codec: 4, newest: 5, request: Same, response: Of(LOG_DIRS) },
+    NewerVersions { api_key: ApiKey::AddRaftVoter, codec: 0, newest: 1, request: Of(ADD_VOTER), response: Same },
+    NewerVersions { api_key: ApiKey::ShareFetch, codec: 1, newest: 2, request: Of(SHARE_FETCH), response: Same },
+    NewerVersions {
         api_key: ApiKey::ShareAcknowledge,
         codec: 1,
         newest: 2,
         request: Of(SHARE_ACKNOWLEDGE),
         response: Of(SHARE_ACKNOWLEDGED),
     },
-    Later { api_key: ApiKey::WriteShareGroupState, codec: 0, newest: 1, request: Of(WRITE_STATE), response: Same },
-    Later {
+    NewerVersions {
+        api_key: ApiKey::WriteShareGroupState,
+        codec: 0,
+        newest: 1,
+        request: Of(WRITE_STATE),
+        response: Same,
+    },
+    NewerVersions {
         api_key: ApiKey::ReadShareGroupStateSummary,
         codec: 0,
         newest: 1,
         request: Same,
         response: Of(STATE_SUMMARY),
     },
-    Later {
+    NewerVersions {
         api_key: ApiKey::DescribeShareGroupOffsets,
         codec: 0,
         newest: 1,

@@ -17,11 +17,11 @@ pub use fields::{
 use super::WireError;
 use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
-use rewrite::{Part, Way, rewrite};
+use rewrite::{Direction, Part, rewrite};
 
 /// An API that has versions beyond the codec's.
 #[derive(Debug)]
-pub(super) struct Later {
+pub(super) struct NewerVersions {
     api_key: ApiKey,
     /// The codec's last version, which the newer ones are made from.
     codec: i16,
@@ -47,8 +47,8 @@ pub(super) fn newest(api_key: ApiKey, codec: i16) -> i16 {
     find(api_key, codec.saturating_add(1)).map_or(codec, |later| later.newest)
 }
 
-fn find(api_key: ApiKey, version: i16) -> Option<&'static Later> {
-    let of = |later: &&Later| later.api_key == api_key && (later.codec + 1..=later.newest).contains(&version);
+fn find(api_key: ApiKey, version: i16) -> Option<&'static NewerVersions> {
+    let of = |later: &&NewerVersions| later.api_key == api_key && (later.codec + 1..=later.newest).contains(&version);
     layouts::LATER.iter().find(of)
 }
 
@@ -61,7 +61,7 @@ pub(super) fn codec_version(side: Side, api_key: i16, version: i16) -> i16 {
     }
 }
 
-impl Later {
+impl NewerVersions {
     fn layout(&self, side: Side) -> &Layout {
         match side {
             Side::Request => &self.request,
@@ -69,7 +69,7 @@ impl Later {
         }
     }
 
-    fn translated(&self, side: Side, version: i16, frame: Bytes, way: Way) -> Result<Bytes, WireError> {
+    fn translated(&self, side: Side, version: i16, frame: Bytes, way: Direction) -> Result<Bytes, WireError> {
         let header = if side == Side::Request { REQUEST_HEADER } else { RESPONSE_HEADER };
         match self.layout(side) {
             Layout::Same | Layout::Known => Ok(frame),
@@ -95,19 +95,19 @@ const RESPONSE_HEADER: &[Part] = &[Part::Fixed(4)];
 
 /// A frame of the codec as one of this version.
 pub(super) fn to_wire(side: Side, api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, WireError> {
-    let is_last = |later: &&Later| later.api_key as i16 == api_key && later.codec == version;
+    let is_last = |later: &&NewerVersions| later.api_key as i16 == api_key && later.codec == version;
     match layouts::LATER.iter().find(is_last) {
-        Some(last) => last.translated(side, version, frame, Way::Older),
-        None => translated(side, api_key, version, frame, Way::ToWire),
+        Some(last) => last.translated(side, version, frame, Direction::Older),
+        None => translated(side, api_key, version, frame, Direction::ToWire),
     }
 }
 
 /// A frame of this version as one of the codec's last version.
 pub(super) fn from_wire(side: Side, api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, WireError> {
-    translated(side, api_key, version, frame, Way::FromWire)
+    translated(side, api_key, version, frame, Direction::FromWire)
 }
 
-fn translated(side: Side, api_key: i16, version: i16, frame: Bytes, way: Way) -> Result<Bytes, WireError> {
+fn translated(side: Side, api_key: i16, version: i16, frame: Bytes, way: Direction) -> Result<Bytes, WireError> {
     let later = ApiKey::try_from(api_key).ok().and_then(|api_key| find(api_key, version));
     match later {
         Some(later) => later.translated(side, version, frame, way),

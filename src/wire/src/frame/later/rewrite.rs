@@ -30,7 +30,7 @@ const EMPTY_TEXT: u32 = 1;
 
 /// Which way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum Direction {
     ToWire,
     FromWire,
     /// To the codec's own last version, which has no place for added fields: they stay here.
@@ -38,7 +38,7 @@ pub(super) enum Way {
 }
 
 /// The structs of a frame one after the other, rewritten; bytes behind them stay. `None` if they end too early.
-pub(super) fn rewrite(structs: &[&[Part]], frame: Bytes, way: Way) -> Option<Bytes> {
+pub(super) fn rewrite(structs: &[&[Part]], frame: Bytes, way: Direction) -> Option<Bytes> {
     let mut rewriting = Rewriting { out: BytesMut::with_capacity(frame.len() + 16), from: frame, way };
     structs.iter().try_for_each(|parts| rewriting.structure(parts))?;
     let rest = std::mem::take(&mut rewriting.from);
@@ -49,7 +49,7 @@ pub(super) fn rewrite(structs: &[&[Part]], frame: Bytes, way: Way) -> Option<Byt
 struct Rewriting {
     from: Bytes,
     out: BytesMut,
-    way: Way,
+    way: Direction,
 }
 
 impl Rewriting {
@@ -59,8 +59,8 @@ impl Rewriting {
         let mut values: Vec<(&Added, Bytes)> = Vec::new();
         for part in parts {
             match *part {
-                Part::Added(added) if self.way == Way::Older => places.push((added, 0)),
-                Part::InsteadOfText(added) if self.way == Way::Older => {
+                Part::Added(added) if self.way == Direction::Older => places.push((added, 0)),
+                Part::InsteadOfText(added) if self.way == Direction::Older => {
                     self.counted(1)?;
                     places.push((added, 0));
                 }
@@ -77,7 +77,7 @@ impl Rewriting {
                     }
                 }
                 Part::Items(size) => self.counted(size)?,
-                Part::Added(added) | Part::InsteadOfText(added) if self.way == Way::ToWire => {
+                Part::Added(added) | Part::InsteadOfText(added) if self.way == Direction::ToWire => {
                     if matches!(part, Part::InsteadOfText(_)) {
                         let length = read_varint(&mut self.from)?.saturating_sub(1);
                         self.take(length as usize)?;
@@ -106,7 +106,7 @@ impl Rewriting {
             let (tag, size) = (read_varint(&mut self.from)?, read_varint(&mut self.from)?);
             let value = self.take(size as usize)?;
             match places.iter().find(|(added, _)| added.tag == tag && added.default.len() == value.len()) {
-                Some(_) if self.way == Way::Older => {}
+                Some(_) if self.way == Direction::Older => {}
                 Some((_, at)) => self.out[*at..*at + value.len()].copy_from_slice(&value),
                 None => kept.push((tag, value)),
             }

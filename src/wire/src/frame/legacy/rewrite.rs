@@ -35,7 +35,7 @@ type Read<T> = Result<T, SchemaError>;
 
 /// Which way, and whether the codec's version is a flexible one: the first ones never are.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Way {
+pub(super) enum Direction {
     /// A request to the codec's version.
     Up { flexible: bool },
     /// An answer from the codec's version.
@@ -46,7 +46,7 @@ pub(super) enum Way {
 ///
 /// # Errors
 /// It ends too early.
-pub(super) fn rewrite(header: usize, parts: &[Part], frame: &[u8], way: Way) -> Read<Bytes> {
+pub(super) fn rewrite(header: usize, parts: &[Part], frame: &[u8], way: Direction) -> Read<Bytes> {
     let mut rewriting = Rewriting { from: Cursor { rest: frame }, out: BytesMut::with_capacity(frame.len() + 16), way };
     rewriting.copy(header)?;
     rewriting.tags()?;
@@ -60,7 +60,7 @@ pub(super) fn rewrite(header: usize, parts: &[Part], frame: &[u8], way: Way) -> 
 struct Rewriting<'a> {
     from: Cursor<'a>,
     out: BytesMut,
-    way: Way,
+    way: Direction,
 }
 
 impl Rewriting<'_> {
@@ -72,8 +72,8 @@ impl Rewriting<'_> {
     /// The tagged fields at the end of a flexible header or struct: there are none.
     fn tags(&mut self) -> Read<()> {
         match self.way {
-            Way::Up { flexible: true } => self.out.put_u8(0),
-            Way::Down { flexible: true } => drop(self.from.take(1)?),
+            Direction::Up { flexible: true } => self.out.put_u8(0),
+            Direction::Down { flexible: true } => drop(self.from.take(1)?),
             _ => {}
         }
         Ok(())
@@ -95,11 +95,11 @@ impl Rewriting<'_> {
                 (0..count).try_for_each(|_| self.structure(parts))
             }
             Part::Later(bytes) => match self.way {
-                Way::Up { .. } => {
+                Direction::Up { .. } => {
                     self.out.put_slice(bytes);
                     Ok(())
                 }
-                Way::Down { .. } => self.from.take(bytes.len()).map(drop),
+                Direction::Down { .. } => self.from.take(bytes.len()).map(drop),
             },
             Part::LaterText => self.pass_text(),
             Part::LaterItems(size) => {
@@ -136,8 +136,8 @@ impl Rewriting<'_> {
     /// A length, copied; 0 for null. Answers of the first versions know no null lists.
     fn length(&mut self, is_text: bool) -> Read<usize> {
         let (reads_flexible, writes_flexible, keeps_null) = match self.way {
-            Way::Up { flexible } => (false, flexible, true),
-            Way::Down { flexible } => (flexible, false, is_text),
+            Direction::Up { flexible } => (false, flexible, true),
+            Direction::Down { flexible } => (flexible, false, is_text),
         };
         let length = self.from.length(reads_flexible, is_text)?;
         match (length, writes_flexible) {

@@ -1,7 +1,7 @@
 //! Which first versions there are, and how they differ from the codec's first. Serves the rewriting; invariant: every field stands here in the
 //! order of Kafka's own message definitions.
 
-use super::{Early, rewrite::Part};
+use super::{LegacyVersions, rewrite::Part};
 use Part::{Early as Only, Fixed, IsDefault, Items, Later, LaterText, LaterTexts, OldOffset, Structs, Text};
 use kafka_protocol::messages::ApiKey;
 
@@ -14,12 +14,18 @@ const THROTTLE: Part = Later(&[0; 4]);
 /// The name of an ACL's resource is just that (`PatternType.LITERAL`).
 const LITERAL: Part = Later(&[3]);
 
-const fn row(api_key: ApiKey, last: i16, codec: i16, request: &'static [Part], response: &'static [Part]) -> Early {
-    Early { api_key, last, codec, request, response }
+const fn row(
+    api_key: ApiKey,
+    last: i16,
+    codec: i16,
+    request: &'static [Part],
+    response: &'static [Part],
+) -> LegacyVersions {
+    LegacyVersions { api_key, last, codec, request, response }
 }
 
 /// Each row is for the versions behind those of the row before, up to its last.
-pub(super) const EARLY: &[Early] = &[
+pub(super) const EARLY: &[LegacyVersions] = &[
     row(ApiKey::Produce, 0, 3, NOT_TRANSACTIONAL, &[Structs(&[Text, PRODUCED]), THROTTLE]),
     row(ApiKey::Produce, 1, 3, NOT_TRANSACTIONAL, &[Structs(&[Text, PRODUCED])]),
     row(ApiKey::Produce, 2, 3, NOT_TRANSACTIONAL, &[]),

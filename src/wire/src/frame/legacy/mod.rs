@@ -10,11 +10,11 @@ use super::request::peek_api;
 use crate::schema::SchemaError;
 use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
-use rewrite::{Part, Way, rewrite};
+use rewrite::{Direction, Part, rewrite};
 
 /// Versions of an API up to a last one, and how they differ from the codec's first.
 #[derive(Debug)]
-struct Early {
+struct LegacyVersions {
     api_key: ApiKey,
     last: i16,
     /// The codec's first version.
@@ -23,11 +23,11 @@ struct Early {
     response: &'static [Part],
 }
 
-fn find(api_key: i16, version: i16) -> Option<&'static Early> {
+fn find(api_key: i16, version: i16) -> Option<&'static LegacyVersions> {
     layouts::EARLY.iter().find(|early| early.api_key as i16 == api_key && (0..=early.last).contains(&version))
 }
 
-impl Early {
+impl LegacyVersions {
     /// Whether the codec's version is a flexible one.
     fn is_flexible(&self) -> bool {
         self.api_key.request_header_version(self.codec) >= 2
@@ -53,7 +53,7 @@ pub(super) fn lift_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
     let client_id = frame.get(8..).and_then(<[u8]>::first_chunk).ok_or(SchemaError::Truncated)?;
     let header = 10 + usize::try_from(i16::from_be_bytes(*client_id)).unwrap_or(0);
     match find(api_key, version) {
-        Some(early) => rewrite(header, early.request, frame, Way::Up { flexible: early.is_flexible() }),
+        Some(early) => rewrite(header, early.request, frame, Direction::Up { flexible: early.is_flexible() }),
         None => Ok(frame.clone()),
     }
 }
@@ -64,7 +64,7 @@ pub(super) fn lift_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
 /// It is no such answer.
 pub(super) fn lower_response(api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, SchemaError> {
     match find(api_key, version) {
-        Some(early) => rewrite(4, early.response, &frame, Way::Down { flexible: early.is_flexible() }),
+        Some(early) => rewrite(4, early.response, &frame, Direction::Down { flexible: early.is_flexible() }),
         None => Ok(frame),
     }
 }
@@ -100,13 +100,13 @@ mod tests {
         let row = &body.topic_data[0].partition_data[0];
         assert_eq!((body.acks, row.index, row.records.as_deref()), (1, 5, Some(&b"abc"[..])));
 
-        let (who, offset, most) = ([255; 4], [0, 0, 0, 0, 0, 0, 0, 9], [0, 0, 1, 0]);
-        for (version, most_bytes) in [(0, i32::MAX), (3, 256)] {
-            let of_all = if version == 3 { &most[..] } else { &[] };
-            let frame = request(1, version, &[&who, &[0; 8], of_all, ONE_TOPIC, &offset, &most]);
+        let (who, offset, max) = ([255; 4], [0, 0, 0, 0, 0, 0, 0, 9], [0, 0, 1, 0]);
+        for (version, max_bytes) in [(0, i32::MAX), (3, 256)] {
+            let of_all = if version == 3 { &max[..] } else { &[] };
+            let frame = request(1, version, &[&who, &[0; 8], of_all, ONE_TOPIC, &offset, &max]);
             let RequestKind::Fetch(body) = decode_request(&frame).unwrap().body else { panic!("another request") };
             let row = &body.topics[0].partitions[0];
-            assert_eq!((body.max_bytes, row.fetch_offset, row.partition_max_bytes), (most_bytes, 9, 256));
+            assert_eq!((body.max_bytes, row.fetch_offset, row.partition_max_bytes), (max_bytes, 9, 256));
         }
 
         let frame = request(2, 0, &[&who, ONE_TOPIC, &[255; 8], &[0, 0, 0, 1]]);

@@ -200,16 +200,18 @@ mod tests {
 
     #[test]
     fn what_is_said() {
-        let told = |name: &str, value: &str| absence(ConfigKind::Broker, name, value).unwrap_or_default();
-        let authorizer = told("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        let message_of = |name: &str, value: &str| absence(ConfigKind::Broker, name, value).unwrap_or_default();
+        let authorizer = message_of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         assert_eq!(
             authorizer,
             "[ottla] authorizer.class.name: Authorizers and ACLs are not supported. Remove this setting; see docs/compatibility.md."
         );
-        assert!(told("listener.name.internal.ssl.keystore.location", "/keys").contains("ssl.keystore.location: TLS"));
         assert!(
-            told("remote.log.storage.system.enable", "TRUE").contains("Tiered")
-                && told("num.partitions", "3").is_empty()
+            message_of("listener.name.internal.ssl.keystore.location", "/keys").contains("ssl.keystore.location: TLS")
+        );
+        assert!(
+            message_of("remote.log.storage.system.enable", "TRUE").contains("Tiered")
+                && message_of("num.partitions", "3").is_empty()
         );
         assert!(group_absence("streams.num.standby.replicas", "1").is_some_and(|text| text.contains("Streams groups")));
         let server = |listeners: &str, map: &str| {
