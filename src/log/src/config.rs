@@ -121,7 +121,7 @@ impl LogConfig {
         if let Some(ms) = configs.get("message.timestamp.difference.max.ms").and_then(|value| value.trim().parse().ok())
         {
             let both = [&mut config.message_timestamp_before_max_ms, &mut config.message_timestamp_after_max_ms];
-            both.into_iter().filter(|most_ms| **most_ms == i64::MAX).for_each(|most_ms| *most_ms = ms);
+            both.into_iter().filter(|max_ms| **max_ms == i64::MAX).for_each(|max_ms| *max_ms = ms);
         }
         Ok(config)
     }
@@ -170,7 +170,7 @@ impl LogConfig {
     pub(crate) fn segment_jitter(&self, base_offset: i64) -> i64 {
         match self.segment_jitter_ms.min(self.segment_ms) {
             0 => 0,
-            most => (base_offset.wrapping_mul(0x9e37_79b9_7f4a_7c15_u64.cast_signed()) >> 8).rem_euclid(most),
+            max => (base_offset.wrapping_mul(0x9e37_79b9_7f4a_7c15_u64.cast_signed()) >> 8).rem_euclid(max),
         }
     }
 

@@ -20,7 +20,7 @@ pub(super) struct Filter<'a> {
 }
 
 /// What is left of a batch.
-pub(super) struct Left {
+pub(super) struct Retained {
     /// Its bytes; none if it goes as a whole.
     pub(super) bytes: Option<Bytes>,
     pub(super) records_before: u64,
@@ -35,7 +35,7 @@ impl Filter<'_> {
         transactions: &mut CleanedTransactions,
         producers: &ProducerStateManager,
         config: &LogConfig,
-    ) -> Result<Left, RecordError> {
+    ) -> Result<Retained, RecordError> {
         let header = &batch.header;
         let discardable = transactions.see(batch) == Verdict::Discardable;
         let horizon_passed = header.delete_horizon_ms().is_some_and(|horizon_ms| horizon_ms <= self.wall_ms);
@@ -57,7 +57,7 @@ impl Filter<'_> {
             let level = config.compression_level(header.compression());
             Some(retain_records(header, &retained, horizon_ms, level))
         };
-        Ok(Left { bytes, records_before, records_after })
+        Ok(Retained { bytes, records_before, records_after })
     }
 
     /// `Cleaner.shouldRetainRecord`.

@@ -38,7 +38,7 @@ impl PartitionLog {
         let end = self.closed.get(group.end).unwrap_or(&self.active).base_offset;
         transactions.expect(self.producers.aborted_transactions(first.base_offset, end));
         let new = self.copy(disk, &old, filter, transactions, stats)?;
-        let kept = transactions.take_kept();
+        let kept = transactions.take_retained();
         if !kept.is_empty() {
             let path = format!("{}{CLEANED_SUFFIX}", new.file(&self.dir, TXN_INDEX_SUFFIX));
             disk.replace(&path, &aborted_index::encode(kept.iter()))?;

@@ -26,7 +26,7 @@ pub(super) struct CleanedTransactions {
     /// Producers of others of which a batch was seen.
     committed: BTreeSet<i64>,
     /// Aborted ones of which a batch is left: readers have to know them.
-    kept: Vec<AbortedTransaction>,
+    retained: Vec<AbortedTransaction>,
 }
 
 impl CleanedTransactions {
@@ -75,7 +75,7 @@ impl CleanedTransactions {
             }
             Some(_) => match self.aborted.remove(&id) {
                 Some((transaction, true)) => {
-                    self.kept.push(transaction);
+                    self.retained.push(transaction);
                     Verdict::Needed
                 }
                 _ => Verdict::Discardable,
@@ -85,7 +85,7 @@ impl CleanedTransactions {
     }
 
     /// The aborted transactions that ended since the last call and of which something is left.
-    pub(super) fn take_kept(&mut self) -> Vec<AbortedTransaction> {
-        std::mem::take(&mut self.kept)
+    pub(super) fn take_retained(&mut self) -> Vec<AbortedTransaction> {
+        std::mem::take(&mut self.retained)
     }
 }

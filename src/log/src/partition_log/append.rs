@@ -3,7 +3,7 @@
 //! Invariant: a refused append changes nothing; batches and what is known of them change together.
 
 use super::PartitionLog;
-use crate::producers::{Check, Prepared, PreparedAppend, Proof};
+use crate::producers::{Check, Prepared, PreparedAppend, VerificationCheck};
 use crate::segment::{RollParams, Segment, end_transaction_marker};
 use crate::validate::Validator;
 use crate::{LogError, ProducerStateManager, Verification};
@@ -174,7 +174,7 @@ impl PartitionLog {
         let with_markers = batches.iter().map(|batch| (&batch.header, end_transaction_marker(batch)));
         let proof = match verification {
             Verification::Off => None,
-            Verification::Needed(guard) => Some(Proof { verifications: &self.verifications, guard }),
+            Verification::Needed(guard) => Some(VerificationCheck { verifications: &self.verifications, guard }),
         };
         let check = Check { origin, partition: self.name(), proof };
         let prepared = match self.producers.prepare(with_markers, check)? {

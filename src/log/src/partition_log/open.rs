@@ -47,7 +47,7 @@ struct Loading {
 }
 
 /// How a segment is read.
-struct Reading<'a> {
+struct LoadParams<'a> {
     base_offset: i64,
     /// Base offset of the next segment.
     next: Option<i64>,
@@ -160,13 +160,13 @@ impl Loading {
         }
         for (index, base_offset) in bases.iter().copied().enumerate() {
             let (next, trusted) = (bases.get(index + 1).copied(), trusts(index));
-            loading.add(disk, dir, &Reading { base_offset, next, trusted, config, wall_ms })?;
+            loading.add(disk, dir, &LoadParams { base_offset, next, trusted, config, wall_ms })?;
         }
         Ok(loading)
     }
 
-    fn add(&mut self, disk: &mut Disk, dir: &str, reading: &Reading<'_>) -> Result<(), LogError> {
-        let Reading { base_offset, next, trusted, config, wall_ms } = *reading;
+    fn add(&mut self, disk: &mut Disk, dir: &str, reading: &LoadParams<'_>) -> Result<(), LogError> {
+        let LoadParams { base_offset, next, trusted, config, wall_ms } = *reading;
         let end = self.segments.last().map_or(0, |segment| segment.next_offset);
         if self.recovery.damage.is_some() || base_offset < end {
             let overlap = RecordError::InvalidField { field: "baseOffset", value: base_offset };

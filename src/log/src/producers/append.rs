@@ -2,7 +2,9 @@
 //!
 //! Invariant: checking changes nothing; what was checked is applied after the batches are on the disk.
 
-use super::{AbortedTransaction, BatchMetadata, CompletedTransaction, ProducerState, ProducerStateManager, Proof};
+use super::{
+    AbortedTransaction, BatchMetadata, CompletedTransaction, ProducerState, ProducerStateManager, VerificationCheck,
+};
 use crate::{AppendOrigin, LogError};
 use ottla_records::{BatchHeader, EndTransactionMarker, NO_PRODUCER_EPOCH};
 use ottla_world::mutation::{self, Mutation};
@@ -33,7 +35,7 @@ pub(crate) struct Check<'a> {
     pub(crate) origin: AppendOrigin,
     pub(crate) partition: &'a str,
     /// What a transactional batch has to prove, if it has to.
-    pub(crate) proof: Option<Proof<'a>>,
+    pub(crate) proof: Option<VerificationCheck<'a>>,
 }
 
 impl ProducerStateManager {

@@ -14,7 +14,7 @@ pub(crate) use append::{Check, Prepared, PreparedAppend};
 pub use snapshot::{SnapshotEntry, read_producer_snapshot};
 pub use state::{BatchMetadata, ProducerState};
 pub use verification::{FirstBatch, Verification, VerificationGuard};
-pub(crate) use verification::{Proof, Verifications};
+pub(crate) use verification::{VerificationCheck, Verifications};
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -35,7 +35,7 @@ pub struct SnapshotEntry {
 }
 
 impl SnapshotEntry {
-    fn of(state: &ProducerState) -> Self {
+    fn from_state(state: &ProducerState) -> Self {
         let last = state.batches().last();
         Self {
             producer_id: state.producer_id,
@@ -78,7 +78,7 @@ impl SnapshotEntry {
 pub(super) fn encode<'a>(producers: impl ExactSizeIterator<Item = &'a ProducerState>) -> Vec<u8> {
     let mut bytes = vec![0; ENTRIES_AT];
     bytes.put_i32(i32::try_from(producers.len()).unwrap_or(i32::MAX));
-    producers.take(i32::MAX as usize).for_each(|state| SnapshotEntry::of(state).write(&mut bytes));
+    producers.take(i32::MAX as usize).for_each(|state| SnapshotEntry::from_state(state).write(&mut bytes));
     let crc = crc32c(&bytes[ENTRIES_AT..]);
     bytes[..2].copy_from_slice(&VERSION.to_be_bytes());
     bytes[2..ENTRIES_AT].copy_from_slice(&crc.to_be_bytes());
@@ -108,7 +108,7 @@ mod tests {
         let bytes = encode([&state, &ProducerState::new(9)].into_iter());
         assert_eq!((bytes.len(), &bytes[..2], &bytes[6..10]), (10 + 2 * 46, &[0, 1][..], &[0, 0, 0, 2][..]));
         let entries = read_producer_snapshot(&bytes).unwrap();
-        assert_eq!(entries, [SnapshotEntry::of(&state), SnapshotEntry::of(&ProducerState::new(9))]);
+        assert_eq!(entries, [SnapshotEntry::from_state(&state), SnapshotEntry::from_state(&ProducerState::new(9))]);
         assert_eq!((entries[0].current_txn_first_offset, entries[1].current_txn_first_offset), (40, -1));
         for at in 0..bytes.len() {
             let mut damaged = bytes.clone();

@@ -83,12 +83,12 @@ impl Verifications {
 
 /// What an append has to prove.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Proof<'a> {
+pub(crate) struct VerificationCheck<'a> {
     pub(crate) verifications: &'a Verifications,
     pub(crate) guard: Option<VerificationGuard>,
 }
 
-impl Proof<'_> {
+impl VerificationCheck<'_> {
     /// Whether a transactional batch belongs to a transaction that the coordinator knows of.
     pub(crate) fn check(&self, producers: &ProducerStateManager, header: &BatchHeader) -> Result<(), LogError> {
         if !header.is_transactional() || header.is_control() {

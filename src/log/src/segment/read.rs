@@ -26,8 +26,8 @@ impl Segment {
         if first.next_offset() > range.upper_bound {
             return Ok(Some(Bytes::new()));
         }
-        let least = if range.min_one { first.size_in_bytes() } else { 0 };
-        let window = range.max_bytes.max(least).min(self.size_bytes - position);
+        let min = if range.min_one { first.size_in_bytes() } else { 0 };
+        let window = range.max_bytes.max(min).min(self.size_bytes - position);
         let bytes = disk.read(&path, position, window).unwrap_or_default();
         let kept = whole_batches_below(&bytes, range.upper_bound);
         Ok(Some(bytes.slice(..kept)))
