@@ -4,6 +4,7 @@
 //! of replaying the committed part of `__cluster_metadata`, and every decision is written as records first.
 
 pub mod answers;
+mod compat;
 mod config;
 pub mod control;
 pub mod controller;

@@ -57,14 +57,14 @@ impl MetadataObserver {
             election_timeout_ms: number("controller.quorum.election.timeout.ms"),
             fetch_timeout_ms: number("controller.quorum.fetch.timeout.ms"),
             election_backoff_max_ms: number("controller.quorum.election.backoff.max.ms"),
-            log: LogSettings::of(&config.settings),
+            log: LogSettings::from_properties(&config.settings),
         };
         let quorum_config = QuorumConfig {
             raft,
             cluster_id: config.cluster_id.clone(),
             voters: config.voters.clone(),
             directory_id: config.directory_id,
-            snapshots: SnapshotSettings::of(&config.settings),
+            snapshots: SnapshotSettings::from_properties(&config.settings),
         };
         let quorum = Quorum::open(cx, quorum_config);
         MetadataObserver { config, quorum, metadata_offset: -1 }

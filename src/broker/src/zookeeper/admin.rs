@@ -99,7 +99,7 @@ impl Broker {
             log_dir: self.config.log_dir.clone(),
             settings: self.config.settings.clone(),
         };
-        let controller = Controller::new(&config, image.clone(), cx.now()).of(self.config.version);
+        let controller = Controller::new(&config, image.clone(), cx.now()).with_version(self.config.version);
         let ControllerResult { records, mut response } = match &body {
             RequestKind::CreateTopics(r) => controller.create_topics(cx.rng(), r).map(ResponseKind::CreateTopics),
             RequestKind::DeleteTopics(r) => controller.delete_topics(r).map(ResponseKind::DeleteTopics),

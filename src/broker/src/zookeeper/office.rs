@@ -611,7 +611,12 @@ impl BesideZooKeeper {
 }
 
 /// Queues the controller's requests. Brokers that are not registered are skipped.
-fn tell(office: &mut Office, config: &BrokerConfig, image: &MetadataImage, orders: ottla_controller::control::Orders) {
+fn tell(
+    office: &mut Office,
+    config: &BrokerConfig,
+    image: &MetadataImage,
+    orders: ottla_controller::control::BrokerRequests,
+) {
     for (broker, mut request) in orders {
         match &mut request {
             zk::Request::LeaderAndIsr(request) => request.topics.retain(|topic| !office.doomed.contains(&topic.id)),

@@ -66,16 +66,16 @@ impl NodeConfigs<'_> {
 
     /// The same with the settings of a version.
     pub fn describe_in(&self, version: KafkaVersion, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
-        Describing { node: self, version }.answer(request)
+        DescribeContext { node: self, version }.answer(request)
     }
 }
 
-struct Describing<'a> {
+struct DescribeContext<'a> {
     node: &'a NodeConfigs<'a>,
     version: KafkaVersion,
 }
 
-impl Describing<'_> {
+impl DescribeContext<'_> {
     fn answer(&self, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
         // One resource of a kind that nobody knows spoils them all.
         if request.resources.iter().any(|r| !KNOWN_TYPES.contains(&r.resource_type)) {

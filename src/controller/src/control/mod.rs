@@ -7,11 +7,14 @@
 //! Nobody waits until all have heard: for a while brokers can have different pictures of the same cluster. That is how it was, and one of
 //! the reasons for the metadata log.
 
-mod heard;
-mod orders;
+mod broker_requests;
+mod replay;
 
 #[cfg(test)]
 mod tests;
 
-pub use heard::{heard_leaders, heard_metadata};
-pub use orders::{Orders, greetings, orders};
+pub use broker_requests::{BrokerRequests, greetings, orders};
+pub use replay::{heard_leaders, heard_metadata};
+
+#[allow(deprecated)]
+pub use crate::compat::Orders;

@@ -77,7 +77,7 @@ fn cluster() -> (MetadataImage, Vec<MetadataRecord>) {
     (image, [topic].into_iter().chain(partitions).collect())
 }
 
-fn to(broker: i32, orders: &Orders) -> Vec<Request> {
+fn to(broker: i32, orders: &BrokerRequests) -> Vec<Request> {
     orders.iter().filter(|(to, _)| *to == broker).map(|(_, request)| request.clone()).collect()
 }
 
@@ -93,7 +93,7 @@ fn a_new_topic_is_told_as_kafka_told_it() {
 }
 
 /// A broker that hears all orders to it.
-fn hear(mut image: MetadataImage, broker: i32, orders: &Orders) -> MetadataImage {
+fn hear(mut image: MetadataImage, broker: i32, orders: &BrokerRequests) -> MetadataImage {
     for request in to(broker, orders) {
         let records = match &request {
             Request::LeaderAndIsr(request) => heard_leaders(&image, request),
@@ -114,8 +114,8 @@ fn same(ours: &MetadataImage, theirs: &MetadataImage) {
 fn who_hears_everything_knows_what_the_controller_knows() {
     let (before, records) = cluster();
     let controller = replayed(&before, &records);
-    let told = hear(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
-    same(&told, &controller);
+    let sent = hear(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
+    same(&sent, &controller);
 
     let went = UnregisterBroker { broker_id: 2, broker_epoch: 0x3f };
     let change = |index, leader, isr: &[i32]| {
@@ -132,11 +132,11 @@ fn who_hears_everything_knows_what_the_controller_knows() {
         vec![broker(2, 0x50)],
         vec![MetadataRecord::RemoveTopic { topic_id: id() }],
     ];
-    let (mut controller, mut told) = (controller, told);
+    let (mut controller, mut sent) = (controller, sent);
     for records in steps {
         let after = replayed(&controller, &records);
-        told = hear(told, 3, &orders(&controller, &after, (1, 1), &records));
-        same(&told, &after);
+        sent = hear(sent, 3, &orders(&controller, &after, (1, 1), &records));
+        same(&sent, &after);
         controller = after;
     }
     assert!(controller.topics().next().is_none());

@@ -70,7 +70,7 @@ impl Controller {
     }
 
     /// The same controller with the settings and rules of a version.
-    pub fn of(self, version: KafkaVersion) -> Controller {
+    pub fn with_version(self, version: KafkaVersion) -> Controller {
         Controller { version, ..self }
     }
 

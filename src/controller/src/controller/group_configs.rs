@@ -25,12 +25,12 @@ pub(super) fn check_group_configs(
         };
         let Some(number) = number else { continue };
         if let Some(low) = config.bounds.0
-            && bound(low).is_some_and(|least| number < least)
+            && bound(low).is_some_and(|min| number < min)
         {
             return invalid(format!("{name} must be greater than or equal to {low}"));
         }
         if let Some(high) = config.bounds.1
-            && bound(high).is_some_and(|most| number > most)
+            && bound(high).is_some_and(|max| number > max)
         {
             return invalid(format!("{name} must be less than or equal to {high}"));
         }

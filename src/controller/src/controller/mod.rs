@@ -6,7 +6,6 @@
 mod active;
 mod alter_partition;
 mod assignments;
-mod beside_zookeeper;
 mod configs;
 mod directories;
 mod elections;
@@ -25,6 +24,7 @@ mod result;
 mod scram;
 mod topic_changes;
 mod topics;
+mod zk_mode;
 
 #[cfg(test)]
 mod failure_tests;

@@ -44,18 +44,18 @@ impl MutationQuotas {
     ) -> Allowance<'_> {
         let quota = if image.quotas().is_empty() { None } else { image.client_quota(KEY, USER, client) };
         let purse = quota.map(|(share, rate)| {
-            let most = rate * self.window_seconds;
-            let bucket = self.buckets.entry(share).or_insert(Bucket { tokens: most, at: now });
+            let max = rate * self.window_seconds;
+            let bucket = self.buckets.entry(share).or_insert(Bucket { tokens: max, at: now });
             let earned = rate * now.since(bucket.at) as f64 / 1_000_000.0;
-            *bucket = Bucket { tokens: (bucket.tokens + earned).min(most), at: now };
-            Purse { tokens: &mut bucket.tokens, rate, is_strict }
+            *bucket = Bucket { tokens: (bucket.tokens + earned).min(max), at: now };
+            TokenBalance { tokens: &mut bucket.tokens, rate, is_strict }
         });
         Allowance { purse, throttle_ms: 0 }
     }
 }
 
 #[derive(Debug)]
-struct Purse<'a> {
+struct TokenBalance<'a> {
     tokens: &'a mut f64,
     rate: f64,
     is_strict: bool,
@@ -64,7 +64,7 @@ struct Purse<'a> {
 /// What one request may change.
 #[derive(Debug, Default)]
 pub struct Allowance<'a> {
-    purse: Option<Purse<'a>>,
+    purse: Option<TokenBalance<'a>>,
     throttle_ms: i32,
 }
 
@@ -87,7 +87,10 @@ impl Allowance<'_> {
     }
 
     /// Tells the client how long it is held back.
-    pub(crate) fn told(&self, mut result: ControllerResult<ResponseKind>) -> ControllerResult<ResponseKind> {
+    pub(crate) fn with_throttle_time(
+        &self,
+        mut result: ControllerResult<ResponseKind>,
+    ) -> ControllerResult<ResponseKind> {
         if let Some(ms) = throttle_time_ms(&mut result.response) {
             *ms = self.throttle_ms;
         }

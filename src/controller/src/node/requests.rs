@@ -82,8 +82,8 @@ impl Running {
             }
             RequestKind::DescribeConfigs(request) => {
                 let (node_id, given) = (self.config.node_id, self.config.given());
-                let told = NodeConfigs { node_id, given, image: &self.committed, loggers: &self.loggers };
-                told.describe(request).into()
+                let configs = NodeConfigs { node_id, given, image: &self.committed, loggers: &self.loggers };
+                configs.describe(request).into()
             }
             // Kafka's controllers advertise these, and have no answer.
             RequestKind::DescribeDelegationToken(_) => {
@@ -143,7 +143,7 @@ impl Running {
         client: &str,
         body: &RequestKind,
     ) -> Option<Result<ControllerResult<ResponseKind>, ApiError>> {
-        if patience_ms(body).is_some_and(|ms| ms <= 0) {
+        if request_timeout_ms(body).is_some_and(|ms| ms <= 0) {
             return Some(Err(ApiError::silent(ErrorCode::RequestTimedOut)));
         }
         if let Some(decided) = self.mutation(cx, version, client, body) {
@@ -233,7 +233,7 @@ impl Running {
             }
             _ => return None,
         };
-        Some(allowance.told(result))
+        Some(allowance.with_throttle_time(result))
     }
 
     /// A heartbeat tells the sessions something as well.
@@ -295,7 +295,7 @@ fn alter_loggers(
 }
 
 /// How long a client waits for a decision: who has no time at all gets none (`ControllerRequestContext.requestTimeoutMsToDeadlineNs`).
-fn patience_ms(body: &RequestKind) -> Option<i32> {
+fn request_timeout_ms(body: &RequestKind) -> Option<i32> {
     match body {
         RequestKind::CreateTopics(request) => Some(request.timeout_ms),
         RequestKind::DeleteTopics(request) => Some(request.timeout_ms),

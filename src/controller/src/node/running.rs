@@ -23,7 +23,7 @@ use ottla_world::{ConnectionId, Context, Input, Signal, Time};
 use std::sync::Arc;
 
 /// How long a leader that stops waits for the others to hear of it.
-const STOP_PATIENCE_MS: u64 = 300;
+const STOP_TIMEOUT_MS: u64 = 300;
 
 /// A started controller.
 #[derive(Clone)]
@@ -88,14 +88,14 @@ impl Running {
             election_timeout_ms: config.number("controller.quorum.election.timeout.ms").max(1),
             fetch_timeout_ms: config.number("controller.quorum.fetch.timeout.ms").max(1),
             election_backoff_max_ms: config.number("controller.quorum.election.backoff.max.ms"),
-            log: LogSettings::of(&config.settings),
+            log: LogSettings::from_properties(&config.settings),
         };
         let quorum_config = QuorumConfig {
             raft,
             cluster_id: config.cluster_id.clone(),
             voters: config.voters.clone(),
             directory_id: Uuid::nil(),
-            snapshots: SnapshotSettings::of(&config.settings),
+            snapshots: SnapshotSettings::from_properties(&config.settings),
         };
         let quorum = Quorum::open(cx, quorum_config)?;
         let id = config.node_id;
@@ -259,16 +259,16 @@ impl Running {
     /// A clean stop: a leader tells the other voters first.
     fn stop(&mut self, cx: &mut Context<'_>, signal: Signal) {
         self.quorum.resign(cx);
-        self.stop.get_or_insert((signal, cx.now().plus_millis(STOP_PATIENCE_MS)));
+        self.stop.get_or_insert((signal, cx.now().plus_millis(STOP_TIMEOUT_MS)));
     }
 
     fn finish_stop(&mut self, cx: &mut Context<'_>) {
         let Some((signal, deadline)) = self.stop else { return };
-        let told = match self.quorum.raft().role() {
+        let acknowledged = match self.quorum.raft().role() {
             Role::Resigned { unacknowledged, .. } => unacknowledged.is_empty(),
             _ => true,
         };
-        if told || deadline <= cx.now() {
+        if acknowledged || deadline <= cx.now() {
             cx.exit(128 + signal.number());
         }
     }

@@ -22,7 +22,7 @@ pub struct SnapshotSettings {
 
 impl SnapshotSettings {
     /// From the node's properties.
-    pub fn of(settings: &BTreeMap<String, String>) -> SnapshotSettings {
+    pub fn from_properties(settings: &BTreeMap<String, String>) -> SnapshotSettings {
         let number = |key: &str| u64::try_from(number_of(ConfigKind::Broker, settings, key)).unwrap_or(0);
         SnapshotSettings {
             max_bytes: number("metadata.log.max.record.bytes.between.snapshots"),
@@ -33,7 +33,7 @@ impl SnapshotSettings {
 
 impl LogSettings {
     /// From the node's properties; -1 is no limit.
-    pub fn of(settings: &BTreeMap<String, String>) -> LogSettings {
+    pub fn from_properties(settings: &BTreeMap<String, String>) -> LogSettings {
         let default = LogSettings::default();
         let limit = |key: &str| settings.get(key).and_then(|value| value.trim().parse::<i64>().ok());
         let (bytes, ms) = (limit("metadata.max.retention.bytes"), limit("metadata.max.retention.ms"));

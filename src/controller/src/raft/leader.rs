@@ -100,12 +100,12 @@ impl Raft {
 
     /// Time for the announcement again: whoever did not fetch since long is told once more.
     pub(super) fn remind_voters(&mut self, now: Time) {
-        let (interval, patience) = (self.config.fetch_timeout_ms / 2, self.config.fetch_timeout_ms);
+        let (interval, timeout) = (self.config.fetch_timeout_ms / 2, self.config.fetch_timeout_ms);
         let me = self.config.node_id;
         let Role::Leader(leader) = &mut self.role else { return };
         leader.begin_quorum_at = now.plus_millis(interval);
         for (id, progress) in &mut leader.voters {
-            let silent = progress.last_fetch.is_none_or(|t| now.millis_since(t) >= patience);
+            let silent = progress.last_fetch.is_none_or(|t| now.millis_since(t) >= timeout);
             if *id != me && silent {
                 progress.acknowledged = false;
             }

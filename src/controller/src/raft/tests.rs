@@ -208,9 +208,9 @@ fn whoever_is_first_among_the_successors_begins_at_once() {
 #[test]
 fn later_successors_wait_for_a_moment_that_can_be_set() {
     // How long at most, and how long it is; a few milliseconds are random.
-    for (most_ms, waits_ms) in [(1000, 500), (100, 100)] {
+    for (max_ms, waits_ms) in [(1000, 500), (100, 100)] {
         let mut m = member(11, &[11, 12, 13]);
-        m.raft.config.election_backoff_max_ms = most_ms;
+        m.raft.config.election_backoff_max_ms = max_ms;
         m.begin(3, 12);
         m.raft.handle_end_quorum(&mut m.disk, NOW, (3, 12), &[13, 11]).unwrap();
         let waited_ms = m.raft.next_wakeup().unwrap().millis_since(NOW);

@@ -3,8 +3,8 @@
 //! Serves controllers and observers. Invariant: nothing that a peer sends makes a process panic; what can't be read counts
 //! as a failed request.
 
+mod idle_fetch;
 mod peers;
-mod quiet;
 mod raft_request;
 mod raft_response;
 mod snapshot;
@@ -12,10 +12,10 @@ mod snapshot;
 #[cfg(test)]
 mod tests;
 
-pub use peers::{Answer, PeerResponse, PeerState, Peers, PeersEvent};
-pub use quiet::{
+pub use idle_fetch::{
     QUIET_FETCH_VERSION, read_fetch_request, read_fetch_response, write_fetch_request, write_fetch_response,
 };
+pub use peers::{Answer, PeerResponse, PeerState, Peers, PeersEvent};
 pub use raft_request::{InboundRaft, raft_request_from, raft_request_kind, raft_version};
 pub use raft_response::{EndpointTable, raft_response_from, raft_response_kind};
 

@@ -151,7 +151,10 @@ impl TopicNode {
     }
 
     /// The topic with these partitions.
-    pub fn of<'a>(id: Uuid, partitions: impl IntoIterator<Item = (&'a i32, &'a PartitionState)>) -> TopicNode {
+    pub fn from_partitions<'a>(
+        id: Uuid,
+        partitions: impl IntoIterator<Item = (&'a i32, &'a PartitionState)>,
+    ) -> TopicNode {
         let mut node = TopicNode { id: Some(id), ..TopicNode::default() };
         for (index, state) in partitions {
             node.partitions.insert(*index, state.replicas.clone());
@@ -182,7 +185,7 @@ pub struct PartitionNode {
 
 impl PartitionNode {
     /// What a controller of this epoch writes of a state.
-    pub fn of(state: &PartitionState, controller_epoch: i32) -> PartitionNode {
+    pub fn from_state(state: &PartitionState, controller_epoch: i32) -> PartitionNode {
         PartitionNode {
             controller_epoch,
             leader: state.leader,

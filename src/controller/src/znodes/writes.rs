@@ -51,7 +51,7 @@ pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Wr
                 writes.push(Write::Put { path, data: config_json(&settings) });
                 writes.extend(after.topic_by_id(topic.topic_id).map(|made| Write::Create {
                     path: topic_path(&topic.name),
-                    data: Some(TopicNode::of(made.id, &made.partitions).to_json()),
+                    data: Some(TopicNode::from_partitions(made.id, &made.partitions).to_json()),
                 }));
             }
             MetadataRecord::Partition(partition) if image.topic_by_id(partition.topic_id).is_some() => {
@@ -70,7 +70,7 @@ pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Wr
 }
 
 fn set_topic(topic: &TopicImage) -> Write {
-    let data = TopicNode::of(topic.id, &topic.partitions).to_json();
+    let data = TopicNode::from_partitions(topic.id, &topic.partitions).to_json();
     Write::Set { path: topic_path(&topic.name), data, version: -1 }
 }
 
@@ -80,7 +80,7 @@ pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[Metadata
     let is_topic = |record: &&MetadataRecord| matches!(record, MetadataRecord::Topic(_));
     records.iter().filter(is_topic).for_each(|record| known.replay(image.offset(), record));
     let image = &known;
-    let state = |state: &PartitionState| PartitionNode::of(state, controller_epoch).to_json();
+    let state = |state: &PartitionState| PartitionNode::from_state(state, controller_epoch).to_json();
     // Nodes come before what stands below them.
     let (mut parents, mut nodes, mut states, mut others) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
     let mut moved: BTreeMap<_, TopicImage> = BTreeMap::new();

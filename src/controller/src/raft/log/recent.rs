@@ -6,9 +6,9 @@ use ottla_records::Batch;
 use std::collections::VecDeque;
 
 /// So many of the newest batches are kept at hand, unless they are large.
-const MOST_RECENT: usize = 16;
+const MAX_RECENT_BATCHES: usize = 16;
 /// A batch above this size is read from the disk again.
-const MOST_RECENT_BYTES: usize = 4096;
+const MAX_RECENT_BYTES: usize = 4096;
 
 /// The newest batches.
 #[derive(Clone, Debug, Default)]
@@ -30,10 +30,10 @@ impl RecentBatches {
 
     /// A batch was appended.
     pub(super) fn remember(&mut self, batch: Batch) {
-        if batch.bytes.len() > MOST_RECENT_BYTES {
+        if batch.bytes.len() > MAX_RECENT_BYTES {
             return self.0.clear();
         }
-        if self.0.len() == MOST_RECENT {
+        if self.0.len() == MAX_RECENT_BATCHES {
             self.0.pop_front();
         }
         let (base_offset, last_offset) = (batch.header.base_offset, batch.header.last_offset());

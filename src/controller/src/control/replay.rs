@@ -1,7 +1,7 @@
 //! What a broker's image has to replay to follow the controller. Serves brokers; invariant: what changes nothing gives no records, and an older
 //! state of a partition never comes after a newer one.
 
-use super::orders::DURING_DELETE;
+use super::broker_requests::DURING_DELETE;
 use crate::image::MetadataImage;
 use crate::record::{Endpoint, MetadataRecord, Partition, RegisterBroker, Topic, UnregisterBroker};
 use ottla_wire::{

@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) const DURING_DELETE: i32 = -2;
 
 /// Requests, each with the broker that gets it, in order.
-pub type Orders = Vec<(i32, Request)>;
+pub type BrokerRequests = Vec<(i32, Request)>;
 
 /// Who tells, and of which epoch.
 #[derive(Clone, Copy, Debug)]
@@ -28,7 +28,7 @@ struct Sender<'a> {
 }
 
 /// What brokers are told that the controller has not told anything yet: who lives and what there is, then what their replicas do.
-pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]) -> Orders {
+pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]) -> BrokerRequests {
     let sender = Sender { image, id, epoch };
     let places = |concerns: &dyn Fn(&PartitionState) -> bool| -> BTreeSet<TopicIdPartition> {
         let all =
@@ -48,7 +48,12 @@ pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]
 }
 
 /// What brokers are told of a decision. `before` is the image without its records, `after` the one with them.
-pub fn orders(before: &MetadataImage, after: &MetadataImage, sender: (i32, i32), records: &[MetadataRecord]) -> Orders {
+pub fn orders(
+    before: &MetadataImage,
+    after: &MetadataImage,
+    sender: (i32, i32),
+    records: &[MetadataRecord],
+) -> BrokerRequests {
     let mut changed: BTreeSet<TopicIdPartition> = BTreeSet::new();
     let (mut new, mut deleted) = (BTreeSet::new(), Vec::new());
     let (mut came, mut is_other_cluster) = (Vec::new(), false);
