@@ -49,7 +49,7 @@ impl std::fmt::Debug for Peer {
 }
 
 /// Frames that one connection may have waiting; who sends more is cut off.
-const MOST_QUEUED: usize = 1000;
+const MAX_QUEUED_FRAMES: usize = 1000;
 
 /// All connections.
 #[derive(Clone, Debug)]
@@ -115,7 +115,7 @@ impl Connections {
     pub(crate) fn push(&mut self, connection: ConnectionId, frame: Bytes, now: Time) -> bool {
         let Some(peer) = self.peers.get_mut(&connection) else { return true };
         self.idle.touch(connection, now);
-        if peer.queue.len() >= MOST_QUEUED || frame.len() as u64 > self.most_bytes {
+        if peer.queue.len() >= MAX_QUEUED_FRAMES || frame.len() as u64 > self.most_bytes {
             return false;
         }
         peer.queue.push_back(frame);

@@ -2,7 +2,7 @@
 //!
 //! Serves the node. Invariant: a directory in the metadata that is not the replica's own is put right; one request at a time.
 
-use crate::{node::Broker, uplink::Purpose};
+use crate::{controller_channel::Purpose, node::Broker};
 use ottla_wire::messages::assign_replicas_to_dirs_request::{DirectoryData, PartitionData, TopicData};
 use ottla_wire::{BrokerId, RequestKind, Uuid, messages::AssignReplicasToDirsRequest};
 use ottla_world::Time;

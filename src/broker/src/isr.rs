@@ -2,9 +2,9 @@
 //! invariant: one proposal a partition is under way, and until it is answered the leader counts with the larger set.
 
 use crate::{
+    controller_channel::Purpose,
     node::Broker,
     replica::{Proposal, Role, TopicIdPartition},
-    uplink::Purpose,
 };
 use ottla_fact::{Fact, LogFact};
 use ottla_wire::{

@@ -4,8 +4,10 @@
 //! Clients, other brokers and controllers reach it only through Kafka requests. All timers are plain data, and no
 //! external input causes a panic.
 
+mod build_view;
 mod config;
 mod connections;
+mod controller_channel;
 mod directories;
 mod fetch_session;
 mod group;
@@ -25,9 +27,7 @@ mod replica;
 mod share;
 mod source;
 mod transaction;
-mod uplink;
 mod view;
-mod view_of;
 mod zookeeper;
 
 pub use config::BrokerConfig;

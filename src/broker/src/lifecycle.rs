@@ -3,7 +3,7 @@
 
 use crate::{
     BrokerConfig, BrokerStateName,
-    uplink::{Purpose, Uplink},
+    controller_channel::{Purpose, Uplink},
 };
 use ottla_controller::record::Endpoint;
 use ottla_fact::{BrokerFact, Fact};
@@ -52,7 +52,7 @@ pub(crate) struct Lifecycle {
 const SHUTDOWN_MS: u64 = 300_000;
 
 /// How long a broker tries to be registered, in milliseconds.
-fn patience_ms(config: &BrokerConfig) -> u64 {
+fn registration_timeout_ms(config: &BrokerConfig) -> u64 {
     if !config.version.has_zookeeper() {
         return config.number("initial.broker.registration.timeout.ms");
     }
@@ -79,7 +79,7 @@ impl Lifecycle {
             interval_ms: config.number("broker.heartbeat.interval.ms"),
             timeout_ms: config.number("broker.session.timeout.ms") / 2,
             shutdown_deadline: None,
-            register_until: Some(cx.now().plus_millis(patience_ms(config))),
+            register_until: Some(cx.now().plus_millis(registration_timeout_ms(config))),
         }
     }
 

@@ -3,6 +3,7 @@
 use crate::{
     BrokerConfig, BrokerStateName, BrokerView, GroupView, ReplicaMarks,
     connections::{Connections, RequestId, Waiting},
+    controller_channel::{Purpose, Uplink},
     fetch_session::FetchSessions,
     group::GroupCoordinator,
     handlers::{PendingReplies, Preprocessed, Transactions},
@@ -17,8 +18,7 @@ use crate::{
     },
     share::Shares,
     source::MetadataSource,
-    uplink::{Purpose, Uplink},
-    zookeeper::BesideZooKeeper,
+    zookeeper::ZkBroker,
 };
 use bytes::Bytes;
 use ottla_controller::{
@@ -289,7 +289,7 @@ impl Broker {
             ending: false,
             exit_code: 143,
             observer: match config.version.has_zookeeper() {
-                true => MetadataSource::ZooKeeper(Box::new(BesideZooKeeper::new(config))),
+                true => MetadataSource::ZooKeeper(Box::new(ZkBroker::new(config))),
                 false => MetadataSource::Quorum(Box::new(MetadataObserver::open(cx, observed))),
             },
             config: config.clone(),

@@ -42,9 +42,9 @@ mod tests {
             let change = Config { resource_type, resource_name, name, value: Some(value.to_owned()) };
             image.replay(offset, &MetadataRecord::Config(change));
         }
-        let mut told: Vec<String> = dynamic_absences(&image, 1).collect();
-        told.sort();
-        let names = told.iter().map(|text| text["[ottla] ".len()..].split(':').next().unwrap()).collect::<Vec<_>>();
+        let mut notices: Vec<String> = dynamic_absences(&image, 1).collect();
+        notices.sort();
+        let names = notices.iter().map(|text| text["[ottla] ".len()..].split(':').next().unwrap()).collect::<Vec<_>>();
         assert_eq!(names, ["max.connections", "ssl.keystore.location", "streams.num.standby.replicas"]);
     }
 }

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug)]
 struct Call<E> {
-    errand: E,
+    purpose: E,
     version: i16,
     body: RequestKind,
     deadline: Time,
@@ -59,12 +59,12 @@ impl<E> Peers<E> {
     }
 
     /// Sends a request to a broker.
-    pub(crate) fn call(&mut self, now: Time, broker: i32, errand: E, version: i16, body: RequestKind) {
+    pub(crate) fn call(&mut self, now: Time, broker: i32, purpose: E, version: i16, body: RequestKind) {
         if broker == self.me {
-            return self.own.push_back((errand, version, body));
+            return self.own.push_back((purpose, version, body));
         }
         let deadline = now.plus_millis(self.timeout_ms);
-        self.peers.entry(broker).or_insert_with(Peer::new).queue.push_back(Call { errand, version, body, deadline });
+        self.peers.entry(broker).or_insert_with(Peer::new).queue.push_back(Call { purpose, version, body, deadline });
     }
 
     /// Whether a request to this broker waits or is under way.
@@ -78,14 +78,14 @@ impl<E> Peers<E> {
     }
 
     /// A request to itself is worked on under this id.
-    pub(crate) fn asked_itself(&mut self, id: RequestId, errand: E) {
-        self.asked_itself.insert(id, errand);
+    pub(crate) fn asked_itself(&mut self, id: RequestId, purpose: E) {
+        self.asked_itself.insert(id, purpose);
     }
 
     /// This broker answered itself.
     pub(crate) fn answered_itself(&mut self, id: RequestId, response: ResponseKind) {
-        if let Some(errand) = self.asked_itself.remove(&id) {
-            self.answers.push_back((errand, Some(response)));
+        if let Some(purpose) = self.asked_itself.remove(&id) {
+            self.answers.push_back((purpose, Some(response)));
         }
     }
 
@@ -173,10 +173,10 @@ impl<E> Peer<E> {
         let call = ottla_wire::peek_correlation_id(frame).and_then(|id| self.in_flight.remove(&id))?;
         let api_key = ottla_wire::request_api_key(&call.body);
         match ottla_wire::decode_response(api_key, call.version, frame) {
-            Ok((_, response)) => Some((call.errand, Some(response))),
+            Ok((_, response)) => Some((call.purpose, Some(response))),
             Err(error) => {
                 cx.note(format!("bad answer of another broker: {error}"));
-                Some((call.errand, None))
+                Some((call.purpose, None))
             }
         }
     }
@@ -185,6 +185,6 @@ impl<E> Peer<E> {
         self.connection = None;
         self.open = false;
         let calls = std::mem::take(&mut self.in_flight).into_values().chain(self.queue.drain(..));
-        answers.extend(calls.map(|call| (call.errand, None)));
+        answers.extend(calls.map(|call| (call.purpose, None)));
     }
 }

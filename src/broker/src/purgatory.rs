@@ -4,7 +4,7 @@
 use crate::{
     connections::RequestId,
     fetch_session::FetchSessions,
-    handlers::{DelayedMarkers, Fetching, Terms},
+    handlers::{DelayedMarkers, FetchScope, Terms},
     replica::TopicIdPartition,
 };
 use ottla_wire::messages::{DeleteRecordsResponse, ProduceResponse};
@@ -27,7 +27,7 @@ pub(crate) struct DelayedProduce {
 pub(crate) struct DelayedFetch {
     pub(crate) deadline: Time,
     pub(crate) terms: Terms,
-    pub(crate) what: Fetching,
+    pub(crate) what: FetchScope,
 }
 
 /// A request to delete records that waits for the other replicas.
@@ -43,8 +43,8 @@ impl DelayedFetch {
     /// Whether something moved in what it waits for.
     fn is_woken(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions) -> bool {
         match &self.what {
-            Fetching::Session(id) => sessions.is_woken(*id),
-            Fetching::Alone(_) => self.what.places().any(|at| moved.contains(&at)),
+            FetchScope::Session(id) => sessions.is_woken(*id),
+            FetchScope::Alone(_) => self.what.places().any(|at| moved.contains(&at)),
         }
     }
 }

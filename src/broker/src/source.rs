@@ -1,7 +1,7 @@
 //! The one door for metadata: a copy of the quorum's log, or what a controller beside ZooKeeper says. Serves the node, which replays records and
 //! knows no difference.
 
-use crate::zookeeper::BesideZooKeeper;
+use crate::zookeeper::ZkBroker;
 use ottla_controller::{ControllerAddress, MetadataImage, MetadataObserver, MetadataUpdate, raft::Raft};
 use ottla_world::{Context, Input, Time};
 use std::fmt;
@@ -10,7 +10,7 @@ use std::fmt;
 #[derive(Clone)]
 pub(crate) enum MetadataSource {
     Quorum(Box<MetadataObserver>),
-    ZooKeeper(Box<BesideZooKeeper>),
+    ZooKeeper(Box<ZkBroker>),
 }
 
 /// As what it is: digests of runs are made of these texts.
@@ -83,14 +83,14 @@ impl MetadataSource {
         }
     }
 
-    pub(crate) fn zookeeper(&self) -> Option<&BesideZooKeeper> {
+    pub(crate) fn zookeeper(&self) -> Option<&ZkBroker> {
         match self {
             MetadataSource::Quorum(_) => None,
             MetadataSource::ZooKeeper(beside) => Some(beside),
         }
     }
 
-    pub(crate) fn zookeeper_mut(&mut self) -> Option<&mut BesideZooKeeper> {
+    pub(crate) fn zookeeper_mut(&mut self) -> Option<&mut ZkBroker> {
         match self {
             MetadataSource::Quorum(_) => None,
             MetadataSource::ZooKeeper(beside) => Some(beside),

@@ -17,7 +17,7 @@ use ottla_world::{Pid, TraceEvent};
 fn fetches(cluster: &mut Cluster, (follower, leader): (Pid, Pid), ms: u64) -> (Vec<usize>, Vec<usize>) {
     cluster.world.take_trace();
     cluster.run_ms(ms);
-    let (mut asked, mut told) = (Vec::new(), Vec::new());
+    let (mut asked, mut reported) = (Vec::new(), Vec::new());
     for event in cluster.world.take_trace() {
         match event {
             TraceEvent::Delivered { from, to, frame, .. } if (from, to) == (follower, leader) => {
@@ -29,13 +29,13 @@ fn fetches(cluster: &mut Cluster, (follower, leader): (Pid, Pid), ms: u64) -> (V
             TraceEvent::Delivered { from, to, frame, .. } if (from, to) == (leader, follower) => {
                 if let Ok((_, ResponseKind::Fetch(fetch))) = decode_response(ottla_wire::ApiKey::Fetch, 17, &frame) {
                     assert_ne!(fetch.session_id, 0);
-                    told.push(fetch.responses.iter().map(|t| t.partitions.len()).sum());
+                    reported.push(fetch.responses.iter().map(|t| t.partitions.len()).sum());
                 }
             }
             _ => {}
         }
     }
-    (asked, told)
+    (asked, reported)
 }
 
 #[test]
@@ -45,15 +45,15 @@ fn an_idle_follower_says_nothing_and_a_record_moves_one_partition() {
     let leader = cluster.leader("orders", 7);
     let pair = (cluster.pids[&(3 - leader)], cluster.pids[&leader]);
     cluster.run_ms(3000);
-    let (asked, told) = fetches(&mut cluster, pair, 3000);
+    let (asked, reported) = fetches(&mut cluster, pair, 3000);
     assert!(asked.len() >= 5, "{asked:?}");
-    assert!(asked.iter().chain(&told).all(|n| *n == 0), "{asked:?} {told:?}");
+    assert!(asked.iter().chain(&reported).all(|n| *n == 0), "{asked:?} {reported:?}");
     let row = cluster.produce(leader, "orders", 7, &["a"], -1);
     assert_eq!(ErrorCode::from_code(row.error_code), ErrorCode::None);
     assert_eq!(cluster.partition(3 - leader, "orders", 7).log_end_offset, 1);
     // The mark comes with the next answer, and then it is quiet again.
-    let (asked, told) = fetches(&mut cluster, pair, 3000);
-    assert_eq!((asked.iter().sum::<usize>(), told.iter().sum::<usize>()), (0, 1));
+    let (asked, reported) = fetches(&mut cluster, pair, 3000);
+    assert_eq!((asked.iter().sum::<usize>(), reported.iter().sum::<usize>()), (0, 1));
     assert_eq!(cluster.partition(3 - leader, "orders", 7).high_watermark, 1);
 }
 

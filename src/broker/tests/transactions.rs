@@ -214,8 +214,8 @@ fn near_and_far(setting: (&str, &str)) -> Cluster {
 
 #[test]
 fn who_begins_before_the_last_transaction_has_ended_waits_for_a_moment() {
-    let (most, pause) = ("add.partitions.to.txn.retry.backoff.max.ms", "add.partitions.to.txn.retry.backoff.ms");
-    for (name, value, waits_ms) in [(most, "100", 100..130), (most, "1000", 1000..1030), (pause, "300", 300..310)] {
+    let (max, pause) = ("add.partitions.to.txn.retry.backoff.max.ms", "add.partitions.to.txn.retry.backoff.ms");
+    for (name, value, waits_ms) in [(max, "100", 100..130), (max, "1000", 1000..1030), (pause, "300", 300..310)] {
         let mut cluster = near_and_far((name, value));
         let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);
         for (topic, broker) in [("near", 1), ("far", 2)] {

@@ -123,7 +123,7 @@ impl Session {
     }
 
     /// A row is in the answer: it will be known, and what gave records is served last the next time.
-    pub(crate) fn told(&mut self, place: TopicIdPartition, row: &PartitionData) {
+    pub(crate) fn mark_sent(&mut self, place: TopicIdPartition, row: &PartitionData) {
         let Some(cached) = self.partitions.get_mut(&place) else { return };
         cached.known |= row.error_code == 0;
         cached.told = (row.error_code == 0).then_some((row.high_watermark, row.log_start_offset));

@@ -77,7 +77,7 @@ fn only_news_is_said_and_what_is_quiet_rests() {
     (0..3).for_each(|n| session.ask(place(n), asked(n, 0), true));
     for n in 0..3 {
         assert!(session.is_news(place(n), &row(0, b"")), "said for the first time");
-        session.told(place(n), &row(0, b""));
+        session.mark_sent(place(n), &row(0, b""));
         assert!(!session.is_news(place(n), &row(0, b"")));
         session.rest(place(n), &row(0, b""));
     }
@@ -87,7 +87,7 @@ fn only_news_is_said_and_what_is_quiet_rests() {
         assert!(session.is_news(place(0), &news), "{news:?}");
     }
     // After an error the good state is news again.
-    session.told(place(0), &error);
+    session.mark_sent(place(0), &error);
     assert!(session.is_news(place(0), &row(0, b"")));
     // Something moved: it does not rest, and it is told of once.
     assert!(session.wake(place(1)) && !session.wake(place(1)) && !session.wake(place(9)));
@@ -99,7 +99,7 @@ fn only_news_is_said_and_what_is_quiet_rests() {
 fn what_gave_records_is_served_last() {
     let mut session = Session::new(1, None, Time::ZERO);
     (0..3).for_each(|n| session.ask(place(n), asked(n, 0), true));
-    session.told(place(0), &row(1, b"x"));
+    session.mark_sent(place(0), &row(1, b"x"));
     let order: Vec<i32> = session.active().iter().map(|(place, ..)| place.1).collect();
     assert_eq!(order, [1, 2, 0]);
     session.forget(place(2));
@@ -107,7 +107,7 @@ fn what_gave_records_is_served_last() {
     let order: Vec<i32> = session.active().iter().map(|(place, ..)| place.1).collect();
     assert_eq!(order, [1, 0, 2]);
     // Who goes back has to be told all again.
-    session.told(place(1), &row(1, b""));
+    session.mark_sent(place(1), &row(1, b""));
     session.ask(place(1), asked(1, 4), true);
     assert!(!session.is_news(place(1), &row(1, b"")));
     session.ask(place(1), asked(1, 2), true);
@@ -123,7 +123,7 @@ fn sessions_left_behind_are_awake_and_are_not_woken() {
     sessions.attach(first, id);
     let session = sessions.get_mut(id).unwrap();
     session.ask(place(0), asked(0, 0), true);
-    session.told(place(0), &row(0, b""));
+    session.mark_sent(place(0), &row(0, b""));
     session.rest(place(0), &row(0, b""));
     assert!(sessions.wake(place(1)).is_empty() && !sessions.is_woken(id));
     // Its connection is gone: the follower was caught up at its last fetch.

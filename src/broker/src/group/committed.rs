@@ -50,7 +50,7 @@ impl Offsets {
     }
 
     /// What a group has committed.
-    pub(crate) fn of(&self, group: &str) -> &GroupOffsets {
+    pub(crate) fn for_group(&self, group: &str) -> &GroupOffsets {
         static NONE: GroupOffsets = GroupOffsets::new();
         self.by_group.get(group).unwrap_or(&NONE)
     }

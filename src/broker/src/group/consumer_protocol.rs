@@ -8,14 +8,14 @@ use bytes::{Buf, BufMut, Bytes, BytesMut};
 pub(crate) const PROTOCOL_TYPE: &str = "consumer";
 
 /// Topics with their partitions.
-type Places = Vec<(String, Vec<i32>)>;
+type TopicPartitions = Vec<(String, Vec<i32>)>;
 
 /// A subscription (`ConsumerProtocolSubscription`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Subscribed {
     pub(crate) topics: Vec<String>,
     /// What it had until now.
-    pub(crate) owned: Places,
+    pub(crate) owned: TopicPartitions,
     pub(crate) rack_id: Option<String>,
 }
 
@@ -47,7 +47,7 @@ fn get_nullable_bytes(from: &mut Bytes) -> Result<Bytes, RecordError> {
     get_bytes(from)
 }
 
-fn get_places(from: &mut Bytes) -> Result<Places, RecordError> {
+fn get_places(from: &mut Bytes) -> Result<TopicPartitions, RecordError> {
     list(from, |from| Ok((get_string(from)?, list(from, get_i32)?)))
 }
 
@@ -64,13 +64,13 @@ pub(crate) fn subscribed(bytes: &Bytes) -> Result<Vec<String>, RecordError> {
 }
 
 /// The topics and partitions of an assignment (`ConsumerProtocolAssignment`); nothing if it is not one.
-pub(crate) fn assigned(bytes: &Bytes) -> Places {
+pub(crate) fn assigned(bytes: &Bytes) -> TopicPartitions {
     let from = &mut bytes.clone();
     get_i16(from).and_then(|_| get_places(from)).unwrap_or_default()
 }
 
 /// An assignment with the assignor's own data.
-pub(crate) fn read_assignment(bytes: &Bytes) -> Result<(Places, Bytes), RecordError> {
+pub(crate) fn read_assignment(bytes: &Bytes) -> Result<(TopicPartitions, Bytes), RecordError> {
     let from = &mut bytes.clone();
     get_i16(from)?;
     Ok((get_places(from)?, get_nullable_bytes(from)?))

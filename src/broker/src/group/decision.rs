@@ -19,12 +19,12 @@ pub(crate) struct Decision {
     /// To be sent once the records are committed; at once if there are none.
     pub(crate) replies: Vec<(RequestId, ResponseKind)>,
     /// To be handed to `written` once the records are committed or could not be.
-    pub(crate) ticket: Option<Ticket>,
+    pub(crate) ticket: Option<AfterWrite>,
 }
 
 /// What has to happen to a group once records are in the log.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Ticket {
+pub(crate) enum AfterWrite {
     /// Its leader's assignment reaches the members.
     Assignment { partition: i32, group: String, generation: i32, assignments: BTreeMap<String, Bytes> },
     /// It was a consumer group until now: sessions start, and members join anew if need be.
@@ -38,7 +38,7 @@ pub(crate) enum Ticket {
 pub(super) struct Outcome {
     pub(super) records: Vec<GroupRecord>,
     pub(super) replies: Vec<(RequestId, ResponseKind)>,
-    pub(super) ticket: Option<Ticket>,
+    pub(super) ticket: Option<AfterWrite>,
     /// Members that are put out because they did not do something in time.
     pub(super) late: Vec<MemberFact>,
 }

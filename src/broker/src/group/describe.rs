@@ -2,7 +2,7 @@
 //! told about.
 
 use super::{
-    Asked, Decision, GroupCoordinator,
+    Decision, GroupCoordinator, RequestContext,
     classic::{ClassicGroup, ClassicGroupState, Member},
     kinds::Group,
     record::GroupRecord,
@@ -48,7 +48,7 @@ impl GroupCoordinator {
         nameless.into_iter().chain(self.by_partition(named)).collect()
     }
 
-    pub(super) fn list(&mut self, asked: &Asked<'_>, r: &ListGroupsRequest) -> Vec<Decision> {
+    pub(super) fn list(&mut self, asked: &RequestContext<'_>, r: &ListGroupsRequest) -> Vec<Decision> {
         let allows = |filter: &[ottla_wire::StrBytes], value: &str| {
             filter.is_empty() || filter.iter().any(|f| f.trim().eq_ignore_ascii_case(value))
         };
@@ -72,7 +72,7 @@ impl GroupCoordinator {
         Self::answer(0, asked.id, ResponseKind::ListGroups(response))
     }
 
-    pub(super) fn describe(&mut self, asked: &Asked<'_>, r: &DescribeGroupsRequest) -> Vec<Decision> {
+    pub(super) fn describe(&mut self, asked: &RequestContext<'_>, r: &DescribeGroupsRequest) -> Vec<Decision> {
         let row = |id: &GroupId| {
             let row = DescribedGroup::default().with_group_id(id.clone()).with_authorized_operations(i32::MIN);
             let text = match self.group(id) {
@@ -97,7 +97,7 @@ impl GroupCoordinator {
 
     pub(super) fn describe_consumer_groups(
         &mut self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         r: &ConsumerGroupDescribeRequest,
     ) -> Vec<Decision> {
         let assignor = self.config.consumer.assignors.first().map_or("", String::as_str);
@@ -126,7 +126,7 @@ impl GroupCoordinator {
     }
 
     /// States of share groups go first.
-    pub(super) fn delete(&mut self, asked: &Asked<'_>, r: &DeleteGroupsRequest) -> Vec<Decision> {
+    pub(super) fn delete(&mut self, asked: &RequestContext<'_>, r: &DeleteGroupsRequest) -> Vec<Decision> {
         let names: IndexSet<&GroupId> = r.groups_names.iter().collect();
         let names: Vec<GroupId> = self.by_partition(names).into_iter().cloned().collect();
         let decisions = self.delete_states(asked, &names);
@@ -147,8 +147,8 @@ impl GroupCoordinator {
                 _ if failed.contains_key(&*id.0) => failed[&*id.0],
                 Ok((_, group)) if group.check_delete().is_err() => ErrorCode::NonEmptyGroup,
                 Ok((shard, group)) => {
-                    let offsets = shard.offsets.of(id);
-                    let pending = shard.pending.of(id).filter(|place| !offsets.contains_key(*place));
+                    let offsets = shard.offsets.for_group(id);
+                    let pending = shard.pending.for_group(id).filter(|place| !offsets.contains_key(*place));
                     let offsets = offsets.keys().chain(pending);
                     let all = records.entry(self.partition_for(id)).or_default();
                     all.extend(offsets.map(|(topic, p)| GroupRecord::no_offset(id, topic, *p)));

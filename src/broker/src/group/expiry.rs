@@ -2,7 +2,7 @@
 //! due at `now` except what it set itself.
 
 use super::{
-    Clock, Decision, GroupCoordinator, Scene, TopicLookup, config::GroupConfig, consumer::step::Step,
+    Clock, Decision, GroupCoordinator, StepContext, TopicLookup, config::GroupConfig, consumer::step::Step,
     decision::Outcome, kinds::Group, record::GroupRecord, shard::Shard, share::ShareStep, timers::Due,
 };
 use ottla_fact::MemberFact;
@@ -27,7 +27,7 @@ impl GroupCoordinator {
         late: &mut Vec<MemberFact>,
     ) -> Vec<Decision> {
         let (clock, mut decisions) = (Clock { now, wall_ms }, Vec::new());
-        let scene = Scene { clock, topics, config: &self.config };
+        let scene = StepContext { clock, topics, config: &self.config };
         for (&partition, shard) in &mut self.shards {
             for group in shard.groups.values_mut() {
                 let mut out = Outcome::default();
@@ -66,17 +66,24 @@ impl GroupCoordinator {
 
 impl Shard {
     /// A timer of a group without a leader fired; the group may be gone by now.
-    fn time_is_up(&mut self, scene: Scene<'_>, partition: i32, id: &str, member: &str, due: Due) -> Option<Outcome> {
+    fn time_is_up(
+        &mut self,
+        scene: StepContext<'_>,
+        partition: i32,
+        id: &str,
+        member: &str,
+        due: Due,
+    ) -> Option<Outcome> {
         let group = match self.groups.get(id)? {
             Group::Consumer(group) => group,
             Group::Share(group) => {
-                let mut step = ShareStep::of(scene, group);
+                let mut step = ShareStep::for_group(scene, group);
                 step.time_is_up(member);
                 return Some(step.finish());
             }
             Group::Classic(_) => return None,
         };
-        let mut step = Step::of(scene, group);
+        let mut step = Step::for_group(scene, group);
         step.time_is_up(partition, member, due);
         let (out, timers) = step.finish();
         timers.into_iter().for_each(|change| self.timers.apply(id, change, scene.clock.now));
@@ -87,14 +94,14 @@ impl Shard {
     fn outdated(&self, wall_ms: i64, config: &GroupConfig) -> Vec<GroupRecord> {
         let mut records = Vec::new();
         for (id, group) in &self.groups {
-            let (offsets, before) = (self.offsets.of(id), records.len());
+            let (offsets, before) = (self.offsets.for_group(id), records.len());
             for ((topic, partition), committed) in offsets {
                 let is_pending = self.pending.has(id, &(topic.clone(), *partition));
                 if !is_pending && !group.is_subscribed(topic) && group.is_outdated(committed, wall_ms, config) {
                     records.push(GroupRecord::no_offset(id, topic, *partition));
                 }
             }
-            let is_pending = self.pending.of(id).next().is_some();
+            let is_pending = self.pending.for_group(id).next().is_some();
             if records.len() - before == offsets.len() && !is_pending && group.may_expire() {
                 records.extend(group.tombstones());
             }

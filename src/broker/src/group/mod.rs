@@ -29,9 +29,9 @@ mod share;
 mod tests;
 mod timers;
 
-pub(crate) use decision::{Decision, Ticket};
+pub(crate) use decision::{AfterWrite, Decision};
 pub(crate) use lookup::TopicLookup;
-pub(crate) use share::{StateWork, Then};
+pub(crate) use share::{Continuation, StateWork};
 
 use crate::{BrokerConfig, GroupView, connections::RequestId};
 use bytes::Bytes;
@@ -44,7 +44,7 @@ use shard::Shard;
 use std::collections::BTreeMap;
 
 /// Who asks, and when.
-pub(crate) struct Asked<'a> {
+pub(crate) struct RequestContext<'a> {
     pub(crate) id: RequestId,
     pub(crate) now: Time,
     pub(crate) wall_ms: i64,
@@ -56,7 +56,7 @@ pub(crate) struct Asked<'a> {
     pub(crate) topics: &'a dyn TopicLookup,
 }
 
-impl Asked<'_> {
+impl RequestContext<'_> {
     fn clock(&self) -> Clock {
         Clock { now: self.now, wall_ms: self.wall_ms }
     }
@@ -71,7 +71,7 @@ struct Clock {
 
 /// What a step of a group may look at.
 #[derive(Clone, Copy)]
-struct Scene<'a> {
+struct StepContext<'a> {
     clock: Clock,
     topics: &'a dyn TopicLookup,
     config: &'a GroupConfig,
@@ -106,7 +106,7 @@ impl GroupCoordinator {
     pub(crate) fn loaded(&mut self, partition: i32, now: Time, wall_ms: i64, topics: &dyn TopicLookup) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         shard.next_cleanup = Some(now.plus_millis(self.config.retention_check_interval_ms));
-        shard.loaded(Scene { clock: Clock { now, wall_ms }, topics, config: &self.config });
+        shard.loaded(StepContext { clock: Clock { now, wall_ms }, topics, config: &self.config });
     }
 
     /// Leads it no more: those who wait are sent away.
@@ -125,7 +125,7 @@ impl GroupCoordinator {
     }
 
     /// Works on a request of one group, whose coordinator this broker is or is not.
-    pub(crate) fn handle(&mut self, mut asked: Asked<'_>, body: &RequestKind) -> Option<Vec<Decision>> {
+    pub(crate) fn handle(&mut self, mut asked: RequestContext<'_>, body: &RequestKind) -> Option<Vec<Decision>> {
         Some(match body {
             RequestKind::JoinGroup(r) => self.join(asked, r),
             RequestKind::SyncGroup(r) => self.sync(&mut asked, r),
@@ -180,7 +180,7 @@ impl GroupCoordinator {
     pub(crate) fn views(&self, topics: &dyn TopicLookup) -> Vec<GroupView> {
         let of_shard = |shard: &Shard| {
             let view = |(id, group): (&String, &kinds::Group)| GroupView {
-                offsets: shard.offsets.of(id).iter().map(|(place, c)| (place.clone(), c.offset)).collect(),
+                offsets: shard.offsets.for_group(id).iter().map(|(place, c)| (place.clone(), c.offset)).collect(),
                 ..group.view(topics)
             };
             shard.groups.iter().map(view).collect::<Vec<_>>()

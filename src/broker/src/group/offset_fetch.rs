@@ -1,7 +1,7 @@
 //! OffsetFetch (`OffsetMetadataManager.fetchOffsets`). Serves consumers and tools; invariant: who has committed nothing is told -1,
 //! whether there is such a group or not.
 
-use super::{Asked, Decision, GroupCoordinator, kinds::Group, record::Committed};
+use super::{Decision, GroupCoordinator, RequestContext, kinds::Group, record::Committed};
 use ottla_wire::{
     ErrorCode, ResponseKind,
     messages::{
@@ -16,13 +16,13 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-type Places = Vec<(String, Vec<i32>)>;
+type TopicPartitions = Vec<(String, Vec<i32>)>;
 
 impl GroupCoordinator {
-    pub(super) fn fetch_offsets(&mut self, asked: &Asked<'_>, r: &OffsetFetchRequest) -> Vec<Decision> {
+    pub(super) fn fetch_offsets(&mut self, asked: &RequestContext<'_>, r: &OffsetFetchRequest) -> Vec<Decision> {
         if asked.version < 8 {
             let partition = self.partition_for(&r.group_id);
-            let wanted: Option<Places> = r
+            let wanted: Option<TopicPartitions> = r
                 .topics
                 .as_ref()
                 .map(|all| all.iter().map(|t| (t.name.to_string(), t.partition_indexes.clone())).collect());
@@ -47,7 +47,7 @@ impl GroupCoordinator {
             let (known, unknown): (Vec<_>, Vec<_>) =
                 g.topics.iter().flatten().partition(|topic| !by_id || !topic.name.is_empty());
             let known = known.into_iter().map(|t| (t.name.to_string(), t.partition_indexes.clone()));
-            let wanted: Option<Places> = g.topics.is_some().then(|| known.collect());
+            let wanted: Option<TopicPartitions> = g.topics.is_some().then(|| known.collect());
             let row = OffsetFetchResponseGroup::default().with_group_id(g.group_id.clone());
             let member = g.member_id.as_deref().map(|id| (id, g.member_epoch));
             groups.push(match self.offsets_of(&g.group_id, member, wanted, r.require_stable) {
@@ -70,14 +70,14 @@ impl GroupCoordinator {
         &self,
         group: &str,
         member: Option<(&str, i32)>,
-        wanted: Option<Places>,
+        wanted: Option<TopicPartitions>,
         require_stable: bool,
     ) -> Result<Vec<Found>, ErrorCode> {
         let shard = self.shards.get(&self.partition_for(group)).ok_or(ErrorCode::NotCoordinator)?;
         if let (Some(Group::Consumer(consumers)), Some((id, epoch))) = (shard.groups.get(group), member) {
             consumers.may_fetch(id, epoch)?;
         }
-        let offsets = shard.offsets.of(group);
+        let offsets = shard.offsets.for_group(group);
         let wanted = wanted.unwrap_or_else(|| {
             let mut all: BTreeMap<String, Vec<i32>> = BTreeMap::new();
             offsets.keys().for_each(|(topic, p)| all.entry(topic.clone()).or_default().push(*p));

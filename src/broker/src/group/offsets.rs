@@ -2,7 +2,7 @@
 //! replayed record says.
 
 use super::{
-    Asked, Decision, GroupCoordinator, TopicLookup,
+    Decision, GroupCoordinator, RequestContext, TopicLookup,
     consumer::CommitCheck,
     kinds::Group,
     record::{Committed, GroupRecord},
@@ -22,7 +22,7 @@ use ottla_world::mutation::{self, Mutation};
 const GROUP_ID_NOT_FOUND_VERSION: i16 = 9;
 
 impl GroupCoordinator {
-    pub(super) fn commit(&mut self, asked: &Asked<'_>, r: &OffsetCommitRequest) -> Vec<Decision> {
+    pub(super) fn commit(&mut self, asked: &RequestContext<'_>, r: &OffsetCommitRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let (verdict, check) = match self.may_commit(asked, partition, r) {
             Ok(check) => (Ok(()), check),
@@ -80,7 +80,7 @@ impl GroupCoordinator {
 
     fn may_commit(
         &mut self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         partition: i32,
         r: &OffsetCommitRequest,
     ) -> Result<CommitCheck, ErrorCode> {
@@ -100,7 +100,7 @@ impl GroupCoordinator {
         }
     }
 
-    pub(super) fn delete_offsets(&mut self, asked: &Asked<'_>, r: &OffsetDeleteRequest) -> Vec<Decision> {
+    pub(super) fn delete_offsets(&mut self, asked: &RequestContext<'_>, r: &OffsetDeleteRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let refuse = |error: ErrorCode| {
             let response = OffsetDeleteResponse::default().with_error_code(error.code());
@@ -114,7 +114,7 @@ impl GroupCoordinator {
         if let Err(error) = group.check_offset_delete() {
             return refuse(error);
         }
-        let offsets = shard.offsets.of(&r.group_id);
+        let offsets = shard.offsets.for_group(&r.group_id);
         let (mut records, mut topics) = (Vec::new(), Vec::new());
         for topic in &r.topics {
             let mut rows = Vec::new();
@@ -151,7 +151,7 @@ pub(super) fn is_missing(code: i16) -> bool {
 }
 
 pub(super) fn committed(
-    asked: &Asked<'_>,
+    asked: &RequestContext<'_>,
     retention_ms: i64,
     topic: &str,
     p: &OffsetCommitRequestPartition,

@@ -2,7 +2,7 @@
 //! coordinator; invariant: they count once the marker says that the transaction is committed, and never over a later commit.
 
 use super::{
-    Asked, GroupCoordinator,
+    GroupCoordinator, RequestContext,
     consumer::CommitCheck,
     kinds::Group,
     record::{Committed, GroupRecord},
@@ -63,11 +63,11 @@ impl PendingOffsets {
 
     /// Whether an open transaction has committed here.
     pub(super) fn has(&self, group: &str, place: &(String, i32)) -> bool {
-        self.of(group).any(|at| at == place) && !mutation::is(Mutation::PendingOffsetsIgnored)
+        self.for_group(group).any(|at| at == place) && !mutation::is(Mutation::PendingOffsetsIgnored)
     }
 
     /// Where open transactions have committed for a group.
-    pub(super) fn of(&self, group: &str) -> impl Iterator<Item = &(String, i32)> {
+    pub(super) fn for_group(&self, group: &str) -> impl Iterator<Item = &(String, i32)> {
         let all = self.by_producer.values().flat_map(|all| all.keys());
         all.filter(move |(of, _)| of == group).map(|(_, at)| at)
     }
@@ -77,7 +77,7 @@ impl GroupCoordinator {
     /// TxnOffsetCommit: the records to write, and the answer once they are committed (`commitTransactionalOffset`).
     pub(crate) fn commit_in_transaction(
         &mut self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         r: &TxnOffsetCommitRequest,
     ) -> (Vec<GroupRecord>, TxnOffsetCommitResponse) {
         let check = match r.group_id.is_empty() {
@@ -117,7 +117,7 @@ impl GroupCoordinator {
     /// Who a member is has to be right only if the producer says it (`validateTransactionalOffsetCommit`).
     fn may_commit_in_transaction(
         &mut self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         r: &TxnOffsetCommitRequest,
     ) -> Result<CommitCheck, ErrorCode> {
         let partition = self.partition_for(&r.group_id);

@@ -2,7 +2,7 @@
 //! offsets is there, and of one name there is one group, of one kind.
 
 use super::{
-    Refusal, Scene,
+    Refusal, StepContext,
     classic::ClassicGroup,
     committed::Offsets,
     consumer::{ConsumerGroup, migration::check_upgrade, record::ConsumerRecord, step::Step},
@@ -53,7 +53,7 @@ impl Shard {
     }
 
     /// All records are replayed: sessions start now.
-    pub(super) fn loaded(&mut self, scene: Scene<'_>) {
+    pub(super) fn loaded(&mut self, scene: StepContext<'_>) {
         for (id, group) in &mut self.groups {
             match group {
                 Group::Classic(group) => group.members.values_mut().for_each(|member| member.renew(scene.clock)),
@@ -65,7 +65,7 @@ impl Shard {
                     }
                 }
                 Group::Consumer(group) => {
-                    let mut step = Step::of(scene, group);
+                    let mut step = Step::for_group(scene, group);
                     step.start_timers();
                     step.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, scene.clock.now));
                 }
@@ -80,7 +80,7 @@ impl Shard {
 
     /// A member of the consumer protocol wants to join: a classic group with members may have to change its protocol. Those who wait
     /// there are sent away, to join again.
-    pub(super) fn make_way_for_consumers(&mut self, id: &str, scene: Scene<'_>) -> Result<Replies, Refusal> {
+    pub(super) fn make_way_for_consumers(&mut self, id: &str, scene: StepContext<'_>) -> Result<Replies, Refusal> {
         let mut out = Outcome::default();
         if let Some(group) = self.classic_mut(id).filter(|group| !group.is_empty()) {
             check_upgrade(group, scene.config)?;

@@ -39,8 +39,8 @@ impl Broker {
         {
             return self.respond(cx, id, refused(request));
         }
-        let most = self.config.int("max.request.partition.size.limit");
-        let mut left = request.response_partition_limit.min(most).max(1) as usize;
+        let max = self.config.int("max.request.partition.size.limit");
+        let mut left = request.response_partition_limit.min(max).max(1) as usize;
         let mut response = DescribeTopicPartitionsResponse::default();
         let listener = self.listener_of(id);
         for name in names {
@@ -60,12 +60,12 @@ impl Broker {
         self.respond(cx, id, ResponseKind::DescribeTopicPartitions(response));
     }
 
-    /// At most `most` partitions of a topic, and the one that comes next.
+    /// At most `max` partitions of a topic, and the one that comes next.
     fn described_topic(
         &self,
         name: &str,
         first: i32,
-        most: usize,
+        max: usize,
         listener: &str,
     ) -> (DescribeTopicPartitionsResponseTopic, Option<i32>) {
         let row = DescribeTopicPartitionsResponseTopic::default()
@@ -79,7 +79,7 @@ impl Broker {
         };
         let mut rest = topic.partitions.range(first..);
         let rows =
-            rest.by_ref().take(most).map(|(index, state)| self.described_partition(*index, state, listener)).collect();
+            rest.by_ref().take(max).map(|(index, state)| self.described_partition(*index, state, listener)).collect();
         let next = rest.next().map(|(index, _)| *index);
         (row.with_topic_id(topic.id).with_partitions(rows), next)
     }

@@ -1,7 +1,7 @@
 //! Forwarding (`ForwardingManager`): what the controller decides goes to it in an envelope, its answer comes back as it is.
 //! Serves admin clients; invariant: the broker changes nothing in request or answer.
 
-use crate::{connections::RequestId, node::Broker, uplink::Purpose};
+use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use bytes::Bytes;
 use ottla_wire::{
     ApiKey, ErrorCode, Request, RequestKind, ResponseKind,

@@ -4,7 +4,7 @@
 use super::{topic_ids::name_topics, transactions::TRANSACTION_TOPIC};
 use crate::{
     connections::RequestId,
-    group::{Asked, Decision, Ticket},
+    group::{AfterWrite, Decision, RequestContext},
     node::Broker,
     replica::{TopicIdPartition, coordinator_error},
     share::STATE_TOPIC,
@@ -38,7 +38,7 @@ pub(crate) struct PendingReplies {
     required: i64,
     deadline: Time,
     replies: Vec<(RequestId, ResponseKind)>,
-    ticket: Option<Ticket>,
+    ticket: Option<AfterWrite>,
 }
 
 impl PendingReplies {
@@ -66,7 +66,7 @@ impl Broker {
         let client_id = request.client_id.unwrap_or_default();
         let (now, wall_ms, version) = (cx.now(), cx.wall_ms(), request.version);
         let topics = self.image.as_ref();
-        let asked = Asked {
+        let asked = RequestContext {
             id,
             now,
             wall_ms,
@@ -220,9 +220,9 @@ impl Broker {
         }
     }
 
-    fn written(&mut self, cx: &mut Context<'_>, ticket: Option<Ticket>, result: Result<(), ErrorCode>) {
+    fn written(&mut self, cx: &mut Context<'_>, ticket: Option<AfterWrite>, result: Result<(), ErrorCode>) {
         let ticket = match ticket {
-            Some(Ticket::States(work)) => return self.group_states(cx, work, result),
+            Some(AfterWrite::States(work)) => return self.group_states(cx, work, result),
             Some(ticket) => ticket,
             None => return,
         };

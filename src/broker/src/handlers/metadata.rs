@@ -2,7 +2,7 @@
 //! only unfenced brokers are shown, and a topic is made by the controller alone.
 
 use super::transactions::TRANSACTION_TOPIC;
-use crate::{connections::RequestId, node::Broker, uplink::Purpose};
+use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use ottla_controller::image::{PartitionState, TopicImage};
 use ottla_fact::{BrokerFact, Fact};
 use ottla_wire::{

@@ -22,10 +22,10 @@ mod topic_ids;
 mod transactions;
 
 pub(crate) use alter_configs::Preprocessed;
-pub(crate) use fetch::{Fetching, Terms};
+pub(crate) use fetch::{FetchScope, Terms};
 pub(crate) use forward::failure;
 pub(crate) use groups::{OFFSETS_TOPIC, PendingReplies, SHARE_KEY_TYPE};
-pub(crate) use share::{Said, ShareRequest};
+pub(crate) use share::{AcknowledgeStatus, ShareRequest};
 pub(crate) use transactions::{DelayedMarkers, Transactions};
 
 use crate::{connections::RequestId, node::Broker};
@@ -114,8 +114,8 @@ impl Broker {
         request: &DescribeConfigsRequest,
     ) {
         let (node_id, given) = (self.config.node_id, self.config.given());
-        let told = NodeConfigs { node_id, given, image, loggers: &self.loggers };
-        let response = told.describe_in(self.config.version, request);
+        let configs = NodeConfigs { node_id, given, image, loggers: &self.loggers };
+        let response = configs.describe_in(self.config.version, request);
         self.respond(cx, id, response.into());
     }
 

@@ -264,7 +264,7 @@ const MAGIC_AT: usize = 16;
 const CODEC_AT: usize = 22;
 /// What stands before the size ends, and the least that follows.
 const LOG_OVERHEAD: usize = 12;
-const LEAST_SIZE: i32 = 14;
+const MIN_MESSAGE_SIZE: i32 = 14;
 
 /// Whether there is exactly one batch, in a form that its sender's version has (`ProduceRequest.validateRecords`).
 fn check_batch(version: i16, records: &[u8]) -> Result<(), ErrorCode> {
@@ -283,7 +283,7 @@ fn check_batch(version: i16, records: &[u8]) -> Result<(), ErrorCode> {
 fn end_of_batch(records: &[u8]) -> Result<Option<usize>, ErrorCode> {
     let Some(size) = records.get(SIZE_AT..LOG_OVERHEAD) else { return Ok(None) };
     let size = i32::from_be_bytes([size[0], size[1], size[2], size[3]]);
-    if size < LEAST_SIZE || records.get(MAGIC_AT).is_some_and(|magic| *magic > 2) {
+    if size < MIN_MESSAGE_SIZE || records.get(MAGIC_AT).is_some_and(|magic| *magic > 2) {
         return Err(ErrorCode::CorruptMessage);
     }
     let end = LOG_OVERHEAD + size as usize;

@@ -1,7 +1,7 @@
 //! Producer ids (`ProducerIdManager`): blocks from the controller, dealt out one by one. Serves idempotent producers;
 //! invariant: an id is given once in the life of a cluster.
 
-use crate::{connections::RequestId, node::Broker, uplink::Purpose};
+use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use ottla_wire::{
     BrokerId, ErrorCode, ProducerId, RequestKind, ResponseKind,
     messages::{

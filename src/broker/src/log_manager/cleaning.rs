@@ -59,7 +59,7 @@ impl Broker {
         self.log_tasks.doom(cx.now(), delay_ms, files);
         match result {
             Ok(cleaned) => {
-                cx.note(Fact::Log(partition.name(), told(&cleaned)));
+                cx.note(Fact::Log(partition.name(), to_fact(&cleaned)));
                 self.replicas.moved.insert(place);
                 true
             }
@@ -81,7 +81,7 @@ impl Broker {
     }
 }
 
-fn told(cleaned: &Cleaned) -> LogFact {
+fn to_fact(cleaned: &Cleaned) -> LogFact {
     LogFact::Compacted {
         end_offset: cleaned.end_offset,
         records: [cleaned.records_before, cleaned.records_after],

@@ -19,7 +19,7 @@ impl Broker {
             match log.delete_old_segments(cx.disk(), wall_ms) {
                 Ok(deleted) if deleted.segments.is_empty() => {}
                 Ok(deleted) => {
-                    let what = told(&deleted, log.config(), log.log_start_offset());
+                    let what = to_fact(&deleted, log.config(), log.log_start_offset());
                     cx.note(Fact::Log(name(), what));
                     self.replicas.moved.insert(*place);
                 }
@@ -36,7 +36,7 @@ impl Broker {
     }
 }
 
-fn told(deleted: &Deleted, config: &LogConfig, log_start_offset: i64) -> LogFact {
+fn to_fact(deleted: &Deleted, config: &LogConfig, log_start_offset: i64) -> LogFact {
     let because = |reason| match reason {
         DeletionReason::LogStartOffset => DeletionCause::LogStart,
         DeletionReason::RetentionSize => DeletionCause::Size(config.retention_bytes),

@@ -114,9 +114,9 @@ impl Broker {
                 _ => {}
             }
         }
-        let Some(told) = throttle_time_ms(response) else { return };
-        *told = i32::try_from(ms).unwrap_or(i32::MAX).max(*told);
-        let ms = u64::try_from(*told).unwrap_or(0);
+        let Some(throttle_ms) = throttle_time_ms(response) else { return };
+        *throttle_ms = i32::try_from(ms).unwrap_or(i32::MAX).max(*throttle_ms);
+        let ms = u64::try_from(*throttle_ms).unwrap_or(0);
         self.connections.mute(id, now, ms);
     }
 
@@ -147,7 +147,7 @@ impl Broker {
     }
 
     /// The most that a consumer can get at once: more than a whole window allows would be held back for ever.
-    pub(crate) fn most_fetched(&self, id: RequestId) -> u64 {
+    pub(crate) fn max_fetch_bytes(&self, id: RequestId) -> u64 {
         let waiting = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty());
         let quota = waiting.and_then(|w| self.image.client_quota(Quota::Fetch.key(), USER, &w.client_id));
         let Window { samples, sample_ms } = self.quotas.window;

@@ -11,7 +11,7 @@ const GROUP: i8 = 32;
 
 /// Where a share group begins that has read nothing (`ShareGroupAutoOffsetResetStrategy`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Begin {
+pub(crate) enum AutoOffsetReset {
     Earliest,
     Latest,
     /// So many milliseconds ago.
@@ -58,12 +58,12 @@ impl ShareConfig<'_> {
         self.text("share.isolation.level") == Some("read_committed")
     }
 
-    pub(crate) fn begin(&self) -> Begin {
+    pub(crate) fn begin(&self) -> AutoOffsetReset {
         match self.text("share.auto.offset.reset").unwrap_or("latest") {
-            "earliest" => Begin::Earliest,
+            "earliest" => AutoOffsetReset::Earliest,
             text => match text.strip_prefix("by_duration:").and_then(parse_duration_ms) {
-                Some(ms) => Begin::Ago(ms),
-                None => Begin::Latest,
+                Some(ms) => AutoOffsetReset::Ago(ms),
+                None => AutoOffsetReset::Latest,
             },
         }
     }

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 /// What is known of a share partition.
 #[derive(Clone, Debug)]
-struct Kept {
+struct StoredState {
     snapshot: Snapshot,
     /// Updates since the snapshot.
     updates: u64,
@@ -23,7 +23,7 @@ struct Kept {
 /// A partition of `__share_group_state` that this broker leads.
 #[derive(Clone, Debug, Default)]
 struct Shard {
-    states: BTreeMap<ShareKey, Kept>,
+    states: BTreeMap<ShareKey, StoredState>,
     /// Where the last record of each share partition stands: what lies before all of them is of no use any more.
     offsets: BTreeMap<ShareKey, i64>,
 }
@@ -78,45 +78,47 @@ impl ShareCoordinator {
         if key.place.1 < 0 {
             return Err(Refusal::new(ErrorCode::InvalidRequest, "The partition id cannot be a negative number."));
         }
-        let kept = shard.states.get(key);
-        check(kept.map(|kept| &kept.snapshot.state), op)?;
+        let stored = shard.states.get(key);
+        check(stored.map(|stored| &stored.snapshot.state), op)?;
         if !exists {
             return Err(ErrorCode::UnknownTopicOrPartition.into());
         }
         let done = |record: ShareRecord| Ok((Some(record), ShareState::default()));
-        match (op, kept) {
+        match (op, stored) {
             (StateOp::Initialize { state_epoch, start_offset }, _) => {
-                let (epoch, complete) =
-                    (kept.map_or(0, |kept| kept.snapshot.epoch + 1), if *start_offset == UNKNOWN { -1 } else { 0 });
+                let (epoch, complete) = (
+                    stored.map_or(0, |stored| stored.snapshot.epoch + 1),
+                    if *start_offset == UNKNOWN { -1 } else { 0 },
+                );
                 let (state_epoch, start_offset) = (*state_epoch, *start_offset);
                 let state = ShareState { state_epoch, start_offset, complete, ..ShareState::default() };
                 let (created_ms, written_ms) = (wall_ms, wall_ms);
                 done(ShareRecord::Snapshot(Some(Snapshot { epoch, created_ms, written_ms, state })))
             }
             (StateOp::Delete, Some(_)) => done(ShareRecord::Snapshot(None)),
-            (StateOp::Summary, Some(kept)) => {
-                Ok((None, ShareState { batches: Vec::new(), ..kept.snapshot.state.clone() }))
+            (StateOp::Summary, Some(stored)) => {
+                Ok((None, ShareState { batches: Vec::new(), ..stored.snapshot.state.clone() }))
             }
-            (StateOp::Write(state), Some(kept)) => {
-                let leader_epoch = kept.snapshot.state.leader_epoch;
-                done(self.written(kept, &ShareState { leader_epoch, ..state.clone() }, wall_ms))
+            (StateOp::Write(state), Some(stored)) => {
+                let leader_epoch = stored.snapshot.state.leader_epoch;
+                done(self.written(stored, &ShareState { leader_epoch, ..state.clone() }, wall_ms))
             }
-            (StateOp::Read { leader_epoch }, Some(kept)) => {
-                let state = kept.snapshot.state.clone();
+            (StateOp::Read { leader_epoch }, Some(stored)) => {
+                let state = stored.snapshot.state.clone();
                 if matches!(*leader_epoch, -1) || *leader_epoch == state.leader_epoch {
                     return Ok((None, state));
                 }
                 let news = ShareState { leader_epoch: *leader_epoch, batches: Vec::new(), ..state.clone() };
-                Ok((Some(self.written(kept, &news, wall_ms)), state))
+                Ok((Some(self.written(stored, &news, wall_ms)), state))
             }
             (_, None) => Ok((None, ShareState::default())),
         }
     }
 
     /// An update, or from time to time a snapshot.
-    fn written(&self, kept: &Kept, news: &ShareState, wall_ms: i64) -> ShareRecord {
-        let Snapshot { epoch, state: known, .. } = &kept.snapshot;
-        if kept.updates < self.updates_per_snapshot {
+    fn written(&self, stored: &StoredState, news: &ShareState, wall_ms: i64) -> ShareRecord {
+        let Snapshot { epoch, state: known, .. } = &stored.snapshot;
+        if stored.updates < self.updates_per_snapshot {
             let batches = combine(&[], &news.batches, news.start_offset);
             return ShareRecord::Update(*epoch, ShareState { state_epoch: 0, batches, ..news.clone() });
         }
@@ -138,15 +140,15 @@ impl ShareCoordinator {
             }
             ShareRecord::Snapshot(Some(snapshot)) => {
                 shard.offsets.insert(key.clone(), offset);
-                let updates = shard.states.get(&key).map_or(0, |kept| kept.updates);
+                let updates = shard.states.get(&key).map_or(0, |stored| stored.updates);
                 let updates = if updates >= updates_per_snapshot { 0 } else { updates };
-                shard.states.insert(key, Kept { snapshot, updates });
+                shard.states.insert(key, StoredState { snapshot, updates });
             }
             ShareRecord::Update(epoch, news) => {
                 let empty = Snapshot { epoch, created_ms: 0, written_ms: 0, state: ShareState::default() };
-                let kept = shard.states.entry(key).or_insert_with(|| Kept { snapshot: empty, updates: 0 });
-                kept.updates += 1;
-                let state = &mut kept.snapshot.state;
+                let stored = shard.states.entry(key).or_insert_with(|| StoredState { snapshot: empty, updates: 0 });
+                stored.updates += 1;
+                let state = &mut stored.snapshot.state;
                 if news.start_offset != UNKNOWN {
                     state.start_offset = news.start_offset;
                 }
@@ -170,12 +172,12 @@ impl ShareCoordinator {
         }
         self.next_round = Some(now.plus_millis(u64::try_from(self.cold_after_ms).unwrap_or(0)));
         let of_shard = |(partition, shard): (&i32, &Shard)| {
-            let is_cold = |kept: &Kept| kept.snapshot.created_ms != kept.snapshot.written_ms;
+            let is_cold = |stored: &StoredState| stored.snapshot.created_ms != stored.snapshot.written_ms;
             let quiet = shard.states.values().all(is_cold);
-            let old = |kept: &Kept| wall_ms - kept.snapshot.written_ms >= self.cold_after_ms;
-            let again = shard.states.iter().filter(|(_, kept)| !quiet && old(kept)).map(|(key, kept)| {
+            let old = |stored: &StoredState| wall_ms - stored.snapshot.written_ms >= self.cold_after_ms;
+            let again = shard.states.iter().filter(|(_, stored)| !quiet && old(stored)).map(|(key, stored)| {
                 let snapshot =
-                    Snapshot { epoch: kept.snapshot.epoch + 1, written_ms: wall_ms, ..kept.snapshot.clone() };
+                    Snapshot { epoch: stored.snapshot.epoch + 1, written_ms: wall_ms, ..stored.snapshot.clone() };
                 (key.clone(), ShareRecord::Snapshot(Some(snapshot)))
             });
             let useless = shard.offsets.values().min().copied().unwrap_or(0);

@@ -1,7 +1,7 @@
 //! Requests between brokers about share partitions' states, and their answers (`InitializeShareGroupState` … `ReadShareGroupStateSummary`).
 //! Serves the share coordinator and whoever asks it; invariant: what is read here is what the other side wrote.
 
-use super::state::{Fate, Refusal, ShareState, StateBatch, StateOp};
+use super::state::{DeliveryState, Refusal, ShareState, StateBatch, StateOp};
 use crate::replica::TopicIdPartition;
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, Uuid,
@@ -176,7 +176,7 @@ pub(crate) fn read_request(body: &RequestKind) -> Option<(StateApi, String, Stat
 
 fn read_write_row(row: &write::PartitionData) -> Option<ShareState> {
     let batch = |batch: &write::StateBatch| {
-        let fate = Fate::of_id(batch.delivery_state)?;
+        let fate = DeliveryState::of_id(batch.delivery_state)?;
         let deliveries = batch.delivery_count;
         Some(StateBatch { first: batch.first_offset, last: batch.last_offset, fate, deliveries })
     };
@@ -293,7 +293,7 @@ pub(crate) fn read_response(body: &ResponseKind) -> BTreeMap<TopicIdPartition, S
         ResponseKind::DeleteShareGroupState(r) => rows!(r, |_: &deleted::PartitionResult| ShareState::default()),
         ResponseKind::ReadShareGroupState(r) => rows!(r, |p: &was_read::PartitionResult| {
             let batch = |batch: &was_read::StateBatch| {
-                let fate = Fate::of_id(batch.delivery_state)?;
+                let fate = DeliveryState::of_id(batch.delivery_state)?;
                 let deliveries = batch.delivery_count;
                 Some(StateBatch { first: batch.first_offset, last: batch.last_offset, fate, deliveries })
             };

@@ -7,7 +7,6 @@
 
 mod config;
 mod coordinator;
-mod keeper;
 mod messages;
 mod offsets;
 pub(crate) mod partition;
@@ -16,8 +15,9 @@ mod persister;
 mod record;
 pub(crate) mod session;
 mod state;
+mod state_requests;
+mod tasks;
 mod view;
-mod works;
 
 pub(crate) use config::ShareConfig;
 pub(crate) use messages::StateResult;
@@ -28,14 +28,14 @@ use crate::{
     BrokerConfig, connections::RequestId, handlers::ShareRequest, node::Broker, peers::Peers, replica::TopicIdPartition,
 };
 use coordinator::ShareCoordinator;
-use keeper::StateAnswer;
-use offsets::{Described, EndsCall};
+use offsets::{EndOffsetsCall, PendingDescribe};
 use ottla_world::{Context, Time};
 use partitions::SharePartitions;
 use persister::Persister;
 use session::ShareSessions;
+use state_requests::StateAnswer;
 use std::collections::{BTreeMap, BTreeSet};
-use works::Works;
+use tasks::Works;
 
 /// The topic that share coordinators write to.
 pub(crate) const STATE_TOPIC: &str = "__share_group_state";
@@ -67,10 +67,10 @@ pub(crate) struct Shares {
     pub(crate) stirred: bool,
     works: Works,
     /// Answers to DescribeShareGroupOffsets in the making.
-    described: BTreeMap<u64, Described>,
+    described: BTreeMap<u64, PendingDescribe>,
     last_described: u64,
     /// Where partitions end that others lead.
-    ends: Peers<EndsCall>,
+    ends: Peers<EndOffsetsCall>,
 }
 
 impl Shares {
@@ -114,7 +114,7 @@ impl Broker {
         self.tend_ends(cx);
         loop {
             self.send_states(cx);
-            self.send_kept(cx);
+            self.send_state_responses(cx);
             for (key, purpose, result) in self.shares.persister.take_ended() {
                 self.state_came(cx, key, purpose, result);
             }

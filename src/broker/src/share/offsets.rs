@@ -2,7 +2,7 @@
 //!
 //! Invariant: the lag counts records from the start offset to the end of the partition that are not done with.
 
-use super::{ShareKey, StateOp, StateResult, state::UNKNOWN, works::Goal};
+use super::{ShareKey, StateOp, StateResult, state::UNKNOWN, tasks::TaskPurpose};
 use crate::{connections::RequestId, node::Broker, replica::TopicIdPartition};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind, Uuid,
@@ -30,7 +30,7 @@ const LAG_VERSION: i16 = 1;
 
 /// An answer in the making.
 #[derive(Clone, Debug)]
-pub(super) struct Described {
+pub(super) struct PendingDescribe {
     id: RequestId,
     version: i16,
     /// Each group, with the topics asked for that are not there, and where it is to be looked for.
@@ -42,7 +42,7 @@ pub(super) struct Described {
 }
 
 /// A question for ends of partitions: whose, and which.
-pub(super) type EndsCall = (u64, Vec<TopicIdPartition>);
+pub(super) type EndOffsetsCall = (u64, Vec<TopicIdPartition>);
 
 fn row(partition: i32, start_offset: i64, lag: i64, version: i16) -> PartitionRow {
     let mut row = PartitionRow::default().with_partition_index(partition).with_start_offset(start_offset);
@@ -92,15 +92,15 @@ impl Broker {
             ops.extend(places.iter().map(|place| (ShareKey::new(&group.group_id, *place), StateOp::Summary)));
             groups.push((of_group.with_topics(missing), places));
         }
-        let described = Described { id, version, groups, answers: Vec::new(), ends: BTreeMap::new(), open: 0 };
-        self.ask_all(cx, ops, Goal::Describe(described));
+        let described = PendingDescribe { id, version, groups, answers: Vec::new(), ends: BTreeMap::new(), open: 0 };
+        self.ask_all(cx, ops, TaskPurpose::Describe(described));
     }
 
     /// Share coordinators have answered: the ends of the partitions are asked for, where a lag can be told.
     pub(super) fn summaries_came(
         &mut self,
         cx: &mut Context<'_>,
-        mut described: Described,
+        mut described: PendingDescribe,
         answers: Vec<(ShareKey, StateResult)>,
     ) {
         let has_lag = |result: &StateResult| {
@@ -195,7 +195,7 @@ impl Broker {
             return;
         }
         let Some(described) = self.shares.described.remove(&number) else { return };
-        let Described { id, version, groups, answers, ends, .. } = described;
+        let PendingDescribe { id, version, groups, answers, ends, .. } = described;
         let mut rows = Vec::new();
         for (mut group, places) in groups {
             let mut topics: BTreeMap<Uuid, Vec<PartitionRow>> = BTreeMap::new();

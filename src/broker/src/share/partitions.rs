@@ -3,12 +3,12 @@
 
 use super::{
     Purpose, Refusal, STATE_TOPIC, ShareConfig, ShareKey, StateOp, StateResult,
-    config::Begin,
+    config::AutoOffsetReset,
     partition::{Rules, SharePartition},
     session::Member,
     state::{StateBatch, UNKNOWN},
 };
-use crate::{handlers::Said, node::Broker, replica::TopicIdPartition};
+use crate::{handlers::AcknowledgeStatus, node::Broker, replica::TopicIdPartition};
 use ottla_log::Lookup;
 use ottla_wire::ErrorCode;
 use ottla_world::{ConnectionId, Context, Time};
@@ -104,9 +104,9 @@ impl Broker {
         let partition = self.replicas.partitions.get(&key.place).filter(|p| p.is_leader());
         let log = &partition.ok_or(ErrorCode::NotLeaderOrFollower)?.log;
         Ok(match self.share_config(&key.group).begin() {
-            Begin::Earliest => log.log_start_offset(),
-            Begin::Latest => log.high_watermark(),
-            Begin::Ago(ms) => {
+            AutoOffsetReset::Earliest => log.log_start_offset(),
+            AutoOffsetReset::Latest => log.high_watermark(),
+            AutoOffsetReset::Ago(ms) => {
                 let since = Lookup::At(cx.wall_ms() - ms);
                 let found = log.offset_for_timestamp(cx.disk(), since);
                 let found = found.map_err(|error| error.error_code())?;
@@ -141,9 +141,9 @@ impl Broker {
         }
         for request in self.shares.requests.values_mut() {
             if let Some(said) = request.said.get_mut(&key.place)
-                && matches!(said, Said::Writing(of) if *of == write)
+                && matches!(said, AcknowledgeStatus::Writing(of) if *of == write)
             {
-                *said = Said::Done(refusal.clone());
+                *said = AcknowledgeStatus::Done(refusal.clone());
             }
         }
         self.shares.stirred = true;

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How long the first pause is, and the longest (`REQUEST_BACKOFF_MS`, `REQUEST_BACKOFF_MAX_MS`).
 const BACKOFF_MS: (u64, u64) = (1000, 30_000);
 /// `MAX_FIND_COORD_ATTEMPTS`.
-const MOST_ATTEMPTS: u32 = 5;
+const MAX_ATTEMPTS: u32 = 5;
 const TIMEOUT_MS: u64 = 30_000;
 
 /// What a question is for.
@@ -87,7 +87,7 @@ impl Persister {
 
     fn try_later(&mut self, now: Time, call: StateCall, refusal: Refusal) {
         let attempts = call.attempts + 1;
-        if attempts >= MOST_ATTEMPTS {
+        if attempts >= MAX_ATTEMPTS {
             return self.ended.push((call.key, call.purpose, Err(refusal)));
         }
         let pause_ms = (BACKOFF_MS.0 << call.attempts).min(BACKOFF_MS.1);

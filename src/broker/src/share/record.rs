@@ -1,7 +1,7 @@
 //! Records of `__share_group_state` in Kafka's own bytes (`ShareSnapshotValue`, `ShareUpdateValue`). Serves the share coordinator;
 //! invariant: what is written here Kafka can read, and what can't be read is an error, never trusted.
 
-use super::state::{Fate, ShareKey, ShareState, StateBatch};
+use super::state::{DeliveryState, ShareKey, ShareState, StateBatch};
 use crate::group::codec::{
     RecordError, get_i8, get_i16, get_i32, get_i64, get_list, get_string, get_tag_0, get_uuid, put_list, put_string,
     put_tag_0,
@@ -109,7 +109,7 @@ fn put_batches(out: &mut BytesMut, state: &ShareState) {
 
 fn get_batch(from: &mut Bytes) -> Result<StateBatch, RecordError> {
     let (first, last) = (get_i64(from)?, get_i64(from)?);
-    let fate = Fate::of_id(get_i8(from)?).ok_or(RecordError::BadLength)?;
+    let fate = DeliveryState::of_id(get_i8(from)?).ok_or(RecordError::BadLength)?;
     let deliveries = get_i16(from)?;
     get_tag_0(from)?;
     Ok(StateBatch { first, last, fate, deliveries })
@@ -123,7 +123,7 @@ mod tests {
     #[test]
     fn records_come_back() {
         let of = ShareKey::new("workers", (Uuid::from_u128(7), 2));
-        let batch = StateBatch { first: 3, last: 9, fate: Fate::Acknowledged, deliveries: 2 };
+        let batch = StateBatch { first: 3, last: 9, fate: DeliveryState::Acknowledged, deliveries: 2 };
         let state = ShareState { state_epoch: 4, leader_epoch: 1, start_offset: 3, complete: 7, batches: vec![batch] };
         let snapshot = Snapshot { epoch: 5, created_ms: 10, written_ms: 11, state: state.clone() };
         let update = ShareState { state_epoch: 0, complete: -1, ..state };

@@ -27,20 +27,22 @@ impl ShareKey {
 
 /// What became of records, as it is stored (`RecordState.id`). Who holds a record is not: after a failover it is available.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Fate {
+pub(crate) enum DeliveryState {
     Available = 0,
     Acknowledged = 2,
     Archived = 4,
 }
 
-impl Fate {
-    pub(crate) fn of_id(id: i8) -> Option<Fate> {
-        [Fate::Available, Fate::Acknowledged, Fate::Archived].into_iter().find(|fate| *fate as i8 == id)
+impl DeliveryState {
+    pub(crate) fn of_id(id: i8) -> Option<DeliveryState> {
+        [DeliveryState::Available, DeliveryState::Acknowledged, DeliveryState::Archived]
+            .into_iter()
+            .find(|fate| *fate as i8 == id)
     }
 
     /// Whether nobody will get the record any more.
     pub(crate) fn is_final(self) -> bool {
-        self != Fate::Available
+        self != DeliveryState::Available
     }
 }
 
@@ -49,7 +51,7 @@ impl Fate {
 pub(crate) struct StateBatch {
     pub(crate) first: i64,
     pub(crate) last: i64,
-    pub(crate) fate: Fate,
+    pub(crate) fate: DeliveryState,
     pub(crate) deliveries: i16,
 }
 
@@ -126,13 +128,13 @@ pub(crate) fn combine(known: &[StateBatch], new: &[StateBatch], start_offset: i6
 mod tests {
     use super::*;
 
-    fn batch(first: i64, last: i64, fate: Fate, deliveries: i16) -> StateBatch {
+    fn batch(first: i64, last: i64, fate: DeliveryState, deliveries: i16) -> StateBatch {
         StateBatch { first, last, fate, deliveries }
     }
 
     #[test]
     fn states_are_joined() {
-        use Fate::{Acknowledged, Archived, Available};
+        use DeliveryState::{Acknowledged, Archived, Available};
         let known = [batch(0, 9, Available, 1), batch(10, 19, Acknowledged, 1)];
         let new = [batch(5, 12, Available, 2), batch(20, 24, Acknowledged, 1)];
         let expected = [batch(3, 4, Available, 1), batch(5, 12, Available, 2), batch(13, 24, Acknowledged, 1)];

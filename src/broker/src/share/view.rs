@@ -1,13 +1,13 @@
 //! Copies share partitions for pictures. Serves the lab; invariant: reading only.
 
-use super::{partition::RecordState, partition::Run, partitions::Entry, state::Fate};
+use super::{partition::RecordState, partition::Run, partitions::Entry, state::DeliveryState};
 use crate::{SharePartitionView, ShareRecordState, ShareRunView, node::Broker};
 
 fn run_view((first, run): (i64, &Run)) -> ShareRunView {
-    let of_fate = |fate: Fate| match fate {
-        Fate::Available => ShareRecordState::Available,
-        Fate::Acknowledged => ShareRecordState::Acknowledged,
-        Fate::Archived => ShareRecordState::Archived,
+    let of_fate = |fate: DeliveryState| match fate {
+        DeliveryState::Available => ShareRecordState::Available,
+        DeliveryState::Acknowledged => ShareRecordState::Acknowledged,
+        DeliveryState::Archived => ShareRecordState::Archived,
     };
     let (state, member) = match &run.state {
         RecordState::Available => (ShareRecordState::Available, None),

@@ -26,7 +26,7 @@ impl TransactionCoordinator {
             return Err(ErrorCode::ConcurrentTransactions);
         }
         if current.state == TransactionState::Ongoing && partitions.is_subset(&current.partitions) {
-            return Ok(Step::Told(producer));
+            return Ok(Step::Unchanged(producer));
         }
         let next = current.with_partitions(partitions, version, wall_ms);
         transaction.is_writing = true;

@@ -2,7 +2,7 @@
 //! timeouts, fencing; invariant: a transaction is decided once, and a repeated request is told what was decided.
 
 use super::{
-    Moment, Step, TransactionCoordinator, Write,
+    DecisionContext, Step, TransactionCoordinator, Write,
     state::{LAST_EPOCH, Metadata, Producer, TransactionState, TransactionVersion},
 };
 use ottla_wire::ErrorCode;
@@ -11,7 +11,7 @@ impl TransactionCoordinator {
     /// A producer commits or aborts, speaking `version`.
     pub(crate) fn end(
         &mut self,
-        moment: &mut Moment<'_>,
+        moment: &mut DecisionContext<'_>,
         id: &str,
         producer: Producer,
         commit: bool,
@@ -43,9 +43,11 @@ impl TransactionCoordinator {
             // An empty transaction may be aborted, which bumps the epoch.
             _ if version.bumps_epoch() && !is_repeated && !commit => {}
             TransactionState::CompleteCommit if commit && (is_repeated || !version.bumps_epoch()) => {
-                return Ok(Step::Told(told(current, version)));
+                return Ok(Step::Unchanged(current_producer(current, version)));
             }
-            TransactionState::CompleteAbort if !commit => return Ok(Step::Told(told(current, version))),
+            TransactionState::CompleteAbort if !commit => {
+                return Ok(Step::Unchanged(current_producer(current, version)));
+            }
             _ => return Err(ErrorCode::InvalidTxnState),
         }
         let next_id = match version.bumps_epoch() && current.is_exhausted() {
@@ -58,7 +60,7 @@ impl TransactionCoordinator {
     }
 
     /// Aborts an open transaction whose producer took too long, or is replaced; its epoch is fenced.
-    pub(super) fn abort_for_server(&mut self, moment: &mut Moment<'_>, id: &str) -> Result<Step, ErrorCode> {
+    pub(super) fn abort_for_server(&mut self, moment: &mut DecisionContext<'_>, id: &str) -> Result<Step, ErrorCode> {
         let version = moment.version;
         let (partition, coordinator_epoch, transaction) = self.find_known(id)?;
         if transaction.is_busy() || transaction.current.state != TransactionState::Ongoing {
@@ -87,6 +89,6 @@ fn is_repeated(current: &Metadata, producer: Producer) -> bool {
     one_behind || (last_of_id && current.producer.epoch == 0)
 }
 
-fn told(current: &Metadata, version: TransactionVersion) -> Producer {
+fn current_producer(current: &Metadata, version: TransactionVersion) -> Producer {
     if version.bumps_epoch() { current.producer } else { Producer::NONE }
 }

@@ -2,7 +2,7 @@
 //! `removeExpiredTransactionalIds`). Serves the broker's timers; invariant: without transactions there are no timers.
 
 use super::{
-    Moment, Step, TransactionCoordinator, Write,
+    DecisionContext, Step, TransactionCoordinator, Write,
     state::{Metadata, TransactionState},
 };
 use ottla_world::{
@@ -28,7 +28,7 @@ impl TransactionCoordinator {
     }
 
     /// Does what is due: the records to write.
-    pub(crate) fn on_timer(&mut self, now: Time, moment: &mut Moment<'_>) -> Vec<Write> {
+    pub(crate) fn on_timer(&mut self, now: Time, moment: &mut DecisionContext<'_>) -> Vec<Write> {
         let mut writes = Vec::new();
         let wall_ms = moment.wall_ms;
         if self.next_abort.is_some_and(|at| at <= now) {

@@ -2,7 +2,7 @@
 //! has fenced all before, and no transaction of theirs is open any more.
 
 use super::{
-    Moment, Step, Transaction, TransactionCoordinator, Write,
+    DecisionContext, Step, Transaction, TransactionCoordinator, Write,
     state::{LAST_EPOCH, Metadata, Producer, TransactionState},
 };
 use ottla_wire::ErrorCode;
@@ -10,7 +10,7 @@ use ottla_world::mutation::{self, Mutation};
 
 /// What a producer that begins is told.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Begun {
+pub(crate) enum InitOutcome {
     /// Its id and epoch, once this is written.
     Write(Write),
     /// To ask again: an open transaction is aborted first, with this record.
@@ -21,11 +21,11 @@ impl TransactionCoordinator {
     /// Gives the next epoch. `expected` is who the producer was, if it goes on after an error.
     pub(crate) fn init_producer(
         &mut self,
-        moment: &mut Moment<'_>,
+        moment: &mut DecisionContext<'_>,
         id: &str,
         timeout_ms: i32,
         expected: Option<Producer>,
-    ) -> Result<Begun, ErrorCode> {
+    ) -> Result<InitOutcome, ErrorCode> {
         if id.is_empty() {
             return Err(ErrorCode::InvalidRequest);
         }
@@ -53,8 +53,8 @@ impl TransactionCoordinator {
         if current.state == TransactionState::Ongoing && !mutation::is(Mutation::OpenTransactionStays) {
             // The client asks again and gets an epoch behind the one that fences.
             return match self.abort_for_server(moment, id)? {
-                Step::Write(write) => Ok(Begun::Fences(write)),
-                Step::Told(_) => Err(ErrorCode::ConcurrentTransactions),
+                Step::Write(write) => Ok(InitOutcome::Fences(write)),
+                Step::Unchanged(_) => Err(ErrorCode::ConcurrentTransactions),
             };
         }
         let epoch = expected.map(|expected| expected.epoch);
@@ -64,7 +64,12 @@ impl TransactionCoordinator {
             current.with_next_epoch(timeout_ms, epoch, wall_ms)?
         };
         transaction.is_writing = true;
-        Ok(Begun::Write(Write { partition, coordinator_epoch, transactional_id: id.to_owned(), next: Some(next) }))
+        Ok(InitOutcome::Write(Write {
+            partition,
+            coordinator_epoch,
+            transactional_id: id.to_owned(),
+            next: Some(next),
+        }))
     }
 }
 

@@ -6,18 +6,18 @@
 
 mod add;
 mod end;
-mod ending;
 mod expiry;
 mod init;
 mod list;
+mod markers;
 pub(crate) mod record;
 pub(crate) mod state;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use ending::{Home, Marking, MarkingResult};
-pub(crate) use init::Begun;
+pub(crate) use init::InitOutcome;
 pub(crate) use list::{Filter, whole};
+pub(crate) use markers::{MarkerDestination, MarkerResult, TxnMarkers};
 
 use crate::BrokerConfig;
 use ottla_wire::{ErrorCode, TopicPartition, java};
@@ -45,13 +45,13 @@ pub(crate) struct Write {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
     /// Nothing has to be written: the producer as it is.
-    Told(Producer),
+    Unchanged(Producer),
     /// The answer waits for this record.
     Write(Write),
 }
 
 /// What a decision may need to know.
-pub(crate) struct Moment<'a> {
+pub(crate) struct DecisionContext<'a> {
     pub(crate) wall_ms: i64,
     /// The cluster's `transaction.version`.
     pub(crate) version: TransactionVersion,
@@ -59,7 +59,7 @@ pub(crate) struct Moment<'a> {
     pub(crate) producer_ids: &'a mut Range<i64>,
 }
 
-impl Moment<'_> {
+impl DecisionContext<'_> {
     /// A new producer id; the client asks again while there is none (`ProducerIdManager.generateProducerId`).
     fn producer_id(&mut self) -> Result<i64, ErrorCode> {
         self.producer_ids.next().ok_or(ErrorCode::CoordinatorLoadInProgress)
@@ -206,10 +206,10 @@ impl TransactionCoordinator {
             return Err(error);
         }
         // What the client is told of an ended transaction is who it is after the end.
-        let told = next.as_ref().map(|next| if next.state.is_ending() { next.complete(0) } else { next.clone() });
+        let resulting = next.as_ref().map(|next| if next.state.is_ending() { next.complete(0) } else { next.clone() });
         self.replay(partition, &id, next);
         self.settle(partition, &id, now);
-        Ok(told.map_or(Producer::NONE, |told| told.producer))
+        Ok(resulting.map_or(Producer::NONE, |resulting| resulting.producer))
     }
 
     /// After a change of state: markers to write, timers to set.
@@ -217,8 +217,8 @@ impl TransactionCoordinator {
         let shard = self.shards.get_mut(&partition);
         let Some(transaction) = shard.and_then(|shard| shard.transactions.get_mut(id)) else { return };
         if transaction.current.state.is_ending() {
-            let most = if mutation::is(Mutation::OneMarker) { 1 } else { usize::MAX };
-            let partitions = transaction.current.partitions.iter().take(most);
+            let max = if mutation::is(Mutation::OneMarker) { 1 } else { usize::MAX };
+            let partitions = transaction.current.partitions.iter().take(max);
             transaction.unmarked = partitions.map(|at| (at.clone(), false)).collect();
             self.due.insert((partition, id.to_owned()));
         }

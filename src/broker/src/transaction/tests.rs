@@ -1,7 +1,7 @@
 //! The coordinator as a table: what each question leads to in each state, and what its records say.
 
 use super::{
-    Begun, Home, MarkingResult, Moment, Step, TransactionCoordinator, record,
+    DecisionContext, InitOutcome, MarkerDestination, MarkerResult, Step, TransactionCoordinator, record,
     state::{LAST_EPOCH, Metadata, Producer, TransactionState, TransactionVersion},
 };
 use crate::BrokerConfig;
@@ -49,9 +49,9 @@ impl Fixture {
         fixture
     }
 
-    fn ask<T>(&mut self, ask: impl FnOnce(&mut TransactionCoordinator, &mut Moment<'_>) -> T) -> T {
+    fn ask<T>(&mut self, ask: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T) -> T {
         let version = TransactionVersion::V2;
-        let mut moment = Moment { wall_ms: self.wall_ms, version, producer_ids: &mut self.producer_ids };
+        let mut moment = DecisionContext { wall_ms: self.wall_ms, version, producer_ids: &mut self.producer_ids };
         ask(&mut self.coordinator, &mut moment)
     }
 
@@ -64,7 +64,7 @@ impl Fixture {
     ) -> Result<Option<TransactionState>, ErrorCode> {
         let producer = Producer { id: 1, epoch };
         match self.ask(|coordinator, moment| coordinator.end(moment, "bank", producer, commit, version))? {
-            Step::Told(_) => Ok(None),
+            Step::Unchanged(_) => Ok(None),
             Step::Write(write) => Ok(write.next.map(|next| next.state)),
         }
     }
@@ -72,8 +72,8 @@ impl Fixture {
     /// Begins with `bank`; the record is committed at once.
     fn begin(&mut self, expected: Option<Producer>) -> Result<Producer, ErrorCode> {
         match self.ask(|coordinator, moment| coordinator.init_producer(moment, "bank", 60_000, expected))? {
-            Begun::Write(write) => self.coordinator.written(write, Ok(()), NOW),
-            Begun::Fences(write) => {
+            InitOutcome::Write(write) => self.coordinator.written(write, Ok(()), NOW),
+            InitOutcome::Fences(write) => {
                 self.coordinator.written(write, Ok(()), NOW).unwrap();
                 Err(ErrorCode::ConcurrentTransactions)
             }
@@ -126,12 +126,12 @@ fn epochs_that_are_used_up_lead_to_another_producer_id() {
     // The client is told who it is after the end.
     let new = Producer { id: 1000, epoch: 0 };
     assert_eq!(fixture.coordinator.written(write, Ok(()), NOW), Ok(new));
-    let (markings, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| Home::At(3));
+    let (markings, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| MarkerDestination::At(3));
     let marking = &markings[&3][0];
     assert!(writes.is_empty() && marking.commit);
     assert_eq!(marking.producer, Producer { id: 1, epoch: i16::MAX });
-    fixture.coordinator.marked(marking, NOW, |_| MarkingResult::Done);
-    let (_, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| Home::At(3));
+    fixture.coordinator.marked(marking, NOW, |_| MarkerResult::Done);
+    let (_, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| MarkerDestination::At(3));
     fixture.coordinator.written(writes[0].clone(), Ok(()), NOW).unwrap();
     assert_eq!(fixture.coordinator.describe("bank").unwrap().producer, new);
     // A repeated request is known by the id before.

@@ -5,7 +5,10 @@
 //! A request that creates a topic gets its response once this broker knows the topic's leaders, or when the request
 //! times out.
 
-use super::{Errand, office::Wish, offsets, placement, upward::Upwards, words, written};
+use super::{
+    PendingRequest, controller::ControllerRequest, error_messages, offsets, placement, to_controller::ControllerCall,
+    written,
+};
 use crate::{connections::RequestId, handlers::failure, node::Broker};
 use ottla_controller::{
     ControllerConfig, MetadataImage, MetadataRecord,
@@ -21,17 +24,17 @@ use std::sync::Arc;
 
 /// The connection, API version and correlation id for a response to a broker, and whether the request was
 /// `ControlledShutdown`.
-pub(super) type To = ((ConnectionId, i16, i32), bool);
+pub(super) type ReplyAddress = ((ConnectionId, i16, i32), bool);
 
 /// The origin of a request to the controller.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Asker {
+pub(super) enum Requester {
     /// A request on the regular request path, decoded by the standard codec.
     Client(RequestId),
-    Broker(To),
+    Broker(ReplyAddress),
     /// This broker itself. It calls its controller directly, because a connection to itself would have both ends in one
     /// process.
-    Own(Upwards),
+    Own(ControllerCall),
 }
 
 /// A client request that is waiting for its ZooKeeper operations and their effects.
@@ -50,7 +53,7 @@ pub(super) struct Task {
 }
 
 /// The timeout for requests that do not specify one, in milliseconds.
-const PATIENCE_MS: u64 = 30_000;
+const DEFAULT_TIMEOUT_MS: u64 = 30_000;
 
 impl Broker {
     /// Handles an admin request that changes the cluster.
@@ -75,7 +78,7 @@ impl Broker {
             | RequestKind::AlterPartition(_)
             | RequestKind::AlterPartitionReassignments(_)
             | RequestKind::ListPartitionReassignments(_) => {
-                self.wish(Asker::Client(id), Wish::Kafka(Box::new(body)));
+                self.submit_to_zk_controller(Requester::Client(id), ControllerRequest::Kafka(Box::new(body)));
             }
             body => self.change_cluster(cx, Some(id), &self.image.clone(), body),
         }
@@ -117,7 +120,7 @@ impl Broker {
             }
         };
         let default_factor = self.config.int("default.replication.factor");
-        words::put(self.config.version, image, default_factor, &body, &mut response);
+        error_messages::put(self.config.version, image, default_factor, &body, &mut response);
         let is_topics = matches!(
             body,
             RequestKind::CreateTopics(_) | RequestKind::DeleteTopics(_) | RequestKind::CreatePartitions(_)
@@ -126,14 +129,14 @@ impl Broker {
             true => administered(image, &records),
             false => config_writes(image, &records, &altered(&body, &response)),
         };
-        let patience_ms = match &body {
+        let timeout_ms = match &body {
             RequestKind::CreateTopics(r) => r.timeout_ms,
             RequestKind::DeleteTopics(r) => r.timeout_ms,
             RequestKind::CreatePartitions(r) => r.timeout_ms,
-            _ => PATIENCE_MS as i32,
+            _ => DEFAULT_TIMEOUT_MS as i32,
         };
         let awaited = if asker.is_some() { self.awaited(&records) } else { Vec::new() };
-        let deadline = cx.now().plus_millis(u64::try_from(patience_ms).unwrap_or(0));
+        let deadline = cx.now().plus_millis(u64::try_from(timeout_ms).unwrap_or(0));
         self.begin_task((asker, body), response, awaited, deadline, writes.into_iter().map(written).collect());
     }
 
@@ -151,7 +154,7 @@ impl Broker {
         let number = beside.next_task;
         beside.next_task += 1;
         beside.tasks.insert(number, task);
-        beside.ask_all(&Errand::Administered(number), questions);
+        beside.ask_all(&PendingRequest::Administered(number), questions);
     }
 
     /// Starts a request for offsets that are stored in ZooKeeper.
@@ -163,7 +166,7 @@ impl Broker {
         response: ResponseKind,
         questions: Vec<Question>,
     ) {
-        self.begin_task((Some(id), body), response, Vec::new(), now.plus_millis(PATIENCE_MS), questions);
+        self.begin_task((Some(id), body), response, Vec::new(), now.plus_millis(DEFAULT_TIMEOUT_MS), questions);
     }
 
     /// The topics that these records create, extend or delete, with their resulting partition counts.
@@ -209,9 +212,9 @@ impl Broker {
                     above = parent_of(parent);
                 }
                 missing.reverse();
-                beside.ask_all(&Errand::Nothing, missing);
+                beside.ask_all(&PendingRequest::Nothing, missing);
                 let create = Question::create(path.clone(), data.clone(), CreateMode::Persistent);
-                beside.ask(Errand::Administered(number), create);
+                beside.ask(PendingRequest::Administered(number), create);
                 return;
             }
             (_, Err(ZkError::NodeExists)) => Some(ErrorCode::TopicAlreadyExists),
@@ -267,11 +270,12 @@ impl Broker {
             error_response(&task.body, &ApiError::from(code)).or_else(|| offsets::refused(&task.response, code))
         });
         if let Some(ResponseKind::CreateTopics(response)) = &mut refusal {
-            let office = self.observer.zookeeper().and_then(|beside| beside.office.as_ref());
+            let zk_controller = self.observer.zookeeper().and_then(|beside| beside.zk_controller.as_ref());
             let is_marked = |topic: &str| {
-                office.is_some_and(|office| office.mirror.names(DELETED_TOPICS).any(|name| name == topic))
+                zk_controller
+                    .is_some_and(|zk_controller| zk_controller.mirror.names(DELETED_TOPICS).any(|name| name == topic))
             };
-            words::name_existing_topics(self.config.version, response, &is_marked);
+            error_messages::name_existing_topics(self.config.version, response, &is_marked);
         }
         let response = self.with_preprocessed(id, refusal.unwrap_or(task.response));
         self.respond(cx, id, response);

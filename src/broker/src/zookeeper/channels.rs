@@ -21,7 +21,7 @@ const SILENCE_MS: u64 = 30_000;
 /// A request and the context for its response.
 #[derive(Clone, Debug)]
 struct Call<E> {
-    errand: E,
+    purpose: E,
     request: Request,
 }
 
@@ -65,7 +65,7 @@ impl<E> Channels<E> {
     }
 
     /// Sends a request to the broker that listens at this address.
-    pub(super) fn call(&mut self, broker: i32, (host, port): (&str, u16), errand: E, request: Request) {
+    pub(super) fn call(&mut self, broker: i32, (host, port): (&str, u16), purpose: E, request: Request) {
         let new = Channel {
             host: String::new(),
             port,
@@ -79,7 +79,7 @@ impl<E> Channels<E> {
         let channel = self.channels.entry(broker).or_insert(new);
         host.clone_into(&mut channel.host);
         channel.port = port;
-        channel.queue.push_back(Call { errand, request });
+        channel.queue.push_back(Call { purpose, request });
     }
 
     /// Drops the channels to all brokers that do not match `brokers`, and returns the contexts of their pending
@@ -89,7 +89,7 @@ impl<E> Channels<E> {
         let mut given_up = Vec::new();
         for channel in gone.into_iter().filter_map(|id| self.channels.remove(&id)) {
             channel.connection.into_iter().for_each(|connection| cx.close(connection));
-            given_up.extend(channel.queue.into_iter().map(|call| call.errand));
+            given_up.extend(channel.queue.into_iter().map(|call| call.purpose));
         }
         given_up
     }
@@ -171,7 +171,7 @@ impl<E> Channel<E> {
         match zk::decode_response(api_key, version, frame) {
             Ok((id, response)) if id == self.correlation_id => {
                 self.correlation_id = id.wrapping_add(1) & i32::MAX;
-                Some((call.errand, response))
+                Some((call.purpose, response))
             }
             other => {
                 let error = other.err().map_or_else(|| "another request's".to_owned(), |error| error.to_string());

@@ -6,53 +6,53 @@
 //! made while a ZooKeeper request is pending.
 //!
 //! - `register`: broker registration and controller election.
-//! - `news`: converts controller requests and config changes to metadata records.
-//! - `reading`: reads configs and quotas from ZooKeeper for client requests.
-//! - `office`: the controller. `plan` makes its decisions, `mirror` caches znodes, and `channels` sends its requests.
-//! - `admin`: requests that change topics or configs. `placement` assigns added partitions, and `words` has the error
+//! - `metadata_updates`: converts controller requests and config changes to metadata records.
+//! - `config_reads`: reads configs and quotas from ZooKeeper for client requests.
+//! - `controller`: the controller. `plan` makes its decisions, `znode_cache` caches znodes, and `channels` sends its requests.
+//! - `admin`: requests that change topics or configs. `placement` assigns added partitions, and `error_messages` has the error
 //!   messages.
 //! - `offsets`: consumer offsets that are stored in ZooKeeper.
-//! - `upward`: a broker's requests to its controller.
+//! - `to_controller`: a broker's requests to its controller.
 
 mod admin;
 mod channels;
+mod config_reads;
+mod controller;
 pub(crate) mod duplicate_id;
-mod mirror;
-mod news;
-mod office;
+mod error_messages;
+mod metadata_updates;
 mod offsets;
 mod placement;
 mod plan;
-mod reading;
 mod register;
-mod upward;
-mod words;
+mod to_controller;
+mod znode_cache;
 
 use crate::{BrokerConfig, connections, node::Broker, source::MetadataSource};
 use admin::Task;
 use bytes::Bytes;
 use channels::Channels;
-use news::News;
-use office::Office;
+use config_reads::PendingRead;
+use controller::ZkController;
+use metadata_updates::MetadataChange;
 use ottla_controller::{ControllerAddress, MetadataImage, MetadataRecord, MetadataUpdate, znodes::Write};
 use ottla_wire::{KafkaVersion, RequestKind, Uuid};
 use ottla_world::{Context, Input, Time};
 use ottla_zookeeper::{
     Answer, ConnectString, CreateMode, Request, RequestId, Session, SessionEvent, WatchedEvent, ZkError,
 };
-use reading::Reading;
 use std::{
     collections::{BTreeMap, VecDeque},
     sync::Arc,
 };
-use upward::Upward;
+use to_controller::ControllerClient;
 
 /// `zookeeper.session.timeout.ms`.
 const SESSION_MS: u64 = 18_000;
 
 /// The purpose of a pending ZooKeeper request.
 #[derive(Clone, Debug)]
-enum Errand {
+enum PendingRequest {
     /// The response is ignored.
     Nothing,
     Registered,
@@ -82,21 +82,21 @@ enum Errand {
 
 /// A broker's state for communicating with ZooKeeper and the controller.
 #[derive(Clone, Debug)]
-pub(crate) struct BesideZooKeeper {
+pub(crate) struct ZkBroker {
     version: KafkaVersion,
     me: i32,
     connect: ConnectString,
     session_ms: u32,
     session: Session,
-    errands: BTreeMap<RequestId, (Errand, Request)>,
+    pending: BTreeMap<RequestId, (PendingRequest, Request)>,
     /// The names of the config change notifications that have been seen.
     changes: Vec<String>,
-    news: VecDeque<News>,
+    news: VecDeque<MetadataChange>,
     /// Metadata records that have not been applied to the image yet.
     heard: Vec<MetadataRecord>,
     offset: i64,
     /// Whether the controller has sent the cluster's metadata.
-    told: bool,
+    has_metadata: bool,
     /// The broker epoch, which is the zxid that created the broker's znode.
     broker_epoch: i64,
     /// The controller's broker id and, once known, its address.
@@ -104,40 +104,40 @@ pub(crate) struct BesideZooKeeper {
     controller: Option<ControllerAddress>,
     /// The highest controller epoch seen.
     controller_epoch: i32,
-    office: Option<Box<Office>>,
-    upward: Upward,
+    zk_controller: Option<Box<ZkController>>,
+    upward: ControllerClient,
     tasks: BTreeMap<u64, Task>,
     next_task: u64,
-    readings: BTreeMap<connections::RequestId, Reading>,
+    readings: BTreeMap<connections::RequestId, PendingRead>,
     /// Pending requests for automatic topic creation.
     wanted: Vec<RequestKind>,
 }
 
-impl BesideZooKeeper {
+impl ZkBroker {
     /// Creates the state and queues the initial ZooKeeper requests.
-    pub(crate) fn new(config: &BrokerConfig) -> BesideZooKeeper {
+    pub(crate) fn new(config: &BrokerConfig) -> ZkBroker {
         let connect = config.settings.get("zookeeper.connect").map_or("localhost:2181", String::as_str);
         let connect = ConnectString::parse(connect).unwrap_or(ConnectString { servers: Vec::new(), chroot: None });
         let session_ms = config.settings.get("zookeeper.session.timeout.ms").and_then(|text| text.trim().parse().ok());
         let session_ms = session_ms.unwrap_or(SESSION_MS as u32);
-        let mut beside = BesideZooKeeper {
+        let mut beside = ZkBroker {
             version: config.version,
             me: config.node_id,
             session: Session::from_connect_string(connect.clone(), session_ms),
             connect,
             session_ms,
-            errands: BTreeMap::new(),
+            pending: BTreeMap::new(),
             changes: Vec::new(),
             news: VecDeque::new(),
             heard: Vec::new(),
             offset: 0,
-            told: false,
+            has_metadata: false,
             broker_epoch: -1,
             controller_id: None,
             controller: None,
             controller_epoch: 0,
-            office: None,
-            upward: Upward::new(config),
+            zk_controller: None,
+            upward: ControllerClient::new(config),
             tasks: BTreeMap::new(),
             next_task: 0,
             readings: BTreeMap::new(),
@@ -147,26 +147,26 @@ impl BesideZooKeeper {
         beside
     }
 
-    fn ask(&mut self, errand: Errand, request: Request) -> RequestId {
+    fn ask(&mut self, purpose: PendingRequest, request: Request) -> RequestId {
         let id = self.session.send(request.clone());
-        self.errands.insert(id, (errand, request));
+        self.pending.insert(id, (purpose, request));
         id
     }
 
-    fn ask_all(&mut self, errand: &Errand, requests: Vec<Request>) {
+    fn ask_all(&mut self, purpose: &PendingRequest, requests: Vec<Request>) {
         for request in requests {
-            self.ask(errand.clone(), request);
+            self.ask(purpose.clone(), request);
         }
     }
 
     /// The controller epoch and the controller's metadata image, if this broker is the controller.
     pub(crate) fn decided(&self) -> Option<(i32, &Arc<MetadataImage>)> {
-        self.office.as_ref()?.decided()
+        self.zk_controller.as_ref()?.decided()
     }
 
     /// Whether this controller has a pending deletion of the topic that is waiting for offline brokers.
     pub(crate) fn is_doomed(&self, topic_id: &Uuid) -> bool {
-        self.office.as_ref().is_some_and(|office| office.is_doomed(topic_id))
+        self.zk_controller.as_ref().is_some_and(|zk_controller| zk_controller.is_doomed(topic_id))
     }
 
     pub(crate) fn controller(&self) -> Option<ControllerAddress> {
@@ -184,7 +184,7 @@ impl BesideZooKeeper {
     /// The metadata offset: -1 until the controller has sent metadata, then at least the broker epoch, as with a
     /// metadata log.
     pub(crate) fn metadata_offset(&self) -> i64 {
-        if self.told { self.offset.max(self.broker_epoch) } else { -1 }
+        if self.has_metadata { self.offset.max(self.broker_epoch) } else { -1 }
     }
 
     /// Queues an automatic topic creation.
@@ -194,9 +194,9 @@ impl BesideZooKeeper {
 
     /// The time of the next timer.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
-        let office = self.office.as_ref().and_then(|office| office.next_wakeup());
+        let zk_controller = self.zk_controller.as_ref().and_then(|zk_controller| zk_controller.next_wakeup());
         let tasks = self.tasks.values().map(|task| task.deadline).min();
-        [self.session.next_wakeup(), office, self.upward.next_wakeup(), tasks].into_iter().flatten().min()
+        [self.session.next_wakeup(), zk_controller, self.upward.next_wakeup(), tasks].into_iter().flatten().min()
     }
 
     /// Closes the session, which deletes the broker's ephemeral znodes immediately.
@@ -206,7 +206,7 @@ impl BesideZooKeeper {
 }
 
 impl Broker {
-    pub(crate) fn beside(&mut self) -> Option<&mut BesideZooKeeper> {
+    pub(crate) fn beside(&mut self) -> Option<&mut ZkBroker> {
         self.observer.zookeeper_mut()
     }
 
@@ -217,12 +217,12 @@ impl Broker {
             self.session_says(cx, events);
             return true;
         }
-        if beside.office.as_mut().is_some_and(|office| office.orders.handle(cx, input).is_some()) {
+        if beside.zk_controller.as_mut().is_some_and(|zk_controller| zk_controller.orders.handle(cx, input).is_some()) {
             return true;
         }
         match beside.upward.channels.handle(cx, input) {
             Some(answer) => {
-                answer.into_iter().for_each(|(errand, response)| self.controller_says(cx, errand, response));
+                answer.into_iter().for_each(|(purpose, response)| self.controller_says(cx, purpose, response));
                 true
             }
             None => false,
@@ -235,7 +235,7 @@ impl Broker {
             return;
         }
         self.find_controller();
-        self.tend_office(cx);
+        self.poll_zk_controller(cx);
         self.tend_upward(cx);
         let wanted = self.beside().map(|beside| std::mem::take(&mut beside.wanted)).unwrap_or_default();
         wanted.into_iter().for_each(|request| self.change_cluster(cx, None, &self.image.clone(), request));
@@ -259,14 +259,14 @@ impl Broker {
             SessionEvent::Connected | SessionEvent::Disconnected | SessionEvent::Closed | SessionEvent::Expired => {}
             SessionEvent::Watched(event) => self.watch_tells(cx, &event),
             SessionEvent::Answered(id, answer) => {
-                let Some((errand, request)) = beside.errands.remove(&id) else { return };
+                let Some((purpose, request)) = beside.pending.remove(&id) else { return };
                 match answer {
                     // The outcome is unknown, so retry on the next connection (`retryRequestsUntilConnected`).
                     Err(ZkError::ConnectionLoss) => {
-                        let again = beside.ask(errand, request);
+                        let again = beside.ask(purpose, request);
                         beside.asked_again(id, again);
                     }
-                    answer => self.zookeeper_answers(cx, id, errand, &request, answer),
+                    answer => self.zookeeper_answers(cx, id, purpose, &request, answer),
                 }
             }
         }
@@ -276,38 +276,43 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
-        errand: Errand,
+        purpose: PendingRequest,
         request: &Request,
         answer: Result<Answer, ZkError>,
     ) {
-        match errand {
-            Errand::Nothing => {}
-            Errand::Registered
-            | Errand::RegisteredBefore
-            | Errand::WhoControls
-            | Errand::Epoch
-            | Errand::Elected(_) => {
-                self.registration_answered(cx, &errand, answer);
+        match purpose {
+            PendingRequest::Nothing => {}
+            PendingRequest::Registered
+            | PendingRequest::RegisteredBefore
+            | PendingRequest::WhoControls
+            | PendingRequest::Epoch
+            | PendingRequest::Elected(_) => {
+                self.registration_answered(cx, &purpose, answer);
             }
-            Errand::Changes | Errand::Change | Errand::Configured(_) | Errand::Config => {
+            PendingRequest::Changes
+            | PendingRequest::Change
+            | PendingRequest::Configured(_)
+            | PendingRequest::Config => {
                 if let Some(beside) = self.beside() {
-                    beside.settings_answered(id, errand, answer);
+                    beside.settings_answered(id, purpose, answer);
                 }
             }
-            Errand::ProducerIds | Errand::ProducerIdsTaken(_) => self.producer_ids_answered(&errand, answer),
-            Errand::Mirrored | Errand::State(..) | Errand::Decided => {
-                self.office_answered(cx, errand, request, answer);
+            PendingRequest::ProducerIds | PendingRequest::ProducerIdsTaken(_) => {
+                self.producer_ids_answered(&purpose, answer)
             }
-            Errand::Administered(task) => self.task_answered(cx, task, request, answer),
-            Errand::Read(asker) => self.reading_answered(cx, asker, request, answer),
+            PendingRequest::Mirrored | PendingRequest::State(..) | PendingRequest::Decided => {
+                self.on_zk_controller_response(cx, purpose, request, answer);
+            }
+            PendingRequest::Administered(task) => self.task_answered(cx, task, request, answer),
+            PendingRequest::Read(asker) => self.reading_answered(cx, asker, request, answer),
         }
     }
 
     fn watch_tells(&mut self, cx: &mut Context<'_>, event: &WatchedEvent) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
-        if let Some(office) = &mut beside.office {
-            let next = office.watched(event);
-            beside.ask_all(&Errand::Mirrored, next);
+        if let Some(zk_controller) = &mut beside.zk_controller {
+            let next = zk_controller.watched(event);
+            beside.ask_all(&PendingRequest::Mirrored, next);
         }
         match event.path.as_str() {
             ottla_controller::znodes::CONTROLLER => self.look_for_controller(cx),

@@ -25,14 +25,14 @@ fn path_of(group: &str, topic: &str, partition: i32) -> String {
 impl Broker {
     /// Writes each offset to its own znode. The offset metadata is not stored.
     pub(crate) fn commit_in_zookeeper(&mut self, cx: &mut Context<'_>, id: RequestId, request: OffsetCommitRequest) {
-        let most_noted = self.config.number("offset.metadata.max.bytes");
+        let max_metadata_bytes = self.config.number("offset.metadata.max.bytes");
         let mut questions = Vec::new();
         let topics = request.topics.iter().map(|topic| {
             let rows = topic.partitions.iter().map(|row| {
                 let noted = row.committed_metadata.as_ref().map_or(0, |text| text.len() as u64);
                 let error = if self.image.partition(&topic.name, row.partition_index).is_none() {
                     ErrorCode::UnknownTopicOrPartition
-                } else if noted > most_noted {
+                } else if noted > max_metadata_bytes {
                     ErrorCode::OffsetMetadataTooLarge
                 } else {
                     let path = path_of(&request.group_id, &topic.name, row.partition_index);

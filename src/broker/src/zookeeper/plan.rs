@@ -2,7 +2,7 @@
 //!
 //! A plan depends only on the current state, so a new controller continues wherever the previous one stopped.
 
-use super::mirror::Mirror;
+use super::znode_cache::ZnodeCache;
 use ottla_controller::{
     MetadataRecord,
     controller::Controller,
@@ -36,17 +36,17 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    fn of(reason: Reason, records: Vec<MetadataRecord>) -> Option<Plan> {
+    fn from_records(reason: Reason, records: Vec<MetadataRecord>) -> Option<Plan> {
         (!records.is_empty()).then_some(Plan { reason, records, writes: Vec::new() })
     }
 }
 
 /// The next step that ZooKeeper's state requires, if any. `new_id` generates a topic id.
-pub(super) fn next(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
+pub(super) fn next(controller: &Controller, mirror: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
     broker_gone(controller, mirror)
         .or_else(|| broker_come(controller, mirror))
-        .or_else(|| Plan::of(Reason::SessionOver, controller.forget_the_absent()))
-        .or_else(|| Plan::of(Reason::Broker, elections(controller, mirror)))
+        .or_else(|| Plan::from_records(Reason::SessionOver, controller.forget_the_absent()))
+        .or_else(|| Plan::from_records(Reason::Broker, elections(controller, mirror)))
         .or_else(|| deletion(controller, mirror))
         .or_else(|| written_topic(controller, mirror, new_id))
         .or_else(|| election(controller, mirror))
@@ -55,31 +55,31 @@ pub(super) fn next(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce
 
 /// Removes a broker that has left. Brokers are handled one at a time, so that each election sees the previous one's
 /// result.
-fn broker_gone(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
+fn broker_gone(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
     let epoch =
         |id: i32| mirror.below(BROKER_IDS).find(|(name, _)| name.parse() == Ok(id)).map(|(_, node)| node.1.czxid);
     let gone = controller.image().brokers().values().find(|broker| epoch(broker.id) != Some(broker.epoch))?;
-    Plan::of(Reason::SessionOver, controller.broker_went(gone.id))
+    Plan::from_records(Reason::SessionOver, controller.broker_went(gone.id))
 }
 
-fn broker_come(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
-    let new = |(name, (data, stat)): (&str, &super::mirror::Node)| {
+fn broker_come(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
+    let new = |(name, (data, stat)): (&str, &super::znode_cache::Node)| {
         let id = name.parse().ok().filter(|id| controller.image().broker(*id).is_none())?;
         Some(BrokerNode::from_json(data)?.registration(id, stat.czxid))
     };
     let broker = mirror.below(BROKER_IDS).find_map(new)?;
-    Plan::of(Reason::Broker, controller.broker_came(broker))
+    Plan::from_records(Reason::Broker, controller.broker_came(broker))
 }
 
 /// Deletes a topic that is marked for deletion once all its replicas' brokers are alive (`TopicDeletionManager`).
-fn deletion(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
+fn deletion(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
     let image = controller.image();
     let lives =
         |state: &PartitionState| state.replicas.iter().all(|id| image.is_active(*id)) && !state.is_reassigning();
     let can_go = |topic: &TopicImage| topic.partitions.values().all(lives);
     mirror.names(DELETED_TOPICS).find_map(|name| match image.topic(name) {
         Some(topic) if can_go(topic) => {
-            Plan::of(Reason::Client, vec![MetadataRecord::RemoveTopic { topic_id: topic.id }])
+            Plan::from_records(Reason::Client, vec![MetadataRecord::RemoveTopic { topic_id: topic.id }])
         }
         Some(_) => None,
         None if mirror.node(&topic_path(name)).is_some() => None,
@@ -92,17 +92,17 @@ fn deletion(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
 
 /// Finds a topic that is marked for deletion while some of its brokers are down. Clients see it as deleted immediately,
 /// but it remains in ZooKeeper until those brokers return.
-pub(super) fn doomed(controller: &Controller, mirror: &Mirror, told: &BTreeSet<Uuid>) -> Option<Uuid> {
+pub(super) fn doomed(controller: &Controller, mirror: &ZnodeCache, announced: &BTreeSet<Uuid>) -> Option<Uuid> {
     let known = mirror.names(DELETED_TOPICS).filter_map(|name| controller.image().topic(name));
-    known.map(|topic| topic.id).find(|id| !told.contains(id))
+    known.map(|topic| topic.id).find(|id| !announced.contains(id))
 }
 
-fn is_marked_for_deletion(mirror: &Mirror, topic: &TopicImage) -> bool {
+fn is_marked_for_deletion(mirror: &ZnodeCache, topic: &TopicImage) -> bool {
     mirror.names(DELETED_TOPICS).any(|name| *name == topic.name)
 }
 
 /// Leaders for the partitions that have none, unless their topic is marked for deletion.
-fn elections(controller: &Controller, mirror: &Mirror) -> Vec<MetadataRecord> {
+fn elections(controller: &Controller, mirror: &ZnodeCache) -> Vec<MetadataRecord> {
     let mut records = controller.elect_missing();
     records.retain(|record| {
         let MetadataRecord::PartitionChange(change) = record else { return true };
@@ -112,7 +112,7 @@ fn elections(controller: &Controller, mirror: &Mirror) -> Vec<MetadataRecord> {
 }
 
 /// Takes the replicas of topics whose deletion is pending offline: no leader remains, and the ISR keeps only its last member.
-pub(super) fn take_offline(controller: &Controller, mirror: &Mirror, pending: &BTreeSet<Uuid>) -> Option<Plan> {
+pub(super) fn take_offline(controller: &Controller, mirror: &ZnodeCache, pending: &BTreeSet<Uuid>) -> Option<Plan> {
     let topics = pending.iter().filter_map(|id| controller.image().topic_by_id(*id));
     let mut records = Vec::new();
     for topic in topics.filter(|topic| is_marked_for_deletion(mirror, topic)) {
@@ -123,11 +123,11 @@ pub(super) fn take_offline(controller: &Controller, mirror: &Mirror, pending: &B
             records.push(MetadataRecord::PartitionChange(change));
         }
     }
-    Plan::of(Reason::Client, records)
+    Plan::from_records(Reason::Client, records)
 }
 
 /// Creates a topic or partitions that have been written to ZooKeeper.
-fn written_topic(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
+fn written_topic(controller: &Controller, mirror: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
     let is_deleted = |topic: &str| mirror.names(DELETED_TOPICS).any(|name| name == topic);
     for (name, (data, stat)) in mirror.below(TOPICS).filter(|(name, _)| !is_deleted(name)) {
         let Some(node) = TopicNode::from_json(data) else { continue };
@@ -136,7 +136,7 @@ fn written_topic(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce()
             let writes = vec![Write::Set { path: topic_path(name), data, version: stat.version }];
             return Some(Plan { reason: Reason::Own, records: Vec::new(), writes });
         };
-        let plan = Plan::of(Reason::Client, controller.partitions_written(name, id, &node.partitions));
+        let plan = Plan::from_records(Reason::Client, controller.partitions_written(name, id, &node.partitions));
         if plan.is_some() {
             return plan;
         }
@@ -145,7 +145,7 @@ fn written_topic(controller: &Controller, mirror: &Mirror, new_id: impl FnOnce()
 }
 
 /// Runs a preferred leader election that a tool requested (`processZkPreferredReplicaLeaderElection`).
-fn election(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
+fn election(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
     let (data, _) = mirror.node(PREFERRED_ELECTION)?;
     let wanted = named_partitions(data).into_iter().map(|(topic, partition, _)| {
         TopicPartitions::default().with_topic(topic_name(&topic)).with_partitions(vec![partition])
@@ -158,7 +158,7 @@ fn election(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
 
 /// Runs a reassignment that a tool requested (`processZkPartitionReassignment`). Its znode remains until all partitions
 /// have moved.
-fn reassignment(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
+fn reassignment(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
     let (data, _) = mirror.node(REASSIGNMENT)?;
     let wanted = named_partitions(data);
     let target = |state: &PartitionState| -> Vec<i32> {
@@ -180,7 +180,7 @@ fn reassignment(controller: &Controller, mirror: &Mirror) -> Option<Plan> {
     let writes = vec![Write::Delete { path: REASSIGNMENT.to_owned() }];
     match records.is_empty() {
         true => is_done.then_some(Plan { reason: Reason::Client, records, writes }),
-        false => Plan::of(Reason::Client, records),
+        false => Plan::from_records(Reason::Client, records),
     }
 }
 

@@ -3,7 +3,7 @@
 //!
 //! A broker acts as the controller only with a controller epoch that it wrote itself.
 
-use super::{BesideZooKeeper, Errand, Office};
+use super::{PendingRequest, ZkBroker, ZkController};
 use crate::{BrokerConfig, node::Broker};
 use bytes::Bytes;
 use ottla_controller::{
@@ -17,17 +17,17 @@ use ottla_fact::{ControllerFact, Fact};
 use ottla_world::Context;
 use ottla_zookeeper::{Answer, CreateMode, Request, Session, Stat, ZkError};
 
-impl BesideZooKeeper {
+impl ZkBroker {
     /// Queues the initial requests: creates the persistent znodes and reads all configs.
     pub(super) fn begin(&mut self, config: &BrokerConfig) {
         for path in PERSISTENT {
-            self.ask(Errand::Nothing, Request::create(path, None, CreateMode::Persistent));
+            self.ask(PendingRequest::Nothing, Request::create(path, None, CreateMode::Persistent));
         }
         let cluster = Bytes::from(cluster_json(&config.cluster_id));
-        self.ask(Errand::Nothing, Request::create(CLUSTER_ID, Some(cluster), CreateMode::Persistent));
+        self.ask(PendingRequest::Nothing, Request::create(CLUSTER_ID, Some(cluster), CreateMode::Persistent));
         self.look_for_changes();
         for path in CONFIGURED {
-            self.ask(Errand::Configured(path.to_owned()), Request::children(path, false));
+            self.ask(PendingRequest::Configured(path.to_owned()), Request::children(path, false));
         }
     }
 
@@ -37,7 +37,7 @@ impl BesideZooKeeper {
         let rack = config.setting("broker.rack").map(str::to_owned);
         let data = BrokerNode { endpoints, rack }.to_json(cx.wall_ms());
         let path = format!("{BROKER_IDS}/{}", self.me);
-        self.ask(Errand::Registered, Request::create(path, Some(data.into()), CreateMode::Ephemeral));
+        self.ask(PendingRequest::Registered, Request::create(path, Some(data.into()), CreateMode::Ephemeral));
     }
 }
 
@@ -55,7 +55,7 @@ impl Broker {
         self.resign(cx);
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         cx.note("the session with ZooKeeper is over; another one begins");
-        beside.errands.clear();
+        beside.pending.clear();
         beside.session = Session::from_connect_string(beside.connect.clone(), beside.session_ms);
         beside.ask_for_settings_again();
         beside.begin(&self.config);
@@ -67,21 +67,23 @@ impl Broker {
     pub(super) fn registration_answered(
         &mut self,
         cx: &mut Context<'_>,
-        errand: &Errand,
+        purpose: &PendingRequest,
         answer: Result<Answer, ZkError>,
     ) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let (session, path) = (beside.session.id(), format!("{BROKER_IDS}/{}", beside.me));
-        match (errand, answer) {
-            (Errand::Registered, Ok(Answer::Created { stat: Some(stat), .. })) => self.registered_beside(cx, stat),
-            (Errand::Registered, Err(ZkError::NodeExists)) => {
-                beside.ask(Errand::RegisteredBefore, Request::get(path, false));
+        match (purpose, answer) {
+            (PendingRequest::Registered, Ok(Answer::Created { stat: Some(stat), .. })) => {
+                self.registered_beside(cx, stat)
             }
-            (Errand::RegisteredBefore, Ok(Answer::Data { stat, .. })) if stat.ephemeral_owner == session => {
+            (PendingRequest::Registered, Err(ZkError::NodeExists)) => {
+                beside.ask(PendingRequest::RegisteredBefore, Request::get(path, false));
+            }
+            (PendingRequest::RegisteredBefore, Ok(Answer::Data { stat, .. })) if stat.ephemeral_owner == session => {
                 self.registered_beside(cx, stat);
             }
-            (Errand::RegisteredBefore, Err(ZkError::NoNode)) => self.register_beside(cx),
-            (Errand::Registered | Errand::RegisteredBefore, other) => {
+            (PendingRequest::RegisteredBefore, Err(ZkError::NoNode)) => self.register_beside(cx),
+            (PendingRequest::Registered | PendingRequest::RegisteredBefore, other) => {
                 // The znode belongs to a previous incarnation whose session has not expired yet.
                 if let Ok(Answer::Data { stat, .. }) = &other {
                     cx.note(crate::DuplicateBrokerId { owner: stat.ephemeral_owner, session });
@@ -90,34 +92,36 @@ impl Broker {
                 cx.note(Fact::Fatal(format!("Fatal error during KafkaServer startup. Prepare to shutdown: {why}")));
                 self.stop_at_once(cx);
             }
-            (Errand::WhoControls, Ok(Answer::Data { data, stat })) => {
+            (PendingRequest::WhoControls, Ok(Answer::Data { data, stat })) => {
                 let id = broker_of_controller(&data.unwrap_or_default());
                 let is_me = id == Some(beside.me) && stat.ephemeral_owner == session;
                 beside.controller_id = id;
-                match (is_me, beside.office.is_some()) {
+                match (is_me, beside.zk_controller.is_some()) {
                     // This broker created the znode but the response was lost. Delete it and run the election again
                     // with a new epoch.
-                    (true, false) => drop(beside.ask(Errand::Nothing, Request::delete(CONTROLLER, stat.version))),
+                    (true, false) => {
+                        beside.ask(PendingRequest::Nothing, Request::delete(CONTROLLER, stat.version));
+                    }
                     (false, true) => self.resign(cx),
                     _ => {}
                 }
             }
-            (Errand::WhoControls, Err(_)) => {
+            (PendingRequest::WhoControls, Err(_)) => {
                 beside.controller_id = None;
-                beside.ask(Errand::Epoch, Request::get(CONTROLLER_EPOCH, false));
+                beside.ask(PendingRequest::Epoch, Request::get(CONTROLLER_EPOCH, false));
             }
-            (Errand::Epoch, Ok(Answer::Data { data, stat })) => {
+            (PendingRequest::Epoch, Ok(Answer::Data { data, stat })) => {
                 let epoch =
                     std::str::from_utf8(&data.unwrap_or_default()).ok().and_then(|text| text.trim().parse().ok());
                 let epoch = epoch.unwrap_or(0) + 1;
                 beside.run_for_controller(epoch, stat.version, cx.wall_ms());
             }
-            (Errand::Epoch, Err(_)) => {
+            (PendingRequest::Epoch, Err(_)) => {
                 let first = Some(Bytes::from_static(b"0"));
-                beside.ask(Errand::Nothing, Request::create(CONTROLLER_EPOCH, first, CreateMode::Persistent));
-                beside.ask(Errand::Epoch, Request::get(CONTROLLER_EPOCH, false));
+                beside.ask(PendingRequest::Nothing, Request::create(CONTROLLER_EPOCH, first, CreateMode::Persistent));
+                beside.ask(PendingRequest::Epoch, Request::get(CONTROLLER_EPOCH, false));
             }
-            (Errand::Elected(epoch), Ok(Answer::Multi(parts))) if parts.iter().all(Result::is_ok) => {
+            (PendingRequest::Elected(epoch), Ok(Answer::Multi(parts))) if parts.iter().all(Result::is_ok) => {
                 let version = parts.iter().find_map(|part| match part {
                     Ok(Answer::Stat(stat)) => Some(stat.version),
                     _ => None,
@@ -146,8 +150,8 @@ impl Broker {
     pub(super) fn look_for_controller(&mut self, _: &mut Context<'_>) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         // Only `exists` can set a watch on a znode that does not exist.
-        beside.ask(Errand::Nothing, Request::exists(CONTROLLER, true));
-        beside.ask(Errand::WhoControls, Request::get(CONTROLLER, false));
+        beside.ask(PendingRequest::Nothing, Request::exists(CONTROLLER, true));
+        beside.ask(PendingRequest::WhoControls, Request::get(CONTROLLER, false));
     }
 
     fn elected(&mut self, cx: &mut Context<'_>, epoch: i32, epoch_version: i32) {
@@ -155,11 +159,11 @@ impl Broker {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         beside.controller_id = Some(beside.me);
         let feature = Some(Bytes::from(feature_json(beside.version)));
-        beside.ask(Errand::Nothing, Request::create(FEATURE, feature, CreateMode::Persistent));
-        let mut office = Office::new(&self.config, epoch, epoch_version, cx.now());
-        let first = office.mirror.begin();
-        beside.office = Some(Box::new(office));
-        beside.ask_all(&Errand::Mirrored, first);
+        beside.ask(PendingRequest::Nothing, Request::create(FEATURE, feature, CreateMode::Persistent));
+        let mut zk_controller = ZkController::new(&self.config, epoch, epoch_version, cx.now());
+        let first = zk_controller.mirror.begin();
+        beside.zk_controller = Some(Box::new(zk_controller));
+        beside.ask_all(&PendingRequest::Mirrored, first);
         self.look_for_controller(cx);
     }
 
@@ -177,7 +181,7 @@ impl Broker {
     }
 }
 
-impl BesideZooKeeper {
+impl ZkBroker {
     /// Creates `/controller` and increments the controller epoch atomically
     /// (`registerControllerAndIncrementControllerEpoch`).
     fn run_for_controller(&mut self, epoch: i32, epoch_version: i32, wall_ms: i64) {
@@ -186,6 +190,6 @@ impl BesideZooKeeper {
             Request::create(CONTROLLER, Some(data), CreateMode::Ephemeral),
             Request::set(CONTROLLER_EPOCH, epoch.to_string(), epoch_version),
         ];
-        self.ask(Errand::Elected(epoch), Request::Multi(both));
+        self.ask(PendingRequest::Elected(epoch), Request::Multi(both));
     }
 }

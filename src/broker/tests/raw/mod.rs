@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use value::Value;
 
 /// How long an answer may take, in milliseconds.
-const PATIENCE_MS: u64 = 7_000;
+const TIMEOUT_MS: u64 = 7_000;
 /// How long a producer that wants no answer is listened to: long enough for a closed connection.
 const NO_ANSWER_MS: u64 = 300;
 
@@ -73,7 +73,7 @@ impl Session<'_> {
         let frame = write::request(&ask.api, ask.version, self.correlation_id, &body, self.place.now_ms())?;
         self.place.send(&to, frame);
         let no_answer = ask.api == "Produce" && body.whole("acks", 0) == 0;
-        Ok((at, to, self.correlation_id, if no_answer { NO_ANSWER_MS } else { PATIENCE_MS }))
+        Ok((at, to, self.correlation_id, if no_answer { NO_ANSWER_MS } else { TIMEOUT_MS }))
     }
 
     fn receive(&mut self, ask: &Ask, (at, to, correlation_id, limit_ms): &Sent) -> (usize, Value) {
@@ -83,7 +83,7 @@ impl Session<'_> {
             Outcome::Closed => Value::Text("closed".to_owned()),
             Outcome::Nothing => {
                 // Who owes an answer reads nothing more on that connection.
-                if *limit_ms == PATIENCE_MS {
+                if *limit_ms == TIMEOUT_MS {
                     self.place.forget(to);
                 }
                 Value::Text("no answer".to_owned())

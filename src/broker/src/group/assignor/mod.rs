@@ -1,8 +1,8 @@
 //! Who gets which partitions, decided by the coordinator (`ConsumerGroupPartitionAssignor`). Serves groups without a leader; invariant:
 //! every partition of a subscribed topic goes to one member that subscribes to it.
 
+mod heterogeneous;
 mod range;
-mod uneven;
 mod uniform;
 
 use super::partitions::Partitions;
@@ -48,7 +48,7 @@ pub(crate) fn assign(name: &str, spec: &GroupSpec) -> BTreeMap<String, Partition
         _ if spec.members.is_empty() => BTreeMap::new(),
         "range" => range::assign(spec),
         _ if spec.is_even() => uniform::assign(spec),
-        _ => uneven::assign(spec),
+        _ => heterogeneous::assign(spec),
     }
 }
 

@@ -6,7 +6,7 @@ use ottla_wire::Uuid;
 use std::collections::BTreeMap;
 
 /// What is left of a topic.
-struct Rest {
+struct RemainingPartitions {
     next: i32,
     quota: i32,
     extra: i32,
@@ -18,9 +18,9 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     members.sort_by_key(|(id, m)| (m.instance_id.is_none(), m.instance_id.as_ref(), *id));
     let rest = |(topic, count): (&Uuid, &i32)| {
         let readers = spec.members.values().filter(|m| m.topics.contains(topic)).count().max(1) as i32;
-        (*topic, Rest { next: 0, quota: count / readers, extra: count % readers })
+        (*topic, RemainingPartitions { next: 0, quota: count / readers, extra: count % readers })
     };
-    let mut left: BTreeMap<Uuid, Rest> = spec.counts.iter().map(rest).collect();
+    let mut left: BTreeMap<Uuid, RemainingPartitions> = spec.counts.iter().map(rest).collect();
     let mut target = BTreeMap::new();
     for (id, member) in members {
         let mut given = Partitions::new();

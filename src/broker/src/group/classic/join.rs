@@ -2,7 +2,8 @@
 
 use super::{
     super::{
-        Asked, CLIENT_HOST, Decision, GroupCoordinator, Outcome, config::NEW_MEMBER_JOIN_TIMEOUT_MS, kinds::Group,
+        CLIENT_HOST, Decision, GroupCoordinator, Outcome, RequestContext, config::NEW_MEMBER_JOIN_TIMEOUT_MS,
+        kinds::Group,
     },
     ClassicGroup, ClassicGroupState, Member, sync,
 };
@@ -31,7 +32,7 @@ pub(in crate::group) fn refusal(error: ErrorCode, member_id: &str) -> ResponseKi
 }
 
 /// What a request says of its member.
-struct Joining {
+struct JoinParams {
     protocol_type: String,
     protocols: Vec<(String, Bytes)>,
     instance_id: Option<String>,
@@ -39,10 +40,10 @@ struct Joining {
     rebalance_timeout_ms: i32,
 }
 
-impl Joining {
-    fn new(version: i16, r: &JoinGroupRequest) -> Joining {
+impl JoinParams {
+    fn new(version: i16, r: &JoinGroupRequest) -> JoinParams {
         let session_timeout_ms = r.session_timeout_ms;
-        Joining {
+        JoinParams {
             protocol_type: r.protocol_type.to_string(),
             protocols: r.protocols.iter().map(|p| (p.name.to_string(), p.metadata.clone())).collect(),
             instance_id: r.group_instance_id.as_ref().map(|id| id.to_string()),
@@ -54,7 +55,7 @@ impl Joining {
 }
 
 impl GroupCoordinator {
-    pub(in crate::group) fn join(&mut self, asked: Asked<'_>, r: &JoinGroupRequest) -> Vec<Decision> {
+    pub(in crate::group) fn join(&mut self, asked: RequestContext<'_>, r: &JoinGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let refuse = |error| Self::answer(partition, asked.id, refusal(error, &r.member_id));
         if r.group_id.is_empty() {
@@ -87,7 +88,7 @@ impl GroupCoordinator {
         before.push(group.record(&BTreeMap::new()));
         let birth = Outcome { records: before, ..Outcome::default() };
         let mut out = Outcome::default();
-        let joining = Joining::new(asked.version, r);
+        let joining = JoinParams::new(asked.version, r);
         if !group.has_room_for(&r.member_id, max_size) {
             group.remove(&r.member_id);
             out.reply(asked.id, refusal(ErrorCode::GroupMaxSizeReached, ""));
@@ -104,7 +105,7 @@ impl GroupCoordinator {
 }
 
 impl ClassicGroup {
-    fn join_new(&mut self, asked: Asked<'_>, joining: Joining, delay_ms: u64, out: &mut Outcome) {
+    fn join_new(&mut self, asked: RequestContext<'_>, joining: JoinParams, delay_ms: u64, out: &mut Outcome) {
         let base = joining.instance_id.as_deref().unwrap_or(asked.client_id);
         let uuid = ottla_wire::Uuid::from_bytes(asked.rng.uuid_bytes());
         let id = format!("{base}-{uuid}");
@@ -120,7 +121,14 @@ impl ClassicGroup {
         }
     }
 
-    fn join_known(&mut self, asked: &Asked<'_>, joining: Joining, id: &str, delay_ms: u64, out: &mut Outcome) {
+    fn join_known(
+        &mut self,
+        asked: &RequestContext<'_>,
+        joining: JoinParams,
+        id: &str,
+        delay_ms: u64,
+        out: &mut Outcome,
+    ) {
         if joining.instance_id.is_none() && self.promised.contains_key(id) {
             return self.admit(asked, joining, id, delay_ms, out);
         }
@@ -141,7 +149,7 @@ impl ClassicGroup {
         }
     }
 
-    fn update(&mut self, asked: &Asked<'_>, joining: Joining, id: &str) {
+    fn update(&mut self, asked: &RequestContext<'_>, joining: JoinParams, id: &str) {
         let Some(member) = self.members.get_mut(id) else { return };
         member.protocols = joining.protocols;
         member.session_timeout_ms = joining.session_timeout_ms;
@@ -149,7 +157,7 @@ impl ClassicGroup {
         member.joining = Some(asked.id);
     }
 
-    fn admit(&mut self, asked: &Asked<'_>, joining: Joining, id: &str, delay_ms: u64, out: &mut Outcome) {
+    fn admit(&mut self, asked: &RequestContext<'_>, joining: JoinParams, id: &str, delay_ms: u64, out: &mut Outcome) {
         let mut member = Member {
             instance_id: joining.instance_id,
             client_id: asked.client_id.to_owned(),
@@ -171,8 +179,8 @@ impl ClassicGroup {
     /// A static member is back under a new id: it takes its old place, without a rebalance if the protocol stays.
     fn replace_static(
         &mut self,
-        asked: &Asked<'_>,
-        joining: Joining,
+        asked: &RequestContext<'_>,
+        joining: JoinParams,
         old: &str,
         id: &str,
         delay_ms: u64,
@@ -205,7 +213,7 @@ impl ClassicGroup {
         }
     }
 
-    fn take_place(&mut self, asked: &Asked<'_>, old_leader: &str, id: &str, out: &mut Outcome) {
+    fn take_place(&mut self, asked: &RequestContext<'_>, old_leader: &str, id: &str, out: &mut Outcome) {
         if let Some(member) = self.members.get_mut(id) {
             member.joining = None;
             member.renew(asked.clock());

@@ -1,7 +1,7 @@
 //! Heartbeats, leaving, and who may commit. Serves consumers; invariant: members that leave together cost one rebalance, not more.
 
 use super::{
-    super::{Asked, Decision, GroupCoordinator, Outcome},
+    super::{Decision, GroupCoordinator, Outcome, RequestContext},
     ClassicGroup, ClassicGroupState,
 };
 use ottla_wire::{
@@ -16,7 +16,11 @@ use ottla_wire::{
 const BATCH_VERSION: i16 = 3;
 
 impl GroupCoordinator {
-    pub(in crate::group) fn heartbeat(&mut self, asked: &mut Asked<'_>, r: &HeartbeatRequest) -> Vec<Decision> {
+    pub(in crate::group) fn heartbeat(
+        &mut self,
+        asked: &mut RequestContext<'_>,
+        r: &HeartbeatRequest,
+    ) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let error = match self.shards.get_mut(&partition) {
             _ if r.group_id.is_empty() => ErrorCode::InvalidGroupId,
@@ -31,7 +35,7 @@ impl GroupCoordinator {
         Self::answer(partition, asked.id, ResponseKind::Heartbeat(response))
     }
 
-    pub(in crate::group) fn leave(&mut self, asked: &mut Asked<'_>, r: &LeaveGroupRequest) -> Vec<Decision> {
+    pub(in crate::group) fn leave(&mut self, asked: &mut RequestContext<'_>, r: &LeaveGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let refuse = |error: ErrorCode| {
             let response = LeaveGroupResponse::default().with_error_code(error.code());
@@ -77,7 +81,7 @@ impl GroupCoordinator {
 }
 
 impl ClassicGroup {
-    fn beat(&mut self, asked: &Asked<'_>, r: &HeartbeatRequest) -> Result<(), ErrorCode> {
+    fn beat(&mut self, asked: &RequestContext<'_>, r: &HeartbeatRequest) -> Result<(), ErrorCode> {
         self.check_current(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
         if let Some(member) = self.members.get_mut(&*r.member_id) {
             member.renew(asked.clock());
@@ -105,7 +109,11 @@ impl ClassicGroup {
     }
 
     /// Whether the one who asks may commit now (`ClassicGroup.validateOffsetCommit`); to commit is a sign of life.
-    pub(in crate::group) fn may_commit(&mut self, asked: &Asked<'_>, r: &OffsetCommitRequest) -> Result<(), ErrorCode> {
+    pub(in crate::group) fn may_commit(
+        &mut self,
+        asked: &RequestContext<'_>,
+        r: &OffsetCommitRequest,
+    ) -> Result<(), ErrorCode> {
         let generation = r.generation_id_or_member_epoch;
         if generation < 0 && self.state == ClassicGroupState::Empty {
             return Ok(());

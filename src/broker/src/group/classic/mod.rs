@@ -264,8 +264,8 @@ impl ClassicGroup {
         for name in self.members.values().filter_map(preferred) {
             *votes.entry(name).or_default() += 1;
         }
-        let most = votes.values().max().copied()?;
-        candidates.into_iter().find(|name| votes.get(*name) == Some(&most)).map(str::to_owned)
+        let max = votes.values().max().copied()?;
+        candidates.into_iter().find(|name| votes.get(*name) == Some(&max)).map(str::to_owned)
     }
 
     /// The longest time a member asks for to join again, in milliseconds.

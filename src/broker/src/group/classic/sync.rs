@@ -2,7 +2,7 @@
 //! assignment before its record is committed.
 
 use super::{
-    super::{Asked, Clock, Decision, GroupCoordinator, Outcome, Ticket},
+    super::{AfterWrite, Clock, Decision, GroupCoordinator, Outcome, RequestContext},
     ClassicGroup, ClassicGroupState,
 };
 use bytes::Bytes;
@@ -22,7 +22,7 @@ pub(in crate::group) fn refusal(error: ErrorCode) -> ResponseKind {
 }
 
 impl GroupCoordinator {
-    pub(in crate::group) fn sync(&mut self, asked: &mut Asked<'_>, r: &SyncGroupRequest) -> Vec<Decision> {
+    pub(in crate::group) fn sync(&mut self, asked: &mut RequestContext<'_>, r: &SyncGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let refuse = |error| Self::answer(partition, asked.id, refusal(error));
         if asked.version >= NAMES_PROTOCOL && (r.protocol_type.is_none() || r.protocol_name.is_none()) {
@@ -57,32 +57,33 @@ impl GroupCoordinator {
             r.assignments.iter().map(|a| (a.member_id.to_string(), a.assignment.clone())).collect();
         let records = vec![group.record(&assignments)];
         let (group, generation) = (group.id.clone(), group.generation);
-        let ticket = Some(Ticket::Assignment { partition, group, generation, assignments });
+        let ticket = Some(AfterWrite::Assignment { partition, group, generation, assignments });
         vec![Decision { partition, records, replies: Vec::new(), ticket }]
     }
 
     /// The record of a decision with a ticket is committed, or could not be written.
     pub(crate) fn written(
         &mut self,
-        ticket: &Ticket,
+        ticket: &AfterWrite,
         now: ottla_world::Time,
         wall_ms: i64,
         result: Result<(), ErrorCode>,
     ) -> Vec<Decision> {
         let (clock, mut out) = (Clock { now, wall_ms }, Outcome::default());
         let delay_ms = self.config.initial_rebalance_delay_ms;
-        let (Ticket::Assignment { partition, group, .. } | Ticket::Downgrade { partition, group, .. }) = ticket else {
+        let (AfterWrite::Assignment { partition, group, .. } | AfterWrite::Downgrade { partition, group, .. }) = ticket
+        else {
             return Vec::new();
         };
         let Some(group) = self.shards.get_mut(partition).and_then(|shard| shard.classic_mut(group)) else {
             return Vec::new();
         };
         match ticket {
-            Ticket::Assignment { generation, assignments, .. } => {
+            AfterWrite::Assignment { generation, assignments, .. } => {
                 group.assignment_written(clock, *generation, assignments, delay_ms, result, &mut out);
             }
-            Ticket::States(_) => {}
-            Ticket::Downgrade { rebalances, .. } => {
+            AfterWrite::States(_) => {}
+            AfterWrite::Downgrade { rebalances, .. } => {
                 group.members.values_mut().for_each(|member| member.renew(clock));
                 if *rebalances && group.state == ClassicGroupState::Stable {
                     group.prepare_rebalance(clock, delay_ms, &mut out);

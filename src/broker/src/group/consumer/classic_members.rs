@@ -3,7 +3,7 @@
 
 use super::{
     super::{
-        Asked, CLIENT_HOST, Decision, GroupCoordinator, Refusal, Scene,
+        CLIENT_HOST, Decision, GroupCoordinator, Refusal, RequestContext, StepContext,
         classic::{MEMBER_ID_REQUIRED_VERSION, join_refusal, sync_refusal},
         consumer_protocol::{self, PROTOCOL_TYPE, Subscribed},
         decision::Outcome,
@@ -29,52 +29,62 @@ impl GroupCoordinator {
     /// Works on a step of a consumer group that has members; what it refuses changes nothing.
     fn step_of_consumers<T>(
         &mut self,
-        asked: &mut Asked<'_>,
+        asked: &mut RequestContext<'_>,
         group_id: &str,
-        work: impl FnOnce(&mut Step<'_>, &mut Asked<'_>, i32) -> Result<T, Refusal>,
+        work: impl FnOnce(&mut Step<'_>, &mut RequestContext<'_>, i32) -> Result<T, Refusal>,
     ) -> Result<(Outcome, T), Refusal> {
         let partition = self.partition_for(group_id);
-        let scene = Scene { clock: asked.clock(), topics: asked.topics, config: &self.config };
+        let scene = StepContext { clock: asked.clock(), topics: asked.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let Some(Group::Consumer(group)) = shard.groups.get(group_id) else {
             return Err(ErrorCode::UnknownMemberId.into());
         };
-        let mut step = Step::of(scene, group);
+        let mut step = Step::for_group(scene, group);
         let answer = work(&mut step, asked, partition)?;
         let (out, timers) = step.finish();
         timers.into_iter().for_each(|change| shard.timers.apply(group_id, change, asked.now));
         Ok((out, answer))
     }
 
-    fn told(&self, group_id: &str, asked: &Asked<'_>, mut out: Outcome, answer: ResponseKind) -> Vec<Decision> {
+    fn with_response(
+        &self,
+        group_id: &str,
+        asked: &RequestContext<'_>,
+        mut out: Outcome,
+        answer: ResponseKind,
+    ) -> Vec<Decision> {
         out.reply(asked.id, answer);
         out.decision(self.partition_for(group_id)).into_iter().collect()
     }
 
     pub(in crate::group) fn join_consumer_group(
         &mut self,
-        mut asked: Asked<'_>,
+        mut asked: RequestContext<'_>,
         r: &JoinGroupRequest,
     ) -> Vec<Decision> {
         let done =
             self.step_of_consumers(&mut asked, &r.group_id, |step, asked, partition| step.join(asked, partition, r));
         let (out, answer) =
             done.unwrap_or_else(|refusal| (Outcome::default(), join_refusal(refusal.error, &r.member_id)));
-        self.told(&r.group_id, &asked, out, answer)
+        self.with_response(&r.group_id, &asked, out, answer)
     }
 
     pub(in crate::group) fn sync_consumer_group(
         &mut self,
-        asked: &mut Asked<'_>,
+        asked: &mut RequestContext<'_>,
         r: &SyncGroupRequest,
     ) -> Vec<Decision> {
         let done = self.step_of_consumers(asked, &r.group_id, |step, _, _| step.sync(r));
         let (out, answer) = done.unwrap_or_else(|refusal| (Outcome::default(), sync_refusal(refusal.error)));
-        self.told(&r.group_id, asked, out, answer)
+        self.with_response(&r.group_id, asked, out, answer)
     }
 
     /// The error to answer a Heartbeat with.
-    pub(in crate::group) fn beat_consumer_group(&mut self, asked: &mut Asked<'_>, r: &HeartbeatRequest) -> ErrorCode {
+    pub(in crate::group) fn beat_consumer_group(
+        &mut self,
+        asked: &mut RequestContext<'_>,
+        r: &HeartbeatRequest,
+    ) -> ErrorCode {
         let done = self.step_of_consumers(asked, &r.group_id, |step, _, _| step.beat_as_classic(r));
         done.map_or_else(|refusal| refusal.error, |(_, error)| error)
     }
@@ -82,7 +92,7 @@ impl GroupCoordinator {
     /// Takes out who leaves; one result each.
     pub(in crate::group) fn leave_consumer_group(
         &mut self,
-        asked: &mut Asked<'_>,
+        asked: &mut RequestContext<'_>,
         group_id: &str,
         leaving: &[MemberIdentity],
         out: &mut Outcome,
@@ -119,7 +129,12 @@ impl ConsumerGroup {
 }
 
 impl Step<'_> {
-    fn join(&mut self, asked: &mut Asked<'_>, partition: i32, r: &JoinGroupRequest) -> Result<ResponseKind, Refusal> {
+    fn join(
+        &mut self,
+        asked: &mut RequestContext<'_>,
+        partition: i32,
+        r: &JoinGroupRequest,
+    ) -> Result<ResponseKind, Refusal> {
         let policy = self.scene.config.consumer.migration;
         if (!policy.upgrades && !policy.downgrades) || !self.fits(r) {
             return Err(ErrorCode::InconsistentGroupProtocol.into());

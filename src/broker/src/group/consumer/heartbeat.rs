@@ -3,7 +3,7 @@
 
 use super::{
     super::{
-        Asked, CLIENT_HOST, Decision, GroupCoordinator, Refusal, Scene, decision::Outcome, kinds::Group,
+        CLIENT_HOST, Decision, GroupCoordinator, Refusal, RequestContext, StepContext, decision::Outcome, kinds::Group,
         partitions::Partitions, record::GroupRecord,
     },
     AWAY_EPOCH, ConsumerMember, LEFT_EPOCH,
@@ -27,7 +27,7 @@ const OWN_MEMBER_ID_VERSION: i16 = 1;
 impl GroupCoordinator {
     pub(in crate::group) fn consumer_heartbeat(
         &mut self,
-        asked: &mut Asked<'_>,
+        asked: &mut RequestContext<'_>,
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
@@ -45,17 +45,17 @@ impl GroupCoordinator {
 
     fn take_heartbeat(
         &mut self,
-        asked: &mut Asked<'_>,
+        asked: &mut RequestContext<'_>,
         partition: i32,
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Result<(Outcome, ConsumerGroupHeartbeatResponse), Refusal> {
-        let scene = Scene { clock: asked.clock(), topics: asked.topics, config: &self.config };
+        let scene = StepContext { clock: asked.clock(), topics: asked.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let is_joining = r.member_epoch == 0;
         let is_busy = shard.timers.resolves_patterns(&r.group_id);
         let waiting = if is_joining { shard.make_way_for_consumers(&r.group_id, scene)? } else { Vec::new() };
         let mut step = match shard.groups.get(&*r.group_id.0) {
-            Some(Group::Consumer(group)) => Step::of(scene, group),
+            Some(Group::Consumer(group)) => Step::for_group(scene, group),
             Some(Group::Classic(group)) if is_joining && group.is_empty() => {
                 let before = vec![GroupRecord::Classic { group: group.id.clone(), value: None }];
                 Step::first(scene, &r.group_id, before)
@@ -124,7 +124,7 @@ fn owned(r: &ConsumerGroupHeartbeatRequest) -> Option<Partitions> {
 impl Step<'_> {
     fn beat(
         &mut self,
-        asked: &mut Asked<'_>,
+        asked: &mut RequestContext<'_>,
         is_busy: bool,
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Result<ConsumerGroupHeartbeatResponse, Refusal> {

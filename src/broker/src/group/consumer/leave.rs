@@ -7,7 +7,7 @@ use super::{
         timers::{Due, TimerChange},
     },
     AWAY_EPOCH, ConsumerRecord,
-    record::{Current, MemberState, Owned},
+    record::{CurrentAssignment, MemberState, Owned},
     step::Step,
 };
 use ottla_fact::MissedDeadline;
@@ -62,7 +62,7 @@ impl Step<'_> {
     /// A static member keeps its partitions while it is away, until its session ends.
     fn keep_place(&mut self, id: &str) {
         let Some(member) = self.members.get(id) else { return };
-        let mut current = Current { epoch: AWAY_EPOCH, revoking: Owned::new(), ..member.current.clone() };
+        let mut current = CurrentAssignment { epoch: AWAY_EPOCH, revoking: Owned::new(), ..member.current.clone() };
         // To whoever comes back under a new id they are given from the first epoch on.
         current.assigned.values_mut().flat_map(|partitions| partitions.values_mut()).for_each(|epoch| *epoch = 0);
         self.write(ConsumerRecord::Current(id.to_owned(), Some(current)));

@@ -3,7 +3,7 @@
 
 use super::{
     super::{
-        Refusal, Scene,
+        Refusal, StepContext,
         classic::{ClassicGroup, Member},
         config::GroupConfig,
         consumer_protocol,
@@ -11,7 +11,7 @@ use super::{
         record::GroupRecord,
     },
     ConsumerRecord,
-    record::{ClassicMetadata, Current, MemberState, Owned, StoredEpoch, Subscription},
+    record::{ClassicMetadata, CurrentAssignment, MemberState, Owned, StoredEpoch, Subscription},
     step::Step,
 };
 use bytes::Bytes;
@@ -37,7 +37,11 @@ pub(in crate::group) fn check_upgrade(group: &ClassicGroup, config: &GroupConfig
 }
 
 /// What a classic member is in a consumer group, and what it has.
-fn converted(group: &ClassicGroup, member: &Member, scene: Scene<'_>) -> Result<(Subscription, Partitions), Refusal> {
+fn converted(
+    group: &ClassicGroup,
+    member: &Member,
+    scene: StepContext<'_>,
+) -> Result<(Subscription, Partitions), Refusal> {
     let malformed = |_| refused(&group.id, "the embedded consumer protocol is malformed");
     let said = consumer_protocol::Subscribed::read(&member.metadata(group.protocol.as_deref())).map_err(malformed)?;
     let (assignment, user_data) = match member.assignment.is_empty() {
@@ -77,7 +81,7 @@ fn since(had: &Partitions, epoch: i32) -> Owned {
 
 impl<'a> Step<'a> {
     /// The first step of a group that was a classic one with members. They go on as they are, and are told to join anew.
-    pub(super) fn upgraded(scene: Scene<'a>, group: &ClassicGroup) -> Result<Step<'a>, Refusal> {
+    pub(super) fn upgraded(scene: StepContext<'a>, group: &ClassicGroup) -> Result<Step<'a>, Refusal> {
         let epoch = group.generation;
         let mut members = BTreeMap::new();
         for (id, member) in &group.members {
@@ -95,7 +99,7 @@ impl<'a> Step<'a> {
         step.write(ConsumerRecord::TargetEpoch(Some((epoch, 0))));
         for (id, (_, had)) in &members {
             let (state, assigned) = (MemberState::Stable, since(had, epoch));
-            let current = Current { epoch, previous_epoch: epoch, state, assigned, revoking: Owned::new() };
+            let current = CurrentAssignment { epoch, previous_epoch: epoch, state, assigned, revoking: Owned::new() };
             step.write(ConsumerRecord::Current(id.clone(), Some(current)));
             step.renew_session(id);
         }

@@ -17,7 +17,7 @@ pub(crate) use commit::CommitCheck;
 
 use super::{TopicLookup, partitions::Partitions, record::GroupRecord};
 use ottla_wire::Uuid;
-use record::{ConsumerRecord, Current, MemberState, Owned, Resolved, Subscription};
+use record::{ConsumerRecord, CurrentAssignment, MemberState, Owned, Resolved, Subscription};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The epoch of a member that leaves, or is on its way out (`LEAVE_GROUP_MEMBER_EPOCH`).
@@ -49,13 +49,13 @@ impl ConsumerGroupState {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ConsumerMember {
     pub(crate) subscription: Subscription,
-    pub(crate) current: Current,
+    pub(crate) current: CurrentAssignment,
 }
 
 impl ConsumerMember {
     /// One that has never been in any epoch.
     fn newcomer() -> ConsumerMember {
-        let current = Current { previous_epoch: -1, ..Current::default() };
+        let current = CurrentAssignment { previous_epoch: -1, ..CurrentAssignment::default() };
         ConsumerMember { current, ..ConsumerMember::default() }
     }
 
@@ -126,7 +126,7 @@ impl ConsumerGroup {
             ConsumerRecord::Current(id, None) => {
                 if let Some(member) = self.members.get_mut(&id) {
                     let (epoch, previous_epoch) = (LEFT_EPOCH, LEFT_EPOCH);
-                    member.current = Current { epoch, previous_epoch, ..Current::default() };
+                    member.current = CurrentAssignment { epoch, previous_epoch, ..CurrentAssignment::default() };
                 }
             }
             ConsumerRecord::Regex(pattern, Some(resolved)) => drop(self.regexes.insert(pattern, resolved)),

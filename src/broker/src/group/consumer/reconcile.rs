@@ -7,7 +7,7 @@ use super::{
         timers::{Due, TimerChange},
     },
     ConsumerRecord,
-    record::{Current, MemberState, Owned},
+    record::{CurrentAssignment, MemberState, Owned},
     step::Step,
 };
 use ottla_wire::Uuid;
@@ -43,7 +43,13 @@ impl Step<'_> {
     }
 
     /// What the member has next: without what it has to give back, or else with all of its target that is free.
-    fn next(&self, id: &str, current: &Current, topics: &BTreeSet<Uuid>, owned: Option<&Partitions>) -> Current {
+    fn next(
+        &self,
+        id: &str,
+        current: &CurrentAssignment,
+        topics: &BTreeSet<Uuid>,
+        owned: Option<&Partitions>,
+    ) -> CurrentAssignment {
         let target = self.target.get(id).cloned().unwrap_or_default();
         let wanted: BTreeSet<(Uuid, i32)> = target
             .iter()
@@ -53,7 +59,13 @@ impl Step<'_> {
         let (mut assigned, revoking) = split(&current.assigned, |place| wanted.contains(&place));
         if has_any(owned, &revoking) {
             let state = MemberState::UnrevokedPartitions;
-            return Current { epoch: current.epoch, previous_epoch: current.epoch, state, assigned, revoking };
+            return CurrentAssignment {
+                epoch: current.epoch,
+                previous_epoch: current.epoch,
+                state,
+                assigned,
+                revoking,
+            };
         }
         let mut state = MemberState::Stable;
         for (topic, partition) in wanted {
@@ -69,21 +81,29 @@ impl Step<'_> {
             }
         }
         let (epoch, previous_epoch) = (self.assignment_epoch, current.epoch);
-        Current { epoch, previous_epoch, state, assigned, revoking: Owned::new() }
+        CurrentAssignment { epoch, previous_epoch, state, assigned, revoking: Owned::new() }
     }
 }
 
 /// The member reads fewer topics, with no new target yet; `None` if it had nothing of those it gave up.
-fn drop_topics(current: &Current, topics: &BTreeSet<Uuid>, owned: Option<&Partitions>) -> Option<Current> {
+fn drop_topics(
+    current: &CurrentAssignment,
+    topics: &BTreeSet<Uuid>,
+    owned: Option<&Partitions>,
+) -> Option<CurrentAssignment> {
     let (assigned, gone) = split(&current.assigned, |(topic, _)| topics.contains(&topic));
     if gone.is_empty() {
         return None;
     }
     let mut revoking = current.revoking.clone();
     gone.into_iter().for_each(|(topic, partitions)| revoking.entry(topic).or_default().extend(partitions));
-    let next = Current { previous_epoch: current.epoch, assigned, ..current.clone() };
+    let next = CurrentAssignment { previous_epoch: current.epoch, assigned, ..current.clone() };
     let gives_back = has_any(owned, &revoking);
-    Some(if gives_back { Current { state: MemberState::UnrevokedPartitions, revoking, ..next } } else { next })
+    Some(if gives_back {
+        CurrentAssignment { state: MemberState::UnrevokedPartitions, revoking, ..next }
+    } else {
+        next
+    })
 }
 
 /// Parts what it has in two.

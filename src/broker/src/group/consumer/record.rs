@@ -71,7 +71,7 @@ pub(crate) enum MemberState {
 
 /// What a member has (`ConsumerGroupCurrentMemberAssignmentValue`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Current {
+pub(crate) struct CurrentAssignment {
     pub(crate) epoch: i32,
     pub(crate) previous_epoch: i32,
     pub(crate) state: MemberState,
@@ -98,7 +98,7 @@ pub(crate) enum ConsumerRecord {
     /// Epoch of the target assignment, and when it was made.
     TargetEpoch(Option<(i32, i64)>),
     Target(String, Option<Partitions>),
-    Current(String, Option<Current>),
+    Current(String, Option<CurrentAssignment>),
     Regex(String, Option<Resolved>),
 }
 
@@ -187,7 +187,7 @@ impl ConsumerRecord {
             MEMBER => ConsumerRecord::Member(get_string(key)?, value.map(Subscription::get).transpose()?),
             TARGET_EPOCH => ConsumerRecord::TargetEpoch(value.map(get_target_epoch).transpose()?),
             TARGET => ConsumerRecord::Target(get_string(key)?, value.map(get_partitions).transpose()?),
-            CURRENT => ConsumerRecord::Current(get_string(key)?, value.map(Current::get).transpose()?),
+            CURRENT => ConsumerRecord::Current(get_string(key)?, value.map(CurrentAssignment::get).transpose()?),
             REGEX => ConsumerRecord::Regex(get_string(key)?, value.map(Resolved::get).transpose()?),
             other => return Err(RecordError::UnknownKey(other)),
         })
@@ -293,7 +293,7 @@ impl MemberState {
     }
 }
 
-impl Current {
+impl CurrentAssignment {
     fn put(&self, out: &mut BytesMut) {
         out.put_i32(self.epoch);
         out.put_i32(self.previous_epoch);
@@ -303,7 +303,7 @@ impl Current {
         put_tag_0(out, None);
     }
 
-    fn get(from: &mut Bytes) -> Result<Current, RecordError> {
+    fn get(from: &mut Bytes) -> Result<CurrentAssignment, RecordError> {
         let (epoch, previous_epoch) = (get_i32(from)?, get_i32(from)?);
         let state = match get_i8(from)? {
             0 => MemberState::Stable,
@@ -312,7 +312,7 @@ impl Current {
             _ => return Err(RecordError::BadLength),
         };
         let (assigned, revoking) = (get_owned(from, epoch)?, get_owned(from, epoch)?);
-        Ok(Current { epoch, previous_epoch, state, assigned, revoking })
+        Ok(CurrentAssignment { epoch, previous_epoch, state, assigned, revoking })
     }
 }
 

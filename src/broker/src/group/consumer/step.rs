@@ -3,7 +3,7 @@
 
 use super::{
     super::{
-        Scene, Ticket,
+        AfterWrite, StepContext,
         decision::Outcome,
         metadata_hash::metadata_hash,
         record::GroupRecord,
@@ -16,7 +16,7 @@ use std::{borrow::Cow, ops::Deref};
 
 /// What is decided so far. It reads like the group that it will be.
 pub(in crate::group) struct Step<'a> {
-    pub(in crate::group) scene: Scene<'a>,
+    pub(in crate::group) scene: StepContext<'a>,
     group: Cow<'a, ConsumerGroup>,
     pub(super) out: Outcome,
     pub(in crate::group) timers: Vec<TimerChange>,
@@ -32,12 +32,12 @@ impl Deref for Step<'_> {
 
 impl<'a> Step<'a> {
     /// A step of a group that is there.
-    pub(in crate::group) fn of(scene: Scene<'a>, group: &'a ConsumerGroup) -> Step<'a> {
+    pub(in crate::group) fn for_group(scene: StepContext<'a>, group: &'a ConsumerGroup) -> Step<'a> {
         Step { scene, group: Cow::Borrowed(group), out: Outcome::default(), timers: Vec::new() }
     }
 
     /// The first step of a group, after records that make room for it.
-    pub(in crate::group) fn first(scene: Scene<'a>, id: &str, before: Vec<GroupRecord>) -> Step<'a> {
+    pub(in crate::group) fn first(scene: StepContext<'a>, id: &str, before: Vec<GroupRecord>) -> Step<'a> {
         let out = Outcome { records: before, ..Outcome::default() };
         Step { scene, group: Cow::Owned(ConsumerGroup::new(id)), out, timers: Vec::new() }
     }
@@ -87,7 +87,7 @@ impl<'a> Step<'a> {
 
     /// Once the records are in the log the group is a classic one.
     pub(super) fn hand_over(&mut self, partition: i32, rebalances: bool) {
-        self.out.ticket = Some(Ticket::Downgrade { partition, group: self.id.clone(), rebalances });
+        self.out.ticket = Some(AfterWrite::Downgrade { partition, group: self.id.clone(), rebalances });
     }
 
     /// What came of it, and the timers to change now.

@@ -4,7 +4,7 @@
 use super::{ShareGroup, ShareMember};
 use crate::{
     GroupKind, GroupView, MemberView,
-    group::{Asked, Decision, GroupCoordinator, TopicLookup, kinds::Group, partitions::Partitions},
+    group::{Decision, GroupCoordinator, RequestContext, TopicLookup, kinds::Group, partitions::Partitions},
 };
 use ottla_wire::{
     ErrorCode, GroupId, ResponseKind, Uuid, acl_ops,
@@ -23,7 +23,7 @@ const ASSIGNOR: &str = "simple";
 impl GroupCoordinator {
     pub(in crate::group) fn describe_share_groups(
         &self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         r: &ShareGroupDescribeRequest,
     ) -> Vec<Decision> {
         let row = |id: &GroupId| {

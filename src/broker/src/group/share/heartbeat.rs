@@ -1,9 +1,9 @@
 //! ShareGroupHeartbeat (`shareGroupHeartbeat`). Serves members of share groups: one request joins, subscribes and leaves. Invariant: a
 //! member that is refused has changed nothing.
 
-use super::{Reader, ShareGroupRecord, ShareMember, step::ShareStep};
+use super::{MemberMetadata, ShareGroupRecord, ShareMember, step::ShareStep};
 use crate::group::{
-    Asked, CLIENT_HOST, Decision, GroupCoordinator, Refusal, Scene,
+    CLIENT_HOST, Decision, GroupCoordinator, Refusal, RequestContext, StepContext,
     decision::Outcome,
     kinds::Group,
     partitions::Partitions,
@@ -25,7 +25,7 @@ const LEFT_EPOCH: i32 = -1;
 impl GroupCoordinator {
     pub(in crate::group) fn share_heartbeat(
         &mut self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         r: &ShareGroupHeartbeatRequest,
     ) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
@@ -42,16 +42,16 @@ impl GroupCoordinator {
 
     fn take_share_heartbeat(
         &mut self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         partition: i32,
         r: &ShareGroupHeartbeatRequest,
     ) -> Result<(Outcome, ShareGroupHeartbeatResponse), Refusal> {
-        let scene = Scene { clock: asked.clock(), topics: asked.topics, config: &self.config };
+        let scene = StepContext { clock: asked.clock(), topics: asked.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let id = &*r.group_id.0;
         let not_found = |text: String| Err(Refusal::new(ErrorCode::GroupIdNotFound, text));
         let mut step = match shard.groups.get(id) {
-            Some(Group::Share(group)) => ShareStep::of(scene, group),
+            Some(Group::Share(group)) => ShareStep::for_group(scene, group),
             Some(_) => return not_found(format!("Group {id} is not a share group.")),
             None if r.member_epoch == 0 => ShareStep::first(scene, id),
             None if r.member_epoch == LEFT_EPOCH => return not_found(format!("Group {id} not found.")),
@@ -111,7 +111,7 @@ impl ShareStep<'_> {
         let topics = r.subscribed_topic_names.as_ref();
         let topics: Option<BTreeSet<String>> = topics.map(|all| all.iter().map(|name| name.to_string()).collect());
         let is_full = topics.is_some();
-        let about = Reader {
+        let about = MemberMetadata {
             rack_id: r.rack_id.as_ref().map(|rack| rack.to_string()).or(before.about.rack_id.clone()),
             client_id: client_id.to_owned(),
             client_host: CLIENT_HOST.to_owned(),

@@ -15,10 +15,10 @@ mod work;
 
 pub(crate) use config::ShareGroupConfig;
 pub(in crate::group) use step::ShareStep;
-pub(crate) use work::{StateWork, Then};
+pub(crate) use work::{Continuation, StateWork};
 
 use super::{partitions::Partitions, record::GroupRecord};
-use record::{Current, Reader, ShareGroupRecord};
+use record::{CurrentAssignment, MemberMetadata, ShareGroupRecord};
 use states::States;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,8 +28,8 @@ pub(crate) const PROTOCOL_TYPE: &str = "share";
 /// A member: what it said of itself, and what it has.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ShareMember {
-    pub(crate) about: Reader,
-    pub(crate) current: Current,
+    pub(crate) about: MemberMetadata,
+    pub(crate) current: CurrentAssignment,
 }
 
 /// A group.
@@ -79,7 +79,7 @@ impl ShareGroup {
             ShareGroupRecord::Current(id, Some(current)) => self.members.entry(id).or_default().current = current,
             ShareGroupRecord::Current(id, None) => {
                 if let Some(member) = self.members.get_mut(&id) {
-                    member.current = Current::default();
+                    member.current = CurrentAssignment::default();
                 }
             }
             ShareGroupRecord::States(states) => self.states = states.unwrap_or_default(),

@@ -4,14 +4,15 @@
 //! Invariant: the group says which states come and go before share coordinators are asked, so that it can be done again if that fails.
 
 use super::{
-    ShareGroupRecord, StateWork, Then,
+    Continuation, ShareGroupRecord, StateWork,
     states::{Topic, Topics, places},
     step::ShareStep,
 };
 use crate::{
     connections::RequestId,
     group::{
-        Asked, Clock, Decision, GroupCoordinator, Refusal, Scene, Ticket, TopicLookup, decision::Outcome, kinds::Group,
+        AfterWrite, Clock, Decision, GroupCoordinator, Refusal, RequestContext, StepContext, TopicLookup,
+        decision::Outcome, kinds::Group,
     },
     replica::TopicIdPartition,
     share::{ShareKey, StateOp},
@@ -70,18 +71,18 @@ impl GroupCoordinator {
     /// Has a group without members begin elsewhere (`alterShareGroupOffsets`). A group that is not there comes into being.
     pub(in crate::group) fn alter_share_offsets(
         &self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         r: &AlterShareGroupOffsetsRequest,
     ) -> Vec<Decision> {
         let (partition, id, topics) = (self.partition_for(&r.group_id), asked.id, asked.topics);
-        let scene = Scene { clock: asked.clock(), topics, config: &self.config };
+        let scene = StepContext { clock: asked.clock(), topics, config: &self.config };
         let group = self.share_group(&r.group_id, true);
         let group = group.and_then(|group| match group {
             Some(group) if !group.members.is_empty() => Err(ErrorCode::NonEmptyGroup.into()),
             group => Ok(group),
         });
         let mut step = match group {
-            Ok(Some(group)) => ShareStep::of(scene, group),
+            Ok(Some(group)) => ShareStep::for_group(scene, group),
             Ok(None) => ShareStep::first(scene, &r.group_id),
             Err(refusal) => {
                 return Self::answer(partition, id, ResponseKind::AlterShareGroupOffsets(failed_alter(&refusal)));
@@ -110,8 +111,8 @@ impl GroupCoordinator {
             return Self::answer(partition, id, ResponseKind::AlterShareGroupOffsets(response));
         }
         step.announce(&begun);
-        let then = Then::Altered { id, group: r.group_id.to_string(), response };
-        step.out.ticket = Some(Ticket::States(StateWork { ops, then }));
+        let then = Continuation::Altered { id, group: r.group_id.to_string(), response };
+        step.out.ticket = Some(AfterWrite::States(StateWork { ops, then }));
         step.finish().decision(partition).into_iter().collect()
     }
 
@@ -131,11 +132,11 @@ impl GroupCoordinator {
     /// Has a group without members forget where it stood in these topics (`initiateDeleteShareGroupOffsets`).
     pub(in crate::group) fn delete_share_offsets(
         &self,
-        asked: &Asked<'_>,
+        asked: &RequestContext<'_>,
         r: &DeleteShareGroupOffsetsRequest,
     ) -> Vec<Decision> {
         let (partition, id, topics) = (self.partition_for(&r.group_id), asked.id, asked.topics);
-        let scene = Scene { clock: asked.clock(), topics, config: &self.config };
+        let scene = StepContext { clock: asked.clock(), topics, config: &self.config };
         let answer = |response| Self::answer(partition, id, ResponseKind::DeleteShareGroupOffsets(response));
         let group = match self.share_group(&r.group_id, false) {
             Ok(Some(group)) if !group.members.is_empty() => {
@@ -167,18 +168,22 @@ impl GroupCoordinator {
         }
         let op = |place: TopicIdPartition| (ShareKey::new(&r.group_id, place), StateOp::Delete);
         let ops = places(&gone).map(op).collect();
-        let mut step = ShareStep::of(scene, group);
+        let mut step = ShareStep::for_group(scene, group);
         step.change_states(|states| {
             states.initialized.retain(|topic, _| !gone.contains_key(topic));
             states.deleting.extend(gone.into_iter().map(|(id, topic)| (id, topic.name)));
         });
-        let then = Then::OffsetsDeleted { id, group: r.group_id.to_string(), response };
-        step.out.ticket = Some(Ticket::States(StateWork { ops, then }));
+        let then = Continuation::OffsetsDeleted { id, group: r.group_id.to_string(), response };
+        step.out.ticket = Some(AfterWrite::States(StateWork { ops, then }));
         step.finish().decision(partition).into_iter().collect()
     }
 
     /// Groups are to be deleted: states of share groups among them go first (`sharePartitionDeleteRequests`). None if there are none.
-    pub(in crate::group) fn delete_states(&self, asked: &Asked<'_>, groups: &[GroupId]) -> Option<Vec<Decision>> {
+    pub(in crate::group) fn delete_states(
+        &self,
+        asked: &RequestContext<'_>,
+        groups: &[GroupId],
+    ) -> Option<Vec<Decision>> {
         let topics = asked.topics;
         let (mut records, mut ops) = (BTreeMap::<i32, Outcome>::new(), Vec::new());
         for group in groups {
@@ -186,7 +191,8 @@ impl GroupCoordinator {
             if !share.members.is_empty() {
                 continue;
             }
-            let mut step = ShareStep::of(Scene { clock: asked.clock(), topics, config: &self.config }, share);
+            let mut step =
+                ShareStep::for_group(StepContext { clock: asked.clock(), topics, config: &self.config }, share);
             let mut gone = Vec::new();
             step.change_states(|states| gone = states.delete_all(topics));
             if !gone.is_empty() {
@@ -196,8 +202,8 @@ impl GroupCoordinator {
         }
         let mut decisions: Vec<Decision> =
             records.into_iter().filter_map(|(partition, out)| out.decision(partition)).collect();
-        let then = Then::GroupsDeleted { id: asked.id, groups: groups.to_vec() };
-        decisions.last_mut()?.ticket = Some(Ticket::States(StateWork { ops, then }));
+        let then = Continuation::GroupsDeleted { id: asked.id, groups: groups.to_vec() };
+        decisions.last_mut()?.ticket = Some(AfterWrite::States(StateWork { ops, then }));
         Some(decisions)
     }
 
@@ -205,25 +211,25 @@ impl GroupCoordinator {
     pub(crate) fn states_answered(
         &mut self,
         (now, wall_ms, topics): (ottla_world::Time, i64, &dyn TopicLookup),
-        then: Then,
+        then: Continuation,
         answers: Answers,
     ) -> Vec<Decision> {
-        let scene = Scene { clock: Clock { now, wall_ms }, topics, config: &self.config };
+        let scene = StepContext { clock: Clock { now, wall_ms }, topics, config: &self.config };
         let error = answers.iter().find_map(|(_, result)| result.as_ref().err()).cloned();
         let places = answers.iter().map(|(key, _)| key.place);
         let (group, reply) = match then {
-            Then::Begun { group } => (group, None),
-            Then::Altered { id, group, response } => {
+            Continuation::Begun { group } => (group, None),
+            Continuation::Altered { id, group, response } => {
                 let reply = (id, ResponseKind::AlterShareGroupOffsets(with_errors(response, &answers)));
                 if error.is_some() {
                     return Self::answer(0, reply.0, reply.1);
                 }
                 (group, Some(reply))
             }
-            Then::OffsetsDeleted { id, group, response } => {
+            Continuation::OffsetsDeleted { id, group, response } => {
                 return self.offsets_deleted(scene, id, &group, response, &answers);
             }
-            Then::GroupsDeleted { id, groups } => {
+            Continuation::GroupsDeleted { id, groups } => {
                 let failed = answers.iter().filter_map(|(key, result)| {
                     result.as_ref().err().map(|refusal| (key.group.clone(), refusal.error))
                 });
@@ -233,7 +239,7 @@ impl GroupCoordinator {
         let partition = self.partition_for(&group);
         let mut out = Outcome::default();
         if let Ok(Some(share)) = self.share_group(&group, true) {
-            let mut step = ShareStep::of(scene, share);
+            let mut step = ShareStep::for_group(scene, share);
             step.change_states(|states| states.end(places, error.is_none()));
             out = step.finish();
         }
@@ -243,7 +249,7 @@ impl GroupCoordinator {
 
     fn offsets_deleted(
         &self,
-        scene: Scene<'_>,
+        scene: StepContext<'_>,
         id: RequestId,
         group: &str,
         mut response: DeleteShareGroupOffsetsResponse,
@@ -262,7 +268,7 @@ impl GroupCoordinator {
         rows.append(&mut response.responses);
         let mut out = Outcome::default();
         if let Ok(Some(share)) = self.share_group(group, true) {
-            let mut step = ShareStep::of(scene, share);
+            let mut step = ShareStep::for_group(scene, share);
             step.change_states(|states| {
                 states.deleting.retain(|topic, _| topics.get(topic) != Some(&ErrorCode::None));
             });

@@ -24,7 +24,7 @@ const STATES: i16 = 15;
 
 /// What a member said of itself (`ShareGroupMemberMetadataValue`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Reader {
+pub(crate) struct MemberMetadata {
     pub(crate) rack_id: Option<String>,
     pub(crate) client_id: String,
     pub(crate) client_host: String,
@@ -33,7 +33,7 @@ pub(crate) struct Reader {
 
 /// What a member has (`ShareGroupCurrentMemberAssignmentValue`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Current {
+pub(crate) struct CurrentAssignment {
     pub(crate) epoch: i32,
     pub(crate) previous_epoch: i32,
     pub(crate) assigned: Partitions,
@@ -42,12 +42,12 @@ pub(crate) struct Current {
 /// A part of a share group; `None` forgets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ShareGroupRecord {
-    Member(String, Option<Reader>),
+    Member(String, Option<MemberMetadata>),
     Group(Option<StoredEpoch>),
     /// Epoch of the target assignment, and when it was made.
     TargetEpoch(Option<(i32, i64)>),
     Target(String, Option<Partitions>),
-    Current(String, Option<Current>),
+    Current(String, Option<CurrentAssignment>),
     States(Option<States>),
 }
 
@@ -129,14 +129,14 @@ impl ShareGroupRecord {
         }
         let from = value.as_mut();
         Ok(match key_type {
-            MEMBER => ShareGroupRecord::Member(get_string(key)?, from.map(Reader::get).transpose()?),
+            MEMBER => ShareGroupRecord::Member(get_string(key)?, from.map(MemberMetadata::get).transpose()?),
             GROUP => {
                 let stored = from.map(|from| Ok(StoredEpoch { epoch: get_i32(from)?, metadata_hash: get_i64(from)? }));
                 ShareGroupRecord::Group(stored.transpose()?)
             }
             TARGET_EPOCH => ShareGroupRecord::TargetEpoch(from.map(get_target_epoch).transpose()?),
             TARGET => ShareGroupRecord::Target(get_string(key)?, from.map(get_partitions).transpose()?),
-            CURRENT => ShareGroupRecord::Current(get_string(key)?, from.map(Current::get).transpose()?),
+            CURRENT => ShareGroupRecord::Current(get_string(key)?, from.map(CurrentAssignment::get).transpose()?),
             STATES => ShareGroupRecord::States(from.map(States::get).transpose()?),
             other => return Err(RecordError::UnknownKey(other)),
         })
@@ -149,7 +149,7 @@ fn get_target_epoch(from: &mut Bytes) -> Result<(i32, i64), RecordError> {
     Ok((epoch, made_ms.unwrap_or(0)))
 }
 
-impl Reader {
+impl MemberMetadata {
     fn put(&self, out: &mut BytesMut) {
         put_compact_nullable(out, self.rack_id.as_deref());
         put_compact_string(out, &self.client_id);
@@ -157,19 +157,19 @@ impl Reader {
         put_list(out, self.topics.iter(), |out, name| put_compact_string(out, name));
     }
 
-    fn get(from: &mut Bytes) -> Result<Reader, RecordError> {
+    fn get(from: &mut Bytes) -> Result<MemberMetadata, RecordError> {
         let rack_id = get_compact_nullable(from)?;
         let (client_id, client_host) = (get_compact_string(from)?, get_compact_string(from)?);
         let topics = get_list(from, get_compact_string)?.into_iter().collect();
-        Ok(Reader { rack_id, client_id, client_host, topics })
+        Ok(MemberMetadata { rack_id, client_id, client_host, topics })
     }
 }
 
-impl Current {
-    fn get(from: &mut Bytes) -> Result<Current, RecordError> {
+impl CurrentAssignment {
+    fn get(from: &mut Bytes) -> Result<CurrentAssignment, RecordError> {
         let (epoch, previous_epoch) = (get_i32(from)?, get_i32(from)?);
         get_i8(from)?;
-        Ok(Current { epoch, previous_epoch, assigned: get_partitions(from)? })
+        Ok(CurrentAssignment { epoch, previous_epoch, assigned: get_partitions(from)? })
     }
 }
 

@@ -2,8 +2,8 @@
 //! see changes when the records are in the log, not before.
 
 use super::{
-    super::{Scene, Ticket, decision::Outcome, metadata_hash::metadata_hash, record::GroupRecord},
-    Current, ShareGroup, ShareGroupRecord, StateWork, Then, assign,
+    super::{AfterWrite, StepContext, decision::Outcome, metadata_hash::metadata_hash, record::GroupRecord},
+    Continuation, CurrentAssignment, ShareGroup, ShareGroupRecord, StateWork, assign,
     states::{States, Topics, places},
 };
 use crate::{
@@ -15,7 +15,7 @@ use std::{borrow::Cow, ops::Deref};
 
 /// What is decided so far. It reads like the group that it will be.
 pub(in crate::group) struct ShareStep<'a> {
-    pub(super) scene: Scene<'a>,
+    pub(super) scene: StepContext<'a>,
     group: Cow<'a, ShareGroup>,
     pub(super) out: Outcome,
 }
@@ -30,12 +30,12 @@ impl Deref for ShareStep<'_> {
 
 impl<'a> ShareStep<'a> {
     /// A step of a group that is there.
-    pub(in crate::group) fn of(scene: Scene<'a>, group: &'a ShareGroup) -> ShareStep<'a> {
+    pub(in crate::group) fn for_group(scene: StepContext<'a>, group: &'a ShareGroup) -> ShareStep<'a> {
         ShareStep { scene, group: Cow::Borrowed(group), out: Outcome::default() }
     }
 
     /// The first step of a group.
-    pub(super) fn first(scene: Scene<'a>, id: &str) -> ShareStep<'a> {
+    pub(super) fn first(scene: StepContext<'a>, id: &str) -> ShareStep<'a> {
         ShareStep { scene, group: Cow::Owned(ShareGroup::new(id)), out: Outcome::default() }
     }
 
@@ -84,7 +84,7 @@ impl<'a> ShareStep<'a> {
         assigned.retain(|topic, partitions| !partitions.is_empty() && reads(*topic));
         let (epoch, before) = (self.assignment_epoch, &member.current);
         if epoch != before.epoch || assigned != before.assigned {
-            let current = Current { epoch, previous_epoch: before.epoch, assigned };
+            let current = CurrentAssignment { epoch, previous_epoch: before.epoch, assigned };
             self.write(ShareGroupRecord::Current(id.to_owned(), Some(current)));
         }
     }
@@ -120,7 +120,8 @@ impl<'a> ShareStep<'a> {
             (ShareKey::new(&self.id, place), op)
         };
         let ops = places(&missing).map(begin).collect();
-        self.out.ticket = Some(Ticket::States(StateWork { ops, then: Then::Begun { group: self.id.clone() } }));
+        self.out.ticket =
+            Some(AfterWrite::States(StateWork { ops, then: Continuation::Begun { group: self.id.clone() } }));
         true
     }
 

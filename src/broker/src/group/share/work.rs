@@ -15,12 +15,12 @@ use ottla_wire::{
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct StateWork {
     pub(crate) ops: Vec<(ShareKey, StateOp)>,
-    pub(crate) then: Then,
+    pub(crate) then: Continuation,
 }
 
 /// What follows.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Then {
+pub(crate) enum Continuation {
     /// Partitions can be assigned.
     Begun { group: String },
     /// AlterShareGroupOffsets is answered.

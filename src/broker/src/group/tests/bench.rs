@@ -1,7 +1,7 @@
 //! A coordinator with a log in memory and clients that speak to it. Serves the scenarios; invariant: a decision's records are
 //! replayed first, and its answers and ticket follow, as the broker does it.
 
-use super::super::{Asked, Decision, GroupCoordinator, Refusal, Ticket, TopicLookup};
+use super::super::{AfterWrite, Decision, GroupCoordinator, Refusal, RequestContext, TopicLookup};
 use crate::{BrokerConfig, GroupView, connections::RequestId};
 use bytes::{BufMut, Bytes, BytesMut};
 use ottla_fact::MemberFact;
@@ -160,7 +160,7 @@ impl Bench {
             if let Some(ticket) = decision.ticket {
                 let more = match ticket {
                     // Share coordinators do all that they are asked.
-                    Ticket::States(work) => {
+                    AfterWrite::States(work) => {
                         let answers =
                             work.ops.into_iter().map(|(key, _)| (key, result.map_err(Refusal::from))).collect();
                         let scene = (self.now, self.wall_ms(), &self.topics as &dyn TopicLookup);
@@ -176,7 +176,7 @@ impl Bench {
     /// Sends a request; the answer comes under the number given back.
     pub(super) fn send(&mut self, client_id: &str, version: i16, request: RequestKind) -> u64 {
         self.next += 1;
-        let asked = Asked {
+        let asked = RequestContext {
             id: RequestId(self.next),
             now: self.now,
             wall_ms: self.wall_ms(),

@@ -4,7 +4,7 @@ use super::super::{
     classic::{StoredGroup, StoredMember},
     codec::RecordError,
     consumer::record::{
-        ClassicMetadata, ConsumerRecord, Current, MemberState, Owned, Resolved, StoredEpoch, Subscription,
+        ClassicMetadata, ConsumerRecord, CurrentAssignment, MemberState, Owned, Resolved, StoredEpoch, Subscription,
     },
     consumer_protocol,
     record::{Committed, GroupRecord},
@@ -103,7 +103,7 @@ fn records_of_consumer_groups_come_back() {
         assignor: Some("range".into()),
         ..Subscription::default()
     };
-    let current = Current {
+    let current = CurrentAssignment {
         epoch: 5,
         previous_epoch: 4,
         state: MemberState::UnrevokedPartitions,

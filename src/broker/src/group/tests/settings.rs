@@ -151,12 +151,12 @@ fn each_setting_has_its_effect() {
     let mut wrong = Vec::new();
     for (name, value, measure, usual, other) in rows {
         // Offsets are usually kept for a week.
-        let patience = ("offsets.retention.minutes", "1");
-        let mut changed = Bench::new(&[patience, (name, value)]);
+        let retention = ("offsets.retention.minutes", "1");
+        let mut changed = Bench::new(&[retention, (name, value)]);
         if group_config(name).is_some() {
             changed.topics.1.insert(name.to_owned(), value.to_owned());
         }
-        let found = (measure(&mut Bench::new(&[patience])), measure(&mut changed));
+        let found = (measure(&mut Bench::new(&[retention])), measure(&mut changed));
         if found != (usual, other) {
             wrong.push(format!("{name}={value}: {found:?}, not {:?}", (usual, other)));
         }

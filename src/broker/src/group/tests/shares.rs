@@ -18,8 +18,9 @@ pub(super) fn beat(
         .with_subscribed_topic_names(topics);
     match bench.ask(1, RequestKind::ShareGroupHeartbeat(request)) {
         ResponseKind::ShareGroupHeartbeat(r) => {
-            let told = r.assignment.map(|all| all.topic_partitions.into_iter().flat_map(|t| t.partitions).collect());
-            (ErrorCode::from_code(r.error_code), r.member_epoch, told)
+            let reported =
+                r.assignment.map(|all| all.topic_partitions.into_iter().flat_map(|t| t.partitions).collect());
+            (ErrorCode::from_code(r.error_code), r.member_epoch, reported)
         }
         other => panic!("{other:?}"),
     }

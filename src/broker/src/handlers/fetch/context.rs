@@ -38,7 +38,7 @@ pub(crate) struct Terms {
 
 /// A partition to read.
 #[derive(Clone, Debug)]
-pub(crate) struct Wanted {
+pub(crate) struct PartitionFetch {
     /// Where it is; nothing if there is no such topic.
     pub(crate) place: Option<TopicIdPartition>,
     /// As in the request: by name or by id.
@@ -51,30 +51,30 @@ pub(crate) struct Wanted {
 
 /// What is fetched.
 #[derive(Clone, Debug)]
-pub(crate) enum Fetching {
+pub(crate) enum FetchScope {
     /// What stands in the request.
-    Alone(Vec<Wanted>),
+    Alone(Vec<PartitionFetch>),
     /// What a session holds.
     Session(i32),
 }
 
-impl Fetching {
+impl FetchScope {
     pub(crate) fn is_empty(&self) -> bool {
-        matches!(self, Fetching::Alone(all) if all.is_empty())
+        matches!(self, FetchScope::Alone(all) if all.is_empty())
     }
 
     /// The partitions that a fetch without a session waits for.
     pub(crate) fn places(&self) -> impl Iterator<Item = TopicIdPartition> {
         let all = match self {
-            Fetching::Alone(all) => all.as_slice(),
-            Fetching::Session(_) => &[],
+            FetchScope::Alone(all) => all.as_slice(),
+            FetchScope::Session(_) => &[],
         };
         all.iter().filter_map(|wanted| wanted.place)
     }
 }
 
 impl Terms {
-    pub(crate) fn of(request: &FetchRequest, version: i16) -> Terms {
+    pub(crate) fn from_request(request: &FetchRequest, version: i16) -> Terms {
         let follower = follower_of(request);
         let reader = Reader {
             follower,
@@ -103,7 +103,7 @@ impl Broker {
         cx: &mut Context<'_>,
         terms: &Terms,
         request: FetchRequest,
-    ) -> Result<Fetching, ErrorCode> {
+    ) -> Result<FetchScope, ErrorCode> {
         let now = cx.now();
         let kind = self.sessions.kind(&request, terms.reader.by_id)?;
         let id = match kind {
@@ -114,7 +114,7 @@ impl Broker {
             Kind::Sessionless | Kind::Full => {
                 self.end_session(request.session_id);
                 if kind == Kind::Sessionless {
-                    return Ok(Fetching::Alone(self.wanted(terms, request.topics)));
+                    return Ok(FetchScope::Alone(self.wanted(terms, request.topics)));
                 }
                 let follower = terms.reader.follower.map(|(id, _)| id);
                 let size = request.topics.iter().map(|topic| topic.partitions.len()).sum();
@@ -124,7 +124,7 @@ impl Broker {
                 }
                 if size == 0 || id == NO_SESSION {
                     self.end_session(id);
-                    return Ok(Fetching::Alone(self.wanted(terms, request.topics)));
+                    return Ok(FetchScope::Alone(self.wanted(terms, request.topics)));
                 }
                 id
             }
@@ -133,16 +133,16 @@ impl Broker {
         match self.sessions.get_mut(id) {
             Some(session) if !session.is_empty() => {
                 session.last_fetch = now;
-                Ok(Fetching::Session(id))
+                Ok(FetchScope::Session(id))
             }
             _ => {
                 self.end_session(id);
-                Ok(Fetching::Alone(Vec::new()))
+                Ok(FetchScope::Alone(Vec::new()))
             }
         }
     }
 
-    fn wanted(&self, terms: &Terms, topics: Vec<FetchTopic>) -> Vec<Wanted> {
+    fn wanted(&self, terms: &Terms, topics: Vec<FetchTopic>) -> Vec<PartitionFetch> {
         let mut all = Vec::new();
         for topic in topics {
             let id = match terms.reader.by_id {
@@ -151,7 +151,7 @@ impl Broker {
             };
             for partition in topic.partitions {
                 let place = id.map(|id| (id, partition.partition));
-                all.push(Wanted {
+                all.push(PartitionFetch {
                     place,
                     topic: topic.topic.clone(),
                     id: topic.topic_id,
@@ -188,8 +188,8 @@ impl Broker {
     }
 
     /// The session of a consumer that gets nothing because it had too much: one that was to begin with this fetch does not.
-    pub(super) fn held_back(&mut self, what: &Fetching) -> i32 {
-        let Fetching::Session(id) = what else { return NO_SESSION };
+    pub(super) fn held_back(&mut self, what: &FetchScope) -> i32 {
+        let FetchScope::Session(id) = what else { return NO_SESSION };
         let goes_on = self.sessions.get_mut(*id).is_some_and(|session| session.epoch > 1);
         if !goes_on {
             self.end_session(*id);

@@ -5,7 +5,7 @@ mod context;
 mod read;
 mod selector;
 
-pub(crate) use context::{Fetching, Reader, Terms, Wanted};
+pub(crate) use context::{FetchScope, PartitionFetch, Reader, Terms};
 
 use super::old_messages;
 use crate::{connections::RequestId, node::Broker, purgatory::DelayedFetch, replica::TopicIdPartition};
@@ -53,9 +53,9 @@ impl Found {
 impl Broker {
     pub(crate) fn fetch(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: FetchRequest) {
         self.wake_sessions();
-        let mut terms = Terms::of(&request, version);
+        let mut terms = Terms::from_request(&request, version);
         if terms.reader.follower.is_none() {
-            terms.max_bytes = terms.max_bytes.min(self.most_fetched(id));
+            terms.max_bytes = terms.max_bytes.min(self.max_fetch_bytes(id));
             terms.min_bytes = terms.min_bytes.min(terms.max_bytes);
         }
         let max_wait_ms = u64::try_from(request.max_wait_ms).unwrap_or(0);
@@ -66,7 +66,7 @@ impl Broker {
                 return self.respond(cx, id, ResponseKind::Fetch(response));
             }
         };
-        if let (Fetching::Session(session), Some(connection)) = (&what, self.connections.connection_of(id)) {
+        if let (FetchScope::Session(session), Some(connection)) = (&what, self.connections.connection_of(id)) {
             self.attach_session(connection, *session);
         }
         let found = self.look(cx, &terms, &what, true);
@@ -92,14 +92,14 @@ impl Broker {
 
     /// Reads what is there: all partitions of a full fetch, those that do not rest of a session. A follower's progress is
     /// noted first, where this is its fresh request.
-    fn look(&mut self, cx: &mut Context<'_>, terms: &Terms, what: &Fetching, fresh: bool) -> Found {
+    fn look(&mut self, cx: &mut Context<'_>, terms: &Terms, what: &FetchScope, fresh: bool) -> Found {
         let of_session;
-        let all: &[Wanted] = match what {
-            Fetching::Alone(all) => all,
-            Fetching::Session(id) => {
+        let all: &[PartitionFetch] = match what {
+            FetchScope::Alone(all) => all,
+            FetchScope::Session(id) => {
                 self.sessions.looked_at(*id);
                 let active = self.sessions.get_mut(*id).map(|session| session.active()).unwrap_or_default();
-                let wanted = |(place, partition, known): (TopicIdPartition, _, bool)| Wanted {
+                let wanted = |(place, partition, known): (TopicIdPartition, _, bool)| PartitionFetch {
                     place: Some(place),
                     topic: TopicName::default(),
                     id: place.0,
@@ -110,12 +110,11 @@ impl Broker {
                 &of_session
             }
         };
-        let most = self.config.number("fetch.max.bytes").max(1);
-        let most =
-            if terms.reader.follower.is_some() { terms.max_bytes.max(1) } else { terms.max_bytes.clamp(1, most) };
+        let max = self.config.number("fetch.max.bytes").max(1);
+        let max = if terms.reader.follower.is_some() { terms.max_bytes.max(1) } else { terms.max_bytes.clamp(1, max) };
         let mut found = Found::default();
         for wanted in all {
-            let room = read::Room { bytes: most.saturating_sub(found.bytes), min_one: found.bytes == 0 };
+            let room = read::ReadLimit { bytes: max.saturating_sub(found.bytes), min_one: found.bytes == 0 };
             let (data, settled) = self.read_or_refuse(cx, wanted, &terms.reader, room, fresh);
             let data = data.with_partition_index(wanted.partition.partition);
             found.add(Row { place: wanted.place, topic: wanted.topic.clone(), id: wanted.id, data, settled });
@@ -124,8 +123,8 @@ impl Broker {
     }
 
     /// Nothing is said yet: what is at its end waits for something to move.
-    fn let_rest(&mut self, what: &Fetching, found: &Found) {
-        let Fetching::Session(id) = what else { return };
+    fn let_rest(&mut self, what: &FetchScope, found: &Found) {
+        let FetchScope::Session(id) = what else { return };
         let Some(session) = self.sessions.get_mut(*id) else { return };
         for row in found.rows.iter().filter(|row| row.settled) {
             if let Some(place) = row.place {
@@ -139,7 +138,7 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
-        (reader, what): (&Reader, &Fetching),
+        (reader, what): (&Reader, &FetchScope),
         found: Found,
     ) {
         if let (None, Some(nothing)) = (reader.follower, self.throttled_fetch(cx, id, found.bytes)) {
@@ -148,7 +147,7 @@ impl Broker {
         }
         let mut response = FetchResponse::default();
         let mut rows = found.rows;
-        if let Fetching::Session(session_id) = what {
+        if let FetchScope::Session(session_id) = what {
             match self.sessions.get_mut(*session_id) {
                 Some(session) => {
                     response.session_id = *session_id;
@@ -156,7 +155,7 @@ impl Broker {
                         let Some(place) = row.place else { return true };
                         let is_news = session.is_news(place, &row.data);
                         if is_news {
-                            session.told(place, &row.data);
+                            session.mark_sent(place, &row.data);
                         }
                         if row.settled {
                             session.rest(place, &row.data);

@@ -1,7 +1,7 @@
 //! Reading one partition for a fetch (`Partition.fetchRecords`). Serves the fetch handler; invariant: a follower whose log
 //! diverges is told where before it gets a record, and its progress counts only where it does not.
 
-use super::{Reader, Wanted};
+use super::{PartitionFetch, Reader};
 use crate::{
     node::Broker,
     replica::{FollowerFetch, Partition, Role, TopicIdPartition},
@@ -21,7 +21,7 @@ use ottla_world::{
 
 /// What one partition may give.
 #[derive(Clone, Copy)]
-pub(super) struct Room {
+pub(super) struct ReadLimit {
     pub(super) bytes: u64,
     /// The first batch comes even if it is larger (KIP-74).
     pub(super) min_one: bool,
@@ -32,9 +32,9 @@ impl Broker {
     pub(super) fn read_or_refuse(
         &mut self,
         cx: &mut Context<'_>,
-        wanted: &Wanted,
+        wanted: &PartitionFetch,
         reader: &Reader,
-        room: Room,
+        room: ReadLimit,
         fresh: bool,
     ) -> (PartitionData, bool) {
         let read = self.read(cx, wanted, reader, room, fresh);
@@ -55,9 +55,9 @@ impl Broker {
     fn read(
         &mut self,
         cx: &mut Context<'_>,
-        wanted: &Wanted,
+        wanted: &PartitionFetch,
         reader: &Reader,
-        room: Room,
+        room: ReadLimit,
         fresh: bool,
     ) -> Result<(PartitionData, i64), ErrorCode> {
         let unknown = match reader.by_id && !wanted.known {
@@ -97,8 +97,8 @@ impl Broker {
         if let Some(diverging) = divergence(partition, asked)? {
             return Ok((row.with_diverging_epoch(diverging), bound));
         }
-        let most = u64::try_from(asked.partition_max_bytes).unwrap_or(0).min(room.bytes);
-        let read = log.read(cx.disk(), asked.fetch_offset, most, bound, room.min_one);
+        let max = u64::try_from(asked.partition_max_bytes).unwrap_or(0).min(room.bytes);
+        let read = log.read(cx.disk(), asked.fetch_offset, max, bound, room.min_one);
         let records = read.map_err(|error| error.error_code())?;
         let waits = reader.follower.is_some_and(|(follower, _)| {
             !partition.state.isr.contains(&follower) && self.replicas.throttles.leader.holds_back(place, cx.now())

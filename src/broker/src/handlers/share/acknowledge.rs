@@ -1,7 +1,7 @@
 //! What members say of records, in ShareAcknowledge and along with ShareFetch (`KafkaApis.handleAcknowledgements`). Serves both; invariant: a
 //! partition's part is refused or kept as a whole, whatever becomes of the others.
 
-use super::waiting::{Kind, Said, ShareRequest};
+use super::waiting::{AcknowledgeStatus, Kind, ShareRequest};
 use crate::{
     connections::RequestId,
     node::Broker,
@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 const RENEW: i8 = 4;
 
 /// Acknowledgements by partition.
-pub(super) type Words = Vec<(TopicIdPartition, Vec<Acknowledgement>)>;
+pub(super) type Acknowledgements = Vec<(TopicIdPartition, Vec<Acknowledgement>)>;
 
 impl Broker {
     pub(crate) fn share_acknowledge(
@@ -50,7 +50,7 @@ impl Broker {
             Ok(member) => member,
             Err(refusal) => return self.respond(cx, id, refuse(refusal)),
         };
-        let mut words = Words::new();
+        let mut words = Acknowledgements::new();
         for topic in &request.topics {
             for partition in &topic.partitions {
                 let said = partition.acknowledgement_batches.iter().map(|batch| Acknowledgement {
@@ -73,13 +73,13 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         member: &Member,
-        words: Words,
+        words: Acknowledgements,
         renews: bool,
-    ) -> BTreeMap<TopicIdPartition, Said> {
+    ) -> BTreeMap<TopicIdPartition, AcknowledgeStatus> {
         let mut all = BTreeMap::new();
         for (place, said) in words.into_iter().filter(|(_, said)| !said.is_empty()) {
             let taken = self.take_word(cx, member, place, &said, renews);
-            all.insert(place, taken.unwrap_or_else(|refusal| Said::Done(Some(refusal))));
+            all.insert(place, taken.unwrap_or_else(|refusal| AcknowledgeStatus::Done(Some(refusal))));
         }
         all
     }
@@ -91,7 +91,7 @@ impl Broker {
         place: TopicIdPartition,
         said: &[Acknowledgement],
         renews: bool,
-    ) -> Result<Said, Refusal> {
+    ) -> Result<AcknowledgeStatus, Refusal> {
         if !is_valid(said, renews) {
             return Err(ErrorCode::InvalidRequest.into());
         }
@@ -104,10 +104,10 @@ impl Broker {
         let partition = self.shares.partitions.ready(&key).ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let changed = partition.acknowledge(&member.id, said, (&rules, now, write))?;
         if changed.is_empty() {
-            return Ok(Said::Done(None));
+            return Ok(AcknowledgeStatus::Done(None));
         }
         self.keep_changes(now, &key, write, changed);
-        Ok(Said::Writing(write))
+        Ok(AcknowledgeStatus::Writing(write))
     }
 }
 
@@ -126,9 +126,9 @@ fn is_valid(said: &[Acknowledgement], renews: bool) -> bool {
         let in_order = said.first > before && said.last >= said.first;
         before = said.last;
         let count = said.last.saturating_sub(said.first).saturating_add(1);
-        let most = if renews { RENEW } else { RENEW - 1 };
+        let max = if renews { RENEW } else { RENEW - 1 };
         in_order
             && (said.types.len() == 1 || said.types.len() as i64 == count)
-            && said.types.iter().all(|kind| (0..=most).contains(kind))
+            && said.types.iter().all(|kind| (0..=max).contains(kind))
     })
 }

@@ -2,7 +2,7 @@
 //! out is behind the high watermark, and locked for the member before the answer leaves.
 
 use super::{
-    acknowledge::{Words, member_of},
+    acknowledge::{Acknowledgements, member_of},
     waiting::{Fetch, Found, Kind, ShareRequest},
 };
 use crate::{
@@ -11,7 +11,7 @@ use crate::{
     replica::TopicIdPartition,
     share::{
         Refusal, ShareKey,
-        partition::{Acknowledgement, Acquired, Fetched, Hold, Wish},
+        partition::{Acknowledgement, AcquireParams, Acquired, AcquisitionLock, Fetched},
         session::{FINAL_EPOCH, INITIAL_EPOCH, Member},
     },
 };
@@ -155,7 +155,7 @@ impl Broker {
         member: &Member,
         place: TopicIdPartition,
         offset: i64,
-        most: u64,
+        max: u64,
     ) -> Result<Bytes, ErrorCode> {
         let partition = self.replicas.partitions.get(&place).filter(|p| p.is_leader());
         let log = &partition.ok_or(ErrorCode::NotLeaderOrFollower)?.log;
@@ -164,7 +164,7 @@ impl Broker {
         if offset >= bound && offset >= log.log_start_offset() {
             return Ok(Bytes::new());
         }
-        log.read(cx.disk(), offset, most, bound, true).map_err(|error| error.error_code())
+        log.read(cx.disk(), offset, max, bound, true).map_err(|error| error.error_code())
     }
 
     fn shared_log_moved(&mut self, member: &Member, place: TopicIdPartition) {
@@ -185,11 +185,11 @@ impl Broker {
         let aborted = self.aborted_batches(member, place, offset, &batches);
         let (now, key) = (cx.now(), ShareKey::new(&member.group, place));
         let Ok(Some((partition, rules))) = self.share_partition(now, &key) else { return Found::default() };
-        let hold = Hold { member: member.id.as_str().into(), until: now.plus_millis(rules.lock_ms) };
-        let wish = Wish { hold, records: left, exact: fetch.exact, batch_size: fetch.batch_size };
+        let hold = AcquisitionLock { member: member.id.as_str().into(), until: now.plus_millis(rules.lock_ms) };
+        let params = AcquireParams { hold, records: left, exact: fetch.exact, batch_size: fetch.batch_size };
         let extents = batches.iter().map(|batch| (batch.header.base_offset, batch.header.last_offset()));
         let fetched = Fetched { offset, batches: extents.collect() };
-        let mut acquired = partition.acquire(&wish, &rules, &fetched);
+        let mut acquired = partition.acquire(&params, &rules, &fetched);
         for (first, last) in aborted {
             partition.withhold(first, last);
             acquired = acquired.into_iter().flat_map(|acquired| without(acquired, first, last)).collect();
@@ -226,8 +226,8 @@ impl Broker {
 }
 
 /// Partitions that are new in the session, and what is said of records.
-fn partitions_of(request: &ShareFetchRequest) -> (Vec<TopicIdPartition>, Words) {
-    let (mut wanted, mut words) = (Vec::new(), Words::new());
+fn partitions_of(request: &ShareFetchRequest) -> (Vec<TopicIdPartition>, Acknowledgements) {
+    let (mut wanted, mut words) = (Vec::new(), Acknowledgements::new());
     for topic in &request.topics {
         for partition in &topic.partitions {
             let place = (topic.topic_id, partition.partition_index);

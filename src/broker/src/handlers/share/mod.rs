@@ -5,4 +5,4 @@ mod acknowledge;
 mod fetch;
 mod waiting;
 
-pub(crate) use waiting::{Said, ShareRequest};
+pub(crate) use waiting::{AcknowledgeStatus, ShareRequest};

@@ -26,7 +26,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What became of an acknowledgement.
 #[derive(Clone, Debug)]
-pub(crate) enum Said {
+pub(crate) enum AcknowledgeStatus {
     /// The share coordinator is to keep it, under this number.
     Writing(u64),
     Done(Option<Refusal>),
@@ -71,7 +71,7 @@ pub(crate) struct ShareRequest {
     pub(crate) version: i16,
     pub(crate) member: Member,
     pub(crate) epoch: i32,
-    pub(crate) said: BTreeMap<TopicIdPartition, Said>,
+    pub(crate) said: BTreeMap<TopicIdPartition, AcknowledgeStatus>,
     /// `None` once it is read, or if nothing is to be.
     pub(crate) fetch: Option<Fetch>,
     pub(crate) found: BTreeMap<TopicIdPartition, Found>,
@@ -88,7 +88,7 @@ impl ShareRequest {
     }
 
     fn is_writing(&self) -> bool {
-        self.said.values().any(|said| matches!(said, Said::Writing(_)))
+        self.said.values().any(|said| matches!(said, AcknowledgeStatus::Writing(_)))
     }
 }
 
@@ -221,10 +221,10 @@ impl Broker {
     }
 }
 
-fn refused(said: &Said) -> Option<&Refusal> {
+fn refused(said: &AcknowledgeStatus) -> Option<&Refusal> {
     match said {
-        Said::Done(refusal) => refusal.as_ref(),
-        Said::Writing(_) => None,
+        AcknowledgeStatus::Done(refusal) => refusal.as_ref(),
+        AcknowledgeStatus::Writing(_) => None,
     }
 }
 

@@ -5,7 +5,7 @@ use crate::{
     connections::RequestId,
     node::Broker,
     replica::TopicIdPartition,
-    transaction::{Marking, MarkingResult},
+    transaction::{MarkerResult, TxnMarkers},
 };
 use ottla_log::{AppendOrigin, Verification};
 use ottla_records::EndTransactionMarker;
@@ -39,8 +39,8 @@ pub(crate) struct DelayedMarkers {
 }
 
 /// Asks one broker for markers.
-pub(super) fn request(markings: &[Marking]) -> RequestKind {
-    let marker = |marking: &Marking| {
+pub(super) fn request(markings: &[TxnMarkers]) -> RequestKind {
+    let marker = |marking: &TxnMarkers| {
         let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
         marking.places.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
         let topic = |(name, partitions): (&str, _)| {
@@ -137,7 +137,7 @@ impl Broker {
     pub(super) fn markers_answered(
         &mut self,
         cx: &mut Context<'_>,
-        markings: &[Marking],
+        markings: &[TxnMarkers],
         answer: Option<ResponseKind>,
     ) {
         let results = match answer {
@@ -151,7 +151,7 @@ impl Broker {
                 topic.partitions.iter().find(|row| row.partition_index == *partition).map(|row| row.error_code)
             };
             self.transactions.coordinator.marked(marking, cx.now(), |at| {
-                error_at(at).map_or(MarkingResult::Again, |code| MarkingResult::of(ErrorCode::from_code(code)))
+                error_at(at).map_or(MarkerResult::Again, |code| MarkerResult::from_error(ErrorCode::from_code(code)))
             });
         }
     }

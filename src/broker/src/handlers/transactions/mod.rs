@@ -18,14 +18,16 @@ use crate::{
     node::Broker,
     peers::Peers,
     replica::{TopicIdPartition, coordinator_error},
-    transaction::{Home, Moment, TransactionCoordinator, Write, record, state::TransactionVersion},
+    transaction::{
+        DecisionContext, MarkerDestination, TransactionCoordinator, Write, record, state::TransactionVersion,
+    },
 };
 use ottla_fact::{CoordinatorState, Fact, LogFact, PartitionName};
 use ottla_log::Verification as Proof;
 use ottla_records::{BatchBuilder, Compression, Limits, TimestampType};
 use ottla_wire::{ApiKey, ErrorCode, Request, TopicPartition};
 use ottla_world::{Context, Time};
-use requests::Gathering;
+use requests::PendingAddPartitions;
 use std::collections::BTreeMap;
 use verify::Verification;
 
@@ -34,9 +36,9 @@ pub(crate) const TRANSACTION_TOPIC: &str = "__transaction_state";
 
 /// What another broker is asked for.
 #[derive(Clone, Debug)]
-pub(crate) enum Errand {
+pub(crate) enum PeerRequest {
     /// Markers of these transactions.
-    Markers(Vec<crate::transaction::Marking>),
+    Markers(Vec<crate::transaction::TxnMarkers>),
     /// Whether partitions are in a transaction; this request waits for it.
     Verification(RequestId),
 }
@@ -45,11 +47,11 @@ pub(crate) enum Errand {
 #[derive(Clone, Debug)]
 pub(crate) struct Transactions {
     pub(crate) coordinator: TransactionCoordinator,
-    pub(crate) peers: Peers<Errand>,
+    pub(crate) peers: Peers<PeerRequest>,
     /// Records that are not committed yet.
     writes: Vec<PendingWrite>,
     /// AddPartitionsToTxn requests of which some transactions are not decided yet.
-    gathering: BTreeMap<RequestId, Gathering>,
+    gathering: BTreeMap<RequestId, PendingAddPartitions>,
     /// Requests that wait for the coordinator to know of their partitions.
     verifying: BTreeMap<RequestId, Verification>,
 }
@@ -91,10 +93,10 @@ impl Broker {
     fn with_moment<T>(
         &mut self,
         cx: &mut Context<'_>,
-        ask: impl FnOnce(&mut TransactionCoordinator, &mut Moment<'_>) -> T,
+        ask: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T,
     ) -> T {
         let version = self.transaction_version();
-        let mut moment = Moment { wall_ms: cx.wall_ms(), version, producer_ids: &mut self.producer_ids };
+        let mut moment = DecisionContext { wall_ms: cx.wall_ms(), version, producer_ids: &mut self.producer_ids };
         let answer = ask(&mut self.transactions.coordinator, &mut moment);
         self.want_producer_ids(cx.now());
         answer
@@ -111,10 +113,10 @@ impl Broker {
         }
         worked |= self.end_transactions(cx);
         self.retry_verifications(cx);
-        while let Some((errand, version, body)) = self.transactions.peers.next_own() {
+        while let Some((purpose, version, body)) = self.transactions.peers.next_own() {
             worked = true;
             let id = self.connections.begin_own();
-            self.transactions.peers.asked_itself(id, errand);
+            self.transactions.peers.asked_itself(id, purpose);
             let api_key: ApiKey = ottla_wire::request_api_key(&body);
             self.dispatch(
                 cx,
@@ -126,11 +128,11 @@ impl Broker {
             self.transactions.peers.answered_itself(id, response);
         }
         self.transactions.peers.poll(cx, &self.image, self.config.inter_broker_listener());
-        while let Some((errand, answer)) = self.transactions.peers.next_answer() {
+        while let Some((purpose, answer)) = self.transactions.peers.next_answer() {
             worked = true;
-            match errand {
-                Errand::Markers(markings) => self.markers_answered(cx, &markings, answer),
-                Errand::Verification(id) => self.verified(cx, id, answer),
+            match purpose {
+                PeerRequest::Markers(markings) => self.markers_answered(cx, &markings, answer),
+                PeerRequest::Verification(id) => self.verified(cx, id, answer),
             }
         }
         worked
@@ -154,8 +156,8 @@ impl Broker {
                 self.transactions.writes.push(PendingWrite { place, required, deadline, write, waiter });
             }
             Err(error) => {
-                let told = self.transactions.coordinator.written(write, Err(coordinator_error(error)), cx.now());
-                self.tell(cx, waiter, told);
+                let outcome = self.transactions.coordinator.written(write, Err(coordinator_error(error)), cx.now());
+                self.tell(cx, waiter, outcome);
             }
         }
     }
@@ -179,8 +181,8 @@ impl Broker {
         self.transactions.writes = left;
         let worked = !done.is_empty();
         for (pending, result) in done {
-            let told = self.transactions.coordinator.written(pending.write, result, now);
-            self.tell(cx, pending.waiter, told);
+            let outcome = self.transactions.coordinator.written(pending.write, result, now);
+            self.tell(cx, pending.waiter, outcome);
         }
         worked
     }
@@ -189,16 +191,16 @@ impl Broker {
     fn end_transactions(&mut self, cx: &mut Context<'_>) -> bool {
         let (now, image) = (cx.now(), &self.image);
         let home = |at: &TopicPartition| match image.partition(&at.topic, at.partition) {
-            None => Home::Gone,
-            Some(state) if !state.has_leader() => Home::Nowhere,
-            Some(state) => Home::At(state.leader),
+            None => MarkerDestination::Gone,
+            Some(state) if !state.has_leader() => MarkerDestination::Nowhere,
+            Some(state) => MarkerDestination::At(state.leader),
         };
         let (markings, writes) = self.transactions.coordinator.next_steps(now, cx.wall_ms(), home);
         let worked = !markings.is_empty() || !writes.is_empty();
         for (broker, markings) in markings {
             let body = markers::request(&markings);
             let version = markers::version(self.config.version);
-            self.transactions.peers.call(now, broker, Errand::Markers(markings), version, body);
+            self.transactions.peers.call(now, broker, PeerRequest::Markers(markings), version, body);
         }
         for write in writes {
             self.carry_out(cx, write, Waiter::Nobody);

@@ -3,11 +3,11 @@
 
 use super::{
     OFFSETS_TOPIC,
-    verify::{Parked, Support, Unverified, Verified},
+    verify::{Parked, SupportedOperation, Unverified, Verified},
 };
 use crate::{
     connections::RequestId,
-    group::Asked,
+    group::RequestContext,
     handlers::PendingReplies,
     node::Broker,
     replica::{TopicIdPartition, coordinator_error},
@@ -44,11 +44,11 @@ impl Broker {
             return self.respond(cx, id, refused(&request, ErrorCode::UnknownTopicOrPartition, version).into());
         }
         let support = match version {
-            ADDS_PARTITIONS_VERSION.. => Support::Add,
-            NEW_ERRORS_VERSION => Support::Verify,
-            _ => Support::OldErrors,
+            ADDS_PARTITIONS_VERSION.. => SupportedOperation::Add,
+            NEW_ERRORS_VERSION => SupportedOperation::Verify,
+            _ => SupportedOperation::OldErrors,
         };
-        let is_needed = support == Support::Add || self.config.verifies_transactions();
+        let is_needed = support == SupportedOperation::Add || self.config.verifies_transactions();
         let Some(place) = self.offsets_place(&request.group_id).filter(|_| is_needed) else {
             return self.commit_verified(cx, id, version, &request, &Verified::default());
         };
@@ -78,8 +78,16 @@ impl Broker {
             return self.respond(cx, id, refused(request, coordinator_error(*error), version).into());
         }
         let (now, wall_ms, topics) = (cx.now(), cx.wall_ms(), self.image.as_ref());
-        let asked =
-            Asked { id, now, wall_ms, rng: cx.rng(), client_id: "", version, kafka: self.config.version, topics };
+        let asked = RequestContext {
+            id,
+            now,
+            wall_ms,
+            rng: cx.rng(),
+            client_id: "",
+            version,
+            kafka: self.config.version,
+            topics,
+        };
         let (records, response) = self.groups.commit_in_transaction(&asked, request);
         if records.is_empty() {
             return self.respond(cx, id, ResponseKind::TxnOffsetCommit(response));

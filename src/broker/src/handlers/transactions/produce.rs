@@ -1,7 +1,7 @@
 //! Produce requests of transactional producers (`ReplicaManager.handleProduceAppend`). Serves them; invariant: records of a transaction
 //! go only where the coordinator knows of the partition.
 
-use super::verify::{Parked, Support, Unverified};
+use super::verify::{Parked, SupportedOperation, Unverified};
 use crate::{connections::RequestId, node::Broker, transaction::state::Producer};
 use bytes::Bytes;
 use ottla_records::Batches;
@@ -25,11 +25,11 @@ impl Broker {
             return self.refuse_produce(cx, id, &request, ErrorCode::TransactionalIdAuthorizationFailed);
         }
         let support = match version {
-            ADDS_PARTITIONS_VERSION.. => Support::Add,
-            NEW_ERRORS_VERSION => Support::Verify,
-            _ => Support::OldErrors,
+            ADDS_PARTITIONS_VERSION.. => SupportedOperation::Add,
+            NEW_ERRORS_VERSION => SupportedOperation::Verify,
+            _ => SupportedOperation::OldErrors,
         };
-        let is_needed = support == Support::Add || self.config.verifies_transactions();
+        let is_needed = support == SupportedOperation::Add || self.config.verifies_transactions();
         let transactional_id = request.transactional_id.clone().filter(|_| is_needed);
         let Some(transactional_id) = transactional_id else {
             return self.produce_verified(cx, id, (version, request), &Default::default());

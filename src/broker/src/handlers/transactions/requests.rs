@@ -6,7 +6,7 @@ use crate::{
     connections::RequestId,
     node::Broker,
     transaction::{
-        Begun, Step,
+        InitOutcome, Step,
         state::{Producer, TransactionVersion},
     },
 };
@@ -41,7 +41,7 @@ pub(crate) enum Waiter {
 
 /// An AddPartitionsToTxn request with several transactions.
 #[derive(Clone, Debug)]
-pub(crate) struct Gathering {
+pub(crate) struct PendingAddPartitions {
     missing: usize,
     results: Vec<AddPartitionsToTxnResult>,
 }
@@ -69,8 +69,8 @@ impl Broker {
             })
         });
         match begun {
-            Ok(Begun::Write(write)) => self.carry_out(cx, write, Waiter::InitProducerId(id)),
-            Ok(Begun::Fences(write)) => self.carry_out(cx, write, Waiter::Fencing(id)),
+            Ok(InitOutcome::Write(write)) => self.carry_out(cx, write, Waiter::InitProducerId(id)),
+            Ok(InitOutcome::Fences(write)) => self.carry_out(cx, write, Waiter::Fencing(id)),
             Err(error) => self.tell(cx, Waiter::InitProducerId(id), Err(error)),
         }
     }
@@ -136,7 +136,7 @@ impl Broker {
         if transactions.is_empty() {
             return self.respond(cx, id, ResponseKind::AddPartitionsToTxn(AddPartitionsToTxnResponse::default()));
         }
-        let gathering = Gathering { missing: transactions.len(), results: Vec::new() };
+        let gathering = PendingAddPartitions { missing: transactions.len(), results: Vec::new() };
         self.transactions.gathering.insert(id, gathering);
         for transaction in transactions {
             self.add_to_one(cx, id, transaction);
@@ -176,7 +176,7 @@ impl Broker {
     fn go(&mut self, cx: &mut Context<'_>, step: Result<Step, ErrorCode>, waiter: Waiter) {
         match step {
             Ok(Step::Write(write)) => self.carry_out(cx, write, waiter),
-            Ok(Step::Told(producer)) => self.tell(cx, waiter, Ok(producer)),
+            Ok(Step::Unchanged(producer)) => self.tell(cx, waiter, Ok(producer)),
             Err(error) => self.tell(cx, waiter, Err(error)),
         }
     }

@@ -1,7 +1,7 @@
 //! Asking the coordinator about partitions before the first record of a transaction (`AddPartitionsToTxnManager`, KIP-890). Serves
 //! producers; invariant: a request that waits for it goes on once, with what the coordinator said, or with an error that is tried again.
 
-use super::Errand;
+use super::PeerRequest;
 use crate::{connections::RequestId, node::Broker, replica::TopicIdPartition, transaction::state::Producer};
 use ottla_log::{FirstBatch, VerificationGuard};
 use ottla_wire::{
@@ -23,7 +23,7 @@ const VERSION: i16 = 5;
 
 /// What a client's version lets the broker do for it (`TransactionSupportedOperation`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Support {
+pub(crate) enum SupportedOperation {
     /// It adds partitions itself, and knows no TRANSACTION_ABORTABLE.
     OldErrors,
     /// It adds partitions itself.
@@ -45,12 +45,12 @@ pub(crate) struct Verification {
     parked: Parked,
     transactional_id: TransactionalId,
     producer: Producer,
-    support: Support,
+    support: SupportedOperation,
     batches: Vec<Unverified>,
     asked: BTreeMap<TopicPartition, TopicIdPartition>,
     verified: Verified,
     /// Until when a coordinator that is busy with the transaction before is asked again.
-    patient_until: Time,
+    retry_until: Time,
     again_at: Option<Time>,
 }
 
@@ -82,15 +82,15 @@ impl Broker {
         cx: &mut Context<'_>,
         id: RequestId,
         parked: Parked,
-        (transactional_id, producer, support): (TransactionalId, Producer, Support),
+        (transactional_id, producer, support): (TransactionalId, Producer, SupportedOperation),
         batches: Vec<Unverified>,
     ) {
         let (asked, verified) = self.mark_asked(cx, producer, support, &batches);
         if asked.is_empty() || mutation::is(Mutation::PartitionsNotAdded) {
             return self.go_on(cx, id, parked, &verified);
         }
-        let patience_ms = self.config.number("add.partitions.to.txn.retry.backoff.max.ms");
-        let patient_until = cx.now().plus_millis(patience_ms);
+        let timeout_ms = self.config.number("add.partitions.to.txn.retry.backoff.max.ms");
+        let retry_until = cx.now().plus_millis(timeout_ms);
         let again_at = Some(cx.now());
         let verification = Verification {
             parked,
@@ -100,7 +100,7 @@ impl Broker {
             batches,
             asked,
             verified,
-            patient_until,
+            retry_until,
             again_at,
         };
         self.transactions.verifying.insert(id, verification);
@@ -112,7 +112,7 @@ impl Broker {
         &mut self,
         cx: &Context<'_>,
         producer: Producer,
-        support: Support,
+        support: SupportedOperation,
         batches: &[Unverified],
     ) -> (BTreeMap<TopicPartition, TopicIdPartition>, Verified) {
         let (mut asked, mut verified) = (BTreeMap::new(), Verified::default());
@@ -125,7 +125,7 @@ impl Broker {
                 producer_id: producer.id,
                 producer_epoch: producer.epoch,
                 base_sequence: *base_sequence,
-                bumps_epoch: support == Support::Add,
+                bumps_epoch: support == SupportedOperation::Add,
             };
             match partition.log.begin_verification(first, cx.wall_ms()) {
                 Ok(None) => {}
@@ -158,7 +158,7 @@ impl Broker {
             let body = question(verification);
             let transactional_id = verification.transactional_id.to_string();
             match self.coordinator(now, 1, &transactional_id) {
-                Ok(broker) => self.transactions.peers.call(now, broker, Errand::Verification(id), VERSION, body),
+                Ok(broker) => self.transactions.peers.call(now, broker, PeerRequest::Verification(id), VERSION, body),
                 Err(error) => self.verdict(cx, id, |_| error),
             }
         }
@@ -186,8 +186,8 @@ impl Broker {
         let Some(verification) = self.transactions.verifying.get_mut(&id) else { return };
         let support = verification.support;
         let is_busy = verification.asked.keys().any(|at| of(at) == ErrorCode::ConcurrentTransactions);
-        let may_wait = support == Support::Add && matches!(verification.parked, Parked::Produce(..));
-        if is_busy && may_wait && now < verification.patient_until {
+        let may_wait = support == SupportedOperation::Add && matches!(verification.parked, Parked::Produce(..));
+        if is_busy && may_wait && now < verification.retry_until {
             // Markers of the transaction before are being written: cheaper to ask again than to have all sent again.
             let pause_ms = self.config.number("add.partitions.to.txn.retry.backoff.ms");
             verification.again_at = Some(now.plus_millis(pause_ms));
@@ -198,7 +198,9 @@ impl Broker {
             let error = match of(at) {
                 ErrorCode::None => continue,
                 ErrorCode::ProducerFenced => ErrorCode::InvalidProducerEpoch,
-                ErrorCode::TransactionAbortable if support == Support::OldErrors => ErrorCode::InvalidTxnState,
+                ErrorCode::TransactionAbortable if support == SupportedOperation::OldErrors => {
+                    ErrorCode::InvalidTxnState
+                }
                 other => done.parked.translated(other, support),
             };
             done.verified.errors.insert(*place, error);
@@ -216,10 +218,10 @@ impl Broker {
 
 impl Parked {
     /// Errors of the coordinator that this request's clients would not take for temporary ones, as such that they do.
-    fn translated(&self, error: ErrorCode, support: Support) -> ErrorCode {
+    fn translated(&self, error: ErrorCode, support: SupportedOperation) -> ErrorCode {
         match (self, error) {
             (Parked::Offsets(..), ErrorCode::NetworkException) => ErrorCode::CoordinatorLoadInProgress,
-            (Parked::Produce(..), ErrorCode::ConcurrentTransactions) if support != Support::Add => {
+            (Parked::Produce(..), ErrorCode::ConcurrentTransactions) if support != SupportedOperation::Add => {
                 ErrorCode::NotEnoughReplicas
             }
             (
@@ -244,7 +246,7 @@ fn question(verification: &Verification) -> RequestKind {
         .with_transactional_id(verification.transactional_id.clone())
         .with_producer_id(ProducerId(verification.producer.id))
         .with_producer_epoch(verification.producer.epoch)
-        .with_verify_only(verification.support != Support::Add)
+        .with_verify_only(verification.support != SupportedOperation::Add)
         .with_topics(topics.into_iter().map(topic).collect());
     RequestKind::AddPartitionsToTxn(AddPartitionsToTxnRequest::default().with_transactions(vec![transaction]))
 }

@@ -3,17 +3,17 @@
 //! Invariant: one fetch is under way to a leader at a time; what diverges from the leader's epochs is cut off before
 //! anything is appended. Only partitions where something moved are looked at.
 
-mod conversation;
-mod take;
+mod leader_session;
+mod process;
 
 use super::{ReplicaManager, Role, TopicIdPartition};
 use bytes::Bytes;
-use conversation::{Conversation, WantedOf};
+use leader_session::{Conversation, WantedOf};
 use ottla_controller::MetadataImage;
 use ottla_wire::{ApiKey, ErrorCode, KafkaVersion, ResponseKind, messages::fetch_response::PartitionData};
 use ottla_world::{Context, Input, Time};
+use process::ProcessError;
 use std::collections::{BTreeMap, BTreeSet};
-use take::Untaken;
 
 /// The first version that names topics by their ids.
 pub(super) const BY_ID: i16 = 13;
@@ -114,7 +114,7 @@ impl Fetchers {
             self.assign(replicas, place);
         }
         let version = fetch_version(config.version);
-        let sender = conversation::Sender { settings: &self.settings, client_id: &self.client_id, version, epoch };
+        let sender = leader_session::Sender { settings: &self.settings, client_id: &self.client_id, version, epoch };
         self.by_leader.retain(|leader, conversation| {
             conversation.not_before = conversation.not_before.filter(|at| *at > now);
             let silent_ms = conversation.asked.map_or(0, |at| now.millis_since(at));
@@ -233,7 +233,7 @@ impl Fetchers {
         let epoch = partition.state.leader_epoch;
         let bytes = data.records.as_ref().map_or(0, |records| records.len() as u64);
         let mark = data.high_watermark;
-        let taken = take::take(cx, partition, data);
+        let taken = process::take(cx, partition, data);
         let is_behind = mark > partition.log.log_end_offset();
         replicas.meters.record_replication(cx.now(), place, bytes, mark - partition.log.log_end_offset());
         replicas.throttles.follower.record(place, bytes, cx.now());
@@ -246,8 +246,8 @@ impl Fetchers {
         if let (Err(error), Some(partition)) = (taken, replicas.partitions.get(&place)) {
             let name = format!("{}-{}", partition.topic, partition.index);
             match error {
-                Untaken::Refused(error) => cx.note(format!("{name}: leader {leader} says {}", error.name())),
-                Untaken::Log(error) => replicas.note_error(cx, &name, &error),
+                ProcessError::Refused(error) => cx.note(format!("{name}: leader {leader} says {}", error.name())),
+                ProcessError::Log(error) => replicas.note_error(cx, &name, &error),
             }
             self.delayed.insert(place, (cx.now().plus_millis(self.settings.backoff_ms), epoch));
         }

@@ -2,7 +2,7 @@
 //! one request counts, or nothing of it.
 
 use super::{RecordState, Rules, SharePartition};
-use crate::share::state::{Fate, Refusal, StateBatch};
+use crate::share::state::{DeliveryState, Refusal, StateBatch};
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
 
@@ -104,9 +104,9 @@ impl SharePartition {
                         run.state = RecordState::Acquired(hold);
                         continue;
                     }
-                    ACCEPT => Fate::Acknowledged,
+                    ACCEPT => DeliveryState::Acknowledged,
                     RELEASE => run.fate_of_returned(rules.deliveries),
-                    GAP | REJECT => Fate::Archived,
+                    GAP | REJECT => DeliveryState::Archived,
                     _ => unreachable!("checked above"),
                 };
                 changed.push(StateBatch { first, last: run.last, fate: to, deliveries: run.deliveries });

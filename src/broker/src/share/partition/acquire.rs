@@ -1,7 +1,7 @@
 //! Handing records out (`SharePartition.acquire`). Serves share fetches; invariant: a record has one member at a time, and one that may
 //! be the reason why members fail is handed out in ever smaller company, at last alone.
 
-use super::{Hold, RecordState, Rules, Run, SharePartition};
+use super::{AcquisitionLock, RecordState, Rules, Run, SharePartition};
 use std::ops::ControlFlow;
 
 /// Records that a member got (`AcquiredRecords`).
@@ -14,9 +14,9 @@ pub(crate) struct Acquired {
 
 /// What a member wishes.
 #[derive(Clone, Debug)]
-pub(crate) struct Wish {
+pub(crate) struct AcquireParams {
     /// The member, and when its lock would end.
-    pub(crate) hold: Hold,
+    pub(crate) hold: AcquisitionLock,
     /// So many records; a batch that goes beyond comes whole, unless `exact`.
     pub(crate) records: i64,
     pub(crate) exact: bool,
@@ -32,8 +32,8 @@ pub(crate) struct Fetched {
 }
 
 /// How far handing out has come.
-struct Taking<'a> {
-    wish: &'a Wish,
+struct Acquisition<'a> {
+    params: &'a AcquireParams,
     rules: &'a Rules,
     /// First and last record that may be handed out.
     range: (i64, i64),
@@ -49,16 +49,16 @@ fn throttled_from(limit: i16) -> i16 {
 
 impl SharePartition {
     /// Hands out what can be of what was read.
-    pub(crate) fn acquire(&mut self, wish: &Wish, rules: &Rules, fetched: &Fetched) -> Vec<Acquired> {
+    pub(crate) fn acquire(&mut self, params: &AcquireParams, rules: &Rules, fetched: &Fetched) -> Vec<Acquired> {
         let (Some((base, _)), Some((_, last))) = (fetched.batches.first(), fetched.batches.last()) else {
             return Vec::new();
         };
-        let (room, last) = self.room(wish, rules, fetched.offset, *last);
+        let (room, last) = self.room(params, rules, fetched.offset, *last);
         if room <= 0 || last < self.start_offset {
             return Vec::new();
         }
         self.archive_missing(fetched.offset, *base);
-        let mut taking = Taking { wish, rules, range: (*base, last), room, taken: 0, acquired: Vec::new() };
+        let mut taking = Acquisition { params, rules, range: (*base, last), room, taken: 0, acquired: Vec::new() };
         let mut batches: Vec<(i64, i64)> = self.runs.values().map(|run| run.batch).collect();
         batches.dedup();
         let within = batches.into_iter().filter(|batch| batch.0 <= last && batch.1 >= *base);
@@ -71,13 +71,13 @@ impl SharePartition {
     }
 
     /// How many records may be handed out, and up to which (`lastOffsetAndMaxRecordsToAcquire`).
-    fn room(&self, wish: &Wish, rules: &Rules, offset: i64, last: i64) -> (i64, i64) {
-        let room = wish.records.min(rules.in_flight - self.in_flight());
+    fn room(&self, params: &AcquireParams, rules: &Rules, offset: i64, last: i64) -> (i64, i64) {
+        let room = params.records.min(rules.in_flight - self.in_flight());
         match room {
             1.. => (room, last),
             // What came back may go out again, new records may not.
             _ if offset < self.next_offset => {
-                (wish.records.min(self.next_offset - offset), last.min(self.next_offset - 1))
+                (params.records.min(self.next_offset - offset), last.min(self.next_offset - 1))
             }
             _ => (0, last),
         }
@@ -94,7 +94,7 @@ impl SharePartition {
     }
 
     /// Hands out what is available again of records that once went out together.
-    fn take_again(&mut self, batch: (i64, i64), taking: &mut Taking<'_>) -> ControlFlow<()> {
+    fn take_again(&mut self, batch: (i64, i64), taking: &mut Acquisition<'_>) -> ControlFlow<()> {
         if taking.taken >= taking.room {
             return ControlFlow::Break(());
         }
@@ -104,10 +104,10 @@ impl SharePartition {
             .filter(|(_, run)| run.state == RecordState::Available && run.batch == batch)
             .map(|(first, run)| (first, run.last, run.deliveries))
             .collect();
-        let Some(most) = ready.iter().map(|(_, _, deliveries)| *deliveries).max() else {
+        let Some(max) = ready.iter().map(|(_, _, deliveries)| *deliveries).max() else {
             return ControlFlow::Continue(());
         };
-        let throttled = most >= throttled_from(taking.rules.deliveries);
+        let throttled = max >= throttled_from(taking.rules.deliveries);
         if throttled && taking.taken > 0 {
             return ControlFlow::Break(());
         }
@@ -115,7 +115,7 @@ impl SharePartition {
         for (first, last, deliveries) in company(&ready, batch, taking) {
             for (_, run) in self.cut_out(first, last) {
                 run.deliveries = deliveries + 1;
-                run.state = RecordState::Acquired(taking.wish.hold.clone());
+                run.state = RecordState::Acquired(taking.params.hold.clone());
             }
             taking.take(Acquired { first, last, deliveries: deliveries + 1 }, before == taking.taken);
         }
@@ -123,7 +123,7 @@ impl SharePartition {
     }
 
     /// Hands out records for the first time (`acquireNewBatchRecords`).
-    fn take_new(&mut self, taking: &mut Taking<'_>, fetched: &[(i64, i64)]) {
+    fn take_new(&mut self, taking: &mut Acquisition<'_>, fetched: &[(i64, i64)]) {
         let first = taking.range.0.max(self.next_offset).max(self.start_offset);
         let (room, mut last) = (taking.room - taking.taken, taking.range.1);
         if room < last - first + 1 {
@@ -135,9 +135,9 @@ impl SharePartition {
             self.start_offset = first;
         }
         let mut from = first;
-        if !taking.wish.exact && last - first + 1 > taking.wish.batch_size {
+        if !taking.params.exact && last - first + 1 > taking.params.batch_size {
             for (base, _) in fetched.iter().filter(|(base, _)| *base <= last) {
-                if base - from >= taking.wish.batch_size {
+                if base - from >= taking.params.batch_size {
                     self.hand_out(from, base - 1, taking);
                     from = *base;
                 }
@@ -145,7 +145,7 @@ impl SharePartition {
         }
         self.hand_out(from, last, taking);
         self.next_offset = last + 1;
-        if taking.wish.exact && last - first + 1 > room {
+        if taking.params.exact && last - first + 1 > room {
             // The batch is in flight as a whole; what was not asked for waits for the next member.
             for (_, run) in self.cut_out(first + room, last) {
                 (run.state, run.deliveries) = (RecordState::Available, 0);
@@ -156,14 +156,14 @@ impl SharePartition {
         }
     }
 
-    fn hand_out(&mut self, first: i64, last: i64, taking: &mut Taking<'_>) {
-        let state = RecordState::Acquired(taking.wish.hold.clone());
+    fn hand_out(&mut self, first: i64, last: i64, taking: &mut Acquisition<'_>) {
+        let state = RecordState::Acquired(taking.params.hold.clone());
         self.runs.insert(first, Run { last, deliveries: 1, state, batch: (first, last) });
         taking.take(Acquired { first, last, deliveries: 1 }, true);
     }
 }
 
-impl Taking<'_> {
+impl Acquisition<'_> {
     /// Notes what was handed out; neighbours of one batch are told of together (`accumulateAcquiredRecords`).
     fn take(&mut self, acquired: Acquired, apart: bool) {
         self.taken += acquired.last - acquired.first + 1;
@@ -178,11 +178,11 @@ impl Taking<'_> {
 
 /// Which of the available records of a batch go out together (`acquireSubsetBatchRecords`): half of the batch after half of the
 /// deliveries, then half of that, and in its last delivery a record goes alone.
-fn company(ready: &[(i64, i64, i16)], batch: (i64, i64), taking: &Taking<'_>) -> Vec<(i64, i64, i16)> {
+fn company(ready: &[(i64, i64, i16)], batch: (i64, i64), taking: &Acquisition<'_>) -> Vec<(i64, i64, i16)> {
     let (limit, throttled) = (taking.rules.deliveries, throttled_from(taking.rules.deliveries));
-    let (mut out, mut taken, mut most) = (Vec::new(), 0, i64::MAX);
-    if taking.wish.exact {
-        most = taking.room - taking.taken;
+    let (mut out, mut taken, mut max) = (Vec::new(), 0, i64::MAX);
+    if taking.params.exact {
+        max = taking.room - taking.taken;
     }
     let mut is_small = false;
     for (first, last, deliveries) in ready.iter().copied() {
@@ -195,13 +195,13 @@ fn company(ready: &[(i64, i64, i16)], batch: (i64, i64), taking: &Taking<'_>) ->
             let size = batch.1 - batch.0 + 1;
             let half = (size >> u32::from((deliveries - throttled + 1).unsigned_abs()).min(62)).max(1);
             if half > taken {
-                most = most.min(half);
+                max = max.min(half);
             }
         }
-        let size = (last - first + 1).min(most - taken).min(if alone { 1 } else { i64::MAX });
+        let size = (last - first + 1).min(max - taken).min(if alone { 1 } else { i64::MAX });
         out.push((first, first + size - 1, deliveries));
         taken += size;
-        if alone || taken >= most {
+        if alone || taken >= max {
             break;
         }
     }

@@ -12,10 +12,10 @@ mod run;
 mod tests;
 
 pub(crate) use acknowledge::Acknowledgement;
-pub(crate) use acquire::{Acquired, Fetched, Wish};
-pub(crate) use run::{Hold, RecordState, Run};
+pub(crate) use acquire::{AcquireParams, Acquired, Fetched};
+pub(crate) use run::{AcquisitionLock, RecordState, Run};
 
-use super::state::{Fate, ShareState, StateBatch};
+use super::state::{DeliveryState, ShareState, StateBatch};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
@@ -120,7 +120,7 @@ impl SharePartition {
 
     /// What the share coordinator is to take over, with these batches.
     pub(crate) fn change(&self, batches: Vec<StateBatch>) -> ShareState {
-        let done = self.runs.iter().filter(|(_, run)| run.fate().is_some_and(Fate::is_final));
+        let done = self.runs.iter().filter(|(_, run)| run.fate().is_some_and(DeliveryState::is_final));
         let complete: i64 = done.map(|(first, run)| run.last - first + 1).sum();
         ShareState {
             state_epoch: self.state_epoch,

@@ -1,12 +1,12 @@
 //! Records in flight that stand side by side and have the same fate. Serves the share partition.
 
-use crate::share::state::Fate;
+use crate::share::state::DeliveryState;
 use ottla_world::Time;
 use std::sync::Arc;
 
 /// Who has a record, and until when nobody else gets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Hold {
+pub(crate) struct AcquisitionLock {
     pub(crate) member: Arc<str>,
     pub(crate) until: Time,
 }
@@ -15,23 +15,23 @@ pub(crate) struct Hold {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum RecordState {
     Available,
-    Acquired(Hold),
+    Acquired(AcquisitionLock),
     /// Its member said what is to become of it; the share coordinator has not confirmed it yet.
     Changing {
-        to: Fate,
-        hold: Hold,
+        to: DeliveryState,
+        hold: AcquisitionLock,
         write: u64,
     },
     Acknowledged,
     Archived,
 }
 
-impl From<Fate> for RecordState {
-    fn from(fate: Fate) -> RecordState {
+impl From<DeliveryState> for RecordState {
+    fn from(fate: DeliveryState) -> RecordState {
         match fate {
-            Fate::Available => RecordState::Available,
-            Fate::Acknowledged => RecordState::Acknowledged,
-            Fate::Archived => RecordState::Archived,
+            DeliveryState::Available => RecordState::Available,
+            DeliveryState::Acknowledged => RecordState::Acknowledged,
+            DeliveryState::Archived => RecordState::Archived,
         }
     }
 }
@@ -49,13 +49,13 @@ pub(crate) struct Run {
 
 impl Run {
     /// What became of the records, or will if the share coordinator confirms it; nothing while somebody has them.
-    pub(crate) fn fate(&self) -> Option<Fate> {
+    pub(crate) fn fate(&self) -> Option<DeliveryState> {
         match self.state {
-            RecordState::Available => Some(Fate::Available),
+            RecordState::Available => Some(DeliveryState::Available),
             RecordState::Acquired(_) => None,
             RecordState::Changing { to, .. } => Some(to),
-            RecordState::Acknowledged => Some(Fate::Acknowledged),
-            RecordState::Archived => Some(Fate::Archived),
+            RecordState::Acknowledged => Some(DeliveryState::Acknowledged),
+            RecordState::Archived => Some(DeliveryState::Archived),
         }
     }
 
@@ -70,7 +70,7 @@ impl Run {
     }
 
     /// What becomes of records that come back: they are given up after so many deliveries.
-    pub(super) fn fate_of_returned(&self, limit: i16) -> Fate {
-        if self.deliveries >= limit { Fate::Archived } else { Fate::Available }
+    pub(super) fn fate_of_returned(&self, limit: i16) -> DeliveryState {
+        if self.deliveries >= limit { DeliveryState::Archived } else { DeliveryState::Available }
     }
 }

@@ -11,9 +11,9 @@ use std::collections::BTreeMap;
 
 const RULES: Rules = Rules { lock_ms: 30_000, deliveries: 5, in_flight: 2000, may_renew: true };
 
-fn wish(member: &str, records: i64) -> Wish {
-    let hold = Hold { member: member.into(), until: Time::ZERO.plus_millis(30_000) };
-    Wish { hold, records, exact: false, batch_size: 500 }
+fn params(member: &str, records: i64) -> AcquireParams {
+    let hold = AcquisitionLock { member: member.into(), until: Time::ZERO.plus_millis(30_000) };
+    AcquireParams { hold, records, exact: false, batch_size: 500 }
 }
 
 fn fetched(offset: i64, batches: &[(i64, i64)]) -> Fetched {
@@ -26,7 +26,7 @@ fn partition(start: i64) -> SharePartition {
 
 fn get(p: &mut SharePartition, member: &str, records: i64, batches: &[(i64, i64)]) -> Vec<(i64, i64, i16)> {
     let offset = p.next_fetch_offset();
-    let acquired = p.acquire(&wish(member, records), &RULES, &fetched(offset, batches));
+    let acquired = p.acquire(&params(member, records), &RULES, &fetched(offset, batches));
     acquired.into_iter().map(|a| (a.first, a.last, a.deliveries)).collect()
 }
 
@@ -97,7 +97,10 @@ fn a_lock_ends_and_after_five_deliveries_a_record_is_given_up() {
     for deliveries in 1..=5 {
         assert_eq!(get(&mut p, "a", 10, &[(0, 0)]), [(0, 0, deliveries)]);
         assert_eq!(p.next_deadline(), Some(over));
-        assert_eq!(p.expire(over, &RULES)[0].fate, if deliveries < 5 { Fate::Available } else { Fate::Archived });
+        assert_eq!(
+            p.expire(over, &RULES)[0].fate,
+            if deliveries < 5 { DeliveryState::Available } else { DeliveryState::Archived }
+        );
     }
     assert_eq!(get(&mut p, "a", 10, &[(0, 0)]), []);
     p.written(7, true, over, &RULES);
@@ -136,7 +139,7 @@ fn a_write_that_fails_leaves_the_record_with_its_member() {
 #[test]
 fn a_member_that_asks_for_one_record_gets_one() {
     let mut p = partition(0);
-    let exact = Wish { exact: true, ..wish("a", 2) };
+    let exact = AcquireParams { exact: true, ..params("a", 2) };
     assert_eq!(p.acquire(&exact, &RULES, &fetched(0, &[(0, 9)])), [Acquired { first: 0, last: 1, deliveries: 1 }]);
     assert_eq!(shown(&p), "0..10: 0-1 a 1, 2-9 free 0");
     assert_eq!(p.acquire(&exact, &RULES, &fetched(2, &[(0, 9)])), [Acquired { first: 2, last: 3, deliveries: 1 }]);
@@ -146,19 +149,22 @@ fn a_member_that_asks_for_one_record_gets_one() {
 fn no_more_are_in_flight_than_may_be() {
     let rules = Rules { in_flight: 4, ..RULES };
     let mut p = partition(0);
-    assert_eq!(p.acquire(&wish("a", 9), &rules, &fetched(0, &[(0, 1), (2, 3), (4, 5)])).len(), 1);
+    assert_eq!(p.acquire(&params("a", 9), &rules, &fetched(0, &[(0, 1), (2, 3), (4, 5)])).len(), 1);
     assert!(!p.has_room(&rules));
     say(&mut p, "a", 1, 1, &[2]).unwrap();
     assert!(p.has_room(&rules));
-    let again = p.acquire(&wish("b", 9), &rules, &fetched(1, &[(0, 1), (2, 3), (4, 5)]));
+    let again = p.acquire(&params("b", 9), &rules, &fetched(1, &[(0, 1), (2, 3), (4, 5)]));
     assert_eq!(again, [Acquired { first: 1, last: 1, deliveries: 2 }]);
 }
 
 #[test]
 fn what_was_kept_goes_on_after_a_failover() {
     let batch = |first, last, fate, deliveries| StateBatch { first, last, fate, deliveries };
-    let batches =
-        vec![batch(3, 4, Fate::Acknowledged, 1), batch(7, 9, Fate::Available, 2), batch(10, 10, Fate::Archived, 5)];
+    let batches = vec![
+        batch(3, 4, DeliveryState::Acknowledged, 1),
+        batch(7, 9, DeliveryState::Available, 2),
+        batch(10, 10, DeliveryState::Archived, 5),
+    ];
     let state = ShareState { start_offset: 2, batches, ..ShareState::default() };
     let mut p = SharePartition::load(3, &state, state.start_offset);
     assert_eq!(shown(&p), "2..11: 2-2 free 0, 3-4 done 1, 5-6 free 0, 7-9 free 2, 10-10 gone 5");
@@ -218,7 +224,7 @@ fn in_flight(rules: &Rules) -> i64 {
     let mut p = partition(0);
     while p.has_room(rules) {
         let next = p.next_fetch_offset();
-        p.acquire(&wish("a", 100), rules, &fetched(next, &[(next, next + 99)]));
+        p.acquire(&params("a", 100), rules, &fetched(next, &[(next, next + 99)]));
     }
     p.next_fetch_offset()
 }

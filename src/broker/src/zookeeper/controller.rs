@@ -5,12 +5,12 @@
 //! brokers.
 
 use super::{
-    BesideZooKeeper, Channels, Errand,
-    admin::Asker,
-    mirror::Mirror,
-    plan,
-    upward::{self, Upwards},
-    words, written,
+    Channels, PendingRequest, ZkBroker,
+    admin::Requester,
+    error_messages, plan,
+    to_controller::{self, ControllerCall},
+    written,
+    znode_cache::ZnodeCache,
 };
 use crate::{BrokerConfig, node::Broker};
 use ottla_controller::{
@@ -39,7 +39,7 @@ type States = BTreeMap<(String, i32), (PartitionNode, i32)>;
 
 /// A request to the controller from a broker or a client.
 #[derive(Clone, Debug)]
-pub(super) enum Wish {
+pub(super) enum ControllerRequest {
     Kafka(Box<RequestKind>),
     /// A broker requests a controlled shutdown.
     Stop {
@@ -64,7 +64,7 @@ struct Step {
     paths: Vec<String>,
     left: usize,
     failed: bool,
-    reply: Option<(Asker, Reply)>,
+    reply: Option<(Requester, Reply)>,
 }
 
 /// The controller's initialization stage.
@@ -82,18 +82,18 @@ enum Stage {
 
 /// The state of the active controller.
 #[derive(Clone, Debug)]
-pub(super) struct Office {
+pub(super) struct ZkController {
     epoch: i32,
     /// The version of the `/controller_epoch` znode. It changes when another controller is elected.
     epoch_version: i32,
-    pub(super) mirror: Mirror,
+    pub(super) mirror: ZnodeCache,
     stage: Stage,
     /// The brokers that were known before a reload. One that restarted meanwhile may have lost the end of its log, so
     /// its departure must still be processed.
     known: Vec<MetadataRecord>,
     /// Whether the cache and the image are unchanged since planning last found nothing to do.
     is_content: bool,
-    wishes: VecDeque<(Asker, Wish)>,
+    queue: VecDeque<(Requester, ControllerRequest)>,
     step: Option<Step>,
     pub(super) orders: Channels<()>,
     /// The pending requests to its own broker.
@@ -105,18 +105,18 @@ pub(super) struct Office {
     offset: i64,
 }
 
-impl Office {
-    pub(super) fn new(config: &BrokerConfig, epoch: i32, epoch_version: i32, now: Time) -> Office {
+impl ZkController {
+    pub(super) fn new(config: &BrokerConfig, epoch: i32, epoch_version: i32, now: Time) -> ZkController {
         let every_ms = config.number("leader.imbalance.check.interval.seconds").max(1).saturating_mul(1000);
         let balances = config.flag("auto.leader.rebalance.enable");
-        Office {
+        ZkController {
             epoch,
             epoch_version,
-            mirror: Mirror::default(),
+            mirror: ZnodeCache::default(),
             stage: Stage::Nodes,
             known: Vec::new(),
             is_content: false,
-            wishes: VecDeque::new(),
+            queue: VecDeque::new(),
             step: None,
             orders: Channels::new(config.version, config.node_id),
             own_orders: Vec::new(),
@@ -226,109 +226,109 @@ fn refusal(request: &Request, answer: &Result<Answer, ZkError>) -> Option<ZkErro
 impl Broker {
     /// Whether this broker is the controller and has finished initializing.
     pub(super) fn is_controller(&self) -> bool {
-        let office = self.observer.zookeeper().and_then(|beside| beside.office.as_ref());
-        office.is_some_and(|office| matches!(office.stage, Stage::Ready(_)))
+        let zk_controller = self.observer.zookeeper().and_then(|beside| beside.zk_controller.as_ref());
+        zk_controller.is_some_and(|zk_controller| matches!(zk_controller.stage, Stage::Ready(_)))
     }
 
     /// Queues a request for the controller in this broker. Returns `false` if this broker is not the controller.
-    pub(super) fn wish(&mut self, asker: Asker, wish: Wish) -> bool {
-        let office = self.beside().and_then(|beside| beside.office.as_mut());
-        office.map(|office| office.wishes.push_back((asker, wish))).is_some()
+    pub(super) fn submit_to_zk_controller(&mut self, asker: Requester, controller_request: ControllerRequest) -> bool {
+        let zk_controller = self.beside().and_then(|beside| beside.zk_controller.as_mut());
+        zk_controller.map(|zk_controller| zk_controller.queue.push_back((asker, controller_request))).is_some()
     }
 
     /// Resigns as the controller.
     pub(super) fn resign(&mut self, cx: &mut Context<'_>) {
-        let Some(mut office) = self.beside().and_then(|beside| beside.office.take()) else { return };
-        self.beside().into_iter().for_each(BesideZooKeeper::forget_questions_of_office);
+        let Some(mut zk_controller) = self.beside().and_then(|beside| beside.zk_controller.take()) else { return };
+        self.beside().into_iter().for_each(ZkBroker::forget_controller_requests);
         cx.note(Fact::Controller(self.config.node_id, ControllerFact::NoLongerActive));
-        office.orders.keep(cx, |_| false);
-        let step = office.step.and_then(|step| step.reply).map(|(asker, _)| asker);
-        for asker in step.into_iter().chain(office.wishes.into_iter().map(|(asker, _)| asker)) {
+        zk_controller.orders.keep(cx, |_| false);
+        let step = zk_controller.step.and_then(|step| step.reply).map(|(asker, _)| asker);
+        for asker in step.into_iter().chain(zk_controller.queue.into_iter().map(|(asker, _)| asker)) {
             self.refuse_asker(cx, asker, ErrorCode::NotController);
         }
     }
 
     /// Runs the controller until it has to wait.
-    pub(super) fn tend_office(&mut self, cx: &mut Context<'_>) {
-        while let Some(mut office) = self.beside().and_then(|beside| beside.office.take()) {
-            let goes_on = self.work_in_office(cx, &mut office);
+    pub(super) fn poll_zk_controller(&mut self, cx: &mut Context<'_>) {
+        while let Some(mut zk_controller) = self.beside().and_then(|beside| beside.zk_controller.take()) {
+            let goes_on = self.step_zk_controller(cx, &mut zk_controller);
             if let Some(beside) = self.beside() {
-                beside.office = Some(office);
+                beside.zk_controller = Some(zk_controller);
             }
             if !goes_on {
                 break;
             }
         }
-        let Some(office) = self.beside().and_then(|beside| beside.office.as_mut()) else { return };
-        office.orders.poll(cx);
-        for order in std::mem::take(&mut office.own_orders) {
+        let Some(zk_controller) = self.beside().and_then(|beside| beside.zk_controller.as_mut()) else { return };
+        zk_controller.orders.poll(cx);
+        for order in std::mem::take(&mut zk_controller.own_orders) {
             self.take_order(order);
         }
     }
 
     /// Performs one unit of work. Returns `false` if nothing more can be done for now.
-    fn work_in_office(&mut self, cx: &mut Context<'_>, office: &mut Office) -> bool {
-        if !office.is_free() {
+    fn step_zk_controller(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController) -> bool {
+        if !zk_controller.is_free() {
             return false;
         }
-        match &mut office.stage {
+        match &mut zk_controller.stage {
             Stage::Nodes => {
-                let states = office.mirror.below(TOPICS).flat_map(|(name, (data, _))| {
+                let states = zk_controller.mirror.below(TOPICS).flat_map(|(name, (data, _))| {
                     let partitions = TopicNode::from_json(data).unwrap_or_default().partitions;
                     partitions.into_keys().map(|id| (name.to_owned(), id)).collect::<Vec<_>>()
                 });
                 let states: Vec<(String, i32)> = states.collect();
-                office.stage = Stage::States { open: states.len(), read: BTreeMap::new() };
+                zk_controller.stage = Stage::States { open: states.len(), read: BTreeMap::new() };
                 for (topic, id) in states {
                     let path = state_path(&topic, id);
-                    self.beside().map(|beside| beside.ask(Errand::State(topic, id), Request::get(path, false)));
+                    self.beside().map(|beside| beside.ask(PendingRequest::State(topic, id), Request::get(path, false)));
                 }
                 true
             }
             Stage::States { open: 1.., .. } => false,
             Stage::States { read, .. } => {
                 let states = std::mem::take(read);
-                self.open_office(cx, office, &states);
+                self.activate_zk_controller(cx, zk_controller, &states);
                 true
             }
             Stage::Ready(controller) => {
                 let draw = || plan::topic_id(|| cx.rng().uuid_bytes());
-                if !office.is_content
-                    && let Some(plan) = plan::next(controller, &office.mirror, draw)
+                if !zk_controller.is_content
+                    && let Some(plan) = plan::next(controller, &zk_controller.mirror, draw)
                 {
-                    self.begin_step(cx, office, plan, None);
+                    self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
-                office.is_content = true;
-                if let Some(topic_id) = plan::doomed(controller, &office.mirror, &office.doomed) {
+                zk_controller.is_content = true;
+                if let Some(topic_id) = plan::doomed(controller, &zk_controller.mirror, &zk_controller.doomed) {
                     let gone = [MetadataRecord::RemoveTopic { topic_id }];
                     let (before, mut after) = (controller.image().clone(), controller.image().as_ref().clone());
                     after.replay(after.offset(), &gone[0]);
-                    let told = orders(&before, &after, (self.config.node_id, office.epoch), &gone);
-                    tell(office, &self.config, &after, told);
-                    office.doomed.insert(topic_id);
+                    let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &gone);
+                    tell(zk_controller, &self.config, &after, requests);
+                    zk_controller.doomed.insert(topic_id);
                     return true;
                 }
-                if let Some(plan) = plan::take_offline(controller, &office.mirror, &office.doomed) {
-                    self.begin_step(cx, office, plan, None);
+                if let Some(plan) = plan::take_offline(controller, &zk_controller.mirror, &zk_controller.doomed) {
+                    self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
-                if let Some((at, every_ms)) = office.balance.filter(|(at, _)| *at <= cx.now()) {
-                    office.balance = Some((at.plus_millis(every_ms), every_ms));
+                if let Some((at, every_ms)) = zk_controller.balance.filter(|(at, _)| *at <= cx.now()) {
+                    zk_controller.balance = Some((at.plus_millis(every_ms), every_ms));
                     let records = controller.balance_leaders().records;
                     let plan = plan::Plan { reason: Reason::Balance, records, writes: Vec::new() };
-                    self.begin_step(cx, office, plan, None);
+                    self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
-                let Some((asker, wish)) = office.wishes.pop_front() else { return false };
-                self.grant(cx, office, asker, &wish);
+                let Some((asker, controller_request)) = zk_controller.queue.pop_front() else { return false };
+                self.grant(cx, zk_controller, asker, &controller_request);
                 true
             }
         }
     }
 
-    fn open_office(&mut self, cx: &mut Context<'_>, office: &mut Office, states: &States) {
-        let image = office.image(&self.image, states);
+    fn activate_zk_controller(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, states: &States) {
+        let image = zk_controller.image(&self.image, states);
         let config = ControllerConfig {
             node_id: self.config.node_id,
             cluster_id: self.config.cluster_id.clone(),
@@ -337,27 +337,33 @@ impl Broker {
             settings: self.config.settings.clone(),
         };
         let brokers: Vec<i32> = image.brokers().keys().copied().collect();
-        let told = greetings(&image, (config.node_id, office.epoch), &brokers);
-        tell(office, &self.config, &image, told);
-        office.stage = Stage::Ready(Box::new(Controller::new(&config, Arc::new(image), cx.now())));
+        let requests = greetings(&image, (config.node_id, zk_controller.epoch), &brokers);
+        tell(zk_controller, &self.config, &image, requests);
+        zk_controller.stage = Stage::Ready(Box::new(Controller::new(&config, Arc::new(image), cx.now())));
     }
 
     /// Processes a request from a broker or a client.
-    fn grant(&mut self, cx: &mut Context<'_>, office: &mut Office, asker: Asker, wish: &Wish) {
-        let Stage::Ready(controller) = &office.stage else { return };
-        let (reason, records, reply) = match wish {
-            Wish::Stop { broker, epoch } => match controller.check_broker_epoch(*broker, *epoch) {
+    fn grant(
+        &mut self,
+        cx: &mut Context<'_>,
+        zk_controller: &mut ZkController,
+        asker: Requester,
+        controller_request: &ControllerRequest,
+    ) {
+        let Stage::Ready(controller) = &zk_controller.stage else { return };
+        let (reason, records, reply) = match controller_request {
+            ControllerRequest::Stop { broker, epoch } => match controller.check_broker_epoch(*broker, *epoch) {
                 Ok(()) => (Reason::Broker, controller.broker_stops(*broker), Reply::Remaining(*broker)),
                 Err(error) => return self.refuse_asker(cx, asker, error.code),
             },
-            Wish::Kafka(body) => {
+            ControllerRequest::Kafka(body) => {
                 let decided = match &**body {
                     RequestKind::AlterPartition(request) => {
                         let decided = controller.alter_partition(request, 3);
                         decided.map(|decided| decided.map(ResponseKind::AlterPartition))
                     }
                     RequestKind::ElectLeaders(request) => {
-                        controller.elect_leaders(request).map(|decided| decided.map(words::elected))
+                        controller.elect_leaders(request).map(|decided| decided.map(error_messages::elected))
                     }
                     RequestKind::AlterPartitionReassignments(request) => {
                         let decided = controller.alter_reassignments(request);
@@ -380,36 +386,36 @@ impl Broker {
             }
         };
         let plan = plan::Plan { reason, records, writes: Vec::new() };
-        self.begin_step(cx, office, plan, Some((asker, reply)));
+        self.begin_step(cx, zk_controller, plan, Some((asker, reply)));
     }
 
     fn begin_step(
         &mut self,
         cx: &mut Context<'_>,
-        office: &mut Office,
+        zk_controller: &mut ZkController,
         plan: plan::Plan,
-        reply: Option<(Asker, Reply)>,
+        reply: Option<(Requester, Reply)>,
     ) {
-        let Stage::Ready(controller) = &office.stage else { return };
-        let mut writes = decided(controller.image(), office.epoch, &plan.records);
+        let Stage::Ready(controller) = &zk_controller.stage else { return };
+        let mut writes = decided(controller.image(), zk_controller.epoch, &plan.records);
         writes.extend(plan.writes);
         let paths: Vec<String> = writes.iter().map(|write| write.path().to_owned()).collect();
-        let requests: Vec<Request> = writes.into_iter().map(|write| office.request(write)).collect();
+        let requests: Vec<Request> = writes.into_iter().map(|write| zk_controller.request(write)).collect();
         let step =
             Step { reason: plan.reason, records: plan.records, paths, left: requests.len(), failed: false, reply };
         match requests.is_empty() {
-            true => self.finish_step(cx, office, step),
+            true => self.finish_step(cx, zk_controller, step),
             false => {
-                office.step = Some(step);
-                self.beside().into_iter().for_each(|beside| beside.ask_all(&Errand::Decided, requests.clone()));
+                zk_controller.step = Some(step);
+                self.beside().into_iter().for_each(|beside| beside.ask_all(&PendingRequest::Decided, requests.clone()));
             }
         }
     }
 
     /// Completes a step after its writes: updates the image, notifies the brokers and sends the response.
-    fn finish_step(&mut self, cx: &mut Context<'_>, office: &mut Office, step: Step) {
-        let Stage::Ready(controller) = &mut office.stage else { return };
-        office.is_content = false;
+    fn finish_step(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, step: Step) {
+        let Stage::Ready(controller) = &mut zk_controller.stage else { return };
+        zk_controller.is_content = false;
         let before = controller.image().clone();
         if let Some(decision) = decision_of(&before, step.reason, &step.records) {
             cx.note(Fact::Decided(decision));
@@ -418,22 +424,22 @@ impl Broker {
             if ottla_controller::is_unclean_election(controller.image(), record) {
                 self.replicas.meters.unclean_elections.mark(cx.now(), 1);
             }
-            office.offset += 1;
-            controller.replay(cx.now(), office.offset, record);
+            zk_controller.offset += 1;
+            controller.replay(cx.now(), zk_controller.offset, record);
         }
         let after = controller.image().clone();
-        let told = orders(&before, &after, (self.config.node_id, office.epoch), &step.records);
-        office.orders.keep(cx, |id| after.broker(id).is_some());
+        let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &step.records);
+        zk_controller.orders.keep(cx, |id| after.broker(id).is_some());
         // A returning broker must get all topics, so that it can remove those being deleted.
         let renews = |record: &MetadataRecord| {
             matches!(record, MetadataRecord::RegisterBroker(_) | MetadataRecord::RemoveTopic { .. })
         };
         if step.records.iter().any(renews) {
-            office.doomed.clear();
+            zk_controller.doomed.clear();
         }
-        tell(office, &self.config, &after, told);
-        let again = office.mirror.written(step.paths.iter().map(String::as_str));
-        self.beside().into_iter().for_each(|beside| beside.ask_all(&Errand::Mirrored, again.clone()));
+        tell(zk_controller, &self.config, &after, requests);
+        let again = zk_controller.mirror.written(step.paths.iter().map(String::as_str));
+        self.beside().into_iter().for_each(|beside| beside.ask_all(&PendingRequest::Mirrored, again.clone()));
         match step.reply {
             Some((asker, Reply::Kafka(response))) => self.answer_asker(cx, &after, asker, *response),
             Some((asker, Reply::Remaining(broker))) => {
@@ -446,32 +452,32 @@ impl Broker {
                 let response =
                     zk::Response::ControlledShutdown(ControlledShutdownResponse { error_code: 0, remaining });
                 match asker {
-                    Asker::Broker(to) => self.answer_broker(cx, to, &response),
-                    Asker::Own(errand) => self.controller_says(cx, errand, response),
-                    Asker::Client(_) => {}
+                    Requester::Broker(to) => self.answer_broker(cx, to, &response),
+                    Requester::Own(purpose) => self.controller_says(cx, purpose, response),
+                    Requester::Client(_) => {}
                 }
             }
             None => {}
         }
     }
 
-    pub(super) fn office_answered(
+    pub(super) fn on_zk_controller_response(
         &mut self,
         cx: &mut Context<'_>,
-        errand: Errand,
+        purpose: PendingRequest,
         request: &Request,
         answer: Result<Answer, ZkError>,
     ) {
-        let Some(mut office) = self.beside().and_then(|beside| beside.office.take()) else { return };
-        office.is_content = false;
+        let Some(mut zk_controller) = self.beside().and_then(|beside| beside.zk_controller.take()) else { return };
+        zk_controller.is_content = false;
         let mut is_over = false;
-        match errand {
-            Errand::Mirrored => {
-                let next = office.mirror.answered(request, answer);
-                self.beside().into_iter().for_each(|beside| beside.ask_all(&Errand::Mirrored, next.clone()));
+        match purpose {
+            PendingRequest::Mirrored => {
+                let next = zk_controller.mirror.answered(request, answer);
+                self.beside().into_iter().for_each(|beside| beside.ask_all(&PendingRequest::Mirrored, next.clone()));
             }
-            Errand::State(topic, id) => {
-                if let Stage::States { open, read } = &mut office.stage {
+            PendingRequest::State(topic, id) => {
+                if let Stage::States { open, read } = &mut zk_controller.stage {
                     *open -= 1;
                     if let Ok(Answer::Data { data, stat }) = answer
                         && let Some(state) = PartitionNode::from_json(&data.unwrap_or_default())
@@ -481,7 +487,7 @@ impl Broker {
                 }
             }
             _ => {
-                if let Some(step) = &mut office.step {
+                if let Some(step) = &mut zk_controller.step {
                     step.left -= 1;
                     let refused = refusal(request, &answer);
                     step.failed |= refused.is_some();
@@ -490,16 +496,16 @@ impl Broker {
                         matches!(part, Err(ZkError::BadVersion | ZkError::NoNode))
                     }));
                 }
-                if let Some(step) = office.step.take_if(|step| step.left == 0) {
+                if let Some(step) = zk_controller.step.take_if(|step| step.left == 0) {
                     match step.failed {
-                        false => self.finish_step(cx, &mut office, step),
-                        true => self.start_over(cx, &mut office, step),
+                        false => self.finish_step(cx, &mut zk_controller, step),
+                        true => self.start_over(cx, &mut zk_controller, step),
                     }
                 }
             }
         }
         if let Some(beside) = self.beside() {
-            beside.office = Some(office);
+            beside.zk_controller = Some(zk_controller);
         }
         if is_over {
             self.resign(cx);
@@ -508,15 +514,15 @@ impl Broker {
     }
 
     /// Reloads from ZooKeeper after a failed write, because the step may have been applied in part.
-    fn start_over(&mut self, cx: &mut Context<'_>, office: &mut Office, step: Step) {
-        if let Stage::Ready(controller) = std::mem::replace(&mut office.stage, Stage::Nodes) {
-            office.known = controller.image().to_records();
-            office.known.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));
+    fn start_over(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, step: Step) {
+        if let Stage::Ready(controller) = std::mem::replace(&mut zk_controller.stage, Stage::Nodes) {
+            zk_controller.known = controller.image().to_records();
+            zk_controller.known.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));
         }
-        let first = office.mirror.begin();
+        let first = zk_controller.mirror.begin();
         self.beside().into_iter().for_each(|beside| {
-            beside.forget_questions_of_office();
-            beside.ask_all(&Errand::Mirrored, first.clone());
+            beside.forget_controller_requests();
+            beside.ask_all(&PendingRequest::Mirrored, first.clone());
         });
         if let Some((asker, _)) = step.reply {
             self.refuse_asker(cx, asker, ErrorCode::RequestTimedOut);
@@ -530,19 +536,20 @@ impl Broker {
         to: (ConnectionId, i16, i32),
         request: zk::Request,
     ) {
-        let wish = match request {
+        let controller_request = match request {
             zk::Request::ControlledShutdown(request) => {
-                Some(Wish::Stop { broker: request.broker_id, epoch: request.broker_epoch })
+                Some(ControllerRequest::Stop { broker: request.broker_id, epoch: request.broker_epoch })
             }
             zk::Request::AlterIsr(request) => {
-                let image = self.observer.zookeeper().and_then(BesideZooKeeper::decided_image);
-                let request = image.map(|image| upward::alter_partition(image, &request));
-                request.map(|request| Wish::Kafka(Box::new(RequestKind::AlterPartition(request))))
+                let image = self.observer.zookeeper().and_then(ZkBroker::decided_image);
+                let request = image.map(|image| to_controller::alter_partition(image, &request));
+                request.map(|request| ControllerRequest::Kafka(Box::new(RequestKind::AlterPartition(request))))
             }
             _ => None,
         };
-        let asker = Asker::Broker((to, matches!(wish, Some(Wish::Stop { .. }))));
-        let asked = wish.is_some_and(|wish| self.wish(asker, wish));
+        let asker = Requester::Broker((to, matches!(controller_request, Some(ControllerRequest::Stop { .. }))));
+        let asked = controller_request
+            .is_some_and(|controller_request| self.submit_to_zk_controller(asker, controller_request));
         if !asked {
             self.refuse_asker(cx, asker, ErrorCode::NotController);
         }
@@ -551,7 +558,7 @@ impl Broker {
     fn answer_broker(
         &mut self,
         cx: &mut Context<'_>,
-        ((connection, version, id), _): super::admin::To,
+        ((connection, version, id), _): super::admin::ReplyAddress,
         response: &zk::Response,
     ) {
         if self.connections.has(connection) {
@@ -560,14 +567,14 @@ impl Broker {
     }
 
     /// Sends a response by the route and in the format of its request.
-    fn answer_asker(&mut self, cx: &mut Context<'_>, image: &MetadataImage, asker: Asker, response: ResponseKind) {
+    fn answer_asker(&mut self, cx: &mut Context<'_>, image: &MetadataImage, asker: Requester, response: ResponseKind) {
         match (asker, response) {
-            (Asker::Client(id), response) => self.respond(cx, id, response),
-            (Asker::Broker(to), ResponseKind::AlterPartition(response)) => {
-                let response = upward::alter_isr_answer(image, &response);
+            (Requester::Client(id), response) => self.respond(cx, id, response),
+            (Requester::Broker(to), ResponseKind::AlterPartition(response)) => {
+                let response = to_controller::alter_isr_answer(image, &response);
                 self.answer_broker(cx, to, &zk::Response::AlterIsr(response));
             }
-            (Asker::Own(Upwards::Isr(place, at)), ResponseKind::AlterPartition(response)) => {
+            (Requester::Own(ControllerCall::Isr(place, at)), ResponseKind::AlterPartition(response)) => {
                 self.partition_altered(cx, (place, at), &response);
             }
             _ => {}
@@ -575,35 +582,37 @@ impl Broker {
     }
 
     /// Rejects a request with an error.
-    pub(super) fn refuse_asker(&mut self, cx: &mut Context<'_>, asker: Asker, error: ErrorCode) {
+    pub(super) fn refuse_asker(&mut self, cx: &mut Context<'_>, asker: Requester, error: ErrorCode) {
         match asker {
-            Asker::Client(id) => self.refuse_client(cx, id, error),
-            Asker::Own(Upwards::Isr(place, at)) => self.proposal_unanswered(cx.now(), place, at),
-            Asker::Own(Upwards::Stop) => {}
-            Asker::Broker(to) if to.1 => {
+            Requester::Client(id) => self.refuse_client(cx, id, error),
+            Requester::Own(ControllerCall::Isr(place, at)) => self.proposal_unanswered(cx.now(), place, at),
+            Requester::Own(ControllerCall::Stop) => {}
+            Requester::Broker(to) if to.1 => {
                 let response = ControlledShutdownResponse { error_code: error.code(), remaining: Vec::new() };
                 self.answer_broker(cx, to, &zk::Response::ControlledShutdown(response));
             }
-            Asker::Broker(to) => {
+            Requester::Broker(to) => {
                 let response = AlterPartitionResponse::default().with_error_code(error.code());
-                let response = upward::alter_isr_answer(&MetadataImage::default(), &response);
+                let response = to_controller::alter_isr_answer(&MetadataImage::default(), &response);
                 self.answer_broker(cx, to, &zk::Response::AlterIsr(response));
             }
         }
     }
 }
 
-impl BesideZooKeeper {
+impl ZkBroker {
     /// Forgets the controller's pending ZooKeeper requests. A reload counts its responses, so a stale one would make it
     /// finish early.
-    fn forget_questions_of_office(&mut self) {
-        let is_of_office = |errand: &Errand| matches!(errand, Errand::Mirrored | Errand::State(..) | Errand::Decided);
-        self.errands.retain(|_, (errand, _)| !is_of_office(errand));
+    fn forget_controller_requests(&mut self) {
+        let is_for_controller = |purpose: &PendingRequest| {
+            matches!(purpose, PendingRequest::Mirrored | PendingRequest::State(..) | PendingRequest::Decided)
+        };
+        self.pending.retain(|_, (purpose, _)| !is_for_controller(purpose));
     }
 
     /// The controller's image, if this broker is the controller.
     fn decided_image(&self) -> Option<&MetadataImage> {
-        match &self.office.as_ref()?.stage {
+        match &self.zk_controller.as_ref()?.stage {
             Stage::Ready(controller) => Some(controller.image()),
             _ => None,
         }
@@ -612,21 +621,25 @@ impl BesideZooKeeper {
 
 /// Queues the controller's requests. Brokers that are not registered are skipped.
 fn tell(
-    office: &mut Office,
+    zk_controller: &mut ZkController,
     config: &BrokerConfig,
     image: &MetadataImage,
     orders: ottla_controller::control::BrokerRequests,
 ) {
     for (broker, mut request) in orders {
         match &mut request {
-            zk::Request::LeaderAndIsr(request) => request.topics.retain(|topic| !office.doomed.contains(&topic.id)),
-            zk::Request::UpdateMetadata(request) => request.topics.retain(|topic| !office.doomed.contains(&topic.id)),
+            zk::Request::LeaderAndIsr(request) => {
+                request.topics.retain(|topic| !zk_controller.doomed.contains(&topic.id))
+            }
+            zk::Request::UpdateMetadata(request) => {
+                request.topics.retain(|topic| !zk_controller.doomed.contains(&topic.id))
+            }
             _ => {}
         }
         if broker == config.node_id {
-            office.own_orders.push(request);
+            zk_controller.own_orders.push(request);
         } else if let Some(address) = image.address(broker, config.inter_broker_listener()) {
-            office.orders.call(broker, address, (), request);
+            zk_controller.orders.call(broker, address, (), request);
         }
     }
 }

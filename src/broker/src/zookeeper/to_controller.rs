@@ -2,7 +2,7 @@
 //!
 //! A request to a controller that has gone is retried with the next one.
 
-use super::{BesideZooKeeper, Channels, Errand, admin::Asker, office::Wish};
+use super::{Channels, PendingRequest, ZkBroker, admin::Requester, controller::ControllerRequest};
 use crate::{BrokerConfig, BrokerStateName, node::Broker, replica::TopicIdPartition};
 use bytes::Bytes;
 use ottla_controller::{
@@ -26,7 +26,7 @@ use ottla_zookeeper::{Answer, Request as Question, ZkError};
 
 /// The purpose of a pending request to the controller.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Upwards {
+pub(super) enum ControllerCall {
     /// An ISR for a partition, proposed at this partition epoch.
     Isr(TopicIdPartition, i32),
     Stop,
@@ -34,8 +34,8 @@ pub(super) enum Upwards {
 
 /// The broker's channel to the controller and its controlled shutdown state.
 #[derive(Clone, Debug)]
-pub(super) struct Upward {
-    pub(super) channels: Channels<Upwards>,
+pub(super) struct ControllerClient {
+    pub(super) channels: Channels<ControllerCall>,
     /// The remaining controlled shutdown attempts (`controlled.shutdown.max.retries`), and the time of the next one.
     tries_left: u64,
     stop_at: Option<Time>,
@@ -44,12 +44,12 @@ pub(super) struct Upward {
     pub(super) is_stopped: bool,
 }
 
-impl Upward {
-    pub(super) fn new(config: &BrokerConfig) -> Upward {
+impl ControllerClient {
+    pub(super) fn new(config: &BrokerConfig) -> ControllerClient {
         let number = |key: &str, default: u64| {
             config.settings.get(key).and_then(|text| text.trim().parse().ok()).unwrap_or(default)
         };
-        Upward {
+        ControllerClient {
             channels: Channels::new(config.version, config.node_id),
             tries_left: number("controlled.shutdown.max.retries", 3),
             stop_at: None,
@@ -63,7 +63,7 @@ impl Upward {
     }
 }
 
-impl BesideZooKeeper {
+impl ZkBroker {
     /// Whether this broker is shutting down and has stopped fetching.
     pub(crate) fn is_stopped(&self) -> bool {
         self.upward.is_stopped
@@ -79,18 +79,19 @@ impl Broker {
         (place, partition_epoch): (TopicIdPartition, i32),
         request: AlterPartitionRequest,
     ) -> Option<AlterPartitionRequest> {
-        let errand = Upwards::Isr(place, partition_epoch);
+        let purpose = ControllerCall::Isr(place, partition_epoch);
         let Some(beside) = self.observer.zookeeper_mut() else { return Some(request) };
         let is_asked = match beside.controller {
             None => false,
-            Some(controller) if controller.node_id == beside.me => {
-                self.wish(Asker::Own(errand), Wish::Kafka(Box::new(RequestKind::AlterPartition(request))))
-            }
+            Some(controller) if controller.node_id == beside.me => self.submit_to_zk_controller(
+                Requester::Own(purpose),
+                ControllerRequest::Kafka(Box::new(RequestKind::AlterPartition(request))),
+            ),
             Some(_) if beside.version != KafkaVersion::V2_8 => return Some(request),
             Some(controller) => {
                 let request = Request::AlterIsr(alter_isr(&self.image, &request));
                 let host = self.config.controller_host(&self.image, controller.node_id);
-                beside.upward.channels.call(controller.node_id, (&host, controller.port), errand, request);
+                beside.upward.channels.call(controller.node_id, (&host, controller.port), purpose, request);
                 true
             }
         };
@@ -114,29 +115,34 @@ impl Broker {
             beside.upward.stop_at = Some(now.plus_millis(beside.upward.backoff_ms));
             let (broker_id, broker_epoch) = (beside.me, beside.broker_epoch);
             if controller.is_some_and(|controller| controller.node_id == broker_id) {
-                let wish = Wish::Stop { broker: broker_id, epoch: broker_epoch };
-                self.wish(Asker::Own(Upwards::Stop), wish);
+                let controller_request = ControllerRequest::Stop { broker: broker_id, epoch: broker_epoch };
+                self.submit_to_zk_controller(Requester::Own(ControllerCall::Stop), controller_request);
             } else if let Some(controller) = controller {
                 let request = Request::ControlledShutdown(ControlledShutdownRequest { broker_id, broker_epoch });
                 let host = self.config.controller_host(&self.image, controller.node_id);
-                beside.upward.channels.call(controller.node_id, (&host, controller.port), Upwards::Stop, request);
+                beside.upward.channels.call(
+                    controller.node_id,
+                    (&host, controller.port),
+                    ControllerCall::Stop,
+                    request,
+                );
             }
         }
         self.beside().into_iter().for_each(|beside| beside.upward.channels.poll(cx));
-        for errand in given_up {
-            if let Upwards::Isr(place, at) = errand {
+        for purpose in given_up {
+            if let ControllerCall::Isr(place, at) = purpose {
                 self.proposal_unanswered(now, place, at);
             }
         }
     }
 
-    pub(super) fn controller_says(&mut self, cx: &mut Context<'_>, errand: Upwards, response: Response) {
-        match (errand, response) {
-            (Upwards::Isr(place, at), Response::AlterIsr(response)) => {
+    pub(super) fn controller_says(&mut self, cx: &mut Context<'_>, purpose: ControllerCall, response: Response) {
+        match (purpose, response) {
+            (ControllerCall::Isr(place, at), Response::AlterIsr(response)) => {
                 let response = alter_partition_answer(&self.image, &response);
                 self.partition_altered(cx, (place, at), &response);
             }
-            (Upwards::Stop, Response::ControlledShutdown(response))
+            (ControllerCall::Stop, Response::ControlledShutdown(response))
                 if response.error_code == 0 && response.remaining.is_empty() =>
             {
                 self.end(cx);
@@ -148,25 +154,27 @@ impl Broker {
     /// Allocates the next block of producer ids (`ZkProducerIdManager`).
     pub(crate) fn take_producer_ids(&mut self) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
-        let is_asked = |errand: &Errand| matches!(errand, Errand::ProducerIds | Errand::ProducerIdsTaken(_));
-        if !beside.errands.values().any(|(errand, _)| is_asked(errand)) {
-            beside.ask(Errand::ProducerIds, Question::get(PRODUCER_IDS, false));
+        let is_asked = |purpose: &PendingRequest| {
+            matches!(purpose, PendingRequest::ProducerIds | PendingRequest::ProducerIdsTaken(_))
+        };
+        if !beside.pending.values().any(|(purpose, _)| is_asked(purpose)) {
+            beside.ask(PendingRequest::ProducerIds, Question::get(PRODUCER_IDS, false));
         }
     }
 
-    pub(super) fn producer_ids_answered(&mut self, errand: &Errand, answer: Result<Answer, ZkError>) {
+    pub(super) fn producer_ids_answered(&mut self, purpose: &PendingRequest, answer: Result<Answer, ZkError>) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let size = i64::from(PRODUCER_ID_BLOCK_SIZE);
-        match (errand, answer) {
-            (Errand::ProducerIds, Ok(Answer::Data { data, stat })) => {
+        match (purpose, answer) {
+            (PendingRequest::ProducerIds, Ok(Answer::Data { data, stat })) => {
                 let first = producer_ids(&data.unwrap_or_default());
                 let block = Bytes::from(producer_ids_json(beside.me, first, size));
-                beside.ask(Errand::ProducerIdsTaken(first), Question::set(PRODUCER_IDS, block, stat.version));
+                beside.ask(PendingRequest::ProducerIdsTaken(first), Question::set(PRODUCER_IDS, block, stat.version));
             }
-            (Errand::ProducerIdsTaken(first), Ok(_)) => self.producer_ids = *first..*first + size,
+            (PendingRequest::ProducerIdsTaken(first), Ok(_)) => self.producer_ids = *first..*first + size,
             // Another broker took this block.
-            (Errand::ProducerIdsTaken(_), Err(_)) => {
-                beside.ask(Errand::ProducerIds, Question::get(PRODUCER_IDS, false));
+            (PendingRequest::ProducerIdsTaken(_), Err(_)) => {
+                beside.ask(PendingRequest::ProducerIds, Question::get(PRODUCER_IDS, false));
             }
             _ => {}
         }

@@ -21,7 +21,7 @@ use ottla_world::{Context, Time};
 
 /// Who asked.
 #[derive(Clone, Debug)]
-enum Asker {
+enum Requester {
     Peer(RequestId, StateApi),
     /// This broker itself.
     Own(Vec<StateCall>),
@@ -38,7 +38,7 @@ struct Row {
 /// An answer in the making.
 #[derive(Clone, Debug)]
 pub(super) struct StateAnswer {
-    asker: Asker,
+    asker: Requester,
     rows: Vec<Row>,
     pub(super) deadline: Time,
 }
@@ -48,17 +48,17 @@ impl Broker {
     pub(crate) fn state_request(&mut self, cx: &mut Context<'_>, id: RequestId, body: &RequestKind) -> bool {
         let Some((api, group, ops)) = read_request(body) else { return false };
         let ops = ops.into_iter().map(|(place, op)| (ShareKey::new(&group, place), op)).collect();
-        self.keep(cx, Asker::Peer(id, api), ops);
+        self.keep(cx, Requester::Peer(id, api), ops);
         true
     }
 
     /// Takes what this broker asks itself.
     pub(super) fn keep_own(&mut self, cx: &mut Context<'_>, calls: Vec<StateCall>) {
         let ops = calls.iter().map(|call| (call.key.clone(), call.op.clone())).collect();
-        self.keep(cx, Asker::Own(calls), ops);
+        self.keep(cx, Requester::Own(calls), ops);
     }
 
-    fn keep(&mut self, cx: &mut Context<'_>, asker: Asker, ops: Vec<(ShareKey, StateOp)>) {
+    fn keep(&mut self, cx: &mut Context<'_>, asker: Requester, ops: Vec<(ShareKey, StateOp)>) {
         let wall_ms = cx.wall_ms();
         let mut rows = Vec::new();
         for (key, op) in ops {
@@ -105,7 +105,7 @@ impl Broker {
     }
 
     /// Answers what is committed, or waited too long.
-    pub(super) fn send_kept(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn send_state_responses(&mut self, cx: &mut Context<'_>) {
         let (now, mut left) = (cx.now(), Vec::new());
         for mut answer in std::mem::take(&mut self.shares.answers) {
             for row in &mut answer.rows {
@@ -127,8 +127,8 @@ impl Broker {
             }
             let rows = answer.rows.into_iter().map(|row| (row.place, row.result));
             match answer.asker {
-                Asker::Peer(id, api) => self.respond(cx, id, response(api, rows.collect())),
-                Asker::Own(calls) => {
+                Requester::Peer(id, api) => self.respond(cx, id, response(api, rows.collect())),
+                Requester::Own(calls) => {
                     let ended = calls.into_iter().zip(rows).map(|(call, (_, result))| (call, result));
                     self.shares.persister.answered(now, ended.collect());
                 }

@@ -3,7 +3,7 @@
 //!
 //! Updates are applied in arrival order, and a topic's configs are applied before the topic itself.
 
-use super::{BesideZooKeeper, Errand};
+use super::{PendingRequest, ZkBroker};
 use crate::{node::Broker, source::MetadataSource};
 use bytes::Bytes;
 use ottla_controller::{
@@ -24,7 +24,7 @@ use ottla_zookeeper::{Answer, Request, RequestId, ZkError, child_of};
 
 /// A pending update of the metadata image.
 #[derive(Clone, Debug)]
-pub(super) enum News {
+pub(super) enum MetadataChange {
     Leaders(LeaderAndIsrRequest),
     Metadata(UpdateMetadataRequest),
     /// An entity's configs, with the znode's data once it has been read.
@@ -35,26 +35,26 @@ pub(super) enum News {
     },
 }
 
-impl BesideZooKeeper {
+impl ZkBroker {
     /// Lists the config change notifications and watches for the next one.
     pub(super) fn look_for_changes(&mut self) {
-        self.ask(Errand::Changes, Request::children(CONFIG_CHANGES, true));
+        self.ask(PendingRequest::Changes, Request::children(CONFIG_CHANGES, true));
     }
 
     fn read_settings(&mut self, of: Entity) {
         let Some(path) = of.path() else { return };
-        let asked = self.ask(Errand::Config, Request::get(format!("/config/{path}"), false));
-        self.news.push_back(News::Settings { of, asked, read: None });
+        let asked = self.ask(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
+        self.news.push_back(MetadataChange::Settings { of, asked, read: None });
     }
 
     /// Reissues the pending config reads on a new session, because later updates are waiting behind them.
     pub(super) fn ask_for_settings_again(&mut self) {
         let mut news = std::mem::take(&mut self.news);
         for news in &mut news {
-            if let News::Settings { of, asked, read: None } = news
+            if let MetadataChange::Settings { of, asked, read: None } = news
                 && let Some(path) = of.path()
             {
-                *asked = self.ask(Errand::Config, Request::get(format!("/config/{path}"), false));
+                *asked = self.ask(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
             }
         }
         self.news = news;
@@ -63,7 +63,7 @@ impl BesideZooKeeper {
     /// Updates the id of a request that was retried.
     pub(super) fn asked_again(&mut self, before: RequestId, now: RequestId) {
         for news in &mut self.news {
-            if let News::Settings { asked, .. } = news
+            if let MetadataChange::Settings { asked, .. } = news
                 && *asked == before
             {
                 *asked = now;
@@ -71,23 +71,28 @@ impl BesideZooKeeper {
         }
     }
 
-    pub(super) fn settings_answered(&mut self, id: RequestId, errand: Errand, answer: Result<Answer, ZkError>) {
-        match (errand, answer) {
-            (Errand::Changes, Ok(Answer::Children { mut names, .. })) => {
+    pub(super) fn settings_answered(
+        &mut self,
+        id: RequestId,
+        purpose: PendingRequest,
+        answer: Result<Answer, ZkError>,
+    ) {
+        match (purpose, answer) {
+            (PendingRequest::Changes, Ok(Answer::Children { mut names, .. })) => {
                 names.sort();
                 // At startup the broker reads all configs anyway, so earlier notifications are skipped.
                 let is_first = self.broker_epoch < 0;
                 let known = std::mem::replace(&mut self.changes, names.clone());
                 for name in names.iter().filter(|name| !is_first && !known.contains(*name)) {
-                    self.ask(Errand::Change, Request::get(child_of(CONFIG_CHANGES, name), false));
+                    self.ask(PendingRequest::Change, Request::get(child_of(CONFIG_CHANGES, name), false));
                 }
             }
-            (Errand::Change, Ok(Answer::Data { data, .. })) => {
+            (PendingRequest::Change, Ok(Answer::Data { data, .. })) => {
                 if let Some(of) = Entity::changed(&data.unwrap_or_default()) {
                     self.read_settings(of);
                 }
             }
-            (Errand::Configured(parent), Ok(Answer::Children { names, .. })) => {
+            (PendingRequest::Configured(parent), Ok(Answer::Children { names, .. })) => {
                 for name in names {
                     let path = child_of(&parent, &name);
                     if let Some(of) = path.strip_prefix("/config/").and_then(Entity::parse) {
@@ -95,17 +100,17 @@ impl BesideZooKeeper {
                     }
                     if parent == "/config/users" {
                         let below = child_of(&path, "clients");
-                        self.ask(Errand::Configured(below.clone()), Request::children(below, false));
+                        self.ask(PendingRequest::Configured(below.clone()), Request::children(below, false));
                     }
                 }
             }
-            (Errand::Config, answer) => {
+            (PendingRequest::Config, answer) => {
                 let data = match answer {
                     Ok(Answer::Data { data, .. }) => Some(data.unwrap_or_default()),
                     _ => None,
                 };
                 for news in &mut self.news {
-                    if let News::Settings { asked, read, .. } = news
+                    if let MetadataChange::Settings { asked, read, .. } = news
                         && *asked == id
                     {
                         *read = Some(data.clone());
@@ -117,8 +122,8 @@ impl BesideZooKeeper {
     }
 
     /// Takes the next update, unless its read is still pending.
-    fn next_news(&mut self) -> Option<News> {
-        self.news.pop_front_if(|news| !matches!(news, News::Settings { read: None, .. }))
+    fn next_news(&mut self) -> Option<MetadataChange> {
+        self.news.pop_front_if(|news| !matches!(news, MetadataChange::Settings { read: None, .. }))
     }
 
     /// Checks a request's controller epoch and broker epoch for staleness.
@@ -143,15 +148,15 @@ impl Broker {
             && let Some(news) = beside.next_news()
         {
             let records = match &news {
-                News::Leaders(request) => heard_leaders(&self.image, request),
-                News::Metadata(request) => heard_metadata(&self.image, request),
-                News::Settings { of, read, .. } => {
+                MetadataChange::Leaders(request) => heard_leaders(&self.image, request),
+                MetadataChange::Metadata(request) => heard_metadata(&self.image, request),
+                MetadataChange::Settings { of, read, .. } => {
                     let records = config_records(&self.image, of, read.clone().flatten().as_deref());
-                    beside.office.iter_mut().for_each(|office| office.learn(cx.now(), &records));
+                    beside.zk_controller.iter_mut().for_each(|zk_controller| zk_controller.learn(cx.now(), &records));
                     records
                 }
             };
-            beside.told |= !matches!(news, News::Settings { .. });
+            beside.has_metadata |= !matches!(news, MetadataChange::Settings { .. });
             beside.heard = records;
             is_news |= self.follow_metadata(cx);
         }
@@ -216,7 +221,7 @@ impl Broker {
         for topic in request.topics.iter().filter(|topic| image.topic_by_id(topic.id).is_none()) {
             beside.read_settings(Entity::topic(&topic.name));
         }
-        beside.news.push_back(News::Leaders(request));
+        beside.news.push_back(MetadataChange::Leaders(request));
         response
     }
 
@@ -229,7 +234,7 @@ impl Broker {
                 beside.read_settings(Entity::topic(&topic.name));
             }
             beside.controller_id = Some(request.controller_id);
-            beside.news.push_back(News::Metadata(request));
+            beside.news.push_back(MetadataChange::Metadata(request));
         }
         UpdateMetadataResponse { error_code: error.code() }
     }

@@ -94,18 +94,18 @@ impl Balance<'_> {
     /// Moves partitions of a topic from who has most to who has least; whether any moved.
     fn even_out(&mut self, topic: Uuid) -> bool {
         let mut moved = false;
-        while let Some(least) = self.least_loaded(topic) {
+        while let Some(min) = self.least_loaded(topic) {
             let owned =
                 self.owners[&topic].iter().enumerate().filter_map(|(partition, owner)| Some((partition, (*owner)?)));
-            let Some((partition, most)) =
+            let Some((partition, max)) =
                 owned.max_by_key(|(partition, owner)| (self.loads[*owner], *owner, *partition))
             else {
                 break;
             };
-            if self.loads[most] <= self.loads[least] + 1 {
+            if self.loads[max] <= self.loads[min] + 1 {
                 break;
             }
-            self.give(topic, partition, least);
+            self.give(topic, partition, min);
             moved = true;
         }
         moved

@@ -4,7 +4,7 @@
 //! through every broker at once, and there is no response without ZooKeeper. Values read here do not take effect; only
 //! a change notification applies them (see `news`).
 
-use super::Errand;
+use super::PendingRequest;
 use crate::{connections::RequestId, node::Broker};
 use bytes::Bytes;
 use ottla_controller::{
@@ -23,7 +23,7 @@ const QUOTAS: [&str; 3] = [USERS, "/config/clients", "/config/ips"];
 
 /// A request that waits for ZooKeeper.
 #[derive(Clone, Debug)]
-pub(super) struct Reading {
+pub(super) struct PendingRead {
     asker: RequestId,
     body: RequestKind,
     /// The number of pending reads.
@@ -35,7 +35,7 @@ pub(super) struct Reading {
 impl Broker {
     /// Reads the relevant znodes, then handles a config or quota request.
     pub(crate) fn read_settings_for(&mut self, cx: &mut Context<'_>, asker: RequestId, body: RequestKind) {
-        let mut reading = Reading { asker, body, left: 0, nodes: BTreeMap::new() };
+        let mut reading = PendingRead { asker, body, left: 0, nodes: BTreeMap::new() };
         let questions = match &reading.body {
             RequestKind::DescribeClientQuotas(_) | RequestKind::AlterClientQuotas(_) => {
                 // Cached quotas count as deleted unless their znodes are found.
@@ -53,13 +53,13 @@ impl Broker {
     }
 
     /// Issues further reads, or handles the request if none is pending.
-    fn read_on(&mut self, cx: &mut Context<'_>, mut reading: Reading, questions: Vec<Question>) {
+    fn read_on(&mut self, cx: &mut Context<'_>, mut reading: PendingRead, questions: Vec<Question>) {
         reading.left += questions.len();
         if reading.left == 0 {
             return self.all_is_read(cx, reading);
         }
         let Some(beside) = self.beside() else { return };
-        beside.ask_all(&Errand::Read(reading.asker), questions);
+        beside.ask_all(&PendingRequest::Read(reading.asker), questions);
         beside.readings.insert(reading.asker, reading);
     }
 
@@ -99,7 +99,7 @@ impl Broker {
         readings.into_values().for_each(|reading| self.read_settings_for(cx, reading.asker, reading.body));
     }
 
-    fn all_is_read(&mut self, cx: &mut Context<'_>, Reading { asker, body, nodes, .. }: Reading) {
+    fn all_is_read(&mut self, cx: &mut Context<'_>, PendingRead { asker, body, nodes, .. }: PendingRead) {
         let mut image = self.image.clone();
         for (entity, data) in &nodes {
             for record in config_records(&self.image, entity, data.as_deref()) {

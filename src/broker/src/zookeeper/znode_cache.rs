@@ -10,25 +10,25 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The znodes whose children are watched, and whether the children's data is read too.
 const PARENTS: [(&str, bool); 3] = [(BROKER_IDS, true), (TOPICS, true), (DELETED_TOPICS, false)];
 /// The znodes that admin tools create to request an operation.
-const WISHES: [&str; 2] = [PREFERRED_ELECTION, REASSIGNMENT];
+const ADMIN_ZNODES: [&str; 2] = [PREFERRED_ELECTION, REASSIGNMENT];
 
 /// A znode's data and stat.
 pub(super) type Node = (Bytes, Stat);
 
 /// The znodes as they were last read.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Mirror {
+pub(super) struct ZnodeCache {
     children: BTreeMap<String, BTreeSet<String>>,
     nodes: BTreeMap<String, Node>,
     open: usize,
 }
 
-impl Mirror {
+impl ZnodeCache {
     /// Resets the cache and returns the initial reads.
     pub(super) fn begin(&mut self) -> Vec<Request> {
-        *self = Mirror::default();
+        *self = ZnodeCache::default();
         let parents = PARENTS.iter().map(|(path, _)| Request::children(*path, true));
-        self.asking(parents.chain(WISHES.map(|path| Request::exists(path, true))).collect())
+        self.asking(parents.chain(ADMIN_ZNODES.map(|path| Request::exists(path, true))).collect())
     }
 
     fn asking(&mut self, requests: Vec<Request>) -> Vec<Request> {
@@ -74,7 +74,7 @@ impl Mirror {
         let path = event.path.as_str();
         let next = match event.kind {
             EventKind::NodeChildrenChanged if self.children.contains_key(path) => vec![Request::children(path, true)],
-            _ if WISHES.contains(&path) => vec![Request::exists(path, true)],
+            _ if ADMIN_ZNODES.contains(&path) => vec![Request::exists(path, true)],
             EventKind::NodeDataChanged if self.nodes.contains_key(path) => vec![Request::get(path, true)],
             EventKind::NodeDeleted => {
                 self.nodes.remove(path);
@@ -89,7 +89,7 @@ impl Mirror {
     pub(super) fn written<'a>(&mut self, paths: impl Iterator<Item = &'a str>) -> Vec<Request> {
         let mut again = BTreeSet::new();
         for path in paths {
-            if WISHES.contains(&path) {
+            if ADMIN_ZNODES.contains(&path) {
                 again.insert((path, 0));
             } else if self.nodes.contains_key(path) {
                 again.insert((path, 1));

@@ -11,21 +11,21 @@ use ottla_world::{
 };
 
 /// Why what a leader sent was not taken.
-pub(super) enum Untaken {
+pub(super) enum ProcessError {
     /// The leader refused.
     Refused(ErrorCode),
     /// The log refused.
     Log(LogError),
 }
 
-impl From<LogError> for Untaken {
-    fn from(error: LogError) -> Untaken {
-        Untaken::Log(error)
+impl From<LogError> for ProcessError {
+    fn from(error: LogError) -> ProcessError {
+        ProcessError::Log(error)
     }
 }
 
 /// Takes what the leader sent.
-pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: PartitionData) -> Result<(), Untaken> {
+pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: PartitionData) -> Result<(), ProcessError> {
     let end = partition.log.log_end_offset();
     match ErrorCode::from_code(data.error_code) {
         ErrorCode::None => {}
@@ -39,7 +39,7 @@ pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: Partit
             cx.note(Fact::Log(partition.name(), LogFact::BegunAnew { end, start }));
             return Ok(partition.log.truncate_fully_and_start_at(cx.disk(), start)?);
         }
-        error => return Err(Untaken::Refused(error)),
+        error => return Err(ProcessError::Refused(error)),
     }
     if data.diverging_epoch.end_offset >= 0 && mutation::is(Mutation::FollowerKeepsDivergence) {
         return Ok(());

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 /// Who can write a partition's marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Home {
+pub(crate) enum MarkerDestination {
     /// There is no such partition any more.
     Gone,
     /// It has no leader now.
@@ -22,7 +22,7 @@ pub(crate) enum Home {
 
 /// Markers of one transaction, to be written by one broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Marking {
+pub(crate) struct TxnMarkers {
     /// The partition of `__transaction_state`.
     pub(crate) partition: i32,
     pub(crate) coordinator_epoch: i32,
@@ -35,23 +35,23 @@ pub(crate) struct Marking {
 
 /// What became of a partition's marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MarkingResult {
+pub(crate) enum MarkerResult {
     /// It is there, or need not be.
     Done,
     /// It has to be asked for again.
     Again,
 }
 
-impl MarkingResult {
+impl MarkerResult {
     /// What a leader's answer means (`TransactionMarkerRequestCompletionHandler`).
-    pub(crate) fn of(error: ErrorCode) -> MarkingResult {
+    pub(crate) fn from_error(error: ErrorCode) -> MarkerResult {
         match error {
             ErrorCode::None
             // The producer writes there in a newer epoch, which it got after this transaction had ended.
             | ErrorCode::InvalidProducerEpoch
             | ErrorCode::UnsupportedForMessageFormat
-            | ErrorCode::UnsupportedVersion => MarkingResult::Done,
-            _ => MarkingResult::Again,
+            | ErrorCode::UnsupportedVersion => MarkerResult::Done,
+            _ => MarkerResult::Again,
         }
     }
 }
@@ -65,8 +65,8 @@ impl TransactionCoordinator {
         &mut self,
         now: Time,
         wall_ms: i64,
-        home: impl Fn(&TopicPartition) -> Home,
-    ) -> (BTreeMap<i32, Vec<Marking>>, Vec<Write>) {
+        home: impl Fn(&TopicPartition) -> MarkerDestination,
+    ) -> (BTreeMap<i32, Vec<TxnMarkers>>, Vec<Write>) {
         if self.again_at.is_some_and(|at| at <= now) {
             self.again_at = None;
             self.due.append(&mut self.later);
@@ -85,9 +85,9 @@ impl TransactionCoordinator {
                     return true;
                 }
                 match home(at) {
-                    Home::Gone => return false,
-                    Home::Nowhere => homeless = true,
-                    Home::At(broker) => {
+                    MarkerDestination::Gone => return false,
+                    MarkerDestination::Nowhere => homeless = true,
+                    MarkerDestination::At(broker) => {
                         *is_asked = true;
                         asked.entry(broker).or_default().push(at.clone());
                     }
@@ -96,7 +96,7 @@ impl TransactionCoordinator {
             });
             let current = &transaction.current;
             for (broker, places) in asked {
-                let marking = Marking {
+                let marking = TxnMarkers {
                     partition,
                     coordinator_epoch,
                     transactional_id: id.clone(),
@@ -120,7 +120,7 @@ impl TransactionCoordinator {
     }
 
     /// A broker answered for markers, or did not.
-    pub(crate) fn marked(&mut self, marking: &Marking, now: Time, result: impl Fn(&TopicPartition) -> MarkingResult) {
+    pub(crate) fn marked(&mut self, marking: &TxnMarkers, now: Time, result: impl Fn(&TopicPartition) -> MarkerResult) {
         let shard = self.shards.get_mut(&marking.partition).filter(|s| s.epoch == marking.coordinator_epoch);
         let transaction = shard.and_then(|shard| shard.transactions.get_mut(&marking.transactional_id));
         let is_same = |producer: Producer| producer == marking.producer;
@@ -131,8 +131,8 @@ impl TransactionCoordinator {
         let mut again = false;
         for at in &marking.places {
             match result(at) {
-                MarkingResult::Done => drop(transaction.unmarked.remove(at)),
-                MarkingResult::Again => {
+                MarkerResult::Done => drop(transaction.unmarked.remove(at)),
+                MarkerResult::Again => {
                     again = true;
                     transaction.unmarked.entry(at.clone()).and_modify(|is_asked| *is_asked = false);
                 }
