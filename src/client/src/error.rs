@@ -46,14 +46,14 @@ impl JavaError {
 
     /// The exception of an error code; the broker's message, or the code's own where it gave none
     /// (`Errors.exception(message)`).
-    pub fn of(code: ErrorCode, message: Option<&str>) -> JavaError {
+    pub fn from_error_code(code: ErrorCode, message: Option<&str>) -> JavaError {
         JavaError::new(code.exception_class(), message.unwrap_or_else(|| code.message()))
     }
 
     /// The error of a response's code and message; `None` for NONE.
     pub fn from_code(code: i16, message: Option<&str>) -> Option<JavaError> {
         let code = ErrorCode::from_code(code);
-        (!code.is_none()).then(|| JavaError::of(code, message))
+        (!code.is_none()).then(|| JavaError::from_error_code(code, message))
     }
 
     /// The same with a cause.

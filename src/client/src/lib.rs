@@ -7,6 +7,7 @@
 //! exception's class and message, and log lines use the Java client's wording.
 
 mod admin;
+mod compat;
 mod consumer;
 mod error;
 mod group_metadata;

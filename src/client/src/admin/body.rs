@@ -12,7 +12,7 @@ use ottla_wire::{RequestKind, messages::MetadataRequest};
 pub(super) type Body = (RequestKind, (i16, i16));
 
 /// The request of a call that has `timeout_ms` left.
-pub(super) fn of(admin: &Admin, call: &Call, timeout_ms: u64) -> Body {
+pub(super) fn for_call(admin: &Admin, call: &Call, timeout_ms: u64) -> Body {
     let empty = || (RequestKind::Metadata(MetadataRequest::default().with_topics(Some(Vec::new()))), (1, 13));
     if call.work == Work::Refresh && admin.asks_controllers {
         return cluster::controllers_body();

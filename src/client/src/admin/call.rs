@@ -87,8 +87,8 @@ pub(super) struct CallError {
 }
 
 impl CallError {
-    pub(super) fn of(code: ErrorCode, message: Option<&str>) -> CallError {
-        CallError { error: JavaError::of(code, message), retriable: code.is_retriable() }
+    pub(super) fn from_code(code: ErrorCode, message: Option<&str>) -> CallError {
+        CallError { error: JavaError::from_error_code(code, message), retriable: code.is_retriable() }
     }
 
     pub(super) fn fatal(error: JavaError) -> CallError {

@@ -139,7 +139,7 @@ fn alter_body(
 fn whole(code: i16, message: Option<&str>) -> Answered {
     match ErrorCode::from_code(code) {
         ErrorCode::None => Ok(()),
-        error => Err(CallError::of(error, message)),
+        error => Err(CallError::from_code(error, message)),
     }
 }
 
@@ -198,7 +198,7 @@ fn read_cluster(cluster: &mut ClusterDescription, response: &DescribeClusterResp
 fn read_quorum(quorum: &mut QuorumInfo, response: &DescribeQuorumResponse) -> Answered {
     whole(response.error_code, response.error_message.as_deref())?;
     let Some(partition) = response.topics.first().and_then(|topic| topic.partitions.first()) else {
-        return Err(CallError::of(ErrorCode::UnknownServerError, None));
+        return Err(CallError::from_code(ErrorCode::UnknownServerError, None));
     };
     whole(partition.error_code, partition.error_message.as_deref())?;
     let time = |ms: i64| Some(ms).filter(|ms| *ms >= 0);

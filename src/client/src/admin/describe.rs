@@ -55,10 +55,10 @@ pub(super) fn modern(
                 classic.push(id.clone());
                 // These words say more than those of the old API; they stay if that does not know the group either.
                 if let Some(message) = group.error_message.as_deref() {
-                    insert(admin, call, id, Err(JavaError::of(error, Some(message))));
+                    insert(admin, call, id, Err(JavaError::from_error_code(error, Some(message))));
                 }
             }
-            error => insert(admin, call, id, Err(JavaError::of(error, group.error_message.as_deref()))),
+            error => insert(admin, call, id, Err(JavaError::from_error_code(error, group.error_message.as_deref()))),
         }
     }
     if let Some(operation) = call.operation.filter(|_| !classic.is_empty()) {
@@ -107,7 +107,7 @@ pub(super) fn classic(admin: &mut Admin, call: &Call, response: &DescribeGroupsR
             continue;
         }
         if !error.is_none() {
-            let failure = CallError::of(error, group.error_message.as_deref());
+            let failure = CallError::from_code(error, group.error_message.as_deref());
             super::groups::fail_group(admin, call, &id, failure)?;
             continue;
         }

@@ -83,7 +83,7 @@ pub(super) fn found(
             (_, error) if error.is_retriable() => again.push(id.clone()),
             (answer, error) => {
                 let message = answer.and_then(|c| c.error_message.as_deref());
-                fail_group(admin, call, id, CallError::of(error, message))?;
+                fail_group(admin, call, id, CallError::from_code(error, message))?;
             }
         }
     }
@@ -91,8 +91,8 @@ pub(super) fn found(
     let request = admin.operations.get(&operation).map(|o| &o.request);
     let api = request.map_or("", |r| super::transactions::api_of(r).unwrap_or_else(|| api_of(r)));
     let one_by_one = matches!(request, Some(AdminRequest::FenceProducers { .. }));
-    let most = if one_by_one { 1 } else { usize::MAX };
-    let parts = by_node.iter().flat_map(|(node, ids)| ids.chunks(most).map(|ids| (*node, ids.to_vec())));
+    let max = if one_by_one { 1 } else { usize::MAX };
+    let parts = by_node.iter().flat_map(|(node, ids)| ids.chunks(max).map(|ids| (*node, ids.to_vec())));
     for (node, ids) in parts {
         let name = format!("{}(api={api})", base_name(call));
         admin.add_call(operation, name, Target::Node(node), Work::OnCoordinator(ids, false), Time::ZERO);
@@ -204,7 +204,7 @@ pub(super) fn answered(
         return Ok(());
     }
     if error == ErrorCode::CoordinatorLoadInProgress {
-        return Err(CallError::of(error, None));
+        return Err(CallError::from_code(error, None));
     }
     match response {
         ResponseKind::ConsumerGroupDescribe(response) => describe::modern(admin, call, asked, response),
@@ -230,7 +230,7 @@ pub(super) fn answered(
         }
         ResponseKind::OffsetDelete(response) => {
             if !error.is_none() {
-                return Err(CallError { retriable: false, ..CallError::of(error, None) });
+                return Err(CallError { retriable: false, ..CallError::from_code(error, None) });
             }
             let Some((_, AdminResponse::GroupOffsetsDeleted(each))) = admin.answer_of(call) else { return Ok(()) };
             for topic in &response.topics {
@@ -273,7 +273,7 @@ fn offsets_listed(admin: &mut Admin, call: &Call, response: &OffsetFetchResponse
     let Some(group) = response.groups.first() else { return Ok(()) };
     let error = ErrorCode::from_code(group.error_code);
     if !error.is_none() {
-        return Err(CallError::of(error, None));
+        return Err(CallError::from_code(error, None));
     }
     let Some((_, AdminResponse::GroupOffsets(offsets))) = admin.answer_of(call) else { return Ok(()) };
     for topic in &group.topics {
@@ -297,7 +297,7 @@ fn offsets_listed(admin: &mut Admin, call: &Call, response: &OffsetFetchResponse
 pub(super) fn brokers_found(admin: &mut Admin, call: &Call, response: &MetadataResponse) -> Answered {
     admin.network.metadata.set_nodes(response);
     if response.brokers.is_empty() {
-        return Err(CallError::of(
+        return Err(CallError::from_code(
             ErrorCode::BrokerNotAvailable,
             Some("Metadata fetch failed due to missing broker list"),
         ));
@@ -351,14 +351,14 @@ pub(super) fn broker_answered(admin: &mut Admin, call: &Call, broker: i32, respo
             }
             Ok(())
         }
-        _ => Err(CallError::of(ErrorCode::UnknownServerError, None)),
+        _ => Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
     }
 }
 
 fn groups_listed(admin: &mut Admin, call: &Call, response: &ListGroupsResponse) -> Answered {
     let error = ErrorCode::from_code(response.error_code);
     if matches!(error, ErrorCode::CoordinatorLoadInProgress | ErrorCode::CoordinatorNotAvailable) {
-        return Err(CallError::of(error, None));
+        return Err(CallError::from_code(error, None));
     }
     let Some((AdminRequest::ListGroups { protocol_types, .. }, AdminResponse::Groups { groups, errors })) =
         admin.answer_of(call)
@@ -366,7 +366,7 @@ fn groups_listed(admin: &mut Admin, call: &Call, response: &ListGroupsResponse) 
         return Ok(());
     };
     if !error.is_none() {
-        errors.push(JavaError::of(error, None));
+        errors.push(JavaError::from_error_code(error, None));
         return Ok(());
     }
     let wanted = |g: &&ottla_wire::messages::list_groups_response::ListedGroup| {

@@ -75,11 +75,11 @@ pub(super) fn found(
         let error = topic.map_or(ErrorCode::UnknownTopicOrPartition, |t| ErrorCode::from_code(t.error_code));
         if let Some((logged, why)) = topic_error(error, &partition.topic, lists_offsets) {
             if failed.insert(partition.topic.as_str()) {
-                let cause = JavaError::of(error, None);
+                let cause = JavaError::from_error_code(error, None);
                 admin.network.log.error(LEADERS_LOGGER, format!("{logged}\n{cause}"));
             }
             let text = format!("Failed to fetch metadata for partition {partition} {why}");
-            fail(admin, call, partition, JavaError::of(error, Some(&text)));
+            fail(admin, call, partition, JavaError::from_error_code(error, Some(&text)));
             continue;
         }
         let found = topic.and_then(|t| t.partitions.iter().find(|p| p.partition_index == partition.partition));
@@ -193,7 +193,7 @@ pub(super) fn answered(
                 let found = topic.and_then(|t| t.partitions.iter().find(|p| p.partition_index == partition.partition));
                 found.map(|p| (p.error_code, p.low_watermark, -1, -1))
             }
-            _ => return Err(CallError::of(ErrorCode::UnknownServerError, None)),
+            _ => return Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
         };
         let Some((code, offset, timestamp_ms, epoch)) = result else {
             let text = format!("The response from broker did not contain a result for topic partition {partition}");
@@ -213,7 +213,7 @@ pub(super) fn answered(
                     "{request} request for topic partition {partition} failed due to an unexpected error {name}"
                 );
                 admin.network.log.error(logger, text);
-                fail(admin, call, partition, JavaError::of(error, None));
+                fail(admin, call, partition, JavaError::from_error_code(error, None));
             }
         }
     }

@@ -175,7 +175,7 @@ fn acls(request: &AdminRequest) -> Option<Body> {
 fn whole(code: i16, message: Option<&str>) -> Answered {
     match ErrorCode::from_code(code) {
         ErrorCode::None => Ok(()),
-        error => Err(CallError::of(error, message)),
+        error => Err(CallError::from_code(error, message)),
     }
 }
 

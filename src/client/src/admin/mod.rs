@@ -6,7 +6,7 @@ mod call;
 mod cluster;
 mod configs;
 mod describe;
-mod engine;
+mod dispatch;
 mod groups;
 mod leaders;
 mod log_dirs;
@@ -25,9 +25,9 @@ pub use request::{
     NewPartitions, NewTopic, OffsetSpec, QuotaMatch,
 };
 pub use response::{
-    AdminEvent, AdminResponse, ClusterDescription, ConfigEntry, ConfigSource, CreatedTopic, Each, FeatureMetadata,
+    AdminEvent, AdminResponse, ClusterDescription, ConfigEntry, ConfigSource, CreatedTopic, FeatureMetadata,
     GroupDescription, GroupListing, ListedOffset, LogDir, MemberDescription, PartitionDescription,
-    PartitionReassignment, ProducerState, QuorumInfo, QuorumReplica, QuotaEntry, ReplicaInfo, SharePosition,
+    PartitionReassignment, ProducerState, QuorumInfo, QuorumReplica, QuotaEntry, ReplicaInfo, ResultMap, SharePosition,
     TopicDescription, TopicListing, TransactionDescription, TransactionListing,
 };
 
@@ -39,6 +39,9 @@ use ottla_wire::config::ConfigKind;
 use ottla_world::{Context, Input, Resolver, Time};
 use refresh::Refresh;
 use std::collections::BTreeMap;
+
+#[allow(deprecated)]
+pub use crate::compat::Each;
 
 /// An admin client inside a process (Kafka's `KafkaAdminClient`).
 ///

@@ -16,7 +16,7 @@ pub struct AdminEvent {
 }
 
 /// An answer, or the error of this one thing.
-pub type Each<K, V> = BTreeMap<K, Result<V, JavaError>>;
+pub type ResultMap<K, V> = BTreeMap<K, Result<V, JavaError>>;
 
 /// Answers, each to the request of the same name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,28 +24,28 @@ pub enum AdminResponse {
     /// By name.
     Topics(BTreeMap<String, TopicListing>),
     /// By name.
-    TopicDescriptions(Each<String, TopicDescription>),
+    TopicDescriptions(ResultMap<String, TopicDescription>),
     /// By id.
-    TopicDescriptionsById(Each<Uuid, TopicDescription>),
+    TopicDescriptionsById(ResultMap<Uuid, TopicDescription>),
     /// By name.
-    TopicsCreated(Each<String, CreatedTopic>),
+    TopicsCreated(ResultMap<String, CreatedTopic>),
     /// By name.
-    TopicsDeleted(Each<String, ()>),
+    TopicsDeleted(ResultMap<String, ()>),
     /// By topic.
-    PartitionsCreated(Each<String, ()>),
+    PartitionsCreated(ResultMap<String, ()>),
     /// By resource.
-    Configs(Each<ConfigResource, Vec<ConfigEntry>>),
+    Configs(ResultMap<ConfigResource, Vec<ConfigEntry>>),
     /// By resource.
-    ConfigsAltered(Each<ConfigResource, ()>),
+    ConfigsAltered(ResultMap<ConfigResource, ()>),
     /// By partition.
-    Offsets(Each<TopicPartition, ListedOffset>),
+    Offsets(ResultMap<TopicPartition, ListedOffset>),
     /// By partition; those that needed no election are errors (`ElectionNotNeededException`), but absent when all
     /// partitions were asked for.
-    LeadersElected(Each<TopicPartition, ()>),
+    LeadersElected(ResultMap<TopicPartition, ()>),
     /// Those that are being moved.
     Reassignments(BTreeMap<TopicPartition, PartitionReassignment>),
     /// By partition.
-    ReassignmentsAltered(Each<TopicPartition, ()>),
+    ReassignmentsAltered(ResultMap<TopicPartition, ()>),
     /// The cluster.
     Cluster(ClusterDescription),
     /// The groups in the brokers' order, and the errors of brokers that could not be asked.
@@ -56,31 +56,31 @@ pub enum AdminResponse {
         errors: Vec<JavaError>,
     },
     /// By group.
-    GroupDescriptions(Each<String, GroupDescription>),
+    GroupDescriptions(ResultMap<String, GroupDescription>),
     /// Committed offsets by partition; `None` where nothing is committed (only for partitions asked for).
     GroupOffsets(BTreeMap<TopicPartition, Option<OffsetAndMetadata>>),
     /// By partition.
-    GroupOffsetsAltered(Each<TopicPartition, ()>),
+    GroupOffsetsAltered(ResultMap<TopicPartition, ()>),
     /// By partition.
-    GroupOffsetsDeleted(Each<TopicPartition, ()>),
+    GroupOffsetsDeleted(ResultMap<TopicPartition, ()>),
     /// By group.
-    GroupsDeleted(Each<String, ()>),
+    GroupsDeleted(ResultMap<String, ()>),
     /// Where a share group stands, by partition; `None` where nobody has read.
     SharePositions(BTreeMap<TopicPartition, Option<SharePosition>>),
     /// By topic.
-    ShareGroupOffsetsDeleted(Each<String, ()>),
+    ShareGroupOffsetsDeleted(ResultMap<String, ()>),
     /// By partition: the new log start.
-    RecordsDeleted(Each<TopicPartition, i64>),
+    RecordsDeleted(ResultMap<TopicPartition, i64>),
     /// By partition.
-    ReplicaLogDirsAltered(Each<TopicPartition, ()>),
+    ReplicaLogDirsAltered(ResultMap<TopicPartition, ()>),
     /// By broker: directories by path.
-    LogDirs(Each<i32, BTreeMap<String, LogDir>>),
+    LogDirs(ResultMap<i32, BTreeMap<String, LogDir>>),
     /// The controllers' quorum.
     Quorum(QuorumInfo),
     /// The cluster's features.
     Features(FeatureMetadata),
     /// By feature.
-    FeaturesUpdated(Each<String, ()>),
+    FeaturesUpdated(ResultMap<String, ()>),
     /// Entities with their quotas.
     ClientQuotas(Vec<QuotaEntry>),
     /// How users' passwords are hashed: mechanism and iterations, in the order of the answer; users who have none are left out.
@@ -88,15 +88,15 @@ pub enum AdminResponse {
     /// What has settings.
     ConfigResources(Vec<ConfigResource>),
     /// By broker.
-    Transactions(Each<i32, Vec<TransactionListing>>),
+    Transactions(ResultMap<i32, Vec<TransactionListing>>),
     /// By transactional id.
-    TransactionDescriptions(Each<String, TransactionDescription>),
+    TransactionDescriptions(ResultMap<String, TransactionDescription>),
     /// By partition: the producers that wrote there lately.
-    Producers(Each<TopicPartition, Vec<ProducerState>>),
+    Producers(ResultMap<TopicPartition, Vec<ProducerState>>),
     /// By partition.
-    TransactionAborted(Each<TopicPartition, ()>),
+    TransactionAborted(ResultMap<TopicPartition, ()>),
     /// By transactional id.
-    ProducersFenced(Each<String, ()>),
+    ProducersFenced(ResultMap<String, ()>),
     /// API keys with their lowest and highest versions.
     ApiVersions(Vec<(i16, i16, i16)>),
     /// It is done.

@@ -76,7 +76,7 @@ pub(super) fn errors(response: &ResponseKind) -> Vec<i16> {
 fn refused(code: i16, message: Option<&str>) -> Answered {
     match ErrorCode::from_code(code) {
         ErrorCode::None => Ok(()),
-        error => Err(CallError { retriable: false, ..CallError::of(error, message) }),
+        error => Err(CallError { retriable: false, ..CallError::from_code(error, message) }),
     }
 }
 
@@ -106,7 +106,7 @@ pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) 
                 all.insert(topic.topic_name.to_string(), each(topic.error_code, topic.error_message.as_deref()));
             }
         }
-        _ => return Err(CallError::of(ErrorCode::UnknownServerError, None)),
+        _ => return Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
     }
     Ok(())
 }

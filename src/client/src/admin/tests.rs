@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::TopicPartition;
-use crate::testing::{AdminTool, Bench, Say, Topics};
+use crate::testing::{AdminTool, Bench, Override, Topics};
 use ottla_wire::{ApiKey, ErrorCode};
 
-fn bench(brokers: i32, say: Vec<Say>) -> Bench {
+fn bench(brokers: i32, say: Vec<Override>) -> Bench {
     let topics = Topics::from([("t".to_owned(), vec![1, 2]), ("u".to_owned(), vec![1, -1])]);
     Bench::new(brokers, &topics, say)
 }
@@ -17,7 +17,7 @@ fn create(name: &str) -> AdminRequest {
 
 #[test]
 fn lists_describes_and_creates_topics() {
-    let mut bench = bench(2, vec![Say::Error(ApiKey::CreateTopics, 0, ErrorCode::NotController)]);
+    let mut bench = bench(2, vec![Override::Error(ApiKey::CreateTopics, 0, ErrorCode::NotController)]);
     let names = ["u", "t", "nope"].map(str::to_owned).to_vec();
     let requests = vec![
         AdminRequest::ListTopics { list_internal: false },
@@ -66,7 +66,7 @@ fn without_a_broker_calls_time_out_waiting_for_a_node() {
 
 #[test]
 fn a_call_that_nobody_answers_ends_at_its_deadline() {
-    let mut bench = bench(1, vec![Say::Nothing(ApiKey::CreateTopics, 0)]);
+    let mut bench = bench(1, vec![Override::Nothing(ApiKey::CreateTopics, 0)]);
     let pid = bench.start(AdminTool::new(&[], vec![create("new")]));
     bench.until_ms(59_000);
     assert!(bench.tool::<AdminTool>(pid).events.is_empty());
@@ -86,7 +86,7 @@ fn a_call_that_nobody_answers_ends_at_its_deadline() {
 
 #[test]
 fn leaders_are_found_and_a_leaderless_partition_alone_times_out() {
-    let mut bench = bench(2, vec![Say::Error(ApiKey::ListOffsets, 0, ErrorCode::NotLeaderOrFollower)]);
+    let mut bench = bench(2, vec![Override::Error(ApiKey::ListOffsets, 0, ErrorCode::NotLeaderOrFollower)]);
     let partition = |topic: &str, p| TopicPartition::new(topic, p);
     let partitions = [partition("t", 0), partition("t", 1), partition("u", 1)].map(|p| (p, OffsetSpec::Latest));
     let request = AdminRequest::ListOffsets { partitions: partitions.into(), read_committed: false };
@@ -144,7 +144,7 @@ fn a_broker_answers_for_its_own_settings() {
 
 #[test]
 fn a_controllers_port_is_no_broker() {
-    let mut bench = bench(1, vec![Say::Controller]);
+    let mut bench = bench(1, vec![Override::Controller]);
     let pid = bench.start(AdminTool::new(&[], vec![AdminRequest::ListTopics { list_internal: true }]));
     bench.until_ms(1000);
     let tool: &AdminTool = bench.tool(pid);

@@ -127,7 +127,7 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
         }
         (AdminResponse::TopicsCreated(each), ResponseKind::CreateTopics(response)) => {
             if response.topics.iter().any(|t| t.error_code == ErrorCode::NotController.code()) {
-                return Some(Err(CallError::of(ErrorCode::NotController, None)));
+                return Some(Err(CallError::from_code(ErrorCode::NotController, None)));
             }
             for t in &response.topics {
                 let created = CreatedTopic {
@@ -141,7 +141,7 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
         }
         (AdminResponse::TopicsDeleted(each), ResponseKind::DeleteTopics(response)) => {
             if response.responses.iter().any(|t| t.error_code == ErrorCode::NotController.code()) {
-                return Some(Err(CallError::of(ErrorCode::NotController, None)));
+                return Some(Err(CallError::from_code(ErrorCode::NotController, None)));
             }
             for t in &response.responses {
                 let name = t.name.as_ref().map(|name| name.to_string()).unwrap_or_default();
@@ -150,7 +150,7 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
         }
         (AdminResponse::PartitionsCreated(each), ResponseKind::CreatePartitions(response)) => {
             if response.results.iter().any(|t| t.error_code == ErrorCode::NotController.code()) {
-                return Some(Err(CallError::of(ErrorCode::NotController, None)));
+                return Some(Err(CallError::from_code(ErrorCode::NotController, None)));
             }
             for t in &response.results {
                 each.insert(t.name.to_string(), result(t.error_code, t.error_message.as_deref()));

@@ -140,7 +140,7 @@ pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) 
             let error = ErrorCode::from_code(response.error_code);
             // CONCURRENT_TRANSACTIONS: what the producer left open is being aborted.
             if error.is_retriable() {
-                return Some(Err(CallError::of(error, None)));
+                return Some(Err(CallError::from_code(error, None)));
             }
             let result = JavaError::from_code(response.error_code, None).map_or(Ok(()), Err);
             if let (Some((_, A::ProducersFenced(each))), Some(id)) = (admin.answer_of(call), ids.first()) {
@@ -154,7 +154,7 @@ pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) 
             let code = rows.map(|row| row.error_code).next().unwrap_or(ErrorCode::UnknownServerError.code());
             let error = ErrorCode::from_code(code);
             if error.is_retriable() {
-                return Some(Err(CallError::of(error, None)));
+                return Some(Err(CallError::from_code(error, None)));
             }
             let result = JavaError::from_code(code, None).map_or(Ok(()), Err);
             if let Some((_, A::TransactionAborted(each))) = admin.answer_of(call) {
@@ -171,7 +171,7 @@ const LIST_LOGGER: &str = "org.apache.kafka.clients.admin.internals.ListTransact
 fn listed(admin: &mut Admin, call: &Call, broker: i32, response: &ListTransactionsResponse) -> Answered {
     let error = ErrorCode::from_code(response.error_code);
     if matches!(error, ErrorCode::CoordinatorLoadInProgress | ErrorCode::CoordinatorNotAvailable) {
-        return Err(CallError::of(error, None));
+        return Err(CallError::from_code(error, None));
     }
     let listing = |state: &ottla_wire::messages::list_transactions_response::TransactionState| TransactionListing {
         transactional_id: state.transactional_id.to_string(),
@@ -186,7 +186,7 @@ fn listed(admin: &mut Admin, call: &Call, broker: i32, response: &ListTransactio
                 "The `ListTransactions` request sent to broker {broker} failed because of an unexpected error {name}"
             ));
             let text = format!("ListTransactions request sent to broker {broker} failed with an unexpected exception");
-            Err(JavaError::of(error, Some(&text)))
+            Err(JavaError::from_error_code(error, Some(&text)))
         }
     };
     if let Some((_, A::Transactions(each))) = admin.answer_of(call) {
@@ -216,17 +216,17 @@ fn described(admin: &mut Admin, call: &Call, response: &DescribeTransactionsResp
                     partitions: partitions.collect(),
                 })
             }
-            ErrorCode::CoordinatorLoadInProgress => return Err(CallError::of(error, None)),
+            ErrorCode::CoordinatorLoadInProgress => return Err(CallError::from_code(error, None)),
             ErrorCode::TransactionalIdNotFound => {
                 let text = format!(
                     "DescribeTransactions request for transactionalId `{id}` failed because the ID could not be found"
                 );
-                Err(JavaError::of(error, Some(&text)))
+                Err(JavaError::from_error_code(error, Some(&text)))
             }
             error => {
                 let text =
                     format!("DescribeTransactions request for transactionalId `{id}` failed due to unexpected error");
-                Err(JavaError::of(error, Some(&text)))
+                Err(JavaError::from_error_code(error, Some(&text)))
             }
         };
         if let Some((_, A::TransactionDescriptions(each))) = admin.answer_of(call) {
@@ -241,7 +241,7 @@ fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersRespons
         for row in &topic.partitions {
             let error = ErrorCode::from_code(row.error_code);
             if error == ErrorCode::NotLeaderOrFollower || error.is_retriable() {
-                return Err(CallError::of(error, None));
+                return Err(CallError::from_code(error, None));
             }
             let producer = |p: &ottla_wire::messages::describe_producers_response::ProducerState| ProducerState {
                 producer_id: p.producer_id.0,

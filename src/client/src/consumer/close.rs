@@ -2,7 +2,7 @@
 //! the connections close, all within 30 seconds (Kafka's `KafkaConsumer.close`).
 
 use super::commit::{Commit, CommitKind};
-use super::{Asked, Consumer};
+use super::{Consumer, PendingRequest};
 use ottla_world::{Context, Time};
 use std::collections::BTreeSet;
 
@@ -68,7 +68,7 @@ impl Consumer {
             }
         }
         if let Closing::Leaving(deadline) = self.closing {
-            let waits = |asked: &Asked| matches!(asked, Asked::Leave | Asked::Commit(_));
+            let waits = |asked: &PendingRequest| matches!(asked, PendingRequest::Leave | PendingRequest::Commit(_));
             if !self.asked.values().any(waits) || deadline <= now {
                 self.network.close(cx);
                 self.asked.clear();

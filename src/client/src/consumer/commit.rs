@@ -4,7 +4,7 @@
 use super::coordinator::{LOGGER, MemberState};
 use super::record::{ConsumerEvent, OffsetAndMetadata};
 use super::subscription::FetchState;
-use super::{Asked, Consumer};
+use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
 use crate::{JavaError, TopicPartition};
 use ottla_wire::{
@@ -121,13 +121,13 @@ impl Consumer {
             return self.commit_ended(cx, commit, Some((error, false)));
         }
         if !self.ensure_coordinator(cx) {
-            let error = JavaError::of(ErrorCode::CoordinatorNotAvailable, None);
+            let error = JavaError::from_error_code(ErrorCode::CoordinatorNotAvailable, None);
             return self.commit_ended(cx, commit, Some((error, true)));
         }
         let Some(node) = self.coordinator.node.clone() else { return };
         let body = self.commit_request(&commit.offsets, managed);
         let oldest = if self.config.is_consumer_protocol { 9 } else { 2 };
-        self.ask(cx, &node, RequestKind::OffsetCommit(body), (oldest, 9), Asked::Commit(commit));
+        self.ask(cx, &node, RequestKind::OffsetCommit(body), (oldest, 9), PendingRequest::Commit(commit));
     }
 
     fn commit_request(&self, offsets: &Offsets, managed: bool) -> OffsetCommitRequest {
@@ -157,7 +157,7 @@ impl Consumer {
     pub(super) fn commit_answered(&mut self, cx: &mut Context<'_>, commit: Commit, outcome: &Outcome) {
         let Outcome::Response(response) = outcome else {
             self.coordinator_lost(cx, true);
-            let error = JavaError::of(ErrorCode::NetworkException, None);
+            let error = JavaError::from_error_code(ErrorCode::NetworkException, None);
             return self.commit_ended(cx, commit, Some((error, true)));
         };
         let ResponseKind::OffsetCommit(response) = response.as_ref() else { return };
@@ -188,7 +188,7 @@ impl Consumer {
         match error {
             ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator | ErrorCode::RequestTimedOut => {
                 self.coordinator_lost(cx, false);
-                (JavaError::of(error, None), true)
+                (JavaError::from_error_code(error, None), true)
             }
             ErrorCode::RebalanceInProgress => {
                 self.coordinator.request_rejoin("offset commit failed since group is already rebalancing");
@@ -205,7 +205,7 @@ impl Consumer {
             | ErrorCode::OffsetMetadataTooLarge
             | ErrorCode::InvalidCommitOffsetSize
             | ErrorCode::CoordinatorLoadInProgress
-            | ErrorCode::UnknownTopicOrPartition => (JavaError::of(error, None), error.is_retriable()),
+            | ErrorCode::UnknownTopicOrPartition => (JavaError::from_error_code(error, None), error.is_retriable()),
             _ => {
                 let text = format!("Unexpected error in commit: {}", error.message());
                 (JavaError::new("org.apache.kafka.common.KafkaException", text), false)
@@ -331,7 +331,7 @@ impl Consumer {
         }
         let body = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(true);
         self.coordinator.fetching_committed = true;
-        self.ask(cx, &node, RequestKind::OffsetFetch(body), (1, 9), Asked::Committed(waiting));
+        self.ask(cx, &node, RequestKind::OffsetFetch(body), (1, 9), PendingRequest::Committed(waiting));
     }
 
     fn reset_initializing(&mut self, asked: &[TopicPartition]) {

@@ -3,9 +3,9 @@
 //! `AbstractCoordinator`).
 
 use super::assignor::Assignor;
-use super::join::Leading;
+use super::join::PendingAssignment;
 use super::protocol::LastAssignment;
-use super::{Asked, Consumer};
+use super::{Consumer, PendingRequest};
 use crate::network::{Outcome, coordinator_node_id};
 use crate::{JavaError, Node};
 use ottla_fact::{Fact, MemberFact, MissedDeadline};
@@ -21,7 +21,7 @@ pub(super) const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.Con
 /// The class that looks for the coordinator of members of consumer groups.
 const MANAGER: &str = "org.apache.kafka.clients.consumer.internals.CoordinatorRequestManager";
 /// How often those say that they have none, in milliseconds.
-const TOLD_EVERY_MS: u64 = 60_000;
+const LOG_INTERVAL_MS: u64 = 60_000;
 
 /// Where a member is in its group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub(crate) struct Coordinator {
     find_attempts: u32,
     /// Since when there is none, and how long that was when it was told last.
     missing_since: Option<Time>,
-    told_ms: u64,
+    logged_ms: u64,
     pub(crate) state: MemberState,
     pub(crate) generation: i32,
     pub(crate) member_id: String,
@@ -58,7 +58,7 @@ pub(crate) struct Coordinator {
     pub(super) prepare_deadline: Time,
     pub(super) join_in_flight: bool,
     pub(super) join_retry_at: Time,
-    pub(super) leading: Option<Leading>,
+    pub(super) leading: Option<PendingAssignment>,
     /// Partition counts the leader assigned by.
     pub(super) snapshot: Option<BTreeMap<String, i32>>,
     pub(super) joined_topics: Option<BTreeSet<String>>,
@@ -81,7 +81,7 @@ impl Coordinator {
             find_retry_at: Time::ZERO,
             find_attempts: 0,
             missing_since: None,
-            told_ms: 0,
+            logged_ms: 0,
             state: MemberState::Unjoined,
             generation: -1,
             member_id: String::new(),
@@ -173,7 +173,7 @@ impl Consumer {
         let group = self.config.group_id.clone().unwrap_or_default();
         let body = FindCoordinatorRequest::default().with_key_type(0).with_coordinator_keys(vec![str_bytes(&group)]);
         self.coordinator.finding = true;
-        self.ask(cx, &node, RequestKind::FindCoordinator(body), (1, 6), Asked::FindCoordinator);
+        self.ask(cx, &node, RequestKind::FindCoordinator(body), (1, 6), PendingRequest::FindCoordinator);
         false
     }
 
@@ -189,8 +189,8 @@ impl Consumer {
     fn tell_missing(&mut self, now: Time) {
         let since = *self.coordinator.missing_since.get_or_insert(now);
         let ms = now.since(since) / 1000;
-        if self.config.is_consumer_protocol && ms / TOLD_EVERY_MS > self.coordinator.told_ms / TOLD_EVERY_MS {
-            self.coordinator.told_ms = ms;
+        if self.config.is_consumer_protocol && ms / LOG_INTERVAL_MS > self.coordinator.logged_ms / LOG_INTERVAL_MS {
+            self.coordinator.logged_ms = ms;
             let text = format!("Consumer has been disconnected from the group coordinator for {ms}ms");
             self.network.log.warn(MANAGER, text);
         }
@@ -223,7 +223,7 @@ impl Consumer {
                 self.find_later(cx);
             }
             error => {
-                self.fail(JavaError::of(error, answer.error_message.as_deref()));
+                self.fail(JavaError::from_error_code(error, answer.error_message.as_deref()));
                 self.find_later(cx);
             }
         }
@@ -232,7 +232,7 @@ impl Consumer {
     /// The coordinator has to be found anew (`markCoordinatorUnknown`).
     pub(super) fn coordinator_lost(&mut self, cx: &mut Context<'_>, disconnected: bool) {
         let Some(node) = self.coordinator.node.take() else { return };
-        (self.coordinator.missing_since, self.coordinator.told_ms) = (Some(cx.now()), 0);
+        (self.coordinator.missing_since, self.coordinator.logged_ms) = (Some(cx.now()), 0);
         if disconnected {
             let backoff_ms = self.config.retry.draw_ms(cx.rng(), self.coordinator.find_attempts);
             self.coordinator.find_attempts = self.coordinator.find_attempts.saturating_add(1);
@@ -318,7 +318,7 @@ impl Consumer {
         self.coordinator.heartbeat_in_flight = true;
         self.coordinator.heartbeat_at = cx.now().plus_millis(self.config.heartbeat_interval_ms);
         let generation = self.coordinator.generation;
-        self.ask(cx, &node, RequestKind::Heartbeat(body), (0, 4), Asked::Heartbeat(generation));
+        self.ask(cx, &node, RequestKind::Heartbeat(body), (0, 4), PendingRequest::Heartbeat(generation));
     }
 
     /// Takes the answer to a heartbeat of this generation.
@@ -361,7 +361,7 @@ impl Consumer {
                     LOGGER,
                     format!("Caught fenced group.instance.id Optional[{instance}] error in heartbeat thread"),
                 );
-                self.coordinator.failed = Some(JavaError::of(error, None));
+                self.coordinator.failed = Some(JavaError::from_error_code(error, None));
             }
             _ => {}
         }

@@ -4,7 +4,7 @@
 use super::collect::Fetched;
 use super::session::topics_of;
 use super::subscription::{FetchState, PartitionState};
-use super::{Asked, Consumer};
+use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
 use crate::{Node, TopicPartition};
 use ottla_wire::{
@@ -117,7 +117,7 @@ impl Consumer {
         let timeout_ms = self.config.request_timeout_ms;
         let tag = self.mailbox.send(cx, &mut self.network, node, body, (version, version), timeout_ms);
         self.fetching.insert(node.id, tag);
-        self.asked.insert(tag, Asked::Fetch(node.id, from));
+        self.asked.insert(tag, PendingRequest::Fetch(node.id, from));
     }
 
     /// Takes the end of a fetch; what it brought waits to be handed out.

@@ -2,7 +2,7 @@
 //! answered, and all when the member joins or an answer is missing (Kafka's `ConsumerHeartbeatRequestManager`).
 
 use super::membership::{LocalAssignment, MEMBERSHIP_LOGGER, Phase};
-use super::{Asked, Consumer};
+use super::{Consumer, PendingRequest};
 use crate::JavaError;
 use crate::network::Outcome;
 use ottla_wire::{
@@ -90,7 +90,7 @@ impl Consumer {
         self.membership.in_flight = true;
         self.membership.next_heartbeat = now.plus_millis(self.membership.interval_ms);
         let stay = self.membership.stay;
-        self.ask(cx, &node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), Asked::Beat(stay));
+        self.ask(cx, &node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), PendingRequest::Beat(stay));
     }
 
     fn heartbeat_request(&mut self) -> ConsumerGroupHeartbeatRequest {
@@ -138,7 +138,7 @@ impl Consumer {
                 .with_member_id(str_bytes(&self.coordinator.member_id))
                 .with_member_epoch(epoch)
                 .with_instance_id(self.config.group_instance_id.as_deref().map(str_bytes));
-            self.ask(cx, node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), Asked::Leave);
+            self.ask(cx, node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), PendingRequest::Leave);
         }
         self.membership.phase = Phase::Outside;
         self.set_member_epoch(0);
@@ -219,7 +219,7 @@ impl Consumer {
                 let text =
                     format!("{REQUEST} failed due to unsupported version response on broker side: {NOT_SUPPORTED}");
                 self.network.log.error(LOGGER, text);
-                return self.fatal(JavaError::of(error, Some(NOT_SUPPORTED)));
+                return self.fatal(JavaError::from_error_code(error, Some(NOT_SUPPORTED)));
             }
             ErrorCode::InvalidRequest | ErrorCode::GroupMaxSizeReached | ErrorCode::UnsupportedAssignor => {
                 format!("{REQUEST} failed due to {error}: {message}")
@@ -234,6 +234,6 @@ impl Consumer {
             _ => format!("{REQUEST} failed due to unexpected error {error}: {message}"),
         };
         self.network.log.error(LOGGER, text);
-        self.fatal(JavaError::of(error, Some(message)));
+        self.fatal(JavaError::from_error_code(error, Some(message)));
     }
 }

@@ -6,7 +6,7 @@ use super::coordinator::{LOGGER, MemberState};
 use super::protocol::LastAssignment;
 use super::record::ConsumerEvent;
 use super::subscription::Kind;
-use super::{Asked, Consumer, protocol};
+use super::{Consumer, PendingRequest, protocol};
 use crate::network::Outcome;
 use crate::{JavaError, TopicPartition};
 use bytes::Bytes;
@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What the leader has to assign.
 #[derive(Clone, Debug)]
-pub(crate) struct Leading {
+pub(crate) struct PendingAssignment {
     assignor: Assignor,
     members: BTreeMap<String, MemberSubscription>,
     /// The metadata update that has to be passed first.
@@ -155,7 +155,7 @@ impl Consumer {
         self.coordinator.join_in_flight = true;
         let timeout_ms = self.config.request_timeout_ms.max(self.config.max_poll_interval_ms + 5000);
         let tag = self.mailbox.send(cx, &mut self.network, &node, RequestKind::JoinGroup(body), (5, 9), timeout_ms);
-        self.asked.insert(tag, Asked::Join);
+        self.asked.insert(tag, PendingRequest::Join);
     }
 
     /// Takes the answer to JoinGroup.
@@ -202,14 +202,14 @@ impl Consumer {
         let unknown = topics.iter().any(|topic| self.network.metadata.partition_count(topic).is_none());
         topics.into_iter().for_each(|topic| self.network.metadata.add_topic(topic, Time::MAX));
         let after_update = unknown.then(|| self.network.metadata.request_update_afresh());
-        self.coordinator.leading = Some(Leading { assignor, members, after_update });
+        self.coordinator.leading = Some(PendingAssignment { assignor, members, after_update });
         self.advance_leading(cx);
     }
 
     /// The leader assigns, once its metadata are fresh enough.
     fn advance_leading(&mut self, cx: &mut Context<'_>) {
         let version = self.network.metadata.update_version;
-        let is_fresh = |leading: &mut Leading| leading.after_update.is_none_or(|after| version > after);
+        let is_fresh = |leading: &mut PendingAssignment| leading.after_update.is_none_or(|after| version > after);
         let Some(leading) = self.coordinator.leading.take_if(is_fresh) else { return };
         if self.coordinator.state != MemberState::Completing {
             // A heartbeat has found meanwhile that the group went on without it: there is no generation to assign for.
@@ -238,7 +238,7 @@ impl Consumer {
             .with_protocol_name(self.coordinator.protocol.map(|assignor| str_bytes(assignor.name())))
             .with_assignments(assignments);
         let generation = self.coordinator.generation;
-        self.ask(cx, &node, RequestKind::SyncGroup(body), (5, 5), Asked::Sync(generation));
+        self.ask(cx, &node, RequestKind::SyncGroup(body), (5, 5), PendingRequest::Sync(generation));
     }
 
     /// Takes the answer to the SyncGroup of this generation.
@@ -340,7 +340,7 @@ impl Consumer {
         let (group, request) =
             (self.config.group_id.clone().unwrap_or_default(), if is_sync { "SyncGroup" } else { "JoinGroup" });
         let surprise = |text: String| JavaError::new("org.apache.kafka.common.KafkaException", text);
-        let (told, thrown) = match error {
+        let (message, thrown) = match error {
             ErrorCode::FencedInstanceId => {
                 let instance = self.config.group_instance_id.clone().unwrap_or_default();
                 let text = format!(
@@ -348,18 +348,18 @@ impl Consumer {
                      generation was {}",
                     self.coordinator.generation_text()
                 );
-                (Some(text), JavaError::of(error, None))
+                (Some(text), JavaError::from_error_code(error, None))
             }
             ErrorCode::GroupAuthorizationFailed => {
                 let text = format!("Not authorized to access group: {group}");
-                let told = format!("{request} failed due to fatal error: {}", error.message());
-                (Some(told).filter(|_| !is_sync), JavaError::of(error, Some(&text)))
+                let message = format!("{request} failed due to fatal error: {}", error.message());
+                (Some(message).filter(|_| !is_sync), JavaError::from_error_code(error, Some(&text)))
             }
             error if is_sync => (None, surprise(format!("Unexpected error from SyncGroup: {}", error.message()))),
             ErrorCode::UnsupportedVersion => {
                 let text = "JoinGroup failed due to unsupported version error. Please unset field group.instance.id and retry \
                             to see if the problem resolves";
-                (Some(text.to_owned()), JavaError::of(error, None))
+                (Some(text.to_owned()), JavaError::from_error_code(error, None))
             }
             ErrorCode::InconsistentGroupProtocol
             | ErrorCode::InvalidSessionTimeout
@@ -367,15 +367,15 @@ impl Consumer {
             | ErrorCode::GroupMaxSizeReached => {
                 let full = format!("Consumer group {group} already has the configured maximum number of members.");
                 let text = Some(full.as_str()).filter(|_| error == ErrorCode::GroupMaxSizeReached);
-                let told = format!("JoinGroup failed due to fatal error: {}", error.message());
-                (Some(told), JavaError::of(error, text))
+                let message = format!("JoinGroup failed due to fatal error: {}", error.message());
+                (Some(message), JavaError::from_error_code(error, text))
             }
             error => (
                 Some(format!("JoinGroup failed due to unexpected error: {}", error.message())),
                 surprise(format!("Unexpected error in join group response: {}", error.message())),
             ),
         };
-        if let Some(text) = told {
+        if let Some(text) = message {
             self.network.log.error(LOGGER, text);
         }
         thrown
@@ -396,7 +396,7 @@ impl Consumer {
             let body = LeaveGroupRequest::default()
                 .with_group_id(group_id(&self.config.group_id.clone().unwrap_or_default()))
                 .with_members(vec![member]);
-            self.ask(cx, node, RequestKind::LeaveGroup(body), (3, 5), Asked::Leave);
+            self.ask(cx, node, RequestKind::LeaveGroup(body), (3, 5), PendingRequest::Leave);
         }
         self.coordinator.reset(reason, true);
         self.coordinator.join_in_flight = false;

@@ -1,13 +1,13 @@
 //! A member of a consumer group (KIP-848) against a scripted coordinator: what it says and when, and what it makes of errors.
 
-use crate::testing::{Bench, ConsumerTool, Say, Topics};
+use crate::testing::{Bench, ConsumerTool, Override, Topics};
 use crate::{ConsumerEvent, TopicPartition};
 use ottla_wire::{ApiKey, ErrorCode, messages::ConsumerGroupHeartbeatRequest};
 use ottla_world::Pid;
 
 const BEAT: ApiKey = ApiKey::ConsumerGroupHeartbeat;
 
-fn start(say: Vec<Say>, settings: &[(&str, &str)], close_at_ms: Option<u64>) -> (Bench, Pid) {
+fn start(say: Vec<Override>, settings: &[(&str, &str)], close_at_ms: Option<u64>) -> (Bench, Pid) {
     let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1, 1])]), say);
     let own = [("group.id", "g"), ("client.id", "c"), ("group.protocol", "consumer")];
     let mut tool = ConsumerTool::new(&[&own[..], settings].concat());
@@ -55,7 +55,7 @@ fn a_static_member_says_that_it_will_be_back() {
 
 #[test]
 fn who_is_fenced_loses_its_partitions_and_joins_again() {
-    let (mut bench, pid) = start(vec![Say::Error(BEAT, 2, ErrorCode::FencedMemberEpoch)], &[], None);
+    let (mut bench, pid) = start(vec![Override::Error(BEAT, 2, ErrorCode::FencedMemberEpoch)], &[], None);
     bench.until_ms(6000);
     let kinds: Vec<&str> = bench
         .tool::<ConsumerTool>(pid)
@@ -75,8 +75,11 @@ fn who_is_fenced_loses_its_partitions_and_joins_again() {
 
 #[test]
 fn after_a_missing_answer_all_is_said_again() {
-    let (mut bench, _) =
-        start(vec![Say::Close(BEAT, 2), Say::Error(BEAT, 3, ErrorCode::CoordinatorLoadInProgress)], &[], None);
+    let (mut bench, _) = start(
+        vec![Override::Close(BEAT, 2), Override::Error(BEAT, 3, ErrorCode::CoordinatorLoadInProgress)],
+        &[],
+        None,
+    );
     bench.until_ms(8000);
 
     // The one that got no answer is not among them.
@@ -102,7 +105,7 @@ fn what_no_other_try_mends_is_told_in_javas_words() {
         ),
     ];
     for (error, words, class) in cases {
-        let (mut bench, pid) = start(vec![Say::Error(BEAT, 0, error)], &[], None);
+        let (mut bench, pid) = start(vec![Override::Error(BEAT, 0, error)], &[], None);
         bench.until_ms(3000);
         let tool: &ConsumerTool = bench.tool(pid);
         let texts = tool.texts();
@@ -115,11 +118,11 @@ fn what_no_other_try_mends_is_told_in_javas_words() {
 
 #[test]
 fn who_finds_no_coordinator_says_so_once_a_minute() {
-    let nobody = |nth| Say::Error(ApiKey::FindCoordinator, nth, ErrorCode::CoordinatorNotAvailable);
+    let nobody = |nth| Override::Error(ApiKey::FindCoordinator, nth, ErrorCode::CoordinatorNotAvailable);
     let (mut bench, pid) = start((0..1000).map(nobody).collect(), &[], None);
     bench.until_ms(150_000);
-    let told = bench.tool::<ConsumerTool>(pid).texts();
+    let events = bench.tool::<ConsumerTool>(pid).texts();
     let words = "WARN [Consumer clientId=c, groupId=g] Consumer has been disconnected from the group coordinator for ";
-    let minutes: Vec<&str> = told.iter().map(|line| &line.strip_prefix(words).unwrap_or(line)[..2]).collect();
-    assert_eq!(minutes, ["60", "12"], "{told:?}");
+    let minutes: Vec<&str> = events.iter().map(|line| &line.strip_prefix(words).unwrap_or(line)[..2]).collect();
+    assert_eq!(minutes, ["60", "12"], "{events:?}");
 }

@@ -30,7 +30,7 @@ pub(crate) use protocol::read_assignment;
 pub use protocol::{assigned_partitions, owned_partitions};
 pub use record::{ConsumerEvent, ConsumerRecord, OffsetAndMetadata, RecordTimestampType};
 
-use crate::network::{Completion, NetworkClient, mailbox::Mailbox, metadata::Wanted};
+use crate::network::{Completion, NetworkClient, metadata::Wanted, unsent::UnsentRequests};
 use crate::{ConsumerGroupMetadata, JavaError, LogLine, Node, TopicPartition, log::Log};
 use collect::Fetched;
 use commit::{Commit, CommitKind};
@@ -49,7 +49,7 @@ use subscription::{FetchState, Kind, SubscriptionState};
 
 /// A question that is on its way.
 #[derive(Clone, Debug)]
-enum Asked {
+enum PendingRequest {
     FindCoordinator,
     Join,
     /// In this generation.
@@ -78,8 +78,8 @@ pub struct Consumer {
     config: ConsumerConfig,
     metadata_max_age_ms: u64,
     network: NetworkClient,
-    mailbox: Mailbox,
-    asked: BTreeMap<u64, Asked>,
+    mailbox: UnsentRequests,
+    asked: BTreeMap<u64, PendingRequest>,
     subscription: SubscriptionState,
     coordinator: Coordinator,
     membership: Membership,
@@ -128,7 +128,7 @@ impl Consumer {
         Ok(Consumer {
             metadata_max_age_ms: common.metadata_max_age_ms,
             network,
-            mailbox: Mailbox::default(),
+            mailbox: UnsentRequests::default(),
             asked: BTreeMap::new(),
             subscription: SubscriptionState::new(config.reset),
             config,
@@ -456,7 +456,14 @@ impl Consumer {
         self.events.push(ConsumerEvent::Failed { error });
     }
 
-    fn ask(&mut self, cx: &mut Context<'_>, node: &Node, body: RequestKind, versions: (i16, i16), asked: Asked) {
+    fn ask(
+        &mut self,
+        cx: &mut Context<'_>,
+        node: &Node,
+        body: RequestKind,
+        versions: (i16, i16),
+        asked: PendingRequest,
+    ) {
         let timeout_ms = self.config.request_timeout_ms;
         let tag = self.mailbox.send(cx, &mut self.network, node, body, versions, timeout_ms);
         self.asked.insert(tag, asked);
@@ -466,17 +473,17 @@ impl Consumer {
         for Completion { tag, outcome, .. } in self.mailbox.take(&mut self.network) {
             let Some(asked) = self.asked.remove(&tag) else { continue };
             match asked {
-                Asked::FindCoordinator => self.coordinator_found(cx, &outcome),
-                Asked::Join => self.joined(cx, &outcome),
-                Asked::Sync(generation) => self.synced(cx, generation, &outcome),
-                Asked::Heartbeat(generation) => self.heartbeat_answered(cx, generation, &outcome),
-                Asked::Beat(stay) => self.beat_answered(cx, stay, &outcome),
-                Asked::Leave => {}
-                Asked::Commit(commit) => self.commit_answered(cx, commit, &outcome),
-                Asked::Committed(partitions) => self.committed_answered(cx, &partitions, &outcome),
-                Asked::ListOffsets(partitions) => self.offsets_listed(cx, &partitions, &outcome),
-                Asked::Epochs(partitions) => self.epochs_answered(cx, &partitions, &outcome),
-                Asked::Fetch(node, from) => self.fetched(cx, node, &from, &outcome),
+                PendingRequest::FindCoordinator => self.coordinator_found(cx, &outcome),
+                PendingRequest::Join => self.joined(cx, &outcome),
+                PendingRequest::Sync(generation) => self.synced(cx, generation, &outcome),
+                PendingRequest::Heartbeat(generation) => self.heartbeat_answered(cx, generation, &outcome),
+                PendingRequest::Beat(stay) => self.beat_answered(cx, stay, &outcome),
+                PendingRequest::Leave => {}
+                PendingRequest::Commit(commit) => self.commit_answered(cx, commit, &outcome),
+                PendingRequest::Committed(partitions) => self.committed_answered(cx, &partitions, &outcome),
+                PendingRequest::ListOffsets(partitions) => self.offsets_listed(cx, &partitions, &outcome),
+                PendingRequest::Epochs(partitions) => self.epochs_answered(cx, &partitions, &outcome),
+                PendingRequest::Fetch(node, from) => self.fetched(cx, node, &from, &outcome),
             }
         }
     }

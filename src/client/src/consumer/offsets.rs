@@ -3,7 +3,7 @@
 
 use super::config::Reset;
 use super::subscription::{FetchState, Position};
-use super::{Asked, Consumer};
+use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
 use crate::{JavaError, Node, TopicPartition};
 use ottla_wire::{
@@ -53,9 +53,9 @@ impl Consumer {
             let partitions: Vec<(TopicPartition, FetchState)> =
                 wanted.iter().map(|(partition, state, _)| (partition.clone(), *state)).collect();
             let (body, versions, asked) = if resets {
-                (self.list_offsets(cx, wanted), (1, 10), Asked::ListOffsets(partitions))
+                (self.list_offsets(cx, wanted), (1, 10), PendingRequest::ListOffsets(partitions))
             } else {
-                (self.epochs_request(wanted), (2, 4), Asked::Epochs(partitions))
+                (self.epochs_request(wanted), (2, 4), PendingRequest::Epochs(partitions))
             };
             let timeout_ms = self.config.request_timeout_ms;
             let tag = self.mailbox.send(cx, &mut self.network, &node, body, versions, timeout_ms);

@@ -1,13 +1,13 @@
 //! The consumer against a scripted broker: what it reads, from where, what it commits and what it logs.
 
 use super::*;
-use crate::testing::{Bench, ConsumerTool, ProducerTool, Say, Topics};
+use crate::testing::{Bench, ConsumerTool, Override, ProducerTool, Topics};
 use crate::{ConsumerEvent, ProducerRecord};
 use bytes::Bytes;
 use ottla_wire::{ApiKey, ErrorCode};
 use ottla_world::Pid;
 
-fn bench(say: Vec<Say>) -> Bench {
+fn bench(say: Vec<Override>) -> Bench {
     let topics = Topics::from([("t".to_owned(), vec![1, 1]), ("u".to_owned(), vec![1])]);
     Bench::new(1, &topics, say)
 }
@@ -118,7 +118,7 @@ fn no_fetch_leaves_out_what_is_not_handed_out_yet() {
 
 #[test]
 fn damaged_records_are_an_error_unless_nobody_looks() {
-    let mut bench = bench(vec![Say::Damaged]);
+    let mut bench = bench(vec![Override::Damaged]);
     write(&mut bench, 0, &[(0, "a")]);
     bench.until_ms(100);
     let read = |tool: &mut ConsumerTool| tool.consumer.assign(&partitions(&[0]));
@@ -149,8 +149,8 @@ fn an_offset_out_of_range_is_reset_or_an_error() {
 
 #[test]
 fn a_rebalance_revokes_commits_and_joins_again() {
-    let rebalance = Say::Error(ApiKey::Heartbeat, 0, ErrorCode::RebalanceInProgress);
-    let mut bench = bench(vec![rebalance, Say::Error(ApiKey::Heartbeat, 1, ErrorCode::UnknownMemberId)]);
+    let rebalance = Override::Error(ApiKey::Heartbeat, 0, ErrorCode::RebalanceInProgress);
+    let mut bench = bench(vec![rebalance, Override::Error(ApiKey::Heartbeat, 1, ErrorCode::UnknownMemberId)]);
     write(&mut bench, 0, &[(0, "a")]);
     bench.until_ms(100);
     let pid = start(&mut bench, &[("group.id", "g"), ("auto.offset.reset", "earliest")], subscribed);
@@ -260,7 +260,7 @@ fn errors_of_joining_and_what_becomes_of_them() {
     for (api, error, thrown, logged) in cases {
         // The first JoinGroup only hands out a member id.
         let nth = u32::from(*api == JoinGroup);
-        let mut bench = bench(vec![Say::Error(*api, nth, *error)]);
+        let mut bench = bench(vec![Override::Error(*api, nth, *error)]);
         let pid = start(&mut bench, &[("group.id", "g")], subscribed);
         bench.until_ms(900);
         let tool: &ConsumerTool = bench.tool(pid);

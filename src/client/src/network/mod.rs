@@ -5,9 +5,9 @@ pub(crate) mod backoff;
 pub(crate) mod bootstrap;
 mod connection;
 mod inputs;
-pub(crate) mod mailbox;
 pub(crate) mod metadata;
 mod refresh;
+pub(crate) mod unsent;
 
 use crate::{JavaError, Node, Sensor, Sensors, log::Log};
 use backoff::Backoff;

@@ -78,7 +78,7 @@ impl NetworkClient {
             let node = nodes[(offset + i) % nodes.len()];
             if self.can_send(now, node.id) {
                 let in_flight = self.in_flight(node.id);
-                if ready.is_none_or(|(least, _)| in_flight < least) {
+                if ready.is_none_or(|(min, _)| in_flight < min) {
                     ready = Some((in_flight, node));
                 }
             } else if self.nodes.get(&node.id).is_some_and(super::NodeConnection::is_connecting) {

@@ -3,7 +3,7 @@
 
 use super::batch::{BatchId, PLAIN_PPM, ProducerBatch, SentRecord};
 use super::config::ProducerConfig;
-use super::identity::Identity;
+use super::idempotence::IdempotenceState;
 use super::partitioner::StickyPartitioner;
 use super::transaction::Transaction;
 use crate::TopicPartition;
@@ -39,8 +39,8 @@ pub(crate) struct Ready {
 
 /// What decides whether a batch may leave: the sequences, and the transaction it belongs to.
 #[derive(Debug)]
-pub(crate) struct Account<'a> {
-    pub(crate) identity: Option<&'a mut Identity>,
+pub(crate) struct DrainContext<'a> {
+    pub(crate) identity: Option<&'a mut IdempotenceState>,
     pub(crate) transaction: Option<&'a Transaction>,
 }
 
@@ -222,11 +222,11 @@ impl Accumulator {
         &mut self,
         config: &ProducerConfig,
         metadata: &Metadata,
-        account: Account<'_>,
+        account: DrainContext<'_>,
         node: i32,
         now: Time,
     ) -> Vec<BatchId> {
-        let Account { mut identity, transaction } = account;
+        let DrainContext { mut identity, transaction } = account;
         let mut drained: Vec<BatchId> = Vec::new();
         let mut size = 0;
         for partition in self.partitions_from(self.resume_at.get(&node).cloned()) {

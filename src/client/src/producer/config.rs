@@ -171,12 +171,12 @@ fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) ->
 
 /// The delivery time-out, which cannot be shorter than one attempt.
 fn delivery_timeout_ms(s: &Settings<'_>, linger_ms: u64, request_ms: u64, delivery_ms: u64) -> Result<u64, JavaError> {
-    let least_ms = linger_ms.saturating_add(request_ms).min(2_147_483_647);
-    if delivery_ms >= least_ms {
+    let min_ms = linger_ms.saturating_add(request_ms).min(2_147_483_647);
+    if delivery_ms >= min_ms {
         return Ok(delivery_ms);
     }
     if !s.has("delivery.timeout.ms") {
-        return Ok(least_ms);
+        return Ok(min_ms);
     }
     let text = "delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms";
     let outer = JavaError::new("org.apache.kafka.common.KafkaException", "Failed to construct kafka producer");

@@ -2,13 +2,13 @@
 //! they were sent (with idempotence, the default).
 
 mod accumulator;
-mod answers;
 mod batch;
 mod config;
-mod identity;
+mod idempotence;
 mod metrics;
 mod partitioner;
 mod record;
+mod responses;
 mod sender;
 mod sends;
 #[cfg(test)]
@@ -25,12 +25,12 @@ use crate::network::NetworkClient;
 use crate::{JavaError, LogLine, log::Log};
 use accumulator::Accumulator;
 use config::ProducerConfig;
-use identity::Identity;
+use idempotence::IdempotenceState;
 use ottla_world::{Context, Input, Resolver, Time};
 use sender::{InFlightProduce, InitProducer};
 use sends::WaitingSend;
 use std::collections::{BTreeMap, VecDeque};
-use transaction::{Leaving, PlannedCall, Transaction, Turn};
+use transaction::{Leaving, PlannedCall, SenderAction, Transaction};
 
 /// A producer inside a process (Kafka's `KafkaProducer` with its `Sender`).
 ///
@@ -43,7 +43,7 @@ pub struct Producer {
     network: NetworkClient,
     accumulator: Accumulator,
     /// `None` without idempotence.
-    identity: Option<Identity>,
+    identity: Option<IdempotenceState>,
     /// `None` without a `transactional.id`.
     transaction: Option<Transaction>,
     planned_calls: VecDeque<PlannedCall>,
@@ -93,7 +93,7 @@ impl Producer {
         let transaction =
             transaction.map(|id| Transaction::new(id, config.transaction_timeout_ms, config.retry.initial_ms));
         Ok(Producer {
-            identity: config.idempotent.then(|| Identity::new(transaction.is_some())),
+            identity: config.idempotent.then(|| IdempotenceState::new(transaction.is_some())),
             transaction,
             planned_calls: VecDeque::new(),
             refused_calls: Vec::new(),
@@ -213,13 +213,13 @@ impl Producer {
             let turn = if self.transaction.is_some() {
                 self.transaction_turn(cx)
             } else if self.ask_producer_id(cx) {
-                Turn::Wait(Some(self.init.retry_at).filter(|at| *at > cx.now()))
+                SenderAction::Wait(Some(self.init.retry_at).filter(|at| *at > cx.now()))
             } else {
-                Turn::Records
+                SenderAction::Records
             };
             let (init, data) = match turn {
-                Turn::Wait(until) => (until, None),
-                Turn::Records => (None, self.send_producer_data(cx)),
+                SenderAction::Wait(until) => (until, None),
+                SenderAction::Records => (None, self.send_producer_data(cx)),
             };
             let connect = self.init_connect_at(cx.now());
             self.network.poll(cx);
@@ -252,7 +252,7 @@ impl Producer {
     /// The events since the last call. Java logs some errors after the callbacks: the log may have more after this.
     pub fn take_events(&mut self) -> Vec<ProducerEvent> {
         let afterwards = std::mem::take(&mut self.afterwards);
-        afterwards.into_iter().for_each(|text| self.network.log.error(answers::SEQUENCES_LOGGER, text));
+        afterwards.into_iter().for_each(|text| self.network.log.error(responses::SEQUENCES_LOGGER, text));
         std::mem::take(&mut self.events)
     }
 

@@ -2,7 +2,7 @@
 //! failed or back in its queue (Kafka's `Sender`).
 
 use super::Producer;
-use super::accumulator::Account;
+use super::accumulator::DrainContext;
 use super::batch::BatchId;
 use super::transaction::Transaction;
 use crate::TopicPartition;
@@ -121,7 +121,7 @@ impl Producer {
     fn send_to(&mut self, cx: &mut Context<'_>, node: i32) {
         let now = cx.now();
         let metadata = &self.network.metadata;
-        let account = Account { identity: self.identity.as_mut(), transaction: self.transaction.as_ref() };
+        let account = DrainContext { identity: self.identity.as_mut(), transaction: self.transaction.as_ref() };
         let drained = self.accumulator.drain(&self.config, metadata, account, node, now);
         if drained.is_empty() {
             return;
@@ -250,7 +250,7 @@ impl Producer {
         message: Option<&str>,
     ) {
         for id in request.batches.values() {
-            let answer = super::answers::BatchAnswer { error, message, ..super::answers::BatchAnswer::default() };
+            let answer = super::responses::BatchAnswer { error, message, ..super::responses::BatchAnswer::default() };
             self.batch_answered(cx, *id, correlation_id, &answer);
         }
     }

@@ -100,7 +100,7 @@ impl Producer {
         };
         let error = JavaError::timeout(text);
         match self.network.metadata.errors.get(topic) {
-            Some(code) => error.caused_by(JavaError::of(*code, None)),
+            Some(code) => error.caused_by(JavaError::from_error_code(*code, None)),
             None => error,
         }
     }

@@ -1,7 +1,7 @@
 //! The producer against scripted brokers: what arrives, what is answered, what is logged and when.
 
 use super::*;
-use crate::testing::{Bench, ProducerTool, Say, Topics};
+use crate::testing::{Bench, Override, ProducerTool, Topics};
 use bytes::Bytes;
 use ottla_wire::{ApiKey, ErrorCode};
 use ottla_world::{Fault, Signal};
@@ -54,7 +54,7 @@ fn lingers_then_sends_one_batch_and_closes() {
 
 #[test]
 fn a_missing_topic_warns_until_it_is_there() {
-    let mut bench = Bench::new(1, &topics(&[1]), vec![Say::TopicAfter(2)]);
+    let mut bench = Bench::new(1, &topics(&[1]), vec![Override::TopicAfter(2)]);
     let pid = bench.start(ProducerTool::new(&[("client.id", "console-producer")], vec![(0, line("t", "hello"))]));
     bench.until_ms(2000);
     assert_eq!(bench.broker(1).values("t", 0), ["hello"]);
@@ -107,7 +107,7 @@ fn without_a_broker_it_warns_ever_more_rarely_and_gives_up() {
 
 #[test]
 fn not_enough_replicas_is_retried_with_warnings_and_then_fails() {
-    let error = |n| Say::Error(ApiKey::Produce, n, ErrorCode::NotEnoughReplicas);
+    let error = |n| Override::Error(ApiKey::Produce, n, ErrorCode::NotEnoughReplicas);
     let mut bench = Bench::new(1, &topics(&[1]), vec![error(0), error(1), error(2), error(3)]);
     let settings = [("client.id", "console-producer"), ("retries", "3"), ("linger.ms", "0")];
     let script = vec![(0, line("t", "lost")), (2000, line("t", "found"))];
@@ -134,7 +134,7 @@ fn not_enough_replicas_is_retried_with_warnings_and_then_fails() {
 
 #[test]
 fn a_gap_in_the_sequences_is_told_after_the_record() {
-    let error = |n, error| Say::Error(ApiKey::Produce, n, error);
+    let error = |n, error| Override::Error(ApiKey::Produce, n, error);
     let refused = (0..2).map(|n| error(n, ErrorCode::NotEnoughReplicas));
     let out_of_order = (2..4).map(|n| error(n, ErrorCode::OutOfOrderSequenceNumber));
     let mut bench = Bench::new(1, &topics(&[1]), refused.chain(out_of_order).collect());
@@ -157,7 +157,8 @@ fn a_gap_in_the_sequences_is_told_after_the_record() {
 
 #[test]
 fn order_holds_when_the_first_of_several_batches_has_to_be_sent_again() {
-    let mut bench = Bench::new(1, &topics(&[1]), vec![Say::Error(ApiKey::Produce, 0, ErrorCode::NotEnoughReplicas)]);
+    let mut bench =
+        Bench::new(1, &topics(&[1]), vec![Override::Error(ApiKey::Produce, 0, ErrorCode::NotEnoughReplicas)]);
     let script = (0..20).map(|i| (i, line("t", &format!("{i:02}")))).collect();
     bench.start(ProducerTool::new(&[("linger.ms", "0")], script));
     bench.until_ms(2000);
@@ -170,7 +171,7 @@ fn order_holds_when_the_first_of_several_batches_has_to_be_sent_again() {
 
 #[test]
 fn a_lost_connection_is_tried_again_and_a_dead_broker_expires_the_record() {
-    let mut bench = Bench::new(1, &topics(&[1]), vec![Say::Close(ApiKey::Produce, 0)]);
+    let mut bench = Bench::new(1, &topics(&[1]), vec![Override::Close(ApiKey::Produce, 0)]);
     let settings = [("client.id", "p"), ("linger.ms", "0"), ("delivery.timeout.ms", "31000")];
     let pid = bench.start(ProducerTool::new(&settings, vec![(0, line("t", "a")), (5000, line("t", "b"))]));
     bench.until_ms(4000);
@@ -223,7 +224,7 @@ fn a_large_record_is_refused_with_its_size() {
 
 #[test]
 fn memory_that_is_used_up_holds_sends_back_and_is_counted() {
-    let silent = |n| Say::Nothing(ApiKey::Produce, n);
+    let silent = |n| Override::Nothing(ApiKey::Produce, n);
     let mut bench = Bench::new(1, &topics(&[1]), vec![silent(0), silent(1)]);
     let settings = [("buffer.memory", "1000"), ("batch.size", "500"), ("max.block.ms", "3000"), ("linger.ms", "0")];
     let big = "x".repeat(400);
@@ -266,7 +267,7 @@ fn batches_of_data_that_compresses_well_hold_more_records() {
 
 #[test]
 fn a_batch_that_is_too_large_is_halved_until_it_fits() {
-    let too_large = |n| Say::Error(ApiKey::Produce, n, ErrorCode::MessageTooLarge);
+    let too_large = |n| Override::Error(ApiKey::Produce, n, ErrorCode::MessageTooLarge);
     let mut bench = Bench::new(1, &topics(&[1]), vec![too_large(0), too_large(1)]);
     let script = (0..16).map(|i| (0, line("t", &format!("{i:02}")))).collect();
     let pid = bench.start(ProducerTool::new(&[("linger.ms", "50")], script));
@@ -287,12 +288,12 @@ fn no_partition_is_always_the_last_when_requests_are_full() {
     let settings =
         [("max.request.size", "2100"), ("batch.size", "1000"), ("max.in.flight.requests.per.connection", "1")];
     bench.start(ProducerTool::new(&settings, script));
-    let mut most_behind = 0;
+    let mut max_behind = 0;
     for ms in 0..200 {
         bench.until_ms(ms);
         let ends = [0, 1, 2].map(|partition| bench.broker(1).end("t", partition));
-        most_behind = most_behind.max(ends.iter().max().unwrap() - ends.iter().min().unwrap());
+        max_behind = max_behind.max(ends.iter().max().unwrap() - ends.iter().min().unwrap());
     }
     assert_eq!([0, 1, 2].map(|partition| bench.broker(1).end("t", partition)), [20, 20, 20]);
-    assert!(most_behind <= 2, "{most_behind}");
+    assert!(max_behind <= 2, "{max_behind}");
 }

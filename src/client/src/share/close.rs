@@ -1,7 +1,7 @@
 //! Closing a share consumer. Serves the tools on their way out; invariant: brokers hear what became of records and that the sessions end, then
 //! the group is left, then the connections close (`ShareConsumerImpl.close`).
 
-use super::{Asked, ShareConsumer};
+use super::{PendingRequest, ShareConsumer};
 use crate::Node;
 use ottla_world::{Context, Time};
 
@@ -57,7 +57,7 @@ impl ShareConsumer {
             }
         }
         if let Closing::Leaving(deadline) = self.closing
-            && (!self.asked.values().any(|asked| *asked == Asked::Leave) || deadline <= now)
+            && (!self.asked.values().any(|asked| *asked == PendingRequest::Leave) || deadline <= now)
         {
             self.network.close(cx);
             self.asked.clear();

@@ -2,9 +2,9 @@
 //! invariant: a broker has one request of this member at a time.
 
 use super::{
-    Asked, ShareConsumer, ShareConsumerEvent,
-    in_flight::Said,
-    session::{NodeSession, Words},
+    PendingRequest, ShareConsumer, ShareConsumerEvent,
+    in_flight::Acknowledgements,
+    session::{NodeSession, PartitionAcknowledgements},
 };
 use crate::network::Outcome;
 use crate::{ConsumerRecord, JavaError, Node, TopicPartition};
@@ -27,7 +27,11 @@ impl ShareConsumer {
             let moved = self.network.metadata.leader(&partition).is_some_and(|(leader, _)| leader.id != node);
             let session = self.sessions.entry(node).or_default();
             if moved || session.epoch == 0 {
-                self.told(&partition, &said, Some(JavaError::of(ErrorCode::NotLeaderOrFollower, None)));
+                self.complete_acknowledgements(
+                    &partition,
+                    &said,
+                    Some(JavaError::from_error_code(ErrorCode::NotLeaderOrFollower, None)),
+                );
                 continue;
             }
             session.words.entry(partition).or_default().extend(said);
@@ -89,7 +93,7 @@ impl ShareConsumer {
                 .with_batch_size(records);
         }
         SHARE_ACQUIRE_MODE.set(&mut request.unknown_tagged_fields, i64::from(self.config.exact));
-        self.ask(cx, node, RequestKind::ShareFetch(request), (2, 2), Asked::Fetch(node.id));
+        self.ask(cx, node, RequestKind::ShareFetch(request), (2, 2), PendingRequest::Fetch(node.id));
     }
 
     fn send_acknowledge(&mut self, cx: &mut Context<'_>, node: &Node) {
@@ -103,7 +107,7 @@ impl ShareConsumer {
             .with_share_session_epoch(session.epoch)
             .with_topics(topics);
         IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, i64::from(renews));
-        self.ask(cx, node, RequestKind::ShareAcknowledge(request), (2, 2), Asked::Acknowledge(node.id));
+        self.ask(cx, node, RequestKind::ShareAcknowledge(request), (2, 2), PendingRequest::Acknowledge(node.id));
     }
 
     /// Ends the session with a broker; what was said and not sent goes along.
@@ -135,7 +139,11 @@ impl ShareConsumer {
                 let partition = TopicPartition::new(name.as_str(), data.partition_index);
                 if let Some(said) = sent.remove(&partition) {
                     let message = data.acknowledge_error_message.as_deref();
-                    self.told(&partition, &said, JavaError::from_code(data.acknowledge_error_code, message));
+                    self.complete_acknowledgements(
+                        &partition,
+                        &said,
+                        JavaError::from_code(data.acknowledge_error_code, message),
+                    );
                 }
                 let leader = &data.current_leader;
                 self.network.metadata.learn_leader(&partition, leader.leader_id, leader.leader_epoch, &nodes);
@@ -145,8 +153,9 @@ impl ShareConsumer {
                 }
             }
         }
-        let lost = JavaError::of(ErrorCode::InvalidRecordState, None);
-        sent.into_iter().for_each(|(partition, said)| self.told(&partition, &said, Some(lost.clone())));
+        let lost = JavaError::from_error_code(ErrorCode::InvalidRecordState, None);
+        sent.into_iter()
+            .for_each(|(partition, said)| self.complete_acknowledgements(&partition, &said, Some(lost.clone())));
     }
 
     /// Takes the end of a ShareAcknowledge.
@@ -166,14 +175,19 @@ impl ShareConsumer {
                 let partition = TopicPartition::new(name.as_str(), data.partition_index);
                 if let Some(said) = sent.remove(&partition) {
                     let error = JavaError::from_code(data.error_code, data.error_message.as_deref());
-                    self.told(&partition, &said, error);
+                    self.complete_acknowledgements(&partition, &said, error);
                 }
             }
         }
     }
 
     /// Notes the end of a request of a session; what was said with it, unless that failed as a whole.
-    fn session_answered(&mut self, cx: &mut Context<'_>, node: i32, code: Option<i16>) -> Option<Words> {
+    fn session_answered(
+        &mut self,
+        cx: &mut Context<'_>,
+        node: i32,
+        code: Option<i16>,
+    ) -> Option<PartitionAcknowledgements> {
         let session = self.sessions.get_mut(&node)?;
         session.is_busy = false;
         let sent = std::mem::take(&mut session.sent);
@@ -189,13 +203,19 @@ impl ShareConsumer {
         if error == ErrorCode::UnknownTopicId {
             self.network.metadata.request_update();
         }
-        let error = JavaError::of(error, None);
-        sent.into_iter().for_each(|(partition, said)| self.told(&partition, &said, Some(error.clone())));
+        let error = JavaError::from_error_code(error, None);
+        sent.into_iter()
+            .for_each(|(partition, said)| self.complete_acknowledgements(&partition, &said, Some(error.clone())));
         None
     }
 
     /// A broker heard what became of records, or never will.
-    pub(super) fn told(&mut self, partition: &TopicPartition, said: &Said, error: Option<JavaError>) {
+    pub(super) fn complete_acknowledgements(
+        &mut self,
+        partition: &TopicPartition,
+        said: &Acknowledgements,
+        error: Option<JavaError>,
+    ) {
         for record in self.in_flight.heard(partition, said, error.is_none()).into_iter().rev() {
             self.buffered.push_front(record);
         }

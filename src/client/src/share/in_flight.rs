@@ -21,11 +21,11 @@ pub enum AcknowledgeType {
 const GAP: i8 = 0;
 
 /// What was said, by offset.
-pub(super) type Said = BTreeMap<i64, i8>;
+pub(super) type Acknowledgements = BTreeMap<i64, i8>;
 
 /// A record that is lent to the owner.
 #[derive(Clone, Debug)]
-struct Lent {
+struct AcquiredRecord {
     record: ConsumerRecord,
     how: Option<AcknowledgeType>,
 }
@@ -35,9 +35,9 @@ struct Lent {
 pub(super) struct InFlight {
     /// Who lent a partition's records last.
     lenders: BTreeMap<TopicPartition, i32>,
-    lent: BTreeMap<(TopicPartition, i64), Lent>,
+    lent: BTreeMap<(TopicPartition, i64), AcquiredRecord>,
     /// Offsets that were lent and have no record.
-    gaps: BTreeMap<TopicPartition, Said>,
+    gaps: BTreeMap<TopicPartition, Acknowledgements>,
     /// Records whose locks are being renewed: they are lent again.
     renewing: BTreeMap<(TopicPartition, i64), ConsumerRecord>,
 }
@@ -46,7 +46,7 @@ impl InFlight {
     /// Records of a partition came from this node; some of what was lent has no record.
     pub(super) fn came(&mut self, partition: &TopicPartition, node: i32, gaps: impl Iterator<Item = i64>) {
         self.lenders.insert(partition.clone(), node);
-        let gaps: Said = gaps.map(|offset| (offset, GAP)).collect();
+        let gaps: Acknowledgements = gaps.map(|offset| (offset, GAP)).collect();
         if !gaps.is_empty() {
             self.gaps.entry(partition.clone()).or_default().extend(gaps);
         }
@@ -56,7 +56,7 @@ impl InFlight {
     pub(super) fn lend(&mut self, records: &[ConsumerRecord]) {
         for record in records {
             let key = (TopicPartition::new(record.topic.as_str(), record.partition), record.offset);
-            self.lent.insert(key, Lent { record: record.clone(), how: None });
+            self.lent.insert(key, AcquiredRecord { record: record.clone(), how: None });
         }
     }
 
@@ -75,12 +75,12 @@ impl InFlight {
     }
 
     /// What was said since the last call, with the node that has to hear it.
-    pub(super) fn take(&mut self) -> Vec<(TopicPartition, i32, Said)> {
+    pub(super) fn take(&mut self) -> Vec<(TopicPartition, i32, Acknowledgements)> {
         let mut said = std::mem::take(&mut self.gaps);
-        let (told, kept) = std::mem::take(&mut self.lent).into_iter().partition(|(_, lent)| lent.how.is_some());
+        let (acknowledged, kept) = std::mem::take(&mut self.lent).into_iter().partition(|(_, lent)| lent.how.is_some());
         self.lent = kept;
-        let told: BTreeMap<(TopicPartition, i64), Lent> = told;
-        for ((partition, offset), Lent { record, how }) in told {
+        let acknowledged: BTreeMap<(TopicPartition, i64), AcquiredRecord> = acknowledged;
+        for ((partition, offset), AcquiredRecord { record, how }) in acknowledged {
             let Some(how) = how else { continue };
             if how == AcknowledgeType::Renew {
                 self.renewing.insert((partition.clone(), offset), record);
@@ -92,7 +92,12 @@ impl InFlight {
     }
 
     /// The broker heard it: records whose locks were renewed, to be lent again; none if it did not count.
-    pub(super) fn heard(&mut self, partition: &TopicPartition, said: &Said, counts: bool) -> Vec<ConsumerRecord> {
+    pub(super) fn heard(
+        &mut self,
+        partition: &TopicPartition,
+        said: &Acknowledgements,
+        counts: bool,
+    ) -> Vec<ConsumerRecord> {
         let renewed = said.iter().filter(|(_, how)| **how == AcknowledgeType::Renew as i8);
         let renewed = renewed.filter_map(|(offset, _)| self.renewing.remove(&(partition.clone(), *offset)));
         renewed.filter(|_| counts).collect()
@@ -100,7 +105,7 @@ impl InFlight {
 }
 
 /// What was said as requests have it: first and last offset, and one type for all or one for each.
-pub(super) fn batches(said: &Said) -> Vec<(i64, i64, Vec<i8>)> {
+pub(super) fn batches(said: &Acknowledgements) -> Vec<(i64, i64, Vec<i8>)> {
     let mut all: Vec<(i64, i64, Vec<i8>)> = Vec::new();
     for (offset, how) in said {
         match all.last_mut() {

@@ -1,7 +1,7 @@
 //! Being a member of a share group (`ShareHeartbeatRequestManager`, `ShareMembershipManager`). Serves the share consumer; invariant: the
 //! member reads what the last answer of its coordinator assigned to it, and nothing after it was thrown out.
 
-use super::{Asked, ShareConsumer};
+use super::{PendingRequest, ShareConsumer};
 use crate::network::{Outcome, coordinator_node_id};
 use crate::{JavaError, Node, TopicPartition};
 use ottla_wire::{
@@ -109,7 +109,7 @@ impl ShareConsumer {
         }
         if let Some(node) = self.membership.coordinator.clone().filter(|_| is_in) {
             let request = self.heartbeat();
-            self.ask(cx, &node, RequestKind::ShareGroupHeartbeat(request), (1, 1), Asked::Leave);
+            self.ask(cx, &node, RequestKind::ShareGroupHeartbeat(request), (1, 1), PendingRequest::Leave);
         }
     }
 
@@ -160,7 +160,13 @@ impl ShareConsumer {
             request.rack_id = self.config.client_rack.as_deref().map(str_bytes);
         }
         self.membership.is_beating = true;
-        self.ask(cx, node, RequestKind::ShareGroupHeartbeat(request), (1, 1), Asked::Heartbeat(self.membership.stay));
+        self.ask(
+            cx,
+            node,
+            RequestKind::ShareGroupHeartbeat(request),
+            (1, 1),
+            PendingRequest::Heartbeat(self.membership.stay),
+        );
     }
 
     fn find_coordinator(&mut self, cx: &mut Context<'_>) -> Option<Node> {
@@ -181,7 +187,7 @@ impl ShareConsumer {
         let key = vec![str_bytes(&self.config.group_id)];
         let body = FindCoordinatorRequest::default().with_key_type(0).with_coordinator_keys(key);
         self.membership.is_finding = true;
-        self.ask(cx, &node, RequestKind::FindCoordinator(body), (4, 6), Asked::FindCoordinator);
+        self.ask(cx, &node, RequestKind::FindCoordinator(body), (4, 6), PendingRequest::FindCoordinator);
         None
     }
 
@@ -216,7 +222,7 @@ impl ShareConsumer {
             }
             error => {
                 if !error.is_retriable() {
-                    self.fail(JavaError::of(error, answer.error_message.as_deref()));
+                    self.fail(JavaError::from_error_code(error, answer.error_message.as_deref()));
                 }
                 self.find_later(cx);
             }
@@ -265,7 +271,7 @@ impl ShareConsumer {
                 let text = message.unwrap_or_else(|| error.message());
                 let line = format!("ShareGroupHeartbeatRequest failed due to {error}: {text}");
                 self.network.log.error(LOGGER, line);
-                self.give_up(JavaError::of(error, message));
+                self.give_up(JavaError::from_error_code(error, message));
             }
         }
     }

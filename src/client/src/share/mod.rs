@@ -14,7 +14,7 @@ mod work_tests;
 
 pub use in_flight::AcknowledgeType;
 
-use crate::network::{Completion, NetworkClient, mailbox::Mailbox};
+use crate::network::{Completion, NetworkClient, unsent::UnsentRequests};
 use crate::{ConsumerRecord, JavaError, LogLine, Node, TopicPartition, log::Log};
 use close::Closing;
 use config::ShareConfig;
@@ -27,7 +27,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A question that is on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Asked {
+enum PendingRequest {
     FindCoordinator,
     /// In this stay in the group.
     Heartbeat(u64),
@@ -65,8 +65,8 @@ pub enum ShareConsumerEvent {
 pub struct ShareConsumer {
     config: ShareConfig,
     network: NetworkClient,
-    mailbox: Mailbox,
-    asked: BTreeMap<u64, Asked>,
+    mailbox: UnsentRequests,
+    asked: BTreeMap<u64, PendingRequest>,
     topics: BTreeSet<String>,
     membership: Membership,
     sessions: BTreeMap<i32, NodeSession>,
@@ -106,7 +106,7 @@ impl ShareConsumer {
         let prefix = format!("[ShareConsumer clientId={}, groupId={}] ", config.client_id, config.group_id);
         Ok(ShareConsumer {
             network: NetworkClient::new(network, metadata, Log::new(prefix)),
-            mailbox: Mailbox::default(),
+            mailbox: UnsentRequests::default(),
             asked: BTreeMap::new(),
             topics: BTreeSet::new(),
             membership: Membership::default(),
@@ -278,7 +278,14 @@ impl ShareConsumer {
         self.events.push(ShareConsumerEvent::Failed { error });
     }
 
-    fn ask(&mut self, cx: &mut Context<'_>, node: &Node, body: RequestKind, versions: (i16, i16), asked: Asked) {
+    fn ask(
+        &mut self,
+        cx: &mut Context<'_>,
+        node: &Node,
+        body: RequestKind,
+        versions: (i16, i16),
+        asked: PendingRequest,
+    ) {
         let tag = self.mailbox.send(cx, &mut self.network, node, body, versions, self.config.request_timeout_ms);
         self.asked.insert(tag, asked);
     }
@@ -286,11 +293,11 @@ impl ShareConsumer {
     fn take_answers(&mut self, cx: &mut Context<'_>) {
         for Completion { tag, outcome, .. } in self.mailbox.take(&mut self.network) {
             match self.asked.remove(&tag) {
-                Some(Asked::FindCoordinator) => self.coordinator_found(cx, &outcome),
-                Some(Asked::Heartbeat(stay)) => self.heartbeat_answered(cx, stay, &outcome),
-                Some(Asked::Fetch(node)) => self.fetched(cx, node, &outcome),
-                Some(Asked::Acknowledge(node)) => self.acknowledged(cx, node, &outcome),
-                Some(Asked::Leave) | None => {}
+                Some(PendingRequest::FindCoordinator) => self.coordinator_found(cx, &outcome),
+                Some(PendingRequest::Heartbeat(stay)) => self.heartbeat_answered(cx, stay, &outcome),
+                Some(PendingRequest::Fetch(node)) => self.fetched(cx, node, &outcome),
+                Some(PendingRequest::Acknowledge(node)) => self.acknowledged(cx, node, &outcome),
+                Some(PendingRequest::Leave) | None => {}
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The share session with one broker (`ShareSessionHandler`). Serves the share consumer; invariant: what the session holds here is what the
 //! broker holds of it, as long as their epochs agree; where they may not, a new session begins.
 
-use super::in_flight::{Said, batches};
+use super::in_flight::{Acknowledgements, batches};
 use crate::TopicPartition;
 use ottla_wire::{
     ErrorCode, Uuid,
@@ -18,7 +18,7 @@ pub(super) const FINAL_EPOCH: i32 = -1;
 const RENEW: i8 = 4;
 
 /// What is said of records, by partition.
-pub(super) type Words = BTreeMap<TopicPartition, Said>;
+pub(super) type PartitionAcknowledgements = BTreeMap<TopicPartition, Acknowledgements>;
 
 /// A session, or the wish for one.
 #[derive(Clone, Debug)]
@@ -28,9 +28,9 @@ pub(super) struct NodeSession {
     /// What the broker knows, with the topics' ids.
     pub(super) partitions: BTreeMap<TopicPartition, Uuid>,
     /// To be said with the next request.
-    pub(super) words: Words,
+    pub(super) words: PartitionAcknowledgements,
     /// On the way.
-    pub(super) sent: Words,
+    pub(super) sent: PartitionAcknowledgements,
     pub(super) is_busy: bool,
     pub(super) retry_at: Time,
 }
@@ -40,8 +40,8 @@ impl Default for NodeSession {
         NodeSession {
             epoch: 0,
             partitions: BTreeMap::new(),
-            words: Words::new(),
-            sent: Words::new(),
+            words: PartitionAcknowledgements::new(),
+            sent: PartitionAcknowledgements::new(),
             is_busy: false,
             retry_at: Time::ZERO,
         }

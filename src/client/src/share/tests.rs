@@ -29,11 +29,11 @@ fn what_was_said_is_put_together() {
         assert!(in_flight.acknowledge(&jobs, offset, AcknowledgeType::Accept));
     }
     in_flight.acknowledge(&jobs, 6, AcknowledgeType::Renew);
-    let told = in_flight.take();
-    assert_eq!((told.len(), &told[0].0, told[0].1), (1, &jobs, 1));
-    assert_eq!(batches(&told[0].2), [(0, 2, vec![1]), (4, 6, vec![0, 1, 4])]);
+    let events = in_flight.take();
+    assert_eq!((events.len(), &events[0].0, events[0].1), (1, &jobs, 1));
+    assert_eq!(batches(&events[0].2), [(0, 2, vec![1]), (4, 6, vec![0, 1, 4])]);
     assert!(in_flight.has_unacknowledged(), "3 and 7");
-    let renewed = in_flight.heard(&jobs, &told[0].2, true);
+    let renewed = in_flight.heard(&jobs, &events[0].2, true);
     assert_eq!(renewed, [record(6)], "a renewed record is lent again");
     in_flight.accept_all();
     assert_eq!(batches(&in_flight.take()[0].2), [(3, 3, vec![1]), (7, 7, vec![1])]);

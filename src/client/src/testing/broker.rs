@@ -25,7 +25,7 @@ pub(crate) type Topics = BTreeMap<String, Vec<i32>>;
 
 /// What to do with the n-th request (from 0) of an API instead of answering it.
 #[derive(Clone, Debug)]
-pub(crate) enum Say {
+pub(crate) enum Override {
     /// Answer with this error in the place of the partition's, topic's or the response's.
     Error(ApiKey, u32, ErrorCode),
     /// Close the connection.
@@ -47,7 +47,7 @@ pub(crate) struct FakeBroker {
     id: i32,
     brokers: i32,
     topics: Topics,
-    say: Vec<Say>,
+    say: Vec<Override>,
     counts: BTreeMap<i16, u32>,
     /// Batches by topic and partition, stamped.
     pub(crate) logs: BTreeMap<(String, i32), Vec<Bytes>>,
@@ -69,7 +69,7 @@ pub(crate) fn topic_id(name: &str) -> Uuid {
 }
 
 impl FakeBroker {
-    pub(crate) fn new(id: i32, brokers: i32, topics: Topics, say: Vec<Say>) -> FakeBroker {
+    pub(crate) fn new(id: i32, brokers: i32, topics: Topics, say: Vec<Override>) -> FakeBroker {
         FakeBroker {
             id,
             brokers,
@@ -120,9 +120,9 @@ impl FakeBroker {
         let mut error = ErrorCode::None;
         for say in self.say.clone() {
             match say {
-                Say::Nothing(api, at) if api == key && at == n => return,
-                Say::Close(api, at) if api == key && at == n => return cx.close(connection),
-                Say::Error(api, at, code) if api == key && at == n => error = code,
+                Override::Nothing(api, at) if api == key && at == n => return,
+                Override::Close(api, at) if api == key && at == n => return cx.close(connection),
+                Override::Error(api, at, code) if api == key && at == n => error = code,
                 _ => {}
             }
         }
@@ -169,14 +169,14 @@ impl FakeBroker {
     }
 
     fn api_versions(&self) -> ApiVersionsResponse {
-        let is_controller = self.say.iter().any(|say| matches!(say, Say::Controller));
+        let is_controller = self.say.iter().any(|say| matches!(say, Override::Controller));
         let role = if is_controller { api::Role::Controller } else { api::Role::Broker };
         let keys = api::advertised(role)
             .map(|(key, min, max)| ApiVersion::default().with_api_key(key).with_min_version(min).with_max_version(max));
         let coordinator = [(24, 5), (25, 4), (26, 5), (28, 5)]
             .map(|(key, max)| ApiVersion::default().with_api_key(key).with_max_version(max));
         let levels = self.say.iter().filter_map(|say| match say {
-            Say::TransactionVersion(level) => Some(*level),
+            Override::TransactionVersion(level) => Some(*level),
             _ => None,
         });
         let feature = |level| {
@@ -190,7 +190,7 @@ impl FakeBroker {
     }
 
     fn metadata(&self, body: &MetadataRequest, error: ErrorCode, n: u32) -> MetadataResponse {
-        let hidden = self.say.iter().any(|s| matches!(s, Say::TopicAfter(after) if n < *after));
+        let hidden = self.say.iter().any(|s| matches!(s, Override::TopicAfter(after) if n < *after));
         let all = || self.topics.keys().cloned().collect::<Vec<_>>();
         let names = body
             .topics
@@ -270,7 +270,7 @@ impl FakeBroker {
     }
 
     fn fetch(&mut self, body: &FetchRequest, error: ErrorCode) -> FetchResponse {
-        let is_damaged = self.say.iter().any(|say| matches!(say, Say::Damaged));
+        let is_damaged = self.say.iter().any(|say| matches!(say, Override::Damaged));
         let topics = body.topics.iter().map(|topic| {
             let name = self.name_of(topic.topic_id, topic.topic.as_str());
             let partitions = topic.partitions.iter().map(|p| {

@@ -8,7 +8,7 @@ mod share;
 mod tool;
 mod transactions;
 
-pub(crate) use broker::{FakeBroker, Say, Topics};
+pub(crate) use broker::{FakeBroker, Override, Topics};
 pub(crate) use tool::{AdminTool, ConsumerTool, ProducerTool};
 
 use ottla_world::{HostId, Pid, Process, SpawnSpec, Stdio, Time, World, WorldConfig};
@@ -42,7 +42,7 @@ pub(crate) fn settings(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
 
 impl Bench {
     /// Brokers that know these topics; `say` is the script of broker 1.
-    pub(crate) fn new(brokers: i32, topics: &Topics, say: Vec<Say>) -> Bench {
+    pub(crate) fn new(brokers: i32, topics: &Topics, say: Vec<Override>) -> Bench {
         let mut world = World::new(WorldConfig::default());
         let mut pids = Vec::new();
         for id in 1..=brokers {

@@ -15,7 +15,7 @@ const PRODUCER_ID: ProducerId = ProducerId(4000);
 pub(crate) struct FakeTransactions {
     epoch: i16,
     /// What happened: `commit epoch 1`, `offsets 5 epoch 1`, …
-    pub(crate) told: Vec<String>,
+    pub(crate) events: Vec<String>,
 }
 
 impl FakeTransactions {
@@ -24,7 +24,7 @@ impl FakeTransactions {
         Some(match body {
             RequestKind::InitProducerId(body) => {
                 if body.transactional_id.is_some() && error.is_none() {
-                    self.told.push(format!("init after epoch {}", body.producer_epoch));
+                    self.events.push(format!("init after epoch {}", body.producer_epoch));
                     self.epoch += 1;
                 }
                 let response = InitProducerIdResponse::default().with_error_code(code).with_producer_id(PRODUCER_ID);
@@ -38,12 +38,12 @@ impl FakeTransactions {
                         .with_name(topic.name.clone())
                         .with_results_by_partition(results.collect())
                 });
-                self.told.push(format!("partitions {:?}", body.v3_and_below_topics[0].partitions));
+                self.events.push(format!("partitions {:?}", body.v3_and_below_topics[0].partitions));
                 let response = AddPartitionsToTxnResponse::default();
                 ResponseKind::AddPartitionsToTxn(response.with_results_by_topic_v3_and_below(topics.collect()))
             }
             RequestKind::AddOffsetsToTxn(body) => {
-                self.told.push(format!("group {}", body.group_id.as_str()));
+                self.events.push(format!("group {}", body.group_id.as_str()));
                 ResponseKind::AddOffsetsToTxn(AddOffsetsToTxnResponse::default().with_error_code(code))
             }
             RequestKind::TxnOffsetCommit(body) => {
@@ -54,14 +54,14 @@ impl FakeTransactions {
                     answer.with_partitions(results.collect())
                 });
                 let offset = body.topics[0].partitions[0].committed_offset;
-                self.told.push(format!("offset {offset} epoch {}", body.producer_epoch));
+                self.events.push(format!("offset {offset} epoch {}", body.producer_epoch));
                 ResponseKind::TxnOffsetCommit(TxnOffsetCommitResponse::default().with_topics(topics.collect()))
             }
             RequestKind::EndTxn(body) => {
                 let mut response = EndTxnResponse::default().with_error_code(code);
                 if error.is_none() {
                     let what = if body.committed { "commit" } else { "abort" };
-                    self.told.push(format!("{what} epoch {}", body.producer_epoch));
+                    self.events.push(format!("{what} epoch {}", body.producer_epoch));
                     if version >= 5 {
                         self.epoch += 1;
                         response = response.with_producer_id(PRODUCER_ID).with_producer_epoch(self.epoch);

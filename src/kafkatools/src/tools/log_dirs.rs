@@ -6,7 +6,7 @@ use crate::{
     java::{Kind, OptionSpec, flag, hash_set_order, partition_hash, required, required_arg},
     messages::msg,
 };
-use ottla_client::{AdminRequest, AdminResponse, Each, JavaError, LogDir};
+use ottla_client::{AdminRequest, AdminResponse, JavaError, LogDir, ResultMap};
 use ottla_wire::{
     KafkaVersion,
     java::{order_by_hash, string_hash},
@@ -133,7 +133,7 @@ impl LogDirs {
         Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }
 
-    fn json(&self, each: Each<i32, BTreeMap<String, LogDir>>, version: KafkaVersion) -> Result<String, JavaError> {
+    fn json(&self, each: ResultMap<i32, BTreeMap<String, LogDir>>, version: KafkaVersion) -> Result<String, JavaError> {
         let mut brokers = Vec::new();
         for (broker, dirs) in each {
             let dirs = dirs?;

@@ -123,8 +123,8 @@ fn general(partitions: &Counts, members: &Members, owned: Assignment) -> Assignm
     let mut assignment = owned;
     let taken: BTreeSet<TopicPartition> = assignment.values().flatten().cloned().collect();
     for partition in sorted.iter().filter(|p| !taken.contains(p)) {
-        let least = members.keys().filter(|id| wants(id, partition)).min_by_key(|id| (assignment[*id].len(), *id));
-        if let Some(own) = least.cloned().and_then(|id| assignment.get_mut(&id)) {
+        let min = members.keys().filter(|id| wants(id, partition)).min_by_key(|id| (assignment[*id].len(), *id));
+        if let Some(own) = min.cloned().and_then(|id| assignment.get_mut(&id)) {
             own.push(partition.clone());
         }
     }
@@ -145,7 +145,7 @@ fn balance(assignment: &mut Assignment, sorted: &[TopicPartition], wants: impl F
                 continue;
             };
             let eligible = assignment.iter().filter(|(id, _)| wants(id, partition));
-            let Some((least, size)) =
+            let Some((min, size)) =
                 eligible.map(|(id, own)| (id.clone(), own.len())).min_by_key(|(id, n)| (*n, id.clone()))
             else {
                 continue;
@@ -156,7 +156,7 @@ fn balance(assignment: &mut Assignment, sorted: &[TopicPartition], wants: impl F
             if let Some(own) = assignment.get_mut(&owner) {
                 own.retain(|p| p != partition);
             }
-            assignment.entry(least).or_default().push(partition.clone());
+            assignment.entry(min).or_default().push(partition.clone());
             moved = true;
         }
     }

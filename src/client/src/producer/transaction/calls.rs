@@ -2,10 +2,10 @@
 //! the order they were made, and each call is answered by exactly one event, `max.block.ms` after its beginning at the
 //! latest (`KafkaProducer.initTransactions` and its kin).
 
-use super::request::{Ask, Offsets};
+use super::request::{Offsets, RequestType};
 use super::{Transaction, TransactionState};
 use crate::network::Features;
-use crate::producer::identity::Identity;
+use crate::producer::idempotence::IdempotenceState;
 use crate::producer::{Producer, SendId, State};
 use crate::{ConsumerGroupMetadata, JavaError};
 use ottla_world::{Context, Time};
@@ -236,21 +236,21 @@ impl Transaction {
         self.next_call
     }
 
-    fn begin(&mut self, identity: &Identity) -> Result<(), JavaError> {
+    fn begin(&mut self, identity: &IdempotenceState) -> Result<(), JavaError> {
         self.check_pending("beginTransaction")?;
         self.fail_with_error(identity)?;
         self.transition(TransactionState::InTransaction)
     }
 
-    fn begin_init(&mut self, identity: &Identity) -> Begun {
+    fn begin_init(&mut self, identity: &IdempotenceState) -> Begun {
         self.fail_with_error(identity)?;
         self.cached(TransactionCall::Init, |transaction| {
             transaction.transition(TransactionState::Initializing)?;
-            Ok(transaction.ask_for_call(Ask::InitProducerId { bumps: false }))
+            Ok(transaction.ask_for_call(RequestType::InitProducerId { bumps: false }))
         })
     }
 
-    fn begin_offsets(&mut self, identity: &Identity, offsets: Offsets, group: ConsumerGroupMetadata) -> Begun {
+    fn begin_offsets(&mut self, identity: &IdempotenceState, offsets: Offsets, group: ConsumerGroupMetadata) -> Begun {
         if group.generation_id > 0 && group.member_id.is_empty() {
             let text = format!("Passed in group metadata {group} has generationId > 0 but the member.id is unknown");
             return Err(JavaError::new("java.lang.IllegalArgumentException", text));
@@ -268,12 +268,12 @@ impl Transaction {
         if self.is_v2 {
             self.pending_offsets.extend(offsets);
             self.is_started = true;
-            return Ok(self.ask_for_call(Ask::CommitOffsets { group }));
+            return Ok(self.ask_for_call(RequestType::CommitOffsets { group }));
         }
-        Ok(self.ask_for_call(Ask::AddOffsets { group, offsets }))
+        Ok(self.ask_for_call(RequestType::AddOffsets { group, offsets }))
     }
 
-    fn begin_commit(&mut self, identity: &Identity, features: &Features) -> Begun {
+    fn begin_commit(&mut self, identity: &IdempotenceState, features: &Features) -> Begun {
         self.cached(TransactionCall::Commit, |transaction| {
             transaction.fail_with_error(identity)?;
             transaction.transition(TransactionState::CommittingTransaction)?;
@@ -282,7 +282,7 @@ impl Transaction {
     }
 
     /// Begins an abort, as the application or the closing of the producer wants it.
-    pub(in crate::producer) fn begin_abort(&mut self, identity: &Identity, features: &Features) -> Begun {
+    pub(in crate::producer) fn begin_abort(&mut self, identity: &IdempotenceState, features: &Features) -> Begun {
         self.cached(TransactionCall::Abort, |transaction| {
             if transaction.state != TransactionState::AbortableError {
                 transaction.fail_with_error(identity)?;
@@ -296,15 +296,15 @@ impl Transaction {
     fn begin_end(&mut self, features: &Features, commits: bool) -> Option<(u64, &'static str)> {
         let is_v2 = self.is_v2;
         self.learn_protocol(features, false);
-        let end = Ask::EndTransaction { commits, is_v2 };
+        let end = RequestType::EndTransaction { commits, is_v2 };
         if self.needs_bump {
             self.enqueue(end, None);
-            return self.ask_for_call(Ask::InitProducerId { bumps: true });
+            return self.ask_for_call(RequestType::InitProducerId { bumps: true });
         }
         self.ask_for_call(end)
     }
 
-    fn ask_for_call(&mut self, ask: Ask) -> Option<(u64, &'static str)> {
+    fn ask_for_call(&mut self, ask: RequestType) -> Option<(u64, &'static str)> {
         let number = self.number();
         let operation = ask.operation();
         self.enqueue(ask, Some(number));

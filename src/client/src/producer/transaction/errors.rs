@@ -3,7 +3,7 @@
 
 use super::{Transaction, TransactionState};
 use crate::JavaError;
-use crate::producer::identity::Identity;
+use crate::producer::idempotence::IdempotenceState;
 use ottla_wire::ErrorCode;
 
 const KAFKA_EXCEPTION: &str = "org.apache.kafka.common.KafkaException";
@@ -15,7 +15,7 @@ impl Transaction {
     }
 
     /// What every call throws after an error (`maybeFailWithError`).
-    pub(super) fn fail_with_error(&self, identity: &Identity) -> Result<(), JavaError> {
+    pub(super) fn fail_with_error(&self, identity: &IdempotenceState) -> Result<(), JavaError> {
         let Some(last) = self.last_error.as_ref().filter(|_| self.has_error()) else { return Ok(()) };
         let (producer_id, epoch) = identity.producer.unwrap_or((-1, -1));
         let who = format!("Producer with transactionalId '{}' and (producerId={producer_id}, epoch={epoch})", self.id);
@@ -121,7 +121,7 @@ impl Transaction {
         let is_abortable = error.is_retriable() || error.is("InvalidTxnStateException");
         let error = if is_abortable {
             let text = "Transaction Request was aborted after exhausting retries.";
-            JavaError::of(ErrorCode::TransactionAbortable, Some(text)).caused_by(error.clone())
+            JavaError::from_error_code(ErrorCode::TransactionAbortable, Some(text)).caused_by(error.clone())
         } else {
             error.clone()
         };

@@ -1,26 +1,26 @@
 //! Transactions. Serves a producer with a `transactional.id`; invariant: no record leaves outside a transaction, and
 //! after an error nothing is sent before the application has aborted (Kafka's `TransactionManager`, KIP-98, KIP-890).
 
-mod answers;
 mod calls;
 mod errors;
+mod poll;
 mod request;
+mod responses;
 mod state;
 #[cfg(test)]
 mod tests;
-mod turn;
 
 pub(super) use calls::PlannedCall;
 pub use calls::{TransactionCall, TransactionEvent};
+pub(super) use poll::{Leaving, SenderAction};
 pub use state::TransactionState;
-pub(super) use turn::{Leaving, Turn};
 
-use super::identity::Identity;
+use super::idempotence::IdempotenceState;
 use crate::network::Features;
 use crate::{JavaError, Node, TopicPartition};
 use calls::{Awaited, Pending};
 use ottla_world::Time;
-use request::{Ask, Coordinator, Offsets, TransactionRequest};
+use request::{Coordinator, Offsets, RequestType, TransactionRequest};
 use std::collections::BTreeSet;
 
 /// The transactional half of a producer.
@@ -104,7 +104,7 @@ impl Transaction {
     }
 
     /// Whether a record may be appended for this partition (the checks of `maybeAddPartition`).
-    pub(super) fn check_send(&self, partition: &TopicPartition, identity: &Identity) -> Result<(), JavaError> {
+    pub(super) fn check_send(&self, partition: &TopicPartition, identity: &IdempotenceState) -> Result<(), JavaError> {
         self.fail_with_error(identity)?;
         self.check_pending("send")?;
         let text = if identity.producer.is_none() {
@@ -149,7 +149,7 @@ impl Transaction {
         }
     }
 
-    fn enqueue(&mut self, ask: Ask, call: Option<u64>) {
+    fn enqueue(&mut self, ask: RequestType, call: Option<u64>) {
         self.queue.push(TransactionRequest { ask, call, not_before: Time::ZERO });
     }
 
@@ -158,13 +158,13 @@ impl Transaction {
             Coordinator::Group => self.group_coordinator = None,
             Coordinator::Transaction => self.coordinator = None,
         }
-        self.enqueue(Ask::FindCoordinator { which, key }, None);
+        self.enqueue(RequestType::FindCoordinator { which, key }, None);
     }
 
     /// Asks for the coordinator of this request anew.
-    fn look_up_for(&mut self, ask: &Ask) {
+    fn look_up_for(&mut self, ask: &RequestType) {
         match ask {
-            Ask::CommitOffsets { group } => self.look_up(Coordinator::Group, group.group_id.clone()),
+            RequestType::CommitOffsets { group } => self.look_up(Coordinator::Group, group.group_id.clone()),
             ask if ask.coordinator().is_some() => self.look_up(Coordinator::Transaction, self.id.clone()),
             _ => {}
         }

@@ -38,7 +38,7 @@ impl Coordinator {
 
 /// What is asked.
 #[derive(Clone, Debug)]
-pub(super) enum Ask {
+pub(super) enum RequestType {
     FindCoordinator {
         which: Coordinator,
         key: String,
@@ -61,23 +61,23 @@ pub(super) enum Ask {
     },
 }
 
-impl Ask {
+impl RequestType {
     /// Lower numbers go first.
     pub(super) const fn priority(&self) -> u8 {
         match self {
-            Ask::FindCoordinator { .. } => 0,
-            Ask::InitProducerId { bumps: false } => 1,
-            Ask::AddPartitions | Ask::AddOffsets { .. } | Ask::CommitOffsets { .. } => 2,
-            Ask::EndTransaction { .. } => 3,
-            Ask::InitProducerId { bumps: true } => 4,
+            RequestType::FindCoordinator { .. } => 0,
+            RequestType::InitProducerId { bumps: false } => 1,
+            RequestType::AddPartitions | RequestType::AddOffsets { .. } | RequestType::CommitOffsets { .. } => 2,
+            RequestType::EndTransaction { .. } => 3,
+            RequestType::InitProducerId { bumps: true } => 4,
         }
     }
 
     /// Who has to answer; `None`: any broker.
     pub(super) const fn coordinator(&self) -> Option<Coordinator> {
         match self {
-            Ask::FindCoordinator { .. } => None,
-            Ask::CommitOffsets { .. } => Some(Coordinator::Group),
+            RequestType::FindCoordinator { .. } => None,
+            RequestType::CommitOffsets { .. } => Some(Coordinator::Group),
             _ => Some(Coordinator::Transaction),
         }
     }
@@ -85,13 +85,13 @@ impl Ask {
     /// What Java's time-out says it waited for.
     pub(super) const fn operation(&self) -> &'static str {
         match self {
-            Ask::FindCoordinator { .. } => "FindCoordinator",
-            Ask::InitProducerId { .. } => "InitProducerId",
-            Ask::AddPartitions => "AddPartitionsToTxn",
-            Ask::AddOffsets { .. } => "AddOffsetsToTxn",
-            Ask::CommitOffsets { .. } => "TxnOffsetCommitHandler",
-            Ask::EndTransaction { commits: true, .. } => "EndTxn(true)",
-            Ask::EndTransaction { commits: false, .. } => "EndTxn(false)",
+            RequestType::FindCoordinator { .. } => "FindCoordinator",
+            RequestType::InitProducerId { .. } => "InitProducerId",
+            RequestType::AddPartitions => "AddPartitionsToTxn",
+            RequestType::AddOffsets { .. } => "AddOffsetsToTxn",
+            RequestType::CommitOffsets { .. } => "TxnOffsetCommitHandler",
+            RequestType::EndTransaction { commits: true, .. } => "EndTxn(true)",
+            RequestType::EndTransaction { commits: false, .. } => "EndTxn(false)",
         }
     }
 }
@@ -99,7 +99,7 @@ impl Ask {
 /// A request that waits for its turn or for its answer.
 #[derive(Clone, Debug)]
 pub(super) struct TransactionRequest {
-    pub(super) ask: Ask,
+    pub(super) ask: RequestType,
     /// The call of the application that ends with it.
     pub(super) call: Option<u64>,
     /// Not to be sent before.
@@ -108,17 +108,17 @@ pub(super) struct TransactionRequest {
 
 impl Transaction {
     /// The request's bytes-to-be, and the lowest and highest version it can be written in.
-    pub(super) fn body(&self, ask: &Ask, producer: (i64, i16)) -> (RequestKind, (i16, i16)) {
+    pub(super) fn body(&self, ask: &RequestType, producer: (i64, i16)) -> (RequestKind, (i16, i16)) {
         let id = transactional_id(&self.id);
         let (producer_id, epoch) = (ProducerId(producer.0), producer.1);
         match ask {
-            Ask::FindCoordinator { which, key } => {
+            RequestType::FindCoordinator { which, key } => {
                 let body = FindCoordinatorRequest::default()
                     .with_key_type(*which as i8)
                     .with_coordinator_keys(vec![str_bytes(key)]);
                 (RequestKind::FindCoordinator(body), (1, 6))
             }
-            Ask::InitProducerId { bumps } => {
+            RequestType::InitProducerId { bumps } => {
                 let (producer_id, epoch) = if *bumps { (producer_id, epoch) } else { (ProducerId(-1), -1) };
                 let body = InitProducerIdRequest::default()
                     .with_transactional_id(Some(id))
@@ -127,7 +127,7 @@ impl Transaction {
                     .with_producer_epoch(epoch);
                 (RequestKind::InitProducerId(body), (if *bumps { 3 } else { 0 }, 5))
             }
-            Ask::AddPartitions => {
+            RequestType::AddPartitions => {
                 let body = AddPartitionsToTxnRequest::default()
                     .with_v3_and_below_transactional_id(id)
                     .with_v3_and_below_producer_id(producer_id)
@@ -135,7 +135,7 @@ impl Transaction {
                     .with_v3_and_below_topics(self.pending_topics());
                 (RequestKind::AddPartitionsToTxn(body), (0, 3))
             }
-            Ask::AddOffsets { group, .. } => {
+            RequestType::AddOffsets { group, .. } => {
                 let body = AddOffsetsToTxnRequest::default()
                     .with_transactional_id(id)
                     .with_producer_id(producer_id)
@@ -143,11 +143,11 @@ impl Transaction {
                     .with_group_id(group_id(&group.group_id));
                 (RequestKind::AddOffsetsToTxn(body), (0, 4))
             }
-            Ask::CommitOffsets { group } => {
+            RequestType::CommitOffsets { group } => {
                 let body = self.offsets_request(group).with_producer_id(producer_id).with_producer_epoch(epoch);
                 (RequestKind::TxnOffsetCommit(body), (3, if self.is_v2 { 5 } else { 4 }))
             }
-            Ask::EndTransaction { commits, is_v2 } => {
+            RequestType::EndTransaction { commits, is_v2 } => {
                 let body = EndTxnRequest::default()
                     .with_transactional_id(id)
                     .with_producer_id(producer_id)

@@ -3,7 +3,7 @@
 use super::TransactionEvent;
 use super::TransactionState::{self, *};
 use crate::consumer::OffsetAndMetadata;
-use crate::testing::{Bench, Say, Topics, settings};
+use crate::testing::{Bench, Override, Topics, settings};
 use crate::{ConsumerGroupMetadata, LogLine, Producer, ProducerEvent, ProducerRecord, TopicPartition};
 use bytes::Bytes;
 use ottla_wire::{ApiKey, ErrorCode};
@@ -28,7 +28,7 @@ enum Do {
 struct App {
     producer: Producer,
     script: Vec<(u64, Do)>,
-    told: Vec<String>,
+    events: Vec<String>,
     log: Vec<LogLine>,
 }
 
@@ -37,7 +37,7 @@ impl App {
         let mut config = settings(&[("transactional.id", "app"), ("linger.ms", "0")]);
         config.extend(pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())));
         config.retain(|_, value| !value.is_empty());
-        App { producer: Producer::new(&config).unwrap(), script: script.to_vec(), told: Vec::new(), log: Vec::new() }
+        App { producer: Producer::new(&config).unwrap(), script: script.to_vec(), events: Vec::new(), log: Vec::new() }
     }
 
     fn act(&mut self, cx: &mut Context<'_>, what: Do) {
@@ -71,13 +71,13 @@ impl Process for App {
         }
         self.producer.poll(cx);
         for event in self.producer.take_events() {
-            self.told.push(match event {
+            self.events.push(match event {
                 ProducerEvent::Delivered { offset, .. } => format!("delivered {offset}"),
                 ProducerEvent::Failed { error, .. } => format!("failed {error}"),
             });
         }
         for TransactionEvent { call, result } in self.producer.take_transaction_events() {
-            self.told.push(match result {
+            self.events.push(match result {
                 Ok(()) => format!("{call:?}"),
                 Err(error) => format!("{call:?}: {error}"),
             });
@@ -96,16 +96,20 @@ impl Process for App {
     }
 }
 
-const V2: Say = Say::TransactionVersion(2);
+const V2: Override = Override::TransactionVersion(2);
 
 /// Runs the script for ten seconds: what the application was told, what the coordinator was, and what was asked.
-fn run(say: Vec<Say>, pairs: &[(&str, &str)], script: &[(u64, Do)]) -> (Vec<String>, Vec<String>, Vec<String>, App) {
+fn run(
+    say: Vec<Override>,
+    pairs: &[(&str, &str)],
+    script: &[(u64, Do)],
+) -> (Vec<String>, Vec<String>, Vec<String>, App) {
     let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1])]), say);
     let pid = bench.start(App::new(pairs, script));
     bench.until_ms(10_000);
     let app: App = bench.tool::<App>(pid).clone();
     let broker = bench.broker(1);
-    (app.told.clone(), broker.transactions.told.clone(), broker.seen.clone(), app)
+    (app.events.clone(), broker.transactions.events.clone(), broker.seen.clone(), app)
 }
 
 const ONE_COMMIT: &[(u64, Do)] =
@@ -114,36 +118,36 @@ const ONE_COMMIT: &[(u64, Do)] =
 #[test]
 fn a_transaction_of_version_2_adds_no_partitions_and_ends_with_a_new_epoch() {
     let script: Vec<(u64, Do)> = [ONE_COMMIT, &[(500, Do::Begin), (500, Do::Send("c")), (500, Do::Abort)]].concat();
-    let (told, coordinator, seen, app) = run(vec![V2], &[], &script);
+    let (events, coordinator, seen, app) = run(vec![V2], &[], &script);
     let first = ["Init", "Begin", "SendOffsets", "delivered 0", "delivered 1", "Commit"];
-    assert_eq!(told[..2], first[..2]);
-    assert_eq!(told[2..6].iter().filter(|text| text.starts_with("delivered")).count(), 2);
-    assert_eq!(told[5], "Commit");
+    assert_eq!(events[..2], first[..2]);
+    assert_eq!(events[2..6].iter().filter(|text| text.starts_with("delivered")).count(), 2);
+    assert_eq!(events[5], "Commit");
     assert_eq!(coordinator[..3], ["init after epoch -1", "offset 5 epoch 1", "commit epoch 1"]);
     assert!(!seen.iter().any(|request| request.starts_with("Add")), "{seen:?}");
     for request in ["FindCoordinator v6", "InitProducerId v5", "Produce v13", "TxnOffsetCommit v5", "EndTxn v5"] {
         assert!(seen.iter().any(|other| other == request), "{request} in {seen:?}");
     }
     assert_eq!(app.producer.transaction_state(), Some(Ready));
-    assert_eq!(told[6..], ["Begin", "delivered 2", "Abort"]);
+    assert_eq!(events[6..], ["Begin", "delivered 2", "Abort"]);
     assert_eq!(coordinator[3..], ["abort epoch 2"]);
 }
 
 #[test]
 fn an_abort_gives_up_what_never_left() {
     let script = [(0, Do::Init), (0, Do::Begin), (0, Do::Send("a")), (100, Do::Abort)];
-    let (told, coordinator, ..) = run(vec![V2], &[("linger.ms", "1000")], &script);
+    let (events, coordinator, ..) = run(vec![V2], &[("linger.ms", "1000")], &script);
     let failed = "failed org.apache.kafka.common.errors.TransactionAbortedException: Failing batch since transaction was \
                   aborted";
-    assert_eq!(told, ["Init", "Begin", failed, "Abort"]);
+    assert_eq!(events, ["Init", "Begin", failed, "Abort"]);
     // A partition was named, so the coordinator may know of the transaction.
     assert_eq!(coordinator, ["init after epoch -1", "abort epoch 1"]);
 }
 
 #[test]
 fn the_older_protocol_adds_partitions_and_groups_first() {
-    let (told, coordinator, seen, _) = run(vec![Say::TransactionVersion(1)], &[], ONE_COMMIT);
-    assert_eq!(told.last().unwrap(), "Commit");
+    let (events, coordinator, seen, _) = run(vec![Override::TransactionVersion(1)], &[], ONE_COMMIT);
+    assert_eq!(events.last().unwrap(), "Commit");
     assert_eq!(
         coordinator,
         ["init after epoch -1", "group readers", "partitions [0]", "offset 5 epoch 1", "commit epoch 1"]
@@ -157,27 +161,27 @@ fn the_older_protocol_adds_partitions_and_groups_first() {
 fn busy_coordinators_are_asked_again() {
     let say = vec![
         V2,
-        Say::Error(ApiKey::FindCoordinator, 0, ErrorCode::CoordinatorNotAvailable),
-        Say::Error(ApiKey::InitProducerId, 0, ErrorCode::ConcurrentTransactions),
-        Say::Error(ApiKey::InitProducerId, 1, ErrorCode::NotCoordinator),
-        Say::Close(ApiKey::EndTxn, 0),
-        Say::Error(ApiKey::EndTxn, 1, ErrorCode::CoordinatorLoadInProgress),
+        Override::Error(ApiKey::FindCoordinator, 0, ErrorCode::CoordinatorNotAvailable),
+        Override::Error(ApiKey::InitProducerId, 0, ErrorCode::ConcurrentTransactions),
+        Override::Error(ApiKey::InitProducerId, 1, ErrorCode::NotCoordinator),
+        Override::Close(ApiKey::EndTxn, 0),
+        Override::Error(ApiKey::EndTxn, 1, ErrorCode::CoordinatorLoadInProgress),
     ];
-    let (told, coordinator, seen, _) = run(say, &[], ONE_COMMIT);
-    assert_eq!(told.last().unwrap(), "Commit");
+    let (events, coordinator, seen, _) = run(say, &[], ONE_COMMIT);
+    assert_eq!(events.last().unwrap(), "Commit");
     assert_eq!(coordinator.last().unwrap(), "commit epoch 1");
     assert_eq!(seen.iter().filter(|request| request.starts_with("EndTxn")).count(), 3);
 }
 
 #[test]
 fn a_fenced_producer_can_only_be_closed() {
-    let say = vec![V2, Say::Error(ApiKey::EndTxn, 0, ErrorCode::ProducerFenced)];
+    let say = vec![V2, Override::Error(ApiKey::EndTxn, 0, ErrorCode::ProducerFenced)];
     let script = [ONE_COMMIT, &[(500, Do::Abort), (500, Do::Begin), (600, Do::Close)]].concat();
-    let (told, _, _, app) = run(say, &[], &script);
+    let (events, _, _, app) = run(say, &[], &script);
     let fenced = "org.apache.kafka.common.errors.ProducerFencedException: ";
     let commit = "Commit: ".to_owned() + fenced;
-    let last: Vec<&String> = told.iter().rev().take(3).collect();
-    assert!(last[2].starts_with(&commit), "{told:?}");
+    let last: Vec<&String> = events.iter().rev().take(3).collect();
+    assert!(last[2].starts_with(&commit), "{events:?}");
     let text = "Producer with transactionalId 'app' and (producerId=4000, epoch=1) has been fenced by another producer \
                 with the same transactionalId";
     assert_eq!(*last[1], format!("Abort: {fenced}{text}"));
@@ -187,21 +191,21 @@ fn a_fenced_producer_can_only_be_closed() {
 
 #[test]
 fn a_refused_record_makes_the_commit_fail_and_an_abort_mends_it() {
-    let say = vec![V2, Say::Error(ApiKey::Produce, 0, ErrorCode::InvalidProducerEpoch)];
+    let say = vec![V2, Override::Error(ApiKey::Produce, 0, ErrorCode::InvalidProducerEpoch)];
     let script = [ONE_COMMIT, &[(500, Do::Abort), (600, Do::Begin), (600, Do::Send("c")), (600, Do::Commit)]].concat();
-    let (told, coordinator, _, _) = run(say, &[], &script);
-    let commit = told.iter().find(|text| text.starts_with("Commit: ")).unwrap();
-    assert!(commit.contains("InvalidProducerEpochException"), "{told:?}");
-    assert_eq!(told[told.len() - 4..], ["Abort", "Begin", "delivered 0", "Commit"]);
+    let (events, coordinator, _, _) = run(say, &[], &script);
+    let commit = events.iter().find(|text| text.starts_with("Commit: ")).unwrap();
+    assert!(commit.contains("InvalidProducerEpochException"), "{events:?}");
+    assert_eq!(events[events.len() - 4..], ["Abort", "Begin", "delivered 0", "Commit"]);
     assert_eq!(coordinator[2..], ["abort epoch 1", "commit epoch 2"]);
 }
 
 #[test]
 fn without_epochs_for_each_transaction_an_abort_asks_for_the_next_one() {
-    let say = vec![Say::TransactionVersion(0), Say::Error(ApiKey::Produce, 0, ErrorCode::RecordListTooLarge)];
+    let say = vec![Override::TransactionVersion(0), Override::Error(ApiKey::Produce, 0, ErrorCode::RecordListTooLarge)];
     let script = [&ONE_COMMIT[..3], &[(300, Do::Abort), (600, Do::Begin), (600, Do::Send("c")), (600, Do::Commit)]];
-    let (told, coordinator, _, _) = run(say, &[], &script.concat());
-    assert_eq!(told[told.len() - 4..], ["Abort", "Begin", "delivered 0", "Commit"]);
+    let (events, coordinator, _, _) = run(say, &[], &script.concat());
+    assert_eq!(events[events.len() - 4..], ["Abort", "Begin", "delivered 0", "Commit"]);
     assert_eq!(
         coordinator,
         [
@@ -218,21 +222,25 @@ fn without_epochs_for_each_transaction_an_abort_asks_for_the_next_one() {
 /// Kafka's producer raises `epochBumpRequired` when the abort has been asked for already, and then nobody asks for the epoch (`maybeResolveSequences`).
 #[test]
 fn a_record_given_up_during_an_abort_leaves_the_producer_between_two_epochs() {
-    let say = vec![Say::TransactionVersion(0), Say::Nothing(ApiKey::Produce, 0), Say::Nothing(ApiKey::Produce, 1)];
+    let say = vec![
+        Override::TransactionVersion(0),
+        Override::Nothing(ApiKey::Produce, 0),
+        Override::Nothing(ApiKey::Produce, 1),
+    ];
     let pairs = [("request.timeout.ms", "1000"), ("delivery.timeout.ms", "1500")];
-    let (told, ..) = run(say, &pairs, &[&ONE_COMMIT[..3], &[(300, Do::Abort), (6000, Do::Begin)]].concat());
+    let (events, ..) = run(say, &pairs, &[&ONE_COMMIT[..3], &[(300, Do::Abort), (6000, Do::Begin)]].concat());
     let begin = "Begin: java.lang.IllegalStateException: TransactionalId app: Invalid transition attempted from state \
                  INITIALIZING to state IN_TRANSACTION";
-    assert_eq!(told[told.len() - 2..], ["Abort", begin], "{told:?}");
+    assert_eq!(events[events.len() - 2..], ["Abort", begin], "{events:?}");
 }
 
 #[test]
 fn calls_out_of_order_have_javas_texts() {
     let state = "Begin: java.lang.IllegalStateException: TransactionalId app: Invalid transition attempted from state";
-    let (told, ..) =
+    let (events, ..) =
         run(vec![V2], &[], &[(0, Do::Begin), (0, Do::Init), (0, Do::Send("a")), (9, Do::Begin), (9, Do::Begin)]);
     assert_eq!(
-        told,
+        events,
         [
             &format!("{state} UNINITIALIZED to state IN_TRANSACTION"),
             "Init",
@@ -241,19 +249,19 @@ fn calls_out_of_order_have_javas_texts() {
             &format!("{state} IN_TRANSACTION to state IN_TRANSACTION"),
         ]
     );
-    let (told, ..) = run(vec![V2], &[("transactional.id", "")], &[(0, Do::Init)]);
+    let (events, ..) = run(vec![V2], &[("transactional.id", "")], &[(0, Do::Init)]);
     let text = "Transactional method invoked on a non-transactional producer.";
-    assert_eq!(told, [format!("Init: java.lang.IllegalStateException: {text}")]);
+    assert_eq!(events, [format!("Init: java.lang.IllegalStateException: {text}")]);
 }
 
 #[test]
 fn a_call_that_took_too_long_has_to_be_repeated() {
-    let say = vec![V2, Say::Nothing(ApiKey::EndTxn, 0)];
+    let say = vec![V2, Override::Nothing(ApiKey::EndTxn, 0)];
     let script = [ONE_COMMIT, &[(3000, Do::Abort), (3000, Do::Commit)]].concat();
     let pairs = [("max.block.ms", "2000"), ("request.timeout.ms", "4000")];
-    let (told, ..) = run(say, &pairs, &script);
+    let (events, ..) = run(say, &pairs, &script);
     assert_eq!(
-        told[told.len() - 3..],
+        events[events.len() - 3..],
         [
             "Commit: org.apache.kafka.common.errors.TimeoutException: Timeout expired after 2000ms while awaiting \
              EndTxn(true). CommitTransaction timed out - did not complete EndTxn with the transaction coordinator within \
@@ -268,8 +276,8 @@ fn a_call_that_took_too_long_has_to_be_repeated() {
 #[test]
 fn closing_aborts_what_is_open() {
     let script = [(0, Do::Init), (0, Do::Begin), (0, Do::Send("a")), (500, Do::Close)];
-    let (told, coordinator, _, app) = run(vec![V2], &[], &script);
-    assert_eq!(told, ["Init", "Begin", "delivered 0"]);
+    let (events, coordinator, _, app) = run(vec![V2], &[], &script);
+    assert_eq!(events, ["Init", "Begin", "delivered 0"]);
     assert_eq!(coordinator, ["init after epoch -1", "abort epoch 1"]);
     assert!(app.producer.is_closed());
 }

@@ -2,7 +2,7 @@
 //! a round began is told once it is over.
 
 use super::plan::{execution, failed};
-use ottla_client::{AdminRequest, Each, JavaError, TopicPartition};
+use ottla_client::{AdminRequest, JavaError, ResultMap, TopicPartition};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A replica: its broker and its partition. Listed in this order.
@@ -39,7 +39,7 @@ impl Moves {
     ///
     /// # Errors
     /// What the broker refuses for another reason.
-    pub fn answered(&mut self, each: Each<TopicPartition, ()>) -> Result<(), JavaError> {
+    pub fn answered(&mut self, each: ResultMap<TopicPartition, ()>) -> Result<(), JavaError> {
         for (partition, result) in each {
             match result {
                 Ok(()) => drop(self.begun.insert((self.asked, partition))),

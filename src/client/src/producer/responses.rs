@@ -53,7 +53,7 @@ impl BatchAnswer<'_> {
     /// The exception of the record at `index`.
     fn error_of(&self, index: i32) -> JavaError {
         if self.record_errors.is_empty() {
-            return JavaError::of(self.error, self.message);
+            return JavaError::from_error_code(self.error, self.message);
         }
         let Some((_, text)) = self.record_errors.iter().find(|(at, _)| *at == index) else {
             return JavaError::new(
@@ -63,7 +63,7 @@ impl BatchAnswer<'_> {
         };
         let text = text.as_deref().or(self.message).unwrap_or_else(|| self.error.message());
         let error = if self.record_errors.len() == 1 { self.error } else { ErrorCode::InvalidRecord };
-        JavaError::of(error, Some(text))
+        JavaError::from_error_code(error, Some(text))
     }
 }
 
@@ -175,7 +175,7 @@ impl Producer {
                  topic-partition may not exist or the user may not have Describe access to it"
             )
         } else {
-            let error = JavaError::of(answer.error, answer.message);
+            let error = JavaError::from_error_code(answer.error, answer.message);
             format!(
                 "Received invalid metadata error in produce request on partition {partition} due to {error} Going to \
                  request metadata update now"
@@ -219,7 +219,7 @@ impl Producer {
             && let Some(identity) = &mut self.identity
             && let Some((partition, Some((producer_id, epoch, sequence)))) = batch
         {
-            let error = JavaError::of(answer.error, answer.message);
+            let error = JavaError::from_error_code(answer.error, answer.message);
             self.afterwards.push(format!(
                 "The broker returned {error} for topic-partition {partition} with producerId {producer_id}, epoch {epoch}, \
                  and sequence number {sequence}"

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 /// A request that is not sent yet.
 #[derive(Clone, Debug)]
-struct Letter {
+struct UnsentRequest {
     tag: u64,
     node: Node,
     correlation_id: i32,
@@ -22,15 +22,15 @@ struct Letter {
 
 /// Requests on their way, each known by the number its sender got.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Mailbox {
-    unsent: Vec<Letter>,
+pub(crate) struct UnsentRequests {
+    unsent: Vec<UnsentRequest>,
     /// The network's number of each request that was sent.
     sent: BTreeMap<u64, u64>,
     ended: Vec<Completion>,
     next_tag: u64,
 }
 
-impl Mailbox {
+impl UnsentRequests {
     /// Takes a request for a node; it gets its correlation id now, as in Java.
     pub(crate) fn send(
         &mut self,
@@ -45,7 +45,7 @@ impl Mailbox {
         self.next_tag += 1;
         let correlation_id = network.next_correlation_id();
         let node = node.clone();
-        self.unsent.push(Letter { tag, node, correlation_id, body, versions, created: cx.now(), timeout_ms });
+        self.unsent.push(UnsentRequest { tag, node, correlation_id, body, versions, created: cx.now(), timeout_ms });
         tag
     }
 
@@ -65,7 +65,7 @@ impl Mailbox {
         }
     }
 
-    fn post(&mut self, cx: &mut Context<'_>, network: &mut NetworkClient, letter: Letter) {
+    fn post(&mut self, cx: &mut Context<'_>, network: &mut NetworkClient, letter: UnsentRequest) {
         let api: Option<ApiKey> = Some(request_api_key(&letter.body));
         let (min, max) = letter.versions;
         let version = api.and_then(|api| network.version(letter.node.id, api, min, max));
@@ -83,8 +83,8 @@ impl Mailbox {
         self.sent.insert(network_tag, letter.tag);
     }
 
-    fn end(&mut self, letter: Letter, outcome: Outcome) {
-        let Letter { tag, node, correlation_id, .. } = letter;
+    fn end(&mut self, letter: UnsentRequest, outcome: Outcome) {
+        let UnsentRequest { tag, node, correlation_id, .. } = letter;
         self.ended.push(Completion { tag, node: node.id, correlation_id, outcome });
     }
 
@@ -108,7 +108,7 @@ impl Mailbox {
     pub(crate) fn drop_unsent(&mut self, node: i32) {
         let (dropped, kept) = std::mem::take(&mut self.unsent).into_iter().partition(|letter| letter.node.id == node);
         self.unsent = kept;
-        let dropped: Vec<Letter> = dropped;
+        let dropped: Vec<UnsentRequest> = dropped;
         dropped.into_iter().for_each(|letter| self.end(letter, Outcome::Disconnected));
     }
 

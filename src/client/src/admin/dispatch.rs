@@ -80,7 +80,7 @@ impl Admin {
             return false;
         }
         let remaining_ms = call.deadline.millis_since(cx.now()).max(1);
-        let (request, versions) = body::of(self, call, remaining_ms);
+        let (request, versions) = body::for_call(self, call, remaining_ms);
         let version = self.network.version(node.id, ottla_wire::request_api_key(&request), versions.0, versions.1);
         let Some(version) = version else {
             if let Some(older) = body::older_work(&call.work) {
@@ -213,7 +213,7 @@ impl Admin {
             (Work::OnCoordinator(asked, _), response) => groups::answered(self, cx, call, asked, response),
             (Work::FindBrokers, ResponseKind::Metadata(response)) => groups::brokers_found(self, call, response),
             (Work::OnBroker(id), response) => groups::broker_answered(self, call, *id, response),
-            _ => Err(CallError::of(ErrorCode::UnknownServerError, None)),
+            _ => Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
         }
     }
 

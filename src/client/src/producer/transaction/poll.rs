@@ -1,19 +1,19 @@
 //! The transaction's turn in the sender's loop. Serves the producer; invariant: one request to a coordinator at a time,
 //! and no records leave while it is on its way (`Sender.maybeSendAndPollTransactionalRequest`).
 
-use super::request::{Ask, Coordinator, TransactionRequest};
+use super::request::{Coordinator, RequestType, TransactionRequest};
 use super::{Transaction, TransactionCall, TransactionState};
 use crate::JavaError;
 use crate::network::{Completion, Outcome, Outgoing};
 use crate::producer::Producer;
-use crate::producer::answers::LOGGER;
 use crate::producer::batch::BatchId;
+use crate::producer::responses::LOGGER;
 use ottla_wire::{ApiKey, ErrorCode, request_api_key};
 use ottla_world::{Context, Time};
 
 /// What the sender may do after the transaction had its turn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::producer) enum Turn {
+pub(in crate::producer) enum SenderAction {
     /// Send records.
     Records,
     /// Wait for an answer, or until then.
@@ -21,7 +21,7 @@ pub(in crate::producer) enum Turn {
 }
 
 /// What became of a request that was due.
-enum Posted {
+enum SendOutcome {
     Sent,
     Later(Option<Time>),
     /// Another one comes first.
@@ -30,25 +30,25 @@ enum Posted {
 
 impl Producer {
     /// Does what the transaction needs before records may be sent.
-    pub(in crate::producer) fn transaction_turn(&mut self, cx: &mut Context<'_>) -> Turn {
+    pub(in crate::producer) fn transaction_turn(&mut self, cx: &mut Context<'_>) -> SenderAction {
         let (Some(transaction), Some(identity)) = (&mut self.transaction, &mut self.identity) else {
-            return Turn::Records;
+            return SenderAction::Records;
         };
         if identity.has_lost_sequences() {
             transaction.lost_sequences();
         }
         loop {
             self.abort_batches();
-            let Some(transaction) = &mut self.transaction else { return Turn::Records };
+            let Some(transaction) = &mut self.transaction else { return SenderAction::Records };
             if transaction.state == TransactionState::FatalError || transaction.in_flight.is_some() {
-                return Turn::Wait(None);
+                return SenderAction::Wait(None);
             }
             let has_batches = !self.accumulator.batches.is_empty();
-            let Some(request) = transaction.next_request(has_batches) else { return Turn::Records };
+            let Some(request) = transaction.next_request(has_batches) else { return SenderAction::Records };
             match self.post(cx, request) {
-                Posted::Sent => return Turn::Wait(None),
-                Posted::Later(at) => return Turn::Wait(at),
-                Posted::Again => {}
+                SendOutcome::Sent => return SenderAction::Wait(None),
+                SendOutcome::Later(at) => return SenderAction::Wait(at),
+                SendOutcome::Again => {}
             }
         }
     }
@@ -72,14 +72,16 @@ impl Producer {
         ids.into_iter().for_each(|id| self.abort_batch(id, &error));
     }
 
-    fn post(&mut self, cx: &mut Context<'_>, request: TransactionRequest) -> Posted {
-        let (Some(transaction), Some(identity)) = (&mut self.transaction, &self.identity) else { return Posted::Again };
+    fn post(&mut self, cx: &mut Context<'_>, request: TransactionRequest) -> SendOutcome {
+        let (Some(transaction), Some(identity)) = (&mut self.transaction, &self.identity) else {
+            return SendOutcome::Again;
+        };
         let now = cx.now();
         let pause_ms = transaction.retry_backoff_ms;
         if request.not_before > now {
             let at = request.not_before;
             transaction.queue.push(request);
-            return Posted::Later(Some(at));
+            return SendOutcome::Later(Some(at));
         }
         let node = match request.ask.coordinator() {
             Some(Coordinator::Transaction) => transaction.coordinator.clone(),
@@ -90,18 +92,18 @@ impl Producer {
             let knows_whom = request.ask.coordinator().is_none();
             transaction.look_up_for(&request.ask);
             transaction.retry(request, now, if knows_whom { pause_ms } else { 0 });
-            return if knows_whom { Posted::Later(Some(now.plus_millis(pause_ms))) } else { Posted::Again };
+            return if knows_whom { SendOutcome::Later(Some(now.plus_millis(pause_ms))) } else { SendOutcome::Again };
         };
         if !self.network.ready(cx, &node) {
             if !self.network.has_failed(node.id) {
                 transaction.queue.push(request);
-                return Posted::Later(None);
+                return SendOutcome::Later(None);
             }
             // Java asks for the coordinator again and again until the node is back; here the back-off comes first.
             transaction.look_up_for(&request.ask);
             self.network.metadata.request_update();
             transaction.retry(request, now, pause_ms);
-            return Posted::Again;
+            return SendOutcome::Again;
         }
         if request.ask.coordinator() == Some(Coordinator::Transaction) {
             let version = self.network.version(node.id, ApiKey::InitProducerId, 3, i16::MAX);
@@ -110,16 +112,16 @@ impl Producer {
         let (body, (min, max)) = transaction.body(&request.ask, identity.producer.unwrap_or((-1, -1)));
         let Some(version) = self.network.version(node.id, request_api_key(&body), min, max) else {
             let text = format!("The node does not support {:?}", request_api_key(&body));
-            let error = JavaError::of(ErrorCode::UnsupportedVersion, Some(&text));
+            let error = JavaError::from_error_code(ErrorCode::UnsupportedVersion, Some(&text));
             transaction.complete(request.call, Err(error.clone()));
             transaction.fail_for_good(error);
-            return Posted::Again;
+            return SendOutcome::Again;
         };
         let timeout_ms = self.config.request_timeout_ms;
         let outgoing = Outgoing { body, version, correlation_id: None, timeout_ms, expects_response: true };
         let tag = self.network.send(cx, node.id, outgoing);
         transaction.in_flight = Some((tag, request));
-        Posted::Sent
+        SendOutcome::Sent
     }
 
     /// Takes the end of a request of the transaction.
@@ -177,17 +179,17 @@ impl Transaction {
     fn next_request(&mut self, has_batches: bool) -> Option<TransactionRequest> {
         if !self.new_partitions.is_empty() {
             self.pending_partitions.append(&mut self.new_partitions);
-            self.enqueue(Ask::AddPartitions, None);
+            self.enqueue(RequestType::AddPartitions, None);
         }
         loop {
             let order = |(at, request): &(usize, &TransactionRequest)| (request.ask.priority(), *at);
             let (at, request) = self.queue.iter().enumerate().min_by_key(order)?;
-            let ends = matches!(request.ask, Ask::EndTransaction { .. });
+            let ends = matches!(request.ask, RequestType::EndTransaction { .. });
             if ends && has_batches {
                 return None;
             }
             let request = self.queue.remove(at);
-            let may_still_look = matches!(request.ask, Ask::FindCoordinator { .. });
+            let may_still_look = matches!(request.ask, RequestType::FindCoordinator { .. });
             if let Some(error) = self.last_error.clone().filter(|_| self.has_error() && !may_still_look) {
                 self.complete(request.call, Err(error));
             } else if ends && !self.is_started {

@@ -1,9 +1,9 @@
 //! What the coordinators answer. Serves the transaction; invariant: each answer ends its request, repeats it or ends the
 //! transaction (the `handleResponse` of Kafka's `TxnRequestHandler`s).
 
-use super::request::{Ask, Coordinator, TransactionRequest};
+use super::request::{Coordinator, RequestType, TransactionRequest};
 use super::{Transaction, TransactionState};
-use crate::producer::identity::Identity;
+use crate::producer::idempotence::IdempotenceState;
 use crate::{JavaError, Node, TopicPartition};
 use ottla_wire::{
     ErrorCode, ResponseKind,
@@ -43,13 +43,13 @@ fn known_verdict(error: ErrorCode) -> Option<Verdict> {
         error if error.is_retriable() => Verdict::Retry(None),
         // Old coordinators say INVALID_PRODUCER_EPOCH where newer ones say PRODUCER_FENCED.
         ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced => {
-            Verdict::Fatal(JavaError::of(ErrorCode::ProducerFenced, None))
+            Verdict::Fatal(JavaError::from_error_code(ErrorCode::ProducerFenced, None))
         }
         ErrorCode::TransactionalIdAuthorizationFailed
         | ErrorCode::InvalidTxnState
-        | ErrorCode::InvalidProducerIdMapping => Verdict::Fatal(JavaError::of(error, None)),
-        ErrorCode::UnknownProducerId => Verdict::UnknownProducer(JavaError::of(error, None)),
-        ErrorCode::TransactionAbortable => Verdict::Abortable(JavaError::of(error, None)),
+        | ErrorCode::InvalidProducerIdMapping => Verdict::Fatal(JavaError::from_error_code(error, None)),
+        ErrorCode::UnknownProducerId => Verdict::UnknownProducer(JavaError::from_error_code(error, None)),
+        ErrorCode::TransactionAbortable => Verdict::Abortable(JavaError::from_error_code(error, None)),
         _ => return None,
     })
 }
@@ -65,7 +65,7 @@ fn unexpected_error(error: ErrorCode, unexpected: &str) -> Verdict {
 
 fn group_authorization(group: &str) -> Verdict {
     let text = format!("Not authorized to access group: {group}");
-    Verdict::Abortable(JavaError::of(ErrorCode::GroupAuthorizationFailed, Some(&text)))
+    Verdict::Abortable(JavaError::from_error_code(ErrorCode::GroupAuthorizationFailed, Some(&text)))
 }
 
 impl Transaction {
@@ -74,14 +74,14 @@ impl Transaction {
         &mut self,
         request: TransactionRequest,
         response: &ResponseKind,
-        identity: &mut Identity,
+        identity: &mut IdempotenceState,
         now: Time,
     ) {
         let verdict = match (&request.ask, response) {
-            (Ask::FindCoordinator { which, key }, ResponseKind::FindCoordinator(response)) => {
+            (RequestType::FindCoordinator { which, key }, ResponseKind::FindCoordinator(response)) => {
                 self.coordinator_found(*which, key, response)
             }
-            (Ask::InitProducerId { bumps }, ResponseKind::InitProducerId(response)) => {
+            (RequestType::InitProducerId { bumps }, ResponseKind::InitProducerId(response)) => {
                 let error = ErrorCode::from_code(response.error_code);
                 if error.is_none() {
                     identity.producer = Some((response.producer_id.0, response.producer_epoch));
@@ -92,23 +92,23 @@ impl Transaction {
                 }
                 init_verdict(error)
             }
-            (Ask::AddPartitions, ResponseKind::AddPartitionsToTxn(response)) => self.partitions_added(response),
-            (Ask::AddOffsets { group, offsets }, ResponseKind::AddOffsetsToTxn(response)) => {
+            (RequestType::AddPartitions, ResponseKind::AddPartitionsToTxn(response)) => self.partitions_added(response),
+            (RequestType::AddOffsets { group, offsets }, ResponseKind::AddOffsetsToTxn(response)) => {
                 match ErrorCode::from_code(response.error_code) {
                     ErrorCode::None => {
                         self.is_started = true;
                         self.pending_offsets.extend(offsets.clone());
-                        self.enqueue(Ask::CommitOffsets { group: group.clone() }, request.call);
+                        self.enqueue(RequestType::CommitOffsets { group: group.clone() }, request.call);
                         Verdict::Continued
                     }
                     ErrorCode::GroupAuthorizationFailed => group_authorization(&group.group_id),
                     error => verdict(error, "Unexpected error in AddOffsetsToTxnResponse: "),
                 }
             }
-            (Ask::CommitOffsets { group }, ResponseKind::TxnOffsetCommit(response)) => {
+            (RequestType::CommitOffsets { group }, ResponseKind::TxnOffsetCommit(response)) => {
                 self.offsets_committed(&group.group_id, response)
             }
-            (Ask::EndTransaction { commits, .. }, ResponseKind::EndTxn(response)) => {
+            (RequestType::EndTransaction { commits, .. }, ResponseKind::EndTxn(response)) => {
                 self.ended(*commits, response, identity)
             }
             _ => Verdict::Fatal(kafka_exception("Could not execute transactional request for unknown reasons".into())),
@@ -159,8 +159,10 @@ impl Transaction {
             }
             error if error.is_retriable() => Verdict::Retry(None),
             ErrorCode::GroupAuthorizationFailed => group_authorization(key),
-            error @ ErrorCode::TransactionalIdAuthorizationFailed => Verdict::Fatal(JavaError::of(error, None)),
-            error @ ErrorCode::TransactionAbortable => Verdict::Abortable(JavaError::of(error, None)),
+            error @ ErrorCode::TransactionalIdAuthorizationFailed => {
+                Verdict::Fatal(JavaError::from_error_code(error, None))
+            }
+            error @ ErrorCode::TransactionAbortable => Verdict::Abortable(JavaError::from_error_code(error, None)),
             _ => Verdict::Fatal(kafka_exception(format!(
                 "Could not find a coordinator with type {} with key {key} due to unexpected error: {}",
                 which.name(),
@@ -228,7 +230,7 @@ impl Transaction {
         }
     }
 
-    fn ended(&mut self, commits: bool, response: &EndTxnResponse, identity: &mut Identity) -> Verdict {
+    fn ended(&mut self, commits: bool, response: &EndTxnResponse, identity: &mut IdempotenceState) -> Verdict {
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {
                 if response.producer_id.0 != -1 {
@@ -240,7 +242,7 @@ impl Transaction {
             }
             error @ ErrorCode::TransactionAbortable if !commits => {
                 let text = "Failed to abort transaction".to_owned();
-                Verdict::Fatal(kafka_exception(text).caused_by(JavaError::of(error, None)))
+                Verdict::Fatal(kafka_exception(text).caused_by(JavaError::from_error_code(error, None)))
             }
             error => verdict(error, "Unhandled error in EndTxnResponse: "),
         }
@@ -251,7 +253,7 @@ fn init_verdict(error: ErrorCode) -> Verdict {
     let unexpected = "Unexpected error in InitProducerIdResponse; ";
     match error {
         ErrorCode::TransactionalIdAuthorizationFailed | ErrorCode::ClusterAuthorizationFailed => {
-            Verdict::Abortable(JavaError::of(error, None))
+            Verdict::Abortable(JavaError::from_error_code(error, None))
         }
         ErrorCode::InvalidTxnState | ErrorCode::InvalidProducerIdMapping | ErrorCode::UnknownProducerId => {
             unexpected_error(error, unexpected)
@@ -264,13 +266,13 @@ fn offsets_verdict(group: &str, error: ErrorCode) -> Verdict {
     let unexpected = "Unexpected error in TxnOffsetCommitResponse: ";
     match error {
         ErrorCode::GroupAuthorizationFailed => group_authorization(group),
-        ErrorCode::FencedInstanceId => Verdict::Abortable(JavaError::of(error, None)),
+        ErrorCode::FencedInstanceId => Verdict::Abortable(JavaError::from_error_code(error, None)),
         ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration => {
             let class = "org.apache.kafka.clients.consumer.CommitFailedException";
             let why = "Transaction offset Commit failed due to consumer group metadata mismatch: ";
             Verdict::Abortable(JavaError::new(class, format!("{why}{}", error.message())))
         }
-        ErrorCode::UnsupportedForMessageFormat => Verdict::Fatal(JavaError::of(error, None)),
+        ErrorCode::UnsupportedForMessageFormat => Verdict::Fatal(JavaError::from_error_code(error, None)),
         ErrorCode::InvalidTxnState | ErrorCode::InvalidProducerIdMapping | ErrorCode::UnknownProducerId => {
             unexpected_error(error, unexpected)
         }

@@ -34,7 +34,7 @@ impl Entry {
 
 /// The identity of an idempotent producer.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Identity {
+pub(crate) struct IdempotenceState {
     /// Id and epoch, once a broker gave them.
     pub(crate) producer: Option<(i64, i16)>,
     /// Only the coordinator raises the epoch of a transactional producer.
@@ -45,9 +45,9 @@ pub(crate) struct Identity {
     unresolved: BTreeMap<TopicPartition, i32>,
 }
 
-impl Identity {
-    pub(crate) fn new(is_transactional: bool) -> Identity {
-        Identity { is_transactional, ..Identity::default() }
+impl IdempotenceState {
+    pub(crate) fn new(is_transactional: bool) -> IdempotenceState {
+        IdempotenceState { is_transactional, ..IdempotenceState::default() }
     }
 
     /// Whether the head of a partition's queue has to wait: for an id, for batches of an older epoch, for the fate of an
