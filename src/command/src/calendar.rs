@@ -105,7 +105,7 @@ impl DateTime {
 
     /// What a letter stands for; `None` if it is none.
     fn letter(self, letter: char, flags: &str, width: Option<usize>) -> Option<String> {
-        let (number, least, pad) = match letter {
+        let (number, min, pad) = match letter {
             'Y' => (self.year, 1, '0'),
             'G' => (self.iso_week().0, 1, '0'),
             'C' => (self.year.div_euclid(100), 2, '0'),
@@ -136,8 +136,8 @@ impl DateTime {
             Some(_) => '0',
             None => pad,
         };
-        let least = width.unwrap_or(least);
-        Some(if pad == '0' { format!("{number:0>least$}") } else { format!("{number:>least$}") })
+        let min = width.unwrap_or(min);
+        Some(if pad == '0' { format!("{number:0>min$}") } else { format!("{number:>min$}") })
     }
 
     /// Letters that stand for names, or for several others.
@@ -169,7 +169,7 @@ impl DateTime {
             _ => return None,
         };
         let text = if flags.contains('^') || flags.contains('#') && letter != 'p' { text.to_uppercase() } else { text };
-        Some(format!("{text:>least$}", least = width.unwrap_or(0)))
+        Some(format!("{text:>min$}", min = width.unwrap_or(0)))
     }
 }
 

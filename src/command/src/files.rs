@@ -31,7 +31,7 @@ pub struct Files<'a> {
 
 impl<'a> Files<'a> {
     /// The files a process can read.
-    pub fn of(cx: &'a Context<'_>) -> Files<'a> {
+    pub fn new(cx: &'a Context<'_>) -> Files<'a> {
         Files { own: cx.own_disk(), others: cx.other_disks() }
     }
 
@@ -122,7 +122,7 @@ impl<'a> Files<'a> {
     }
 
     /// All directories below one that hold nothing but what keeps them.
-    pub fn kept_below(self, name: &str) -> Vec<String> {
+    pub fn empty_directories_below(self, name: &str) -> Vec<String> {
         self.below(name).filter_map(|path| path.strip_suffix("/.")).map(str::to_owned).collect()
     }
 

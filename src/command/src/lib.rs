@@ -4,9 +4,13 @@
 
 pub mod calendar;
 pub mod catalogue;
+mod compat;
+pub mod devices;
 pub mod files;
 pub mod getopt;
 pub mod pad;
 pub mod program;
 pub mod script;
-pub mod sink;
+
+#[allow(deprecated)]
+pub use crate::compat::sink;

@@ -70,7 +70,7 @@ impl Invocation {
 
     /// What the world needs to start the program, which may be a script; `None` if there is none of that name.
     pub fn spec(&self, cx: &Context<'_>, stdio: Stdio) -> Option<SpawnSpec> {
-        let Program { process, reads_stdin, startup_us } = match script_of(Files::of(cx), self) {
+        let Program { process, reads_stdin, startup_us } = match script_of(Files::new(cx), self) {
             None => self.program()?,
             Some(Script::Runs(call)) => call.program()?,
             Some(Script::Refused(..)) => return None,

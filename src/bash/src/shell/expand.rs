@@ -11,7 +11,7 @@ use crate::{
     lang::{Part, Redirect, RedirectKind, Word, has_glob},
     messages::msg,
 };
-use ottla_command::{files::Files, sink::name_pipe};
+use ottla_command::{devices::name_pipe, files::Files};
 use ottla_world::Context;
 
 /// Words and bytes that a command may have after expansion, at most.
@@ -222,7 +222,7 @@ impl Shell {
         let mut words = Vec::new();
         for field in fields.done {
             let globs = !self.options.no_glob && has_glob(&field);
-            let found = if globs { file_names(Files::of(cx), &self.cwd, &field, &self.options) } else { Vec::new() };
+            let found = if globs { file_names(Files::new(cx), &self.cwd, &field, &self.options) } else { Vec::new() };
             let text = || field.iter().map(|(c, _)| *c).collect::<String>();
             match found.is_empty() {
                 true if globs && self.options.has("failglob") => {

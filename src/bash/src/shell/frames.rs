@@ -15,7 +15,7 @@ use crate::{
     lang::{AndOr, Arm, Command, Compound, Connector, List, Part, Word},
     messages::msg,
 };
-use ottla_command::{program::Invocation, sink::forget_pipes};
+use ottla_command::{devices::forget_pipes, program::Invocation};
 use ottla_world::{Context, Ends, Fd, Time};
 use std::{collections::VecDeque, sync::Arc};
 

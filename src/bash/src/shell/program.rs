@@ -12,10 +12,10 @@ use super::{
 use crate::{lang::escaped, small::WRAPPERS};
 use ottla_command::{
     catalogue::CommandKind,
+    devices::is_stdin,
     files::{Files, resolve},
     program::Invocation,
     script::{Script, script_of},
-    sink::is_stdin,
 };
 use ottla_world::{Context, Ends, Fd, Pid, Source, Stdio};
 
@@ -91,7 +91,7 @@ impl Shell {
             true => escaped(&invocation.name),
             false => invocation.name.clone(),
         };
-        let files = Files::of(cx);
+        let files = Files::new(cx);
         match script_of(files, invocation) {
             Some(Script::Runs(_)) => return None,
             Some(Script::Refused(why, code)) => return Some((code, format!("{name}: {why}"))),

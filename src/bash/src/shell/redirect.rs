@@ -13,8 +13,8 @@ use crate::{
     messages::msg,
 };
 use ottla_command::{
+    devices::{is_stdin, sink_of},
     files::{Files, has_place, is_directory, resolve},
-    sink::{is_stdin, sink_of},
 };
 use ottla_world::{Context, Sink};
 
@@ -108,7 +108,7 @@ impl Shell {
                 if address(&name).is_some() {
                     return writes(self.open(cx, &name, true, streams, results)?);
                 }
-                let data = Files::of(cx).read_all(&resolve(&self.cwd, &name)).unwrap_or_default();
+                let data = Files::new(cx).read_all(&resolve(&self.cwd, &name)).unwrap_or_default();
                 if !data.is_empty() && !name.starts_with("/dev/") {
                     return Err(Stop::Command(msg!(unsupported_read_write, name)));
                 }
@@ -189,8 +189,8 @@ impl Shell {
             return results.pipe(&reader.into(), false).map(Stdin::Pipe);
         }
         let path = resolve(&self.cwd, &name);
-        let data = Files::of(cx).read_all(&path);
-        if data.is_none() && Files::of(cx).is_directory(&path) {
+        let data = Files::new(cx).read_all(&path);
+        if data.is_none() && Files::new(cx).is_directory(&path) {
             return Err(Stop::Command(format!("{name}: Is a directory")));
         }
         let data = data.ok_or_else(|| Stop::Command(format!("{name}: No such file or directory")))?;
@@ -212,7 +212,7 @@ impl Shell {
         }
         let name = self.one_name(cx, word, results)?;
         let path = resolve(&self.cwd, &name);
-        if keeps && Files::of(cx).exists(&path) && !name.starts_with("/dev/") {
+        if keeps && Files::new(cx).exists(&path) && !name.starts_with("/dev/") {
             return Err(Stop::Command(format!("{name}: cannot overwrite existing file")));
         }
         self.open(cx, &name, append, streams, results)
@@ -257,7 +257,7 @@ impl Shell {
         if name.is_empty() || !has_place(cx.disk(), &self.cwd, &path) {
             return refused("No such file or directory");
         }
-        if Files::of(cx).is_foreign(path.split('/').next().unwrap_or_default()) {
+        if Files::new(cx).is_foreign(path.split('/').next().unwrap_or_default()) {
             return refused("Permission denied");
         }
         let opened = match append {

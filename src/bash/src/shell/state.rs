@@ -430,10 +430,10 @@ impl Shell {
         // Kafka's scripts are on the PATH, which bash searches, and they answer to any directory before their name.
         let installed = || {
             let name = file.rsplit('/').next().filter(|_| self.catalogue().has(file))?;
-            Files::of(cx).read_all(&resolve("", &path_of(name)))
+            Files::new(cx).read_all(&resolve("", &path_of(name)))
         };
-        let Some(data) = Files::of(cx).read_all(&path).or_else(installed) else {
-            let (text, code) = match Files::of(cx).is_directory(&path) {
+        let Some(data) = Files::new(cx).read_all(&path).or_else(installed) else {
+            let (text, code) = match Files::new(cx).is_directory(&path) {
                 true => (format!("{file}: {file}: Is a directory\n"), 126),
                 false => (format!("bash: {file}: No such file or directory\n"), 127),
             };

@@ -31,7 +31,7 @@ impl Edit {
         let file = self.invocation.args.iter().find(|arg| !arg.starts_with(['-', '+']));
         let file = file.ok_or("which file? For example: nano client.properties")?;
         self.path = resolve(&self.invocation.cwd, file);
-        let files = Files::of(cx);
+        let files = Files::new(cx);
         if files.is_directory(&self.path) {
             return Err(format!("{file}: Is a directory"));
         }

@@ -3,9 +3,9 @@
 
 use super::{device, io::Io, ready};
 use ottla_command::{
+    devices::{is_stdin, pipe_of},
     files::{Files, resolve},
     program::{Invocation, Program},
-    sink::{is_stdin, pipe_of},
 };
 use ottla_world::{Context, Input, PipeId, Process, Signal, Time};
 use std::{any::Any, collections::VecDeque, fmt::Debug};
@@ -297,7 +297,7 @@ impl FilterProcess {
             let (early, cwd) = (&mut self.early.0, &self.cwd);
             let read = |name: &String| match is_input(name) {
                 true => Some(std::mem::take(early)),
-                false => Files::of(io.cx).read_all(&resolve(cwd, name)).map(|data| data.to_vec()),
+                false => Files::new(io.cx).read_all(&resolve(cwd, name)).map(|data| data.to_vec()),
             };
             if let Err(failure) = filter.tool_prepare(names.iter().map(read).collect()) {
                 self.filter = Err(failure);
@@ -370,7 +370,7 @@ impl FilterProcess {
             device::UUID => Some(device::uuid(io.cx.rng()).into()),
             _ => None,
         };
-        let files = Files::of(io.cx);
+        let files = Files::new(io.cx);
         let filter = self.filter.as_mut().ok()?;
         let Some(data) = made_up.or_else(|| files.read_all(&path)) else {
             if files.is_directory(&path) && filter.tool_wants("").is_some() {
@@ -417,12 +417,12 @@ impl FilterProcess {
         let ms = filter.tool_follow_ms()?;
         for at in 0..self.followed.len() {
             let file = &mut self.followed[at];
-            let files = Files::of(io.cx);
+            let files = Files::new(io.cx);
             if files.len(&file.path).is_some_and(|length| length < file.seen) {
                 io.error(format!("{}: file truncated", file.name));
                 file.seen = 0;
             }
-            let more = Files::of(io.cx).read_from(&file.path, file.seen).unwrap_or_default();
+            let more = Files::new(io.cx).read_from(&file.path, file.seen).unwrap_or_default();
             if more.is_empty() {
                 continue;
             }

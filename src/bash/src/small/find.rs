@@ -201,7 +201,7 @@ impl Find {
         let glob =
             |pattern: &str, text: &str| matches_glob(&pattern.chars().map(|c| (c, false)).collect::<Vec<_>>(), text);
         let name = entry.shown.rsplit('/').next().unwrap_or(&entry.shown);
-        let files = Files::of(io.cx);
+        let files = Files::new(io.cx);
         match test {
             Test::Name(pattern, false) => glob(pattern, name),
             Test::Name(pattern, true) => glob(pattern, &name.to_lowercase()),
@@ -249,7 +249,7 @@ impl Find {
         let done = match entry.directory {
             false => disk.remove(&entry.path),
             true => {
-                let empty = Files::of(io.cx).entries(&entry.path).is_empty();
+                let empty = Files::new(io.cx).entries(&entry.path).is_empty();
                 if empty {
                     io.cx.disk().remove_all(&format!("{}/", entry.path));
                 }
@@ -286,7 +286,7 @@ impl Find {
         let here = [".".to_owned()];
         for start in if starts.is_empty() { &here } else { starts } {
             let path = resolve(&self.invocation.cwd, start);
-            let files = Files::of(io.cx);
+            let files = Files::new(io.cx);
             if !files.exists(&path) && !files.is_directory(&path) && path != self.invocation.cwd {
                 io.error(format!("{}: {MISSING}", marked(start)));
                 self.code = 1;
@@ -300,7 +300,7 @@ impl Find {
         let mut found = Vec::new();
         let mut waiting = vec![(start.0.to_owned(), start.1, 0)];
         while let Some((shown, path, depth)) = waiting.pop() {
-            let files = Files::of(io.cx);
+            let files = Files::new(io.cx);
             let directory = !files.exists(&path);
             if directory && depth < most {
                 let below = |(name, _): (String, bool)| {

@@ -57,7 +57,7 @@ pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let (mut files, mut directories) = (Vec::new(), Vec::new());
     for name in names {
         let path = resolve(&invocation.cwd, &name);
-        let disks = Files::of(io.cx);
+        let disks = Files::new(io.cx);
         let directory = disks.is_directory(&path) || path == invocation.cwd;
         if disks.exists(&path) || (directory && args.has('d')) {
             files.push((name, path, directory));
@@ -79,7 +79,7 @@ pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             io.line(format!("{name}:"));
         }
         begun = true;
-        let disks = Files::of(io.cx);
+        let disks = Files::new(io.cx);
         let mut inside = if name.starts_with('/') { disks.all_entries(&path) } else { disks.entries(&path) };
         if args.operands.is_empty() {
             // The nodes' directories are shown to those who ask for the root, not beside one's own files.
@@ -109,7 +109,7 @@ impl Listing {
     fn print(&self, io: &mut Io<'_, '_>, mut entries: Vec<(String, String, bool)>) {
         let length = |io: &Io<'_, '_>, path: &str, directory: bool| match directory {
             true => 4096,
-            false => Files::of(io.cx).len(path).unwrap_or(0),
+            false => Files::new(io.cx).len(path).unwrap_or(0),
         };
         if self.by_size {
             entries.sort_by_key(|(_, path, directory)| std::cmp::Reverse(length(io, path, *directory)));
@@ -127,7 +127,7 @@ impl Listing {
             let now = DateTime::from_millis(io.cx.wall_ms()).format("%b %e %H:%M");
             let mode = match directory {
                 true => "drwxr-xr-x 2".to_owned(),
-                false => format!("-{} 1", permissions(Files::of(io.cx).mode(&path))),
+                false => format!("-{} 1", permissions(Files::new(io.cx).mode(&path))),
             };
             io.line(format!("{mode} ottla ottla {size:>8} {now} {name}"));
         }
@@ -152,7 +152,7 @@ pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in names {
         let path = resolve(&invocation.cwd, &name);
-        let files = Files::of(io.cx);
+        let files = Files::new(io.cx);
         if let Some(bytes) = files.len(&path) {
             io.line(format!("{}\t{name}", shown(bytes)));
             continue;

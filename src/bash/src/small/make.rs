@@ -44,7 +44,7 @@ pub fn mktemp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         let letters: String = (0..count).map(letter).collect();
         let name = format!("{folder}{stem}{letters}{suffix}");
         let path = resolve(&invocation.cwd, &name);
-        if !Files::of(io.cx).exists(&path) && !Files::of(io.cx).is_directory(&path) {
+        if !Files::new(io.cx).exists(&path) && !Files::new(io.cx).is_directory(&path) {
             break (name, path);
         }
     };
@@ -84,7 +84,7 @@ pub fn truncate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        let mut data = Files::of(io.cx).read_all(&path).map(|data| data.to_vec()).unwrap_or_default();
+        let mut data = Files::new(io.cx).read_all(&path).map(|data| data.to_vec()).unwrap_or_default();
         data.resize(size, 0);
         if !has_place(io.cx.disk(), &invocation.cwd, &path) {
             io.error(format!("cannot open '{name}' for writing: {MISSING}"));
@@ -146,7 +146,7 @@ pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        let files = Files::of(io.cx);
+        let files = Files::new(io.cx);
         let length = files.len(&path);
         if length.is_none() && !files.is_directory(&path) && path != invocation.cwd {
             io.error(format!("cannot statx '{name}': {MISSING}"));
@@ -178,7 +178,7 @@ pub fn realpath(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        let files = Files::of(io.cx);
+        let files = Files::new(io.cx);
         let is_there = files.exists(&path) || files.is_directory(&path) || path == invocation.cwd;
         let above = path.rsplit_once('/').map_or("", |(above, _)| above);
         match is_there || (io.name == "realpath" && (files.is_directory(above) || above == invocation.cwd)) {

@@ -60,7 +60,7 @@ pub fn rmdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         let why = match () {
             () if io.cx.disk().exists(&path) => "Not a directory",
             () if path.is_empty() || !is_directory(io.cx.disk(), &path) => MISSING,
-            () if !Files::of(io.cx).entries(&path).is_empty() => "Directory not empty",
+            () if !Files::new(io.cx).entries(&path).is_empty() => "Directory not empty",
             () => {
                 io.cx.disk().remove_all(&format!("{path}/"));
                 continue;
@@ -114,23 +114,23 @@ fn bring(
     (from, source, target): (&str, &str, &str),
     copy: &mut dyn FnMut(&mut Io<'_, '_>, &str, &str) -> Result<(), String>,
 ) -> Result<(), String> {
-    if Files::of(io.cx).exists(source) {
+    if Files::new(io.cx).exists(source) {
         return match source == target {
             true => Err(format!("'{from}' and '/{target}' are the same file")),
             false => copy(io, source, target),
         };
     }
-    if !Files::of(io.cx).is_directory(source) {
+    if !Files::new(io.cx).is_directory(source) {
         return Err(format!("cannot stat '{from}': {MISSING}"));
     }
     if target == source || target.starts_with(&format!("{source}/")) || source.is_empty() {
         return Err(format!("cannot bring a directory, '{from}', into itself, '/{target}'"));
     }
     make_directory(io.cx.disk(), target);
-    for directory in Files::of(io.cx).kept_below(source) {
+    for directory in Files::new(io.cx).empty_directories_below(source) {
         make_directory(io.cx.disk(), &format!("{target}/{directory}"));
     }
-    let inside = Files::of(io.cx).all_below(source);
+    let inside = Files::new(io.cx).all_below(source);
     inside.iter().try_for_each(|file| copy(io, &format!("{source}/{file}"), &format!("{target}/{file}")))
 }
 
@@ -144,11 +144,11 @@ pub fn cp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let Some(plan) = plan(io, invocation, &args.operands) else { return 1 };
     let mut code = 0;
     for (from, source, target) in plan {
-        let done = match !recursive && !Files::of(io.cx).exists(&source) && Files::of(io.cx).is_directory(&source) {
+        let done = match !recursive && !Files::new(io.cx).exists(&source) && Files::new(io.cx).is_directory(&source) {
             true => Err(format!("-r not specified; omitting directory '{from}'")),
             false => bring(io, (&from, &source, &target), &mut |io, source, target| {
-                let data = Files::of(io.cx).read_all(source).unwrap_or_default();
-                let mode = Files::of(io.cx).mode(source);
+                let data = Files::new(io.cx).read_all(source).unwrap_or_default();
+                let mode = Files::new(io.cx).mode(source);
                 let copied = io.cx.disk().replace(target, &data).map_err(|error| error.to_string());
                 set_mode(io.cx.disk(), target, mode);
                 copied
@@ -168,14 +168,14 @@ pub fn mv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let Some(plan) = plan(io, invocation, &args.operands) else { return 1 };
     let mut code = 0;
     for (from, source, target) in plan {
-        if args.has('n') && Files::of(io.cx).exists(&target) {
+        if args.has('n') && Files::new(io.cx).exists(&target) {
             continue;
         }
-        let foreign = Files::of(io.cx).is_foreign(source.split('/').next().unwrap_or_default());
+        let foreign = Files::new(io.cx).is_foreign(source.split('/').next().unwrap_or_default());
         let done = match foreign {
             true => Err(format!("cannot move '{from}': Permission denied")),
             false => bring(io, (&from, &source, &target), &mut |io, source, target| {
-                let mode = Files::of(io.cx).mode(source);
+                let mode = Files::new(io.cx).mode(source);
                 let moved = io.cx.disk().rename(source, target).map_err(|error| error.to_string());
                 set_mode(io.cx.disk(), source, PLAIN_MODE);
                 set_mode(io.cx.disk(), target, mode);
@@ -213,7 +213,7 @@ pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
         let is_taken = io.cx.disk().exists(&path) || is_directory(io.cx.disk(), &path);
-        if is_taken && !Files::of(io.cx).is_system_directory(&path) {
+        if is_taken && !Files::new(io.cx).is_system_directory(&path) {
             if !args.has('p') {
                 io.error(format!("cannot create directory {}: File exists", marked(name)));
                 code = 1;
@@ -243,7 +243,7 @@ pub fn touch(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        let there = Files::of(io.cx).exists(&path) || Files::of(io.cx).is_directory(&path);
+        let there = Files::new(io.cx).exists(&path) || Files::new(io.cx).is_directory(&path);
         if there || args.has('c') {
             continue;
         }

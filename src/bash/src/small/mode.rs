@@ -84,7 +84,7 @@ pub fn chmod(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
 
 fn change(io: &mut Io<'_, '_>, invocation: &Invocation, args: &Args, name: &str, mode: &str) -> u8 {
     let path = resolve(&invocation.cwd, name);
-    let files = Files::of(io.cx);
+    let files = Files::new(io.cx);
     if !files.exists(&path) {
         if files.is_directory(&path) {
             let inside = if args.has('R') { files.all_below(&path) } else { Vec::new() };

@@ -54,7 +54,7 @@ pub fn date(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let now = io.cx.wall_ms();
     if let Some(name) = args.value('r') {
         let path = resolve(&invocation.cwd, name);
-        if !Files::of(io.cx).exists(&path) && !Files::of(io.cx).is_directory(&path) {
+        if !Files::new(io.cx).exists(&path) && !Files::new(io.cx).is_directory(&path) {
             io.error(format!("{name}: No such file or directory"));
             return 1;
         }

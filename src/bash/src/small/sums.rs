@@ -70,7 +70,7 @@ impl Sums {
         for line in String::from_utf8_lossy(&data).lines() {
             let Some((wanted, name)) = line.split_once(' ') else { continue };
             let name = name.trim_start_matches([' ', '*']);
-            let file = Files::of(io.cx).read_all(&resolve(&self.cwd, name));
+            let file = Files::new(io.cx).read_all(&resolve(&self.cwd, name));
             let says = match file.map(|file| self.sum(&file) == wanted.to_lowercase()) {
                 Some(true) if self.args.has('q') => continue,
                 Some(true) => "OK",

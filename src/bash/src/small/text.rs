@@ -5,7 +5,7 @@ use super::{
     filter::{Failure, Filter, Parsed},
     io::Io,
 };
-use ottla_command::{files::has_place, sink::sink_of};
+use ottla_command::{devices::sink_of, files::has_place};
 use ottla_world::{Fd, Sink};
 
 /// `cat`.

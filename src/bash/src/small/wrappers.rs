@@ -52,7 +52,7 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     let variables = args.values('e').filter_map(|pair| pair.split_once('='));
     inner.env.variables.extend(variables.map(|(name, value)| (name.to_owned(), value.to_owned())));
     // Images install Kafka in different places, and its scripts work from any directory here.
-    if let Some(directory) = args.value('w').filter(|path| Files::of(io.cx).is_directory(&resolve("", path))) {
+    if let Some(directory) = args.value('w').filter(|path| Files::new(io.cx).is_directory(&resolve("", path))) {
         inner.cwd = normalize("", directory);
         inner.env.variables.insert("PWD".to_owned(), format!("/{}", inner.cwd));
     }

@@ -173,7 +173,7 @@ impl Curl {
             };
             let found = match file {
                 "-" => self.stdin.clone(),
-                file => Files::of(cx).read_all(&resolve(&self.invocation.cwd, file)).map(|data| data.to_vec()),
+                file => Files::new(cx).read_all(&resolve(&self.invocation.cwd, file)).map(|data| data.to_vec()),
             };
             let mut text = found.ok_or_else(|| (26, format!("(26) Failed to open {file}")))?;
             if !binary {

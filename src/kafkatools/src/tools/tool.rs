@@ -300,7 +300,7 @@ impl Tool<'_, '_> {
     /// A file of the host, by a path as typed.
     pub fn read_file(&mut self, path: &str) -> Option<String> {
         let name = resolve(&self.invocation.cwd, path);
-        Files::of(self.cx).read_all(&name).map(|data| String::from_utf8_lossy(&data).into_owned())
+        Files::new(self.cx).read_all(&name).map(|data| String::from_utf8_lossy(&data).into_owned())
     }
 
     /// Reads a file that should contain JSON. Most of Kafka's tools do not say where the JSON is malformed, so if the tool fails

@@ -36,8 +36,8 @@ impl Shell {
         let path = resolve(&self.cwd, target);
         let home = resolve("", self.variables.get("HOME").unwrap_or("/"));
         let here = path == self.cwd || path == home || home.starts_with(&format!("{path}/"));
-        if !here && !Files::of(cx).is_directory(&path) {
-            let why = if Files::of(cx).exists(&path) { "Not a directory" } else { "No such file or directory" };
+        if !here && !Files::new(cx).is_directory(&path) {
+            let why = if Files::new(cx).exists(&path) { "Not a directory" } else { "No such file or directory" };
             let target =
                 if target.contains(char::is_control) { crate::lang::escaped(target) } else { target.to_owned() };
             self.complain(cx, format!("{name}: {target}: {why}"));

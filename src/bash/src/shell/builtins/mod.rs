@@ -235,7 +235,7 @@ impl Shell {
     /// Where the program or script of a name is.
     fn path_to(&self, cx: &Context<'_>, name: &str) -> Option<String> {
         let call = self.invocation(name.to_owned(), Vec::new(), Vec::new());
-        match script_of(Files::of(cx), &call) {
+        match script_of(Files::new(cx), &call) {
             Some(Script::Runs(call)) => call.args.iter().find(|arg| arg.ends_with(name)).cloned(),
             Some(Script::Refused(..)) => None,
             None if name.contains('/') => self.catalogue().has(name).then(|| name.to_owned()),

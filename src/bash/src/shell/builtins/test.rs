@@ -60,7 +60,7 @@ impl Shell {
             })
         };
         ask(&Facts {
-            files: Files::of(cx),
+            files: Files::new(cx),
             catalogue: self.catalogue(),
             cwd: &self.cwd,
             sum: &|text| Ok(sum_of(text, &|name| self.parameter(name).unwrap_or_default())?.value),

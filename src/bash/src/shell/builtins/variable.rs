@@ -169,11 +169,11 @@ impl Shell {
             return 2;
         };
         // `. <(…)`, `. /dev/stdin`: these are files here, too.
-        let data = Files::of(cx).read_all(&resolve(&self.cwd, file));
+        let data = Files::new(cx).read_all(&resolve(&self.cwd, file));
         match data {
             Some(data) => self.begin_source(cx, file, &String::from_utf8_lossy(&data), args),
             None => {
-                let directory = Files::of(cx).is_directory(&resolve(&self.cwd, file));
+                let directory = Files::new(cx).is_directory(&resolve(&self.cwd, file));
                 let why = if directory { "is a directory" } else { "No such file or directory" };
                 let name = if directory { format!("{name}: {file}") } else { file.clone() };
                 self.complain(cx, format!("{name}: {why}"));

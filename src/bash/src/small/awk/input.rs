@@ -83,7 +83,7 @@ impl Input {
             }
             machine.begin_file(&name);
             if name != "/dev/null" {
-                let data = Files::of(io.cx).read_all(&resolve(&self.cwd, &name));
+                let data = Files::new(io.cx).read_all(&resolve(&self.cwd, &name));
                 self.data = data.ok_or_else(|| format!("cannot open {name} (No such file or directory)"))?.to_vec();
             }
         }

@@ -107,7 +107,7 @@ impl Awk {
         })?;
         let mut texts = Vec::new();
         for name in args.values('f') {
-            let data = Files::of(io.cx).read_all(&resolve(&self.invocation.cwd, name));
+            let data = Files::new(io.cx).read_all(&resolve(&self.invocation.cwd, name));
             let data = data.ok_or_else(|| format!("cannot open {name} (No such file or directory)"))?;
             texts.push(String::from_utf8_lossy(&data).into_owned());
         }
@@ -268,7 +268,7 @@ impl Awk {
             }
             Ask::File(name) => {
                 let path = resolve(&self.invocation.cwd, &String::from_utf8_lossy(&bytes_of(&name)));
-                let data = Files::of(io.cx).read_all(&path);
+                let data = Files::new(io.cx).read_all(&path);
                 return Some(data.map_or(Answer::Code(1), |data| Answer::Data(Some(data.to_vec()))));
             }
             Ask::System(script) => (script, Source::Null, false),

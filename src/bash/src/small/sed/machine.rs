@@ -224,7 +224,7 @@ impl Machine {
 
     /// The next line of a file that `R` reads.
     fn next_line(&mut self, io: &Io<'_, '_>, name: &str) -> Option<Vec<u8>> {
-        let data = Files::of(io.cx).read_all(&resolve(&self.cwd, name))?;
+        let data = Files::new(io.cx).read_all(&resolve(&self.cwd, name))?;
         let read = self.read.entry(name.to_owned()).or_default();
         let rest = data.get(*read..).filter(|rest| !rest.is_empty())?;
         let line = rest.split_inclusive(|byte| *byte == self.end).next()?;
@@ -238,7 +238,7 @@ impl Machine {
             let text = match after {
                 After::Text(text) => text,
                 After::File(name) => {
-                    Files::of(io.cx).read_all(&resolve(&self.cwd, &name)).map(|data| data.to_vec()).unwrap_or_default()
+                    Files::new(io.cx).read_all(&resolve(&self.cwd, &name)).map(|data| data.to_vec()).unwrap_or_default()
                 }
             };
             match text.strip_suffix(b"\n") {

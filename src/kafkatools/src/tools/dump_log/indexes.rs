@@ -56,7 +56,7 @@ fn index(tool: &Tool<'_, '_>, named: Named<'_>, entry: usize) -> Result<Bytes, J
 /// Whether the segment is the newest of a log that is in use.
 fn is_active(tool: &Tool<'_, '_>, named: Named<'_>) -> bool {
     let path = resolve(&tool.invocation.cwd, named.typed);
-    let files = Files::of(tool.cx);
+    let files = Files::new(tool.cx);
     let Some((directory, _)) = path.rsplit_once('/') else { return false };
     let log_dir = directory.rsplit_once('/').map_or("", |(parent, _)| parent);
     let stem = named.last.split('.').next().unwrap_or_default();

@@ -114,7 +114,7 @@ impl Named<'_> {
 
 fn read(tool: &Tool<'_, '_>, name: &str) -> Result<Bytes, JavaError> {
     let path = resolve(&tool.invocation.cwd, name);
-    Files::of(tool.cx).read_all(&path).ok_or_else(|| throwable("java.nio.file.NoSuchFileException", name))
+    Files::new(tool.cx).read_all(&path).ok_or_else(|| throwable("java.nio.file.NoSuchFileException", name))
 }
 
 impl Dump {

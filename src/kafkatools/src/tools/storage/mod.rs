@@ -128,7 +128,7 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, Refusal> {
 fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, refusal: Refusal) -> Refusal {
     let Ok(properties) = server_properties(tool, arguments.text("config").unwrap_or_default()) else { return refusal };
     let directory = resolve(&tool.invocation.cwd, &Directories::of(&properties).metadata);
-    if !matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) || !Files::of(tool.cx).is_foreign(&directory) {
+    if !matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) || !Files::new(tool.cx).is_foreign(&directory) {
         return refusal;
     }
     match refusal {
@@ -183,7 +183,7 @@ impl Directories {
 /// What stands in a directory's `meta.properties`; `None` if it is not formatted.
 fn meta(tool: &Tool<'_, '_>, directory: &str) -> Option<BTreeMap<String, String>> {
     let path = resolve(&tool.invocation.cwd, &format!("{directory}/meta.properties"));
-    let text = Files::of(tool.cx).read_all(&path)?;
+    let text = Files::new(tool.cx).read_all(&path)?;
     Some(parse_properties(&String::from_utf8_lossy(&text)))
 }
 
@@ -201,7 +201,7 @@ fn info(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal> {
     let (mut found, mut problems, mut first) = (Vec::new(), Vec::new(), None);
     for directory in &directories.all {
         let path = resolve(&tool.invocation.cwd, directory);
-        if !Files::of(tool.cx).is_directory(&path) {
+        if !Files::new(tool.cx).is_directory(&path) {
             problems.push(format!("{directory} does not exist"));
             continue;
         }
