@@ -2,10 +2,11 @@
 //!
 //! This crate knows no other commands. They come from the catalogue that each program receives.
 
+mod compat;
 mod error_message;
 pub mod lang;
 pub mod shell;
-mod small;
+mod utilities;
 
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
@@ -14,8 +15,8 @@ mod messages {
 use crate::messages::msg;
 
 pub use error_message::ErrorMessage;
-pub use small::JqPredicate;
-pub use small::{FIND_TESTS, SMALL_TOOLS, WRAPPERS, flags_of, quoted};
+pub use utilities::JqPredicate;
+pub use utilities::{FIND_TESTS, SMALL_TOOLS, WRAPPERS, flags_of, quoted};
 
 /// The error for a feature of bash that this shell does not implement.
 fn unsupported(feature: &str) -> String {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// What an expression gives.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sum {
+pub struct Evaluation {
     /// Its value.
     pub value: i64,
     /// The variables it assigned.
@@ -16,15 +16,15 @@ pub struct Sum {
 ///
 /// # Errors
 /// A message in bash's words.
-pub fn evaluate(text: &str, variable: &dyn Fn(&str) -> String) -> Result<Sum, String> {
+pub fn evaluate(text: &str, variable: &dyn Fn(&str) -> String) -> Result<Evaluation, String> {
     evaluate_inside(text, variable, 0)
 }
 
 /// The same for the value of a variable, which may be an expression again.
-fn evaluate_inside(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) -> Result<Sum, String> {
+fn evaluate_inside(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) -> Result<Evaluation, String> {
     let mut parser = Parser { text, rest: text, last: text, depth, variable, assigned: BTreeMap::new(), idle: 0 };
     if text.trim().is_empty() {
-        return Ok(Sum::default());
+        return Ok(Evaluation::default());
     }
     let mut value = parser.choice()?;
     while parser.take(",") {
@@ -32,7 +32,7 @@ fn evaluate_inside(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) ->
     }
     parser.rest = parser.rest.trim_start();
     match parser.rest.is_empty() {
-        true => Ok(Sum { value, assigned: parser.assigned }),
+        true => Ok(Evaluation { value, assigned: parser.assigned }),
         false => {
             parser.last = parser.rest;
             let known = |c: char| c.is_ascii_alphanumeric() || "_+-*/%<>=!&|^~?:,()".contains(c);

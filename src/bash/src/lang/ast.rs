@@ -177,12 +177,12 @@ pub struct Arm {
     /// Run then.
     pub body: Arc<List>,
     /// What ends it.
-    pub after: After,
+    pub after: CaseTerminator,
 }
 
 /// What comes after an arm of a `case`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum After {
+pub enum CaseTerminator {
     /// `;;`: the end.
     End,
     /// `;&`: the next arm, whatever its patterns are.
@@ -361,7 +361,7 @@ pub enum VariableUse {
         /// Whether it stands in double quotes, where a backslash keeps `&` from meaning what was found.
         quoted: bool,
         /// Where.
-        place: Place,
+        place: ReplaceMode,
     },
     /// `${NAME:from:length}`: both are sums.
     Slice(Word, Option<Word>),
@@ -388,7 +388,7 @@ pub enum VariableUse {
 
 /// Where a text is replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum ReplaceMode {
     /// `/`: where it stands first.
     First,
     /// `//`: everywhere.

@@ -1,18 +1,18 @@
 //! Patterns of file names: `*`, `?`, `[abc]`. Serves the interpreter; invariant: matching takes at most the product of the two
 //! lengths, never more; patterns with groups count their steps.
 
-use super::extended;
+use super::extglob;
 
 /// Whether the text holds a character of a pattern.
 pub fn has_glob(pattern: &[(char, bool)]) -> bool {
-    pattern.iter().any(|(c, quoted)| !quoted && matches!(c, '*' | '?' | '[')) || extended::has_group(pattern)
+    pattern.iter().any(|(c, quoted)| !quoted && matches!(c, '*' | '?' | '[')) || extglob::has_group(pattern)
 }
 
 /// Whether `text` matches `pattern`, whose characters carry whether they were quoted.
 pub fn matches_glob(pattern: &[(char, bool)], text: &str) -> bool {
     let text: Vec<char> = text.chars().collect();
-    if extended::has_group(pattern) {
-        return extended::matches(pattern, &text);
+    if extglob::has_group(pattern) {
+        return extglob::matches(pattern, &text);
     }
     let (mut p, mut t) = (0, 0);
     let mut star: Option<(usize, usize)> = None;
@@ -121,7 +121,7 @@ fn class(pattern: &[(char, bool)], c: char) -> Option<(bool, usize)> {
 
 /// How many characters a text must have to match; `None` if that may vary.
 pub fn fixed_length(pattern: &[(char, bool)]) -> Option<usize> {
-    if extended::has_group(pattern) {
+    if extglob::has_group(pattern) {
         return None;
     }
     let (mut at, mut count) = (0, 0);

@@ -2,8 +2,8 @@
 //! laid out anew, and what can't be read is left as it was.
 
 use super::{
+    display::command_text,
     lexer::{Token, TokenKind, tokens},
-    written::command_text,
 };
 
 /// How far what stands inside something is moved in.

@@ -4,7 +4,7 @@
 use super::{
     SyntaxError, Word,
     ast::{Descriptor, Part},
-    scan::{Reading, Scanner, literal},
+    scan::{Scanner, WordMode, literal},
 };
 
 /// A token.
@@ -54,11 +54,11 @@ pub(super) fn begins_command(before: Option<&Token>) -> bool {
 }
 
 /// How the word is read that stands behind a comparison in `[[ … ]]`, if one does.
-fn pattern_of(before: Option<&Token>) -> Option<Reading> {
+fn pattern_of(before: Option<&Token>) -> Option<WordMode> {
     let Some(TokenKind::Word(word)) = before.map(|token| &token.kind) else { return None };
     match word.plain()? {
-        "=~" => Some(Reading::Expression),
-        "=" | "==" | "!=" => Some(Reading::Plain),
+        "=~" => Some(WordMode::Expression),
+        "=" | "==" | "!=" => Some(WordMode::Plain),
         _ => None,
     }
 }
@@ -98,7 +98,7 @@ pub(super) fn tokens(text: &str, depth: u32, line: u32) -> Result<Vec<Token>, Sy
             '(' if begins_command(tokens.last()) && scanner.at_sum() => {
                 TokenKind::Sum(scanner.sum()?.unwrap_or_default())
             }
-            _ if in_list && c == '[' => TokenKind::Word(scanner.word_as(Reading::Member)?),
+            _ if in_list && c == '[' => TokenKind::Word(scanner.word_as(WordMode::Member)?),
             _ => match token(&mut scanner, tokens.last(), &mut in_condition)? {
                 TokenKind::Operator("<<") if !in_condition => {
                     document_start(&mut scanner, &mut tokens, &mut documents)?;
@@ -148,7 +148,7 @@ fn token(scanner: &mut Scanner<'_>, before: Option<&Token>, in_condition: &mut b
         return Ok(TokenKind::Operator(operator));
     }
     let first = begins_command(before);
-    let word = scanner.word_as(if first { Reading::First } else { Reading::Plain })?;
+    let word = scanner.word_as(if first { WordMode::First } else { WordMode::Plain })?;
     match word.plain() {
         Some("[[") if first => *in_condition = true,
         Some("]]") => *in_condition = false,

@@ -6,34 +6,37 @@
 mod aliases;
 mod arithmetic;
 mod ast;
-mod braced;
 mod braces;
-mod enclosed;
-mod extended;
+mod display;
+mod extglob;
 mod glob;
 mod layout;
 mod lexer;
+mod parameter_expansion;
 mod parser;
 mod scan;
+mod substitution;
 #[cfg(test)]
 mod tests;
-mod written;
 
 pub use aliases::with_aliases;
-pub use arithmetic::{Sum, evaluate};
+pub use arithmetic::{Evaluation, evaluate};
 pub use ast::{
-    After, AndOr, Arm, Assigned, Assignment, Command, Compound, Connector, Descriptor, Index, Item, List, Parameter,
-    Part, Pipeline, Place, Redirect, RedirectKind, Simple, Term, VariableUse, Word,
+    AndOr, Arm, Assigned, Assignment, CaseTerminator, Command, Compound, Connector, Descriptor, Index, Item, List,
+    Parameter, Part, Pipeline, Redirect, RedirectKind, ReplaceMode, Simple, Term, VariableUse, Word,
 };
 pub use braces::expand_braces;
 pub(crate) use braces::too_many_words;
+pub use display::escaped;
 pub use glob::{fixed_length, has_glob, matches_glob};
 pub use layout::function_text;
 pub use parser::{parse, parse_at, text_word};
 pub use scan::{is_variable_name, unescape};
-pub use written::escaped;
 
 use thiserror::Error;
+
+#[allow(deprecated)]
+pub use crate::compat::{After, Place, Sum};
 
 /// Why a line is no command.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]

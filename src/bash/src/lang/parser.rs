@@ -3,12 +3,12 @@
 use super::{
     SyntaxError,
     ast::{
-        After, AndOr, Arm, Assigned, Assignment, Command, Compound, Connector, Descriptor, Item, List, Part, Pipeline,
-        Redirect, RedirectKind, Simple, Term, Word,
+        AndOr, Arm, Assigned, Assignment, CaseTerminator, Command, Compound, Connector, Descriptor, Item, List, Part,
+        Pipeline, Redirect, RedirectKind, Simple, Term, Word,
     },
+    display::{command_text, escaped},
     lexer::{Token, TokenKind, tokens},
     scan::{Scanner, assignment, member},
-    written::{command_text, escaped},
 };
 use std::sync::Arc;
 
@@ -308,9 +308,9 @@ impl Parser<'_> {
             let body = Arc::new(self.list_or_nothing(&[";;", ";&", ";;&", "esac"])?);
             self.skip_newlines();
             let after = match () {
-                () if self.operator(";&") => After::Next,
-                () if self.operator(";;&") => After::Test,
-                () if self.operator(";;") || self.keyword() == Some("esac") => After::End,
+                () if self.operator(";&") => CaseTerminator::Next,
+                () if self.operator(";;&") => CaseTerminator::Test,
+                () if self.operator(";;") || self.keyword() == Some("esac") => CaseTerminator::End,
                 () => return Err(self.unexpected()),
             };
             arms.push(Arm { patterns, body, after });

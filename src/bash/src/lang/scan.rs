@@ -4,11 +4,11 @@ use super::{
     SyntaxError, Word,
     arithmetic::subscript_length,
     ast::{Assigned, Assignment, Descriptor, List, Parameter, Part, VariableUse},
-    braced::{braced, is_name, is_name_start},
-    enclosed::commands_end,
+    parameter_expansion::{braced, is_name, is_name_start},
     parser::parse_nested,
+    substitution::commands_end,
 };
-use crate::small::escape;
+use crate::utilities::escape;
 use std::sync::Arc;
 
 /// Substitutions inside substitutions, at most.
@@ -16,7 +16,7 @@ const MAX_DEPTH: u32 = 20;
 
 /// How a word is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Reading {
+pub(super) enum WordMode {
     /// Up to a blank or an operator. `@(…)` and its like are part of it.
     Plain,
     /// The same where a command may stand: `!(…)` is no pattern there.
@@ -173,11 +173,11 @@ impl<'a> Scanner<'a> {
 
     /// A word up to a blank or an operator; empty if there is none here.
     pub(super) fn word(&mut self) -> Result<Word, SyntaxError> {
-        self.word_as(Reading::Plain)
+        self.word_as(WordMode::Plain)
     }
 
     /// A word that is read in one of the ways.
-    pub(super) fn word_as(&mut self, reading: Reading) -> Result<Word, SyntaxError> {
+    pub(super) fn word_as(&mut self, reading: WordMode) -> Result<Word, SyntaxError> {
         let mut parts = Vec::new();
         // Parentheses that are part of the word and stand open.
         let mut open = 0;
@@ -187,11 +187,11 @@ impl<'a> Scanner<'a> {
             if c == '[' && subscript == 0 && may_have_subscript(&parts, reading) {
                 subscript = self.subscript_end().unwrap_or(0);
             }
-            if reading != Reading::Whole && self.at >= subscript && self.ends_word(c, reading, &mut open) {
+            if reading != WordMode::Whole && self.at >= subscript && self.ends_word(c, reading, &mut open) {
                 break;
             }
             match c {
-                '<' | '>' if reading != Reading::Whole && open == 0 && self.at_file_of() => {
+                '<' | '>' if reading != WordMode::Whole && open == 0 && self.at_file_of() => {
                     self.next();
                     self.next();
                     let list = self.enclosed()?;
@@ -234,18 +234,18 @@ impl<'a> Scanner<'a> {
     }
 
     /// Whether a word ends before this sign. Parentheses that belong to it are counted.
-    fn ends_word(&self, c: char, reading: Reading, open: &mut u32) -> bool {
+    fn ends_word(&self, c: char, reading: WordMode, open: &mut u32) -> bool {
         let before = self.text[..self.at].chars().next_back().unwrap_or(' ');
         let next = self.rest()[c.len_utf8()..].chars().next();
         match c {
-            '(' if *open > 0 || reading == Reading::Expression => *open += 1,
-            '(' if "?*+@!".contains(before) && (reading == Reading::Plain || before != '!') && next != Some(')') => {
+            '(' if *open > 0 || reading == WordMode::Expression => *open += 1,
+            '(' if "?*+@!".contains(before) && (reading == WordMode::Plain || before != '!') && next != Some(')') => {
                 *open += 1;
             }
             ')' if *open > 0 => *open -= 1,
             '<' | '>' if self.at_file_of() => return false,
             ' ' | '\t' | '\n' if *open == 0 => return true,
-            '|' | '<' | '>' if reading == Reading::Expression => {}
+            '|' | '<' | '>' if reading == WordMode::Expression => {}
             ';' | '&' | '|' | '<' | '>' | '(' | ')' if *open == 0 => return true,
             _ => {}
         }
@@ -464,10 +464,10 @@ impl<'a> Scanner<'a> {
 }
 
 /// Whether `[` after these parts may begin the subscript of an assignment.
-fn may_have_subscript(parts: &[Part], reading: Reading) -> bool {
+fn may_have_subscript(parts: &[Part], reading: WordMode) -> bool {
     match (parts, reading) {
-        ([], Reading::Member) => true,
-        ([Part::Literal { text, quoted: false }], Reading::First) => is_variable_name(text),
+        ([], WordMode::Member) => true,
+        ([Part::Literal { text, quoted: false }], WordMode::First) => is_variable_name(text),
         _ => false,
     }
 }

@@ -1,8 +1,8 @@
 //! `NAME=value` and `NAME=(…)`. Serves simple commands; invariant: a list is complete before any of it can be seen.
 
 use super::{
-    results::{Results, Stop},
     state::Shell,
+    substitutions::{Results, Stop},
 };
 use crate::lang::{Assigned, Assignment, Word, expand_braces};
 use ottla_world::Context;

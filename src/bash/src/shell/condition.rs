@@ -3,13 +3,13 @@
 use super::{
     builtins::{Facts, holds},
     parameter::Field,
-    results::{Results, Stop},
     state::Shell,
+    substitutions::{Results, Stop},
     trace::shown,
 };
 use crate::{
     lang::{Term, matches_glob},
-    small::{Dialect, Flags, Regex},
+    utilities::{Dialect, Flags, Regex},
 };
 use ottla_world::Context;
 

@@ -2,10 +2,10 @@
 //! split nor matched against files.
 
 use super::{
-    names::file_names,
-    parameter::{Field, Given, MAX_TEXT},
-    results::{Piping, Results, Stop},
+    parameter::{Field, MAX_TEXT, Param},
+    pathname_expansion::file_names,
     state::Shell,
+    substitutions::{ProcessSubstitution, Results, Stop},
 };
 use crate::{
     lang::{Part, Redirect, RedirectKind, Word, has_glob},
@@ -111,10 +111,10 @@ impl Shell {
         Ok(match part {
             Part::Literal { text, .. } => text.clone(),
             Part::Variable { parameter, .. } => match self.given(parameter, results)? {
-                Given::One(text) => text,
-                Given::Typed(text) => text.into_iter().map(|(c, _)| c).collect(),
-                Given::Each(texts) => texts.join(" "),
-                Given::Joined(texts) => self.joined(&texts),
+                Param::One(text) => text,
+                Param::Typed(text) => text.into_iter().map(|(c, _)| c).collect(),
+                Param::Each(texts) => texts.join(" "),
+                Param::Joined(texts) => self.joined(&texts),
             },
             Part::Substitution { list, .. } | Part::FileOf { list } => {
                 let output = results.next(list)?;
@@ -184,7 +184,7 @@ impl Shell {
                 Part::Literal { text, quoted } => fields.push(text, *quoted),
                 Part::FileOf { list } if results.beside => {
                     let pipe = results.pipe(list, false)?;
-                    fields.push(&pipe_name(cx, Piping::From(pipe), results), true);
+                    fields.push(&pipe_name(cx, ProcessSubstitution::From(pipe), results), true);
                 }
                 Part::FileOf { .. } => {
                     let text = self.part(part, results)?;
@@ -192,19 +192,19 @@ impl Shell {
                 }
                 Part::FileFor { list } => {
                     let pipe = results.pipe(list, true)?;
-                    fields.push(&pipe_name(cx, Piping::To(pipe), results), true);
+                    fields.push(&pipe_name(cx, ProcessSubstitution::To(pipe), results), true);
                 }
                 Part::Variable { parameter, quoted } => match (self.given(parameter, results)?, quoted) {
-                    (Given::One(text), true) => fields.push(&text, true),
-                    (Given::One(text), false) => fields.push_split(&text, &ifs),
-                    (Given::Typed(text), true) => fields.push(&text.iter().map(|(c, _)| *c).collect::<String>(), true),
-                    (Given::Typed(text), false) => fields.push_typed(text, &ifs),
-                    (Given::Joined(texts), true) => fields.push(&self.joined(&texts), true),
-                    (Given::Each(texts), true) => {
+                    (Param::One(text), true) => fields.push(&text, true),
+                    (Param::One(text), false) => fields.push_split(&text, &ifs),
+                    (Param::Typed(text), true) => fields.push(&text.iter().map(|(c, _)| *c).collect::<String>(), true),
+                    (Param::Typed(text), false) => fields.push_typed(text, &ifs),
+                    (Param::Joined(texts), true) => fields.push(&self.joined(&texts), true),
+                    (Param::Each(texts), true) => {
                         may_vanish |= texts.is_empty();
                         fields.push_each(&texts, |fields, text| fields.push(text, true));
                     }
-                    (Given::Each(texts) | Given::Joined(texts), false) => {
+                    (Param::Each(texts) | Param::Joined(texts), false) => {
                         fields.push_each(&texts, |fields, text| fields.push_split(text, &ifs));
                     }
                 },
@@ -247,7 +247,7 @@ fn file_of(cx: &mut Context<'_>, text: &str, results: &mut Results<'_>) -> Resul
 }
 
 /// Gives a pipe a name for the command.
-fn pipe_name(cx: &mut Context<'_>, piping: Piping, results: &mut Results<'_>) -> String {
+fn pipe_name(cx: &mut Context<'_>, piping: ProcessSubstitution, results: &mut Results<'_>) -> String {
     results.named.push(piping);
     let name = descriptor_name(results);
     name_pipe(cx.disk(), &name, piping.pipe());

@@ -4,11 +4,11 @@
 use super::{
     expand::typed,
     functions::{Call, Sourced},
-    results::{Output, Piping, Results, Stop},
     script::{Next, Script},
     select::Selection,
     state::{Shell, Waiting},
     streams::Streams,
+    substitutions::{Output, ProcessSubstitution, Results, Stop},
     variables::Variable,
 };
 use crate::{
@@ -55,7 +55,7 @@ pub(super) enum Frame {
     /// `NAME=value` before a command is over: what the variables were.
     Variables(Vec<(String, Option<Variable>)>),
     /// These pipes have names for the command.
-    Pipes(Vec<Piping>),
+    Pipes(Vec<ProcessSubstitution>),
     /// A program that starts once its standard input stands in a file.
     Program(Box<(Invocation, Streams)>),
     /// A function whose trap for its end has run.

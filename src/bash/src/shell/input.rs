@@ -3,8 +3,8 @@
 
 use super::{
     frames::Frame,
-    signs,
     state::{Shell, Waiting},
+    typographic,
 };
 use crate::lang::{parse, with_aliases};
 use bytes::Bytes;
@@ -134,7 +134,7 @@ impl Shell {
                 return self.run_on(cx);
             }
             Err(error) if error.wants_more() => {
-                if let Some(words) = signs::still_open(&error, &line).filter(|_| self.gives_hints()) {
+                if let Some(words) = typographic::still_open(&error, &line).filter(|_| self.gives_hints()) {
                     self.print(cx, Fd::Stderr, words);
                 }
                 self.wanted = Some(error);
@@ -156,7 +156,7 @@ impl Shell {
         if self.status == 0 || !self.gives_hints() {
             return;
         }
-        if let Some(words) = signs::hint(&self.running_text) {
+        if let Some(words) = typographic::hint(&self.running_text) {
             self.running_text.clear();
             self.print(cx, Fd::Stderr, words);
         }

@@ -146,9 +146,9 @@ impl Jobs {
         let last =
             over.last().and_then(|id| self.get(*id)).map(|job| (job.status.shell_code(), job.pids.last().copied()));
         let stopped = |id: &u32| self.get(*id).is_some_and(|job| job.stopped);
-        let told = !prompts || awaited.first;
+        let reports = !prompts || awaited.first;
         over.iter()
-            .filter(|id| told && !stopped(id))
+            .filter(|id| reports && !stopped(id))
             .copied()
             .collect::<Vec<_>>()
             .into_iter()
@@ -221,7 +221,7 @@ impl Jobs {
     }
 
     /// The row of one job, which is told by it.
-    pub(super) fn told(&mut self, id: u32) -> String {
+    pub(super) fn report(&mut self, id: u32) -> String {
         let Some(at) = self.list.iter().position(|job| job.id == id) else { return String::new() };
         self.list[at].news = false;
         self.list[at].row(self.mark(at), false)
@@ -277,7 +277,7 @@ impl Shell {
             self.jobs.child_exited(pid, status);
         }
         self.jobs.set_stopped(pid, true);
-        let row = self.jobs.told(id);
+        let row = self.jobs.report(id);
         self.print(cx, Fd::Stderr, row);
         self.status = 128 + Signal::Stop.number();
         // Loops end there, and the line goes on behind them.

@@ -6,16 +6,16 @@ use super::{
     expand::redirect_word,
     frames::Frame,
     redirect::only_part,
-    results::{Output, Piping, Results, Stop},
     state::{STEPS_OF_FORK, Shell, Waiting},
     streams::{Stdin, Streams},
+    substitutions::{Output, ProcessSubstitution, Results, Stop},
     trace::shown,
 };
-use crate::small::reads_as_it_comes;
+use crate::utilities::reads_as_it_comes;
 use crate::{
     lang::{
-        After, AndOr, Arm, Assigned, Command, Compound, Item, List, Pipeline, Redirect, RedirectKind, Simple, Term,
-        Word, expand_braces, is_variable_name, matches_glob,
+        AndOr, Arm, Assigned, CaseTerminator, Command, Compound, Item, List, Pipeline, Redirect, RedirectKind, Simple,
+        Term, Word, expand_braces, is_variable_name, matches_glob,
     },
     messages::msg,
 };
@@ -142,7 +142,7 @@ impl Shell {
             }
             Stop::Begin { list, reads } => {
                 let pipe = cx.pipe();
-                let piping = if reads { Piping::To(pipe) } else { Piping::From(pipe) };
+                let piping = if reads { ProcessSubstitution::To(pipe) } else { ProcessSubstitution::From(pipe) };
                 outputs.push(Output { pipe: Some(piping), ..Output::default() });
                 self.frames.push(Frame::Command { command, results: outputs, status: Some(self.status) });
                 self.begin_beside(cx, list, piping);
@@ -220,17 +220,17 @@ impl Shell {
     }
 
     /// Starts the commands of `< <(…)` or `>(…)`, which go on beside this shell.
-    fn begin_beside(&mut self, cx: &mut Context<'_>, list: Arc<List>, piping: Piping) {
+    fn begin_beside(&mut self, cx: &mut Context<'_>, list: Arc<List>, piping: ProcessSubstitution) {
         let mut streams = self.streams.clone();
         match piping {
-            Piping::To(pipe) => streams.stdin = Stdin::Pipe(pipe),
-            Piping::From(pipe) => (streams.stdout, streams.is_closed) = (Sink::Pipe(pipe), false),
+            ProcessSubstitution::To(pipe) => streams.stdin = Stdin::Pipe(pipe),
+            ProcessSubstitution::From(pipe) => (streams.stdout, streams.is_closed) = (Sink::Pipe(pipe), false),
         }
         // Who reads finds its end only once this shell has held the other one.
         self.hold_ends(cx);
         let pid = self.spawn_subshell(cx, list, &streams, false, 1);
         self.last_background = Some(pid);
-        if let Piping::To(_) = piping {
+        if let ProcessSubstitution::To(_) = piping {
             self.fed.push(pid);
         }
     }
@@ -416,8 +416,8 @@ impl Shell {
         if arm.body.is_empty() {
             self.status = 0;
         }
-        if arm.after != After::End {
-            let forced = arm.after == After::Next;
+        if arm.after != CaseTerminator::End {
+            let forced = arm.after == CaseTerminator::Next;
             self.frames.push(Frame::Case { text, arms: arms.clone(), at: at + 1, forced });
         }
         self.frames.push(body);

@@ -5,41 +5,41 @@
 
 mod assign;
 mod builtins;
-mod called;
-mod change;
 mod condition;
-mod deaths;
 mod expand;
 mod frames;
 mod functions;
 mod input;
+mod invocation;
 mod jobs;
 mod launch;
-mod names;
-mod near;
 mod options;
 mod parameter;
+mod pathname_expansion;
 mod pipeline;
 mod program;
 mod random;
 mod read;
 mod read_commands;
 mod redirect;
-mod results;
 mod script;
 mod select;
-mod signs;
+mod signal_messages;
 mod state;
 mod streams;
+mod substitutions;
+mod suggestions;
 #[cfg(test)]
 mod tests;
 mod time;
 mod trace;
+mod transform;
 mod traps;
+mod typographic;
 mod variables;
 
 use crate::messages::msg;
-pub use called::script_process;
+pub use invocation::script_process;
 pub use state::Shell;
 
 use ottla_command::{

@@ -2,12 +2,12 @@
 //! fills the memory.
 
 use super::{
-    change::{Change, slice},
-    results::{Results, Stop},
     state::{Origin, Shell},
+    substitutions::{Results, Stop},
+    transform::{Transform, slice},
     variables::in_quotes,
 };
-use crate::lang::{Index, Parameter, Part, Sum, VariableUse, Word, evaluate};
+use crate::lang::{Evaluation, Index, Parameter, Part, VariableUse, Word, evaluate};
 
 /// A text after expansion: characters, each with whether it was quoted.
 pub(super) type Field = Vec<(char, bool)>;
@@ -16,7 +16,7 @@ pub(super) type Field = Vec<(char, bool)>;
 pub(super) const MAX_TEXT: usize = 1 << 20;
 
 /// What a parameter stands for.
-pub(super) enum Given {
+pub(super) enum Param {
     /// A text.
     One(String),
     /// `$@`, `${NAME[@]}`: texts that stay apart in quotes.
@@ -105,7 +105,7 @@ impl Shell {
 
     /// The value of a sum; what it assigns is assigned.
     pub(super) fn sum(&mut self, text: &str) -> Result<i64, String> {
-        let Sum { value, assigned } = evaluate(text, &|name| self.parameter(name).unwrap_or_default())?;
+        let Evaluation { value, assigned } = evaluate(text, &|name| self.parameter(name).unwrap_or_default())?;
         for (name, value) in assigned {
             let (list, _) = name.split_once('[').unwrap_or((&name, ""));
             if self.variables.is_readonly(list) {
@@ -155,7 +155,7 @@ impl Shell {
     }
 
     /// What a parameter stands for.
-    pub(super) fn given(&mut self, parameter: &Parameter, results: &mut Results<'_>) -> Result<Given, Stop> {
+    pub(super) fn given(&mut self, parameter: &Parameter, results: &mut Results<'_>) -> Result<Param, Stop> {
         let Parameter { name, index, usage } = parameter;
         if let VariableUse::Bad(text) = usage {
             return Err(Stop::Line(format!("{text}: bad substitution")));
@@ -163,12 +163,12 @@ impl Shell {
         let joined = name == "*" || matches!(index, Some(Index::Joined));
         if *usage == VariableUse::Names {
             let names = self.variables.names(name);
-            return Ok(if joined { Given::Joined(names) } else { Given::Each(names) });
+            return Ok(if joined { Param::Joined(names) } else { Param::Each(names) });
         }
         if *usage == VariableUse::Named
             && let Some(list) = self.parameter(name).as_deref().and_then(|aim| aim.strip_suffix("[@]"))
         {
-            return Ok(Given::Each(self.variables.members(list).into_iter().map(|(_, text)| text).collect()));
+            return Ok(Param::Each(self.variables.members(list).into_iter().map(|(_, text)| text).collect()));
         }
         if !joined && name != "@" && !matches!(index, Some(Index::Each)) {
             let name = match index {
@@ -178,10 +178,10 @@ impl Shell {
             if let VariableUse::Otherwise { sign: sign @ ('-' | '+'), empty, text } = usage {
                 let there = self.parameter(&name).is_some_and(|value| !(*empty && value.is_empty()));
                 if there == (*sign == '+') {
-                    return Ok(Given::Typed(self.pattern(text, results)?));
+                    return Ok(Param::Typed(self.pattern(text, results)?));
                 }
             }
-            return Ok(Given::One(self.one(&name, usage, results)?));
+            return Ok(Param::One(self.one(&name, usage, results)?));
         }
         let arguments = matches!(name.as_str(), "@" | "*");
         let members = match (arguments, self.place_list(name)) {
@@ -191,14 +191,14 @@ impl Shell {
         };
         let (keys, mut texts): (Vec<String>, Vec<String>) = members.into_iter().unzip();
         match usage {
-            VariableUse::Length => return Ok(Given::One(texts.len().to_string())),
+            VariableUse::Length => return Ok(Param::One(texts.len().to_string())),
             VariableUse::Keys => texts = keys,
             VariableUse::Otherwise { sign: '?', text, .. } if texts.is_empty() => {
                 let text = self.inner(text, results)?;
                 return Err(Stop::Script(format!("{name}[@]: {text}")));
             }
             VariableUse::Otherwise { sign, text, .. } if (*sign == '+') != texts.is_empty() => {
-                return Ok(Given::One(self.inner(text, results)?));
+                return Ok(Param::One(self.inner(text, results)?));
             }
             VariableUse::Otherwise { sign: '+', .. } => texts.clear(),
             VariableUse::Form('K' | 'k') => {
@@ -207,7 +207,7 @@ impl Shell {
             VariableUse::Slice(from, length) => {
                 let from = self.sum_of(from, results)?;
                 let length = length.as_ref().map(|length| self.sum_of(length, results)).transpose()?;
-                let most = length.map_or(usize::MAX, |length| usize::try_from(length).unwrap_or(0));
+                let max = length.map_or(usize::MAX, |length| usize::try_from(length).unwrap_or(0));
                 // `$0` stands before the arguments; a list may have gaps.
                 let name = arguments.then(|| self.name.clone());
                 let indexes =
@@ -216,14 +216,14 @@ impl Shell {
                 let end = indexes.last().map_or(0, |last| last + 1);
                 let start = if from < 0 { end + from } else { from };
                 let all = indexes.into_iter().zip(name.into_iter().chain(texts));
-                texts = all.filter(|(index, _)| *index >= start).map(|(_, text)| text).take(most).collect();
+                texts = all.filter(|(index, _)| *index >= start).map(|(_, text)| text).take(max).collect();
             }
             other => {
                 let change = self.change(name, other, results)?;
-                texts = texts.iter().map(|text| change.of(text)).collect::<Result<_, _>>()?;
+                texts = texts.iter().map(|text| change.apply(text)).collect::<Result<_, _>>()?;
             }
         }
-        Ok(if joined { Given::Joined(texts) } else { Given::Each(texts) })
+        Ok(if joined { Param::Joined(texts) } else { Param::Each(texts) })
     }
 
     /// The text of one variable or member.
@@ -263,30 +263,30 @@ impl Shell {
                 let length = length.as_ref().map(|length| self.sum_of(length, results)).transpose()?;
                 slice(&value, from, length).ok_or("substring expression < 0")?
             }
-            other => self.change(name, other, results)?.of(&value)?,
+            other => self.change(name, other, results)?.apply(&value)?,
         })
     }
 
-    fn change(&mut self, name: &str, usage: &VariableUse, results: &mut Results<'_>) -> Result<Change, Stop> {
+    fn change(&mut self, name: &str, usage: &VariableUse, results: &mut Results<'_>) -> Result<Transform, Stop> {
         Ok(match usage {
             VariableUse::Without { pattern, end, longest } => {
-                Change::Without { pattern: self.pattern(pattern, results)?, end: *end, longest: *longest }
+                Transform::Without { pattern: self.pattern(pattern, results)?, end: *end, longest: *longest }
             }
             VariableUse::Replace { pattern, new, place, quoted } => {
                 let (pattern, mut new) = (self.pattern(pattern, results)?, self.pattern(new, results)?);
                 if *quoted {
                     new = unescaped(&new);
                 }
-                Change::Replace { pattern, new, place: *place }
+                Transform::Replace { pattern, new, place: *place }
             }
             VariableUse::Letters { sign, all, which } => {
                 let which = which.as_ref().map(|which| self.pattern(which, results)).transpose()?;
-                Change::Letters { sign: *sign, all: *all, which }
+                Transform::Letters { sign: *sign, all: *all, which }
             }
             VariableUse::Form(letter) => {
-                Change::Form { letter: *letter, name: name.to_owned(), nature: self.variables.nature(name) }
+                Transform::Form { letter: *letter, name: name.to_owned(), nature: self.variables.nature(name) }
             }
-            _ => Change::Nothing,
+            _ => Transform::Nothing,
         })
     }
 }

@@ -7,9 +7,9 @@ use super::{
     jobs::with_children,
     launch::Expanded,
     parameter::MAX_TEXT,
-    results::{Output, Results},
     state::{Shell, Waiting},
     streams::Stdin,
+    substitutions::{Output, Results},
     trace::shown,
 };
 use crate::lang::{AndOr, Command, Item, Pipeline};

@@ -5,11 +5,11 @@ use super::{
     assign::{Assign, texts},
     builtins::{is_builtin, is_left_out},
     frames::Frame,
-    read::{Target, Wanted},
+    read::{ReadRequest, Target},
     state::{Shell, Waiting},
     streams::{Stdin, Streams},
 };
-use crate::{lang::escaped, small::WRAPPERS};
+use crate::{lang::escaped, utilities::WRAPPERS};
 use ottla_command::{
     catalogue::CommandKind,
     devices::is_stdin,
@@ -20,7 +20,7 @@ use ottla_command::{
 use ottla_world::{Context, Ends, Fd, Pid, Source, Stdio};
 
 /// Files that may stay open though nobody reads them.
-const MOST_IDLE_FILES: usize = 16;
+const MAX_IDLE_FILES: usize = 16;
 /// Programs that start others, which read what was theirs.
 const LEADERS: &[&str] = &["bash", "env", "find", "nohup", "sh", "timeout", "watch", "xargs"];
 
@@ -46,7 +46,7 @@ impl Shell {
             let old = std::mem::replace(&mut self.streams, streams);
             self.complain(cx, why);
             if code == 127 && self.interactive && !self.options.no_hints {
-                let near = super::near::near(&invocation.name, self.catalogue());
+                let near = super::suggestions::near(&invocation.name, self.catalogue());
                 if !near.is_empty() {
                     self.print(cx, Fd::Stderr, format!("(near it: {})\n", near.join(", ")));
                 }
@@ -58,7 +58,7 @@ impl Shell {
             let from = streams.stdin.clone();
             self.frames.push(Frame::Program(Box::new((invocation, streams))));
             let target = Target::File("dev/stdin".to_owned());
-            return self.start_read(cx, Wanted { from, target, ..Wanted::default() }, None);
+            return self.start_read(cx, ReadRequest { from, target, ..ReadRequest::default() }, None);
         }
         self.launch(cx, &invocation, &streams);
     }
@@ -225,7 +225,7 @@ impl Shell {
 
     /// Forgets files that no descriptor leads to any more.
     pub(super) fn forget_files(&mut self) {
-        if self.inputs.count() <= MOST_IDLE_FILES {
+        if self.inputs.count() <= MAX_IDLE_FILES {
             return;
         }
         let mut used = Vec::new();

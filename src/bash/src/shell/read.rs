@@ -10,12 +10,12 @@ use ottla_world::{Context, Time};
 
 /// What is wanted of an input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Wanted {
+pub(super) struct ReadRequest {
     pub(super) from: Stdin,
     /// The sign that ends it; `None` if only the number of letters does.
     pub(super) end: Option<u8>,
     /// So many letters, at most.
-    pub(super) most: Option<usize>,
+    pub(super) max: Option<usize>,
     /// Whether a backslash is a letter like others.
     pub(super) raw: bool,
     /// What stands between words.
@@ -48,7 +48,7 @@ pub(super) struct Lines {
     /// As many as are passed over.
     pub(super) skip: usize,
     /// So many, at most.
-    pub(super) most: Option<usize>,
+    pub(super) max: Option<usize>,
     /// Where in the list they begin; from 0 on in an emptied one.
     pub(super) origin: Option<i64>,
 }
@@ -70,15 +70,15 @@ fn is_first_byte(byte: u8) -> bool {
 }
 
 /// The record at the beginning of what can be read; `None` if more must come.
-fn record(data: &[u8], ended: bool, wanted: &Wanted) -> Option<Record> {
+fn record(data: &[u8], ended: bool, wanted: &ReadRequest) -> Option<Record> {
     // A long line is looked at again with each piece that comes.
-    if !ended && wanted.most.is_none() && wanted.end.is_some_and(|end| !data.contains(&end)) {
+    if !ended && wanted.max.is_none() && wanted.end.is_some_and(|end| !data.contains(&end)) {
         return None;
     }
     let (mut text, mut letters, mut at) = (Marked::new(), 0, 0);
     while let Some(byte) = data.get(at).copied() {
         if is_first_byte(byte) {
-            if wanted.most == Some(letters) {
+            if wanted.max == Some(letters) {
                 return Some(Record { text, length: at, complete: true });
             }
             letters += 1;
@@ -99,7 +99,7 @@ fn record(data: &[u8], ended: bool, wanted: &Wanted) -> Option<Record> {
             _ => text.push((byte, false)),
         }
     }
-    let full = wanted.most == Some(letters);
+    let full = wanted.max == Some(letters);
     (ended || full).then_some(Record { text, length: data.len(), complete: full })
 }
 
@@ -174,7 +174,7 @@ fn text_of(text: &[(char, bool)]) -> String {
 
 impl Shell {
     /// Takes what is wanted, or waits for it; after that time it takes what there is.
-    pub(super) fn start_read(&mut self, cx: &mut Context<'_>, wanted: Wanted, until: Option<Time>) {
+    pub(super) fn start_read(&mut self, cx: &mut Context<'_>, wanted: ReadRequest, until: Option<Time>) {
         if self.try_read(cx, &wanted, false) {
             return;
         }
@@ -226,7 +226,7 @@ impl Shell {
     }
 
     /// Takes what is wanted, if it is there or nothing more will come.
-    fn try_read(&mut self, cx: &mut Context<'_>, wanted: &Wanted, over: bool) -> bool {
+    fn try_read(&mut self, cx: &mut Context<'_>, wanted: &ReadRequest, over: bool) -> bool {
         if let Stdin::Terminal(_) = wanted.from {
             return self.read_typed(cx, wanted, over);
         }
@@ -239,18 +239,18 @@ impl Shell {
     }
 
     /// The same for lines that were typed.
-    fn read_typed(&mut self, cx: &mut Context<'_>, wanted: &Wanted, over: bool) -> bool {
+    fn read_typed(&mut self, cx: &mut Context<'_>, wanted: &ReadRequest, over: bool) -> bool {
         let typed = self.typed.iter().flatten().copied().collect::<Vec<u8>>();
         let Some((length, found)) = found(&typed, over, wanted) else { return false };
         // A line was sent by its end: behind the one letter that was asked for it means nothing.
-        let rest = if wanted.most.is_some() && &typed[length..] == b"\n" { &[] } else { &typed[length..] };
+        let rest = if wanted.max.is_some() && &typed[length..] == b"\n" { &[] } else { &typed[length..] };
         self.typed = rest.split_inclusive(|byte| *byte == b'\n').map(Bytes::copy_from_slice).collect();
         self.status = self.give(cx, wanted, found);
         true
     }
 
     /// Gives the target what was found; the status.
-    fn give(&mut self, cx: &mut Context<'_>, wanted: &Wanted, found: Found) -> u8 {
+    fn give(&mut self, cx: &mut Context<'_>, wanted: &ReadRequest, found: Found) -> u8 {
         let record = match (found, &wanted.target) {
             (Found::Record(record), _) => record,
             (Found::All(data), Target::File(name)) => return u8::from(cx.disk().replace(name, &data).is_err()),
@@ -300,7 +300,7 @@ enum Found {
 }
 
 /// What is wanted and how much of the input it is; `None` if more must come.
-fn found(data: &[u8], ended: bool, wanted: &Wanted) -> Option<(usize, Found)> {
+fn found(data: &[u8], ended: bool, wanted: &ReadRequest) -> Option<(usize, Found)> {
     match &wanted.target {
         Target::File(_) => ended.then(|| (data.len(), Found::All(data.to_vec()))),
         Target::Lines(lines) => lines_of(data, ended, lines, wanted.end.unwrap_or(b'\n')),
@@ -309,7 +309,7 @@ fn found(data: &[u8], ended: bool, wanted: &Wanted) -> Option<(usize, Found)> {
 }
 
 fn lines_of(data: &[u8], ended: bool, lines: &Lines, end: u8) -> Option<(usize, Found)> {
-    let wanted = lines.most.map(|most| most.saturating_add(lines.skip));
+    let wanted = lines.max.map(|max| max.saturating_add(lines.skip));
     let all = data.split_inclusive(|byte| *byte == end);
     let taken: Vec<&[u8]> = all.take(wanted.unwrap_or(usize::MAX)).collect();
     let full = wanted == Some(taken.len()) && taken.last().is_some_and(|line| line.ends_with(&[end]));

@@ -3,11 +3,11 @@
 
 use super::{
     expand::typed,
-    results::{Results, Stop},
     state::Shell,
     streams::{End, Stdin, Streams},
+    substitutions::{Results, Stop},
 };
-use crate::small::device;
+use crate::utilities::device;
 use crate::{
     lang::{Descriptor, Part, Redirect, RedirectKind, Word},
     messages::msg,

@@ -1,7 +1,7 @@
 //! `select`: a menu, a question, and what is done with the answer. Serves scripts that ask; invariant: the menu stands again only below an
 //! empty answer.
 
-use super::{frames::Frame, read::Wanted, state::Shell};
+use super::{frames::Frame, read::ReadRequest, state::Shell};
 use crate::lang::List;
 use ottla_world::{Context, Fd};
 use std::sync::Arc;
@@ -31,7 +31,7 @@ impl Shell {
             let prompt = self.variables.get("PS3").unwrap_or("#? ").to_owned();
             self.print(cx, Fd::Stderr, prompt);
             self.frames.push(Frame::Select(selection));
-            let wanted = Wanted { from: self.streams.stdin.clone(), end: Some(b'\n'), ..Wanted::default() };
+            let wanted = ReadRequest { from: self.streams.stdin.clone(), end: Some(b'\n'), ..ReadRequest::default() };
             return self.start_read(cx, wanted, None);
         }
         if self.status != 0 {

@@ -8,7 +8,7 @@ use super::{
     jobs::{Awaited, Jobs, with_children},
     options::{Options, Set},
     random::Random,
-    read::Wanted,
+    read::ReadRequest,
     script::Script,
     streams::{Inputs, Stdin, Streams},
     traps::Traps,
@@ -69,7 +69,7 @@ pub(super) enum Waiting {
     /// What the commands of a substitution print.
     Substitution { pid: Pid, pipe: PipeId, data: Vec<u8>, closed: bool, exited: bool },
     /// Input, for `read` and its like.
-    Line(Box<Wanted>),
+    Line(Box<ReadRequest>),
     /// Jobs in the background, for `wait`.
     Jobs(Awaited),
     /// A connection, for `/dev/tcp`.

@@ -1,6 +1,6 @@
 //! `set -x`: commands as they run. Serves those who look for an error in a script; invariant: what is shown could be typed again.
 
-use super::{results::Results, state::Shell};
+use super::{state::Shell, substitutions::Results};
 use crate::lang::{escaped, text_word};
 use ottla_world::{Context, Fd};
 

@@ -34,7 +34,7 @@ pub(super) struct Variable {
 
 /// What `declare` makes of a variable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Nature {
+pub(super) struct Attributes {
     pub(super) readonly: bool,
     pub(super) integer: bool,
     pub(super) capital: Option<bool>,
@@ -196,7 +196,7 @@ impl Variables {
     }
 
     /// Makes sure that there is such a variable, and changes what it is.
-    pub(super) fn declare(&mut self, name: &str, nature: Nature) {
+    pub(super) fn declare(&mut self, name: &str, nature: Attributes) {
         self.has_references |= nature.reference;
         let variable = self.map.entry(name.to_owned()).or_default();
         variable.readonly |= nature.readonly;

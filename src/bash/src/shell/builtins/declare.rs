@@ -1,7 +1,7 @@
 //! `declare`, `local`, `export`, `readonly`, `unset`, `mapfile`: variables and what they are. Serves the shell; invariant: a list that stands
 //! behind a name (`declare -a x=(1 2)`) is assigned by the interpreter, after the name was declared here.
 
-use super::super::{frames::Frame, state::Shell, variables::Nature};
+use super::super::{frames::Frame, state::Shell, variables::Attributes};
 use crate::lang::function_text;
 use ottla_world::{Context, Fd};
 
@@ -15,9 +15,9 @@ fn is_name(text: &str) -> bool {
 struct Kind {
     list: bool,
     named: bool,
-    nature: Nature,
+    nature: Attributes,
     exported: bool,
-    kept_back: bool,
+    unexported: bool,
     print: bool,
     global: bool,
     /// `-f` and `-F`: functions, and whether only their names.
@@ -27,7 +27,7 @@ struct Kind {
 impl Kind {
     /// Reads the options at the beginning of the arguments; the first letter that is none is the error.
     fn read<'a>(name: &str, args: &'a [String]) -> Result<(Kind, &'a [String]), char> {
-        let nature = Nature { readonly: name == "readonly", ..Nature::default() };
+        let nature = Attributes { readonly: name == "readonly", ..Attributes::default() };
         let mut kind = Kind { nature, exported: name == "export", ..Kind::default() };
         let mut rest = args;
         while let Some((first, after)) =
@@ -37,7 +37,7 @@ impl Kind {
             if let Some(taken) = first.strip_prefix('+') {
                 // What takes a kind away again.
                 match taken {
-                    "x" => kind.kept_back = true,
+                    "x" => kind.unexported = true,
                     other => return Err(other.chars().next().unwrap_or('+')),
                 }
                 continue;
@@ -54,7 +54,7 @@ impl Kind {
                     'f' => kind.functions = Some(false),
                     'F' => kind.functions = Some(true),
                     'x' => kind.exported = true,
-                    'n' => kind.kept_back = true,
+                    'n' => kind.unexported = true,
                     'p' => kind.print = true,
                     'g' => kind.global = true,
                     other => return Err(other),
@@ -116,7 +116,7 @@ impl Shell {
             self.variables.make_list(name, kind.named);
         }
         // A reference is one once it has its value: before that the value would go through it.
-        let before = Nature { readonly: false, reference: false, ..kind.nature };
+        let before = Attributes { readonly: false, reference: false, ..kind.nature };
         self.variables.declare(name, before);
         if let Some(value) = value {
             let before = if append { self.parameter(name).unwrap_or_default() } else { String::new() };
@@ -126,7 +126,7 @@ impl Shell {
         if kind.exported {
             self.variables.export(name);
         }
-        if kind.kept_back {
+        if kind.unexported {
             self.variables.keep_back(name);
         }
         Ok(())

@@ -7,7 +7,7 @@ mod directory;
 mod getopts;
 mod limits;
 mod process;
-mod reading;
+mod read;
 mod test;
 mod variable;
 
@@ -20,7 +20,7 @@ use super::{
     state::{Shell, Waiting},
     streams::Streams,
 };
-use crate::{lang::function_text, messages::msg, small};
+use crate::{lang::function_text, messages::msg, utilities};
 use ottla_command::{
     catalogue::{CommandKind, path_of},
     files::Files,
@@ -93,7 +93,7 @@ impl Shell {
         match name {
             ":" | "true" => 0,
             "false" => 1,
-            "echo" => self.write_out(cx, name, small::echo(args)),
+            "echo" => self.write_out(cx, name, utilities::echo(args)),
             "printf" => self.printf(cx, args),
             "test" | "[" => self.test(cx, name, args),
             "cd" => self.cd(cx, args),
@@ -159,8 +159,8 @@ impl Shell {
             self.history.clear();
             return 0;
         }
-        let most = args.first().and_then(|most| most.parse().ok()).unwrap_or(usize::MAX);
-        let rows = self.history.iter().enumerate().skip(self.history.len().saturating_sub(most));
+        let max = args.first().and_then(|max| max.parse().ok()).unwrap_or(usize::MAX);
+        let rows = self.history.iter().enumerate().skip(self.history.len().saturating_sub(max));
         let rows: String = rows.map(|(at, line)| format!("{:>5}  {line}\n", at + 1)).collect();
         self.print(cx, Fd::Stdout, rows);
         0
@@ -176,7 +176,7 @@ impl Shell {
             self.print(cx, Fd::Stderr, "printf: usage: printf [-v var] format [arguments]\n");
             return 2;
         };
-        let (out, errors) = small::printf(format, rest, cx.wall_ms());
+        let (out, errors) = utilities::printf(format, rest, cx.wall_ms());
         self.worked += out.len();
         errors.iter().for_each(|error| self.complain(cx, format!("printf: {error}")));
         let code = match variable {

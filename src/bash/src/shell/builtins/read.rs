@@ -1,0 +1,180 @@
+//! `read` and `mapfile`: their options. Serves the shell; invariant: an option that is not known takes nothing from the input.
+
+use super::super::{
+    read::{Lines, ReadRequest, Target},
+    state::Shell,
+    streams::Stdin,
+};
+use crate::lang::is_variable_name;
+use ottla_world::{Context, Fd, Time};
+
+const READ_USAGE: &str = "read: usage: read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]\n";
+
+/// Seconds with decimals, in microseconds.
+fn seconds(text: &str) -> Option<u64> {
+    let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
+    let digits = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
+    if !digits(whole) || !digits(decimals) || (whole.is_empty() && decimals.is_empty()) {
+        return None;
+    }
+    let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
+    let micros: u64 = format!("{decimals:0<6}").get(..6)?.parse().ok()?;
+    whole.checked_mul(1_000_000)?.checked_add(micros)
+}
+
+/// What `read` was asked for.
+struct Options {
+    wanted: ReadRequest,
+    until_us: Option<u64>,
+    prompt: Option<String>,
+}
+
+/// Why the options are none: what is said, and the exit code.
+type UsageError = (String, u8);
+
+impl Shell {
+    pub(super) fn read(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
+        let Options { wanted, until_us, prompt } = match self.read_options(args) {
+            Ok(options) => options,
+            Err((message, code)) => {
+                self.complain(cx, format!("read: {message}"));
+                if code == 2 && !message.contains("[ottla]") {
+                    self.print(cx, Fd::Stderr, READ_USAGE);
+                }
+                return code;
+            }
+        };
+        if let (Stdin::Terminal(_), Some(prompt)) = (&wanted.from, prompt) {
+            self.print(cx, Fd::Stderr, prompt);
+        }
+        if until_us == Some(0) {
+            return u8::from(!self.can_read(cx, &wanted.from));
+        }
+        let until = until_us.map(|us| cx.now() + us);
+        self.start_read(cx, wanted, until);
+        self.status
+    }
+
+    fn read_options(&self, args: &[String]) -> Result<Options, UsageError> {
+        let ifs = self.separators();
+        let wanted = ReadRequest { from: self.streams.stdin.clone(), end: Some(b'\n'), ifs, ..ReadRequest::default() };
+        let mut options = Options { wanted, until_us: None, prompt: None };
+        let (mut names, mut list) = (args, None);
+        while let Some((option, rest)) =
+            names.split_first().filter(|(option, _)| option.len() > 1 && option.starts_with('-'))
+        {
+            names = rest;
+            if option == "--" {
+                break;
+            }
+            let mut letters = option[1..].chars();
+            while let Some(letter) = letters.next() {
+                if "ers".contains(letter) {
+                    // Typed lines are always seen, and always edited.
+                    options.wanted.raw |= letter == 'r';
+                    continue;
+                }
+                if !"adinNptu".contains(letter) {
+                    return Err((format!("-{letter}: invalid option"), 2));
+                }
+                let inline = Some(letters.as_str().to_owned()).filter(|text| !text.is_empty());
+                let next = inline.is_none().then(|| names.split_first()).flatten();
+                let value = inline.or_else(|| next.map(|(value, _)| value.clone()));
+                names = next.map_or(names, |(_, rest)| rest);
+                let value = value.ok_or((format!("-{letter}: option requires an argument"), 2))?;
+                match letter {
+                    'a' => list = Some(value),
+                    letter => self.read_option(&mut options, letter, &value)?,
+                }
+                break;
+            }
+        }
+        if let Some(wrong) = names.iter().find(|name| !is_variable_name(name.split('[').next().unwrap_or_default())) {
+            return Err((format!("`{wrong}': not a valid identifier"), 1));
+        }
+        options.wanted.target = match (list, names) {
+            (Some(list), _) => Target::Words(list),
+            (None, []) => Target::Reply,
+            (None, names) => Target::Names(names.to_vec()),
+        };
+        Ok(options)
+    }
+
+    /// An option with its value.
+    fn read_option(&self, options: &mut Options, letter: char, value: &str) -> Result<(), UsageError> {
+        match letter {
+            'd' => options.wanted.end = Some(value.bytes().next().unwrap_or(0)),
+            'n' | 'N' => {
+                let max = value.parse::<usize>().map_err(|_| (format!("{value}: invalid number"), 1))?;
+                options.wanted.max = Some(max);
+                if letter == 'N' {
+                    options.wanted.end = None;
+                }
+            }
+            'p' => options.prompt = Some(value.to_owned()),
+            't' => {
+                let us = seconds(value).ok_or((format!("{value}: invalid timeout specification"), 1))?;
+                options.until_us = Some(us);
+            }
+            'u' => options.wanted.from = self.descriptor(value)?,
+            // The text to begin a typed line with: terminals send whole lines.
+            _ if matches!(options.wanted.from, Stdin::Terminal(_)) => {
+                return Err((crate::unsupported("-i"), 2));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn descriptor(&self, text: &str) -> Result<Stdin, UsageError> {
+        let number = text.parse().map_err(|_| (format!("{text}: invalid file descriptor specification"), 1))?;
+        let end = self.streams.end(number);
+        end.map(|end| end.input).ok_or((format!("{text}: invalid file descriptor: Bad file descriptor"), 1))
+    }
+
+    /// `mapfile`, `readarray`: the lines of the input as a list.
+    pub(super) fn read_lines(&mut self, cx: &mut Context<'_>, name: &str, args: &[String]) -> u8 {
+        let (from, end) = (self.streams.stdin.clone(), Some(b'\n'));
+        let mut wanted = ReadRequest { from, end, ..ReadRequest::default() };
+        let mut lines = Lines { name: "MAPFILE".to_owned(), ..Lines::default() };
+        let mut rest = args.iter();
+        while let Some(arg) = rest.next() {
+            let Some(letter) = arg.strip_prefix('-') else {
+                lines.name.clone_from(arg);
+                continue;
+            };
+            if letter == "t" {
+                lines.bare = true;
+                continue;
+            }
+            let (letter, inline) = letter.split_at(letter.len().min(1));
+            let value = if inline.is_empty() { rest.next().cloned().unwrap_or_default() } else { inline.to_owned() };
+            let number = value.parse::<usize>();
+            match (letter, number) {
+                ("n", Ok(0)) => {}
+                ("n", Ok(max)) => lines.max = Some(max),
+                ("s", Ok(skip)) => lines.skip = skip,
+                ("O", Ok(origin)) => lines.origin = Some(origin as i64),
+                ("d", _) => wanted.end = Some(value.bytes().next().unwrap_or(0)),
+                ("u", _) => match self.descriptor(&value) {
+                    Ok(from) => wanted.from = from,
+                    Err((message, code)) => {
+                        self.complain(cx, format!("{name}: {message}"));
+                        return code;
+                    }
+                },
+                ("C" | "c", _) => {
+                    self.complain(cx, crate::unsupported(&format!("{name} -{letter}")));
+                    return 2;
+                }
+                _ => {
+                    self.complain(cx, format!("{name}: {arg}: invalid option"));
+                    return 2;
+                }
+            }
+        }
+        wanted.target = Target::Lines(lines);
+        self.start_read(cx, wanted, None::<Time>);
+        self.status
+    }
+}

@@ -1,0 +1,98 @@
+//! Which commands are near a word that is none. Serves typing errors; invariant: nothing is said where nothing is near.
+
+use super::commands;
+use ottla_command::catalogue::{Catalogue, CommandInfo, CommandKind};
+
+/// Names that are shown, at most.
+const MAX_SUGGESTIONS: usize = 3;
+
+/// How many letters must change, be added, be left out or be swapped to make one word of another.
+fn distance(a: &str, b: &str) -> usize {
+    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
+    let mut before: Vec<usize> = Vec::new();
+    let mut last: Vec<usize> = (0..=b.len()).collect();
+    for (i, x) in a.iter().enumerate() {
+        let mut row = vec![i + 1];
+        for (j, y) in b.iter().enumerate() {
+            let mut min = (last[j] + usize::from(x != y)).min(last[j + 1] + 1).min(row[j] + 1);
+            if i > 0 && j > 0 && *x == b[j - 1] && a[i - 1] == *y {
+                min = min.min(before[j - 1] + 1);
+            }
+            row.push(min);
+        }
+        before = std::mem::replace(&mut last, row);
+    }
+    last[b.len()]
+}
+
+/// The commands that are near a word, the nearest first.
+pub(super) fn near(word: &str, catalogue: Catalogue) -> Vec<String> {
+    let max = match word.chars().count() {
+        0 | 1 => return Vec::new(),
+        2..=4 => 1,
+        length => (length / 3).min(4),
+    };
+    if word.len() > 64 {
+        return Vec::new();
+    }
+    // Kafka's tools have two spellings; the nearer one is that which ends alike.
+    let long = word.ends_with(".sh");
+    let spelled = |info: &CommandInfo| match long && info.kind == CommandKind::Kafka {
+        true => format!("{}.sh", info.name),
+        false => info.name.to_owned(),
+    };
+    let names = commands(catalogue).map(spelled);
+    let mut found: Vec<(usize, String)> = names
+        .map(|name| {
+            // `topics` means kafka-topics, `console-consumer.sh` kafka-console-consumer.sh.
+            let whole = distance(word, &name);
+            let short = name.strip_prefix("kafka-").map_or(usize::MAX, |rest| distance(word, rest).saturating_add(1));
+            (whole.min(short), name)
+        })
+        .filter(|(distance, name)| *distance <= max && name.len() > 1)
+        .collect();
+    found.sort();
+    let nearest = found.first().map_or(0, |(distance, _)| *distance);
+    found
+        .into_iter()
+        .filter(|(distance, _)| *distance <= nearest + 1)
+        .take(MAX_SUGGESTIONS)
+        .map(|(_, name)| name)
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::SMALL_TOOLS;
+    use ottla_command::catalogue::Section;
+
+    const fn tool(name: &'static str) -> CommandInfo {
+        CommandInfo { name, summary: "", kind: CommandKind::Kafka }
+    }
+
+    const TOOLS: Section = Section {
+        commands: &[tool("kafka-console-consumer"), tool("kafka-topics")],
+        program: |_, _| None,
+        page: |_| None,
+        class: |_| None,
+        release: None,
+    };
+
+    #[test]
+    fn typing_errors() {
+        let near = |word: &str| near(word, Catalogue(&[SMALL_TOOLS, TOOLS]));
+        assert_eq!((distance("grpe", "grep"), distance("a", ""), distance("kitten", "sitting")), (1, 1, 3));
+        let cases = [
+            ("grpe", "grep"),
+            ("kafka-topic.sh", "kafka-topics.sh"),
+            ("kafka-topic", "kafka-topics"),
+            ("console-consumer", "kafka-console-consumer"),
+            ("sl", "ls"),
+        ];
+        for (word, first) in cases {
+            assert_eq!(near(word).first().map(String::as_str), Some(first), "{word}");
+        }
+        assert!(near("x").is_empty() && near("zzzzzzzz").is_empty() && near(&"é".repeat(1000)).is_empty());
+    }
+}

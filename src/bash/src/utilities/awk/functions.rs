@@ -1,0 +1,288 @@
+//! The functions of `awk`. Serves its parser and machine; invariant: positions count from 1, as POSIX has them.
+
+use super::{
+    io::{IoRequest, IoResult},
+    run::{Machine, Result},
+    tree::{Expression, Place},
+    value::Value,
+};
+use crate::{
+    messages::msg,
+    utilities::{
+        float,
+        format::{Directive, MAX_PRINTED},
+        math,
+    },
+};
+use ottla_command::calendar::DateTime;
+
+/// Each function with the fewest and the most arguments it takes.
+const FUNCTIONS: &[(&str, usize, usize)] = &[
+    ("atan2", 2, 2),
+    ("close", 1, 1),
+    ("cos", 1, 1),
+    ("exp", 1, 1),
+    ("fflush", 0, 1),
+    ("gsub", 2, 3),
+    ("index", 2, 2),
+    ("int", 1, 1),
+    ("length", 0, 1),
+    ("log", 1, 1),
+    ("match", 2, 2),
+    ("mktime", 1, 1),
+    ("rand", 0, 0),
+    ("sin", 1, 1),
+    ("split", 2, 3),
+    ("sprintf", 1, 99),
+    ("sqrt", 1, 1),
+    ("srand", 0, 1),
+    ("strftime", 0, 3),
+    ("sub", 2, 3),
+    ("substr", 2, 3),
+    ("system", 1, 1),
+    ("systime", 0, 0),
+    ("tolower", 1, 1),
+    ("toupper", 1, 1),
+];
+
+/// Whether there is a function of this name.
+pub fn exists(name: &str) -> bool {
+    FUNCTIONS.iter().any(|(n, ..)| *n == name)
+}
+
+/// Whether it takes so many arguments.
+///
+/// # Errors
+/// It does not.
+pub fn check(name: &str, count: usize) -> std::result::Result<(), String> {
+    match FUNCTIONS.iter().find(|(n, ..)| *n == name) {
+        Some((_, min, max)) if (*min..=*max).contains(&count) => Ok(()),
+        _ => Err(format!("wrong number of arguments in call to {name}")),
+    }
+}
+
+fn whole(number: usize) -> Value {
+    Value::Number(number as f64)
+}
+
+/// A number as `OFMT` and `CONVFMT` have it.
+pub fn number(format: &str, number: f64) -> String {
+    let directive = format.split_once('%').and_then(|(before, rest)| {
+        Directive::read(rest, &mut || 0).map(|(directive, after)| (before, directive, after))
+    });
+    match directive {
+        Some((before, directive, after)) if directive.is_number() => {
+            let text = if directive.is_whole() { directive.whole(number as i128) } else { directive.real(number) };
+            format!("{before}{text}{after}")
+        }
+        _ => float::special(number).map_or_else(|| float::general(number, 6, false), str::to_owned),
+    }
+}
+
+/// Functions that take an expression or a name rather than a value.
+fn by_name(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Option<Value>> {
+    Ok(Some(match (name, arguments) {
+        ("sub" | "gsub", [pattern, new, rest @ ..]) => replace(machine, name == "gsub", pattern, new, rest.first())?,
+        ("split", [text, Expression::Get(Place::Variable(array)), rest @ ..]) => {
+            let text = machine.value(text)?;
+            let text = machine.text(&text);
+            let separator = match rest.first() {
+                // One character by itself would be no pattern.
+                Some(Expression::Regex(regex)) => format!("({})", regex.as_str()),
+                Some(other) => {
+                    let value = machine.value(other)?;
+                    machine.text(&value)
+                }
+                None => machine.get("FS").shown(""),
+            };
+            machine.charge(text.len() * 4)?;
+            let fields = machine.split(&text, &separator)?;
+            let count = fields.len();
+            let array = machine.array(array);
+            *array = Default::default();
+            for (at, field) in fields.into_iter().enumerate() {
+                *array.at((at + 1).to_string(), Some(at as i64 + 1)) = Value::Input(field);
+            }
+            whole(count)
+        }
+        ("split", _) => return Err("split needs an array".into()),
+        ("length", []) => whole(machine.record.chars().count()),
+        ("length", [Expression::Get(Place::Variable(name))]) if matches!(machine.get(name), Value::Unset) => {
+            whole(machine.array(name).len())
+        }
+        ("match", [text, pattern]) => {
+            let text = machine.value(text)?;
+            let text = machine.text(&text);
+            let found = machine.pattern_of(pattern)?.find(text.as_bytes(), 0)?.map(|found| found.range());
+            let count = |range: std::ops::Range<usize>| text[range].chars().count() as f64;
+            let (start, length) = found.map_or((0.0, -1.0), |r| (count(0..r.start) + 1.0, count(r)));
+            for (name, number) in [("RSTART", start), ("RLENGTH", length)] {
+                machine.store(&Place::Variable(name.to_owned()), Value::Number(number))?;
+            }
+            Value::Number(start)
+        }
+        _ => return Ok(None),
+    }))
+}
+
+/// Calls a function.
+///
+/// # Errors
+/// A pattern is none, the work is too much, or it waits for something.
+pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Value> {
+    if let Some(value) = by_name(machine, name, arguments)? {
+        return Ok(value);
+    }
+    let values = arguments.iter().map(|a| machine.value(a)).collect::<Result<Vec<_>>>()?;
+    let text = values.first().map(|value| machine.text(value)).unwrap_or_default();
+    let first = values.first().map_or(0.0, Value::number);
+    machine.charge(text.len())?;
+    Ok(match name {
+        "int" => Value::Number(first.trunc()),
+        "sqrt" => Value::Number(first.sqrt()),
+        "exp" => Value::Number(math::exp(first)),
+        "log" => Value::Number(math::log(first)),
+        "sin" => Value::Number(math::sin(first)),
+        "cos" => Value::Number(math::cos(first)),
+        "atan2" => Value::Number(math::atan2(first, values.get(1).map_or(0.0, Value::number))),
+        "length" => whole(text.chars().count()),
+        "tolower" => Value::Text(text.to_ascii_lowercase()),
+        "toupper" => Value::Text(text.to_ascii_uppercase()),
+        "index" => {
+            let wanted = values.get(1).map(|value| machine.text(value)).unwrap_or_default();
+            whole(text.find(&wanted).filter(|_| !wanted.is_empty()).map_or(0, |at| text[..at].chars().count() + 1))
+        }
+        "substr" => Value::Text(substr(&text, &values[1..])),
+        "system" => match machine.ask(IoRequest::System(text))? {
+            IoResult::Code(code) => Value::Number(f64::from(code)),
+            IoResult::Data(_) => Value::Number(0.0),
+        },
+        "close" => Value::Number(machine.close(&text)?),
+        "fflush" => Value::Number(0.0),
+        "systime" => Value::Number((machine.now_ms / 1000) as f64),
+        "strftime" => {
+            let ms = values.get(1).map_or(machine.now_ms, |seconds| seconds.whole().saturating_mul(1000));
+            let format = if values.is_empty() { "%c".to_owned() } else { text };
+            Value::Text(crate::utilities::format::dated(ms, &format).map_err(|text| machine.run_time(text))?)
+        }
+        "mktime" => {
+            let parts: Vec<i64> = text.split_whitespace().filter_map(|part| part.parse().ok()).collect();
+            let [year, month, day, hour, minute, second, ..] = parts[..] else { return Ok(Value::Number(-1.0)) };
+            Value::Number(DateTime::seconds_of([year, month, day, hour, minute, second]) as f64)
+        }
+        "srand" => {
+            let old = machine.random;
+            machine.random = if values.is_empty() { machine.now_ms as u64 } else { first as i64 as u64 };
+            Value::Number(old as f64)
+        }
+        "rand" => {
+            machine.random =
+                machine.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            Value::Number((machine.random >> 11) as f64 / (1u64 << 53) as f64)
+        }
+        _ => {
+            let (text, wrong) = format(machine, &text, &values[1..]);
+            machine.charge(text.len())?;
+            match wrong {
+                Some(what) => return Err(machine.run_time(format!("{what} passed to sprintf"))),
+                None => Value::Text(text),
+            }
+        }
+    })
+}
+
+fn substr(text: &str, bounds: &[Value]) -> String {
+    let number = |at: usize| bounds.get(at).map(Value::whole);
+    let (mut start, mut length) = (number(0).unwrap_or(1), number(1).unwrap_or(i64::MAX));
+    if start < 1 {
+        // `mawk` takes what is missing in front from behind.
+        length = length.saturating_sub(start);
+        start = 1;
+    }
+    text.chars().skip(start as usize - 1).take(length.max(0) as usize).collect()
+}
+
+fn replace(
+    machine: &mut Machine,
+    all: bool,
+    pattern: &Expression,
+    new: &Expression,
+    target: Option<&Expression>,
+) -> Result<Value> {
+    let line = Expression::Get(Place::Field(Box::new(Expression::Number(0.0))));
+    let Expression::Get(place) = target.unwrap_or(&line) else { return Err("sub needs a variable or a field".into()) };
+    let pattern = machine.pattern_of(pattern)?;
+    let new = machine.value(new)?;
+    let old = machine.read(place)?;
+    let (new, old) = (machine.text(&new), machine.text(&old));
+    let found = match all {
+        true => pattern.find_all(old.as_bytes())?,
+        false => pattern.find(old.as_bytes(), 0)?.into_iter().collect(),
+    };
+    let (mut out, mut copied) = (String::new(), 0);
+    for range in found.iter().map(|found| found.range()) {
+        out.push_str(&old[copied..range.start]);
+        machine.charge(new.len() + range.len())?;
+        push_replacement(&mut out, &new, &old[range.clone()]);
+        copied = range.end;
+    }
+    out.push_str(&old[copied..]);
+    if !found.is_empty() {
+        machine.store(place, Value::Text(out))?;
+    }
+    Ok(whole(found.len()))
+}
+
+/// `&` is what was found, `\&` the character itself.
+fn push_replacement(out: &mut String, new: &str, found: &str) {
+    let mut rest = new.chars().peekable();
+    while let Some(c) = rest.next() {
+        match c {
+            '&' => out.push_str(found),
+            '\\' if matches!(rest.peek(), Some('&' | '\\')) => out.extend(rest.next()),
+            other => out.push(other),
+        }
+    }
+}
+
+/// What `printf` makes of a format and its values, and what is wrong with it.
+pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Option<&'static str>) {
+    let mut left = values.iter();
+    let mut out = String::new();
+    let mut rest = format;
+    while let Some(at) = rest.find('%') {
+        out.push_str(&rest[..at]);
+        rest = &rest[at + 1..];
+        if let Some(after) = rest.strip_prefix('%') {
+            out.push('%');
+            rest = after;
+            continue;
+        }
+        let mut star = || left.next().map_or(0, Value::whole);
+        let Some((directive, after)) = Directive::read_up_to(MAX_PRINTED, rest, &mut star) else {
+            out.push('%');
+            return (out + rest, None);
+        };
+        rest = after;
+        if directive.refusal().is_some() || out.len() > MAX_PRINTED {
+            return (out, Some(msg!(unsupported_awk_width)));
+        }
+        let Some(value) = left.next() else { return (out, Some("not enough arguments")) };
+        match (directive.letter, value) {
+            ('c', Value::Number(number)) => {
+                out.push_str(&directive.text(&char::from(*number as i64 as u8).to_string()));
+            }
+            ('c', _) => out.push_str(&directive.text(&machine.text(value).chars().next().unwrap_or('\0').to_string())),
+            ('s', _) => out.push_str(&directive.text(&machine.text(value))),
+            _ if directive.is_whole() => {
+                // `mawk` has 32 bits for these.
+                let number = value.number() as i64;
+                let max = if "di".contains(directive.letter) { i64::from(i32::MAX) } else { i64::from(u32::MAX) };
+                out.push_str(&directive.whole(i128::from(number.clamp(-i64::from(i32::MAX) - 1, max))));
+            }
+            _ if directive.is_number() => out.push_str(&directive.real(value.number())),
+            _ => return (out, Some("bad conversion")),
+        }
+    }
+    (out + rest, None)
+}

@@ -1,0 +1,127 @@
+//! The input of `awk`: files and standard input, in records. Serves its process; invariant: a record is only taken once it is whole.
+
+use super::{io::Stop, run::Machine, value::text_of};
+use crate::utilities::io::Io;
+use ottla_command::files::{Files, resolve};
+use std::collections::VecDeque;
+
+/// What there is to read.
+#[derive(Clone, Debug, Default)]
+pub struct Input {
+    /// Files and assignments that are still to come; `-` is standard input.
+    pub files: VecDeque<String>,
+    /// Where files are.
+    pub cwd: String,
+    /// What was read and not taken yet.
+    data: Vec<u8>,
+    /// Whether more may come of what is read, and whether that is standard input.
+    open: bool,
+    /// What came on standard input before its turn, and whether it ended.
+    pub early: Vec<u8>,
+    /// Whether standard input has ended.
+    pub ended: bool,
+    begun: bool,
+}
+
+/// What the next record is.
+pub enum Next {
+    /// A record.
+    Record(String),
+    /// It has not come yet.
+    Wait,
+    /// There is none.
+    End,
+}
+
+impl Input {
+    /// An input of nothing yet.
+    pub fn new(cwd: &str) -> Input {
+        Input { cwd: cwd.to_owned(), ..Input::default() }
+    }
+
+    /// Standard input goes on.
+    pub fn add(&mut self, data: &[u8]) {
+        if self.open { self.data.extend_from_slice(data) } else { self.early.extend_from_slice(data) }
+    }
+
+    /// The rest of this file is of no interest.
+    pub fn skip_file(&mut self) {
+        (self.data, self.open) = (Vec::new(), false);
+    }
+
+    /// The next record.
+    ///
+    /// # Errors
+    /// A file is not there, or what stands between records is no expression.
+    pub fn next(&mut self, io: &Io<'_, '_>, machine: &mut Machine) -> Result<Next, Stop> {
+        loop {
+            let whole = !self.open || self.ended;
+            if let Some((record, taken)) = self.split(machine, whole)? {
+                self.data.drain(..taken);
+                return Ok(Next::Record(record));
+            }
+            if !whole {
+                return Ok(Next::Wait);
+            }
+            self.skip_file();
+            let name = match self.files.pop_front() {
+                Some(name) => name,
+                None if self.begun => return Ok(Next::End),
+                None => "-".to_owned(),
+            };
+            let is_name = |name: &str| name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic());
+            if let Some((variable, value)) = name.split_once('=').filter(|(variable, _)| {
+                is_name(variable) && variable.chars().all(|c| c == '_' || c.is_ascii_alphanumeric())
+            }) {
+                machine.set(variable, &super::parse::unescaped(&text_of(value.as_bytes())));
+                continue;
+            }
+            self.begun = true;
+            if name == "-" || name == "/dev/stdin" {
+                (self.data, self.open) = (std::mem::take(&mut self.early), true);
+                continue;
+            }
+            machine.begin_file(&name);
+            if name != "/dev/null" {
+                let data = Files::new(io.cx).read_all(&resolve(&self.cwd, &name));
+                self.data = data.ok_or_else(|| format!("cannot open {name} (No such file or directory)"))?.to_vec();
+            }
+        }
+    }
+
+    /// A record from the beginning of the data, and how much of it that takes.
+    fn split(&mut self, machine: &mut Machine, whole: bool) -> Result<Option<(String, usize)>, Stop> {
+        let separator = machine.setting("RS");
+        if separator.is_empty() {
+            let blank = self.data.iter().take_while(|byte| **byte == b'\n').count();
+            self.data.drain(..blank);
+        }
+        let data = &self.data;
+        let found = match separator.chars().count() {
+            0 => data.windows(2).position(|pair| pair == b"\n\n").map(|at| {
+                let more = data[at..].iter().take_while(|byte| **byte == b'\n').count();
+                (at, at + more)
+            }),
+            1 => {
+                let end = separator.chars().next().map_or(b'\n', |c| c as u8);
+                data.iter().position(|byte| *byte == end).map(|at| (at, at + 1))
+            }
+            _ => {
+                let text = text_of(data);
+                let found = machine.pattern(&separator)?.find(text.as_bytes(), 0)?.map(|found| found.range());
+                let place = |at: usize| text[..at].chars().count();
+                found
+                    .filter(|range| !range.is_empty() && (whole || range.end < text.len()))
+                    .map(|r| (place(r.start), place(r.end)))
+            }
+        };
+        Ok(match found {
+            Some((end, taken)) => Some((text_of(&data[..end]), taken)),
+            None if whole && !data.is_empty() => {
+                let end = if separator.is_empty() { data.strip_suffix(b"\n").unwrap_or(data) } else { data };
+                Some((text_of(end), data.len()))
+            }
+            None => None,
+        })
+    }
+}

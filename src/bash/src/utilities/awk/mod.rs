@@ -1,0 +1,359 @@
+//! `awk`: patterns and statements over the fields of each line, as Debian's `mawk`. Serves pipelines; invariant: a program is read whole before a
+//! line is touched, and each line's work is bounded.
+
+mod array;
+mod functions;
+mod input;
+mod io;
+mod parse;
+mod run;
+mod statements;
+mod tree;
+mod value;
+
+use super::{
+    args::{self, Args},
+    io::Io,
+    ready,
+};
+use crate::shell::{ShellOptions, shell_process};
+use input::{Input, Next};
+use io::{IoRequest, IoResult, Output, Stop};
+use ottla_command::{
+    files::{Files, resolve},
+    program::{Invocation, Program as Started},
+};
+use ottla_world::{Context, ExitStatus, Input as Event, Pid, PipeId, Process, Sink, Source, SpawnSpec, Stdio, Time};
+use run::Machine;
+use statements::Flow;
+use std::{any::Any, sync::Arc};
+use tree::{Program, When};
+use value::{bytes_of, text_of};
+
+/// What is done at the moment.
+#[derive(Clone, Debug)]
+enum Phase {
+    /// What stands under BEGIN.
+    Begin,
+    /// A line of the input; `None` is still to come.
+    Line(Option<String>),
+    /// What stands under END.
+    End,
+    /// Commands that were written to run.
+    Close,
+}
+
+/// A command that runs, and what it has printed.
+#[derive(Clone, Debug)]
+struct Child {
+    pid: Pid,
+    pipe: Option<PipeId>,
+    /// Whether its text is wanted, rather than its exit code.
+    piped: bool,
+    printed: Vec<u8>,
+    status: Option<ExitStatus>,
+}
+
+/// `awk`.
+#[derive(Clone, Debug)]
+struct Awk {
+    invocation: Invocation,
+    program: Arc<Program>,
+    machine: Machine,
+    input: Input,
+    turn: Phase,
+    /// Which ranges (`/a/,/b/`) are open, by the rule's place.
+    open: Vec<bool>,
+    /// What was answered to this turn, and how much of what it prints was printed.
+    answers: Vec<IoResult>,
+    printed: usize,
+    child: Option<Child>,
+    code: u8,
+}
+
+/// The program `awk`.
+pub fn start(invocation: &Invocation) -> Started {
+    let awk = Awk {
+        invocation: invocation.clone(),
+        program: Arc::default(),
+        machine: Machine::default(),
+        input: Input::new(&invocation.cwd),
+        turn: Phase::Begin,
+        open: Vec::new(),
+        answers: Vec::new(),
+        printed: 0,
+        child: None,
+        code: 0,
+    };
+    // A program without anything but BEGIN leaves the input to others.
+    let typed = args::before_command("awk", &invocation.args).ok().filter(|args| !args.has('f'));
+    let program = typed.and_then(|args| parse::program(args.operands.first()?).ok());
+    ready(awk, program.is_none_or(|program| reads(&program)))
+}
+
+fn reads(program: &Program) -> bool {
+    program.reads || program.rules.iter().any(|rule| !matches!(rule.when, When::Begin))
+}
+
+impl Awk {
+    fn prepare(&mut self, io: &mut Io<'_, '_>) -> Result<(), String> {
+        let mut args = args::before_command("awk", &self.invocation.args).map_err(|message| {
+            let first = message.lines().next().unwrap_or_default();
+            match first.split_once(" -- '").map(|(_, letter)| letter.trim_end_matches('\'')) {
+                Some(letter) if first.starts_with("invalid") => format!("not an option: -{letter}"),
+                Some(letter) => format!("option -{letter} lacks argument"),
+                None => first.replace("unrecognized option '", "not an option: ").trim_end_matches('\'').to_owned(),
+            }
+        })?;
+        let mut texts = Vec::new();
+        for name in args.values('f') {
+            let data = Files::new(io.cx).read_all(&resolve(&self.invocation.cwd, name));
+            let data = data.ok_or_else(|| format!("cannot open {name} (No such file or directory)"))?;
+            texts.push(String::from_utf8_lossy(&data).into_owned());
+        }
+        if texts.is_empty() {
+            if args.operands.is_empty() {
+                return Err("Usage: awk [-F SEPARATOR] [-v NAME=VALUE] 'PROGRAM' [FILE]...".to_owned());
+            }
+            texts.push(args.operands.remove(0));
+        }
+        self.program = Arc::new(parse::program(&texts.join("\n"))?);
+        self.open = vec![false; self.program.rules.len()];
+        self.machine = Machine::new(self.program.clone());
+        self.machine.random = io.cx.pid().0.into();
+        self.set_variables(&args);
+        self.input.files = args.operands.into();
+        Ok(())
+    }
+
+    fn set_variables(&mut self, args: &Args) {
+        let machine = &mut self.machine;
+        let text = |text: &str| parse::unescaped(&text_of(text.as_bytes()));
+        if let Some(separator) = args.value('F') {
+            machine.set("FS", &text(separator));
+        }
+        for (name, value) in args.values('v').filter_map(|v| v.split_once('=')) {
+            machine.set(name, &text(value));
+        }
+        for (name, value) in &self.invocation.env.variables {
+            machine.set_element("ENVIRON", name, &text_of(value.as_bytes()));
+        }
+        machine.set_element("ARGV", "0", "awk");
+        for (at, word) in args.operands.iter().enumerate() {
+            machine.set_element("ARGV", &(at + 1).to_string(), &text_of(word.as_bytes()));
+        }
+        machine.set("ARGC", &(args.operands.len() + 1).to_string());
+    }
+
+    /// Goes on until there is nothing to do; `Some` is the exit code.
+    fn go_on(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
+        while self.child.is_none() {
+            if matches!(self.turn, Phase::Close) {
+                if self.machine.streams.fed.is_empty() {
+                    return Some(self.code);
+                }
+                let (command, data) = self.machine.streams.fed.remove(0);
+                self.answer(io, IoRequest::Feed(command, data));
+                continue;
+            }
+            if matches!(self.turn, Phase::Line(None)) {
+                match self.input.next(io, &mut self.machine) {
+                    Ok(Next::Record(record)) => self.turn = Phase::Line(Some(record)),
+                    Ok(Next::Wait) => return None,
+                    Ok(Next::End) => self.turn = Phase::End,
+                    Err(Stop::Wrong(message)) => return self.give_up(io, &message),
+                    Err(Stop::Wait(_)) => return None,
+                }
+            }
+            let saved = self.program.waits.then(|| (self.machine.clone(), self.open.clone()));
+            self.machine.now_ms = io.cx.wall_ms();
+            self.machine.begin(self.answers.clone());
+            let flow = self.rules();
+            self.print(io);
+            match flow {
+                Ok(flow) => {
+                    (self.answers, self.printed) = (Vec::new(), 0);
+                    self.next_turn(flow);
+                }
+                Err(Stop::Wrong(message)) => return self.give_up(io, &message),
+                Err(Stop::Wait(ask)) => {
+                    (self.machine, self.open) = saved?;
+                    match self.answer(io, ask) {
+                        Some(answer) => self.answers.push(answer),
+                        None => return None,
+                    }
+                }
+            }
+        }
+        None
+    }
+
+    fn give_up(&mut self, io: &mut Io<'_, '_>, message: &str) -> Option<u8> {
+        io.error(message);
+        Some(2)
+    }
+
+    fn next_turn(&mut self, flow: Flow) {
+        if flow == Flow::NextFile {
+            self.input.skip_file();
+        }
+        let exits = matches!(flow, Flow::Exit(_));
+        if let Flow::Exit(Some(code)) = flow {
+            self.code = code;
+        }
+        self.turn = match self.turn {
+            Phase::End | Phase::Close => Phase::Close,
+            // `exit` still runs what stands under END.
+            _ if exits => Phase::End,
+            Phase::Begin if !reads(&self.program) => Phase::Close,
+            _ => Phase::Line(None),
+        };
+    }
+
+    fn rules(&mut self) -> Result<Flow, Stop> {
+        if let Phase::Line(Some(record)) = &self.turn {
+            self.machine.count_line();
+            self.machine.set_record(record.clone())?;
+        }
+        let program = self.program.clone();
+        for (index, rule) in program.rules.iter().enumerate() {
+            let selected = match (&rule.when, &self.turn) {
+                (When::Begin, Phase::Begin) | (When::End, Phase::End) | (When::Always, Phase::Line(_)) => true,
+                (When::If(expression), Phase::Line(_)) => self.machine.is_true(expression)?,
+                (When::Range(from, to), Phase::Line(_)) => {
+                    let inside = self.open[index] || self.machine.is_true(from)?;
+                    self.open[index] = inside && !self.machine.is_true(to)?;
+                    inside
+                }
+                _ => false,
+            };
+            let flow = if selected { self.machine.run(&rule.body)? } else { Flow::On };
+            if matches!(flow, Flow::Next | Flow::NextFile | Flow::Exit(_)) {
+                return Ok(flow);
+            }
+        }
+        Ok(Flow::On)
+    }
+
+    /// Prints what was not printed yet.
+    fn print(&mut self, io: &mut Io<'_, '_>) {
+        let all = std::mem::take(&mut self.machine.streams.printed);
+        let done = std::mem::replace(&mut self.printed, all.len());
+        for (output, text) in all.into_iter().skip(done) {
+            match output {
+                Output::Out => io.write(&text),
+                Output::Err => io.complain(&text),
+                Output::File(name, empty) => {
+                    let path = resolve(&self.invocation.cwd, &String::from_utf8_lossy(&bytes_of(&name)));
+                    let disk = io.cx.disk();
+                    let written = if empty { disk.replace(&path, &text) } else { disk.append(&path, &text) };
+                    if let Err(error) = written {
+                        io.error(error.to_string());
+                    }
+                }
+            }
+        }
+    }
+
+    /// What is asked for; `None` if it takes its time.
+    fn answer(&mut self, io: &mut Io<'_, '_>, ask: IoRequest) -> Option<IoResult> {
+        let (script, stdin, piped) = match ask {
+            IoRequest::Line => {
+                return match self.input.next(io, &mut self.machine) {
+                    Ok(Next::Record(record)) => Some(IoResult::Data(Some(bytes_of(&record)))),
+                    Ok(Next::Wait) => None,
+                    Ok(Next::End) => Some(IoResult::Data(None)),
+                    Err(_) => Some(IoResult::Code(1)),
+                };
+            }
+            IoRequest::File(name) => {
+                let path = resolve(&self.invocation.cwd, &String::from_utf8_lossy(&bytes_of(&name)));
+                let data = Files::new(io.cx).read_all(&path);
+                return Some(data.map_or(IoResult::Code(1), |data| IoResult::Data(Some(data.to_vec()))));
+            }
+            IoRequest::System(script) => (script, Source::Null, false),
+            IoRequest::Command(script) => (script, Source::Null, true),
+            IoRequest::Feed(script, data) => (script, Source::Bytes(data.into()), false),
+        };
+        io.flush();
+        let script = String::from_utf8_lossy(&bytes_of(&script)).into_owned();
+        let command = format!("sh -c {script}");
+        let (cwd, env) = (self.invocation.cwd.clone(), self.invocation.env.clone());
+        let process = shell_process(ShellOptions { script: Some(script), cwd, env, ..ShellOptions::default() });
+        let pipe = piped.then(|| io.cx.pipe());
+        let own = io.cx.stdio().clone();
+        let stdout = pipe.map_or(own.stdout, Sink::Pipe);
+        if let Some(pipe) = pipe {
+            io.cx.read_pipe(pipe);
+        }
+        let (host, stdio) = (io.cx.host(), Stdio { stdin, stdout, stderr: own.stderr });
+        let pid = io.cx.spawn(SpawnSpec { process, host, stdio, command, reads_stdin: true, delay_us: 0 });
+        self.child = Some(Child { pid, pipe, piped, printed: Vec::new(), status: None });
+        None
+    }
+
+    /// What a command says.
+    fn hear(&mut self, event: Event) {
+        let Some(child) = &mut self.child else { return };
+        match event {
+            Event::Piped { pipe, data } if Some(pipe) == child.pipe => child.printed.extend_from_slice(&data),
+            Event::PipeClosed { pipe } if Some(pipe) == child.pipe => child.pipe = None,
+            Event::ChildExited { pid, status } if pid == child.pid => child.status = Some(status),
+            _ => return,
+        }
+        let (None, Some(status)) = (child.pipe, child.status) else { return };
+        let (printed, piped) = (std::mem::take(&mut child.printed), child.piped);
+        self.child = None;
+        if !matches!(self.turn, Phase::Close) {
+            self.answers.push(if piped { IoResult::Data(Some(printed)) } else { IoResult::Code(status.shell_code()) });
+        }
+    }
+}
+
+impl Process for Awk {
+    fn name(&self) -> &str {
+        "awk"
+    }
+
+    fn handle(&mut self, cx: &mut Context<'_>, event: Event) {
+        let mut io = Io::new(cx, "awk");
+        let exit = match event {
+            Event::Start => match self.prepare(&mut io) {
+                Ok(()) => self.go_on(&mut io),
+                Err(message) => {
+                    io.failure(&message);
+                    Some(2)
+                }
+            },
+            Event::Stdin(data) => {
+                self.input.add(&data);
+                self.go_on(&mut io)
+            }
+            Event::StdinClosed => {
+                self.input.ended = true;
+                self.go_on(&mut io)
+            }
+            Event::Signal(signal) => Some(128 + signal.number()),
+            event => {
+                self.hear(event);
+                self.go_on(&mut io)
+            }
+        };
+        io.finish();
+        if let Some(code) = exit {
+            cx.exit(code);
+        }
+    }
+
+    fn next_wakeup(&self) -> Option<Time> {
+        None
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Process> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+}

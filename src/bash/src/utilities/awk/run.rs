@@ -1,0 +1,423 @@
+//! The state of an `awk` program and the values of its expressions. Serves `awk`; invariant: each line has so much work and no more, so that no
+//! program holds up the world or fills its memory.
+
+use super::{
+    array::Array,
+    functions,
+    io::{IoRequest, IoResult, Stop, Streams},
+    tree::{Expression, Place, Program},
+    value::Value,
+};
+use crate::{
+    messages::msg,
+    utilities::{
+        math,
+        regex::{Dialect, Flags, Regex},
+    },
+};
+use std::{collections::BTreeMap, sync::Arc};
+
+/// Steps that one line (or BEGIN, or END) may take; sixteen bytes of text count as one.
+const MAX_STEPS: u64 = 1_000_000;
+/// Fields of a line, at most.
+const MAX_FIELDS: i64 = 10_000;
+/// Calls of functions inside others, at most.
+const MAX_CALLS: usize = 100;
+
+/// What an expression gives.
+pub type Result<T> = std::result::Result<T, Stop>;
+
+/// A variable of a function: its value, and the array that it stands for where it is used as one.
+#[derive(Clone, Debug)]
+struct Local {
+    value: Value,
+    array: String,
+}
+
+/// A program's state.
+#[derive(Clone, Debug, Default)]
+pub struct Machine {
+    pub(super) program: Arc<Program>,
+    variables: BTreeMap<String, Value>,
+    pub(super) arrays: BTreeMap<String, Array>,
+    calls: Vec<BTreeMap<String, Local>>,
+    /// What a function gives back.
+    pub(super) given: Value,
+    pub(super) record: String,
+    pub(super) fields: Vec<String>,
+    steps: u64,
+    pub(super) streams: Streams,
+    patterns: BTreeMap<String, Regex>,
+    /// The time, in milliseconds since 1970.
+    pub now_ms: i64,
+    /// What `rand` goes on with.
+    pub(super) random: u64,
+}
+
+impl Machine {
+    /// The machine of a program.
+    pub fn new(program: Arc<Program>) -> Machine {
+        let mut machine = Machine { program, ..Machine::default() };
+        let settings = [("FS", " "), ("OFS", " "), ("ORS", "\n"), ("RS", "\n"), ("SUBSEP", "\u{1c}")];
+        for (name, value) in settings.into_iter().chain([("OFMT", "%.6g"), ("CONVFMT", "%.6g"), ("FILENAME", "")]) {
+            machine.variables.insert(name.to_owned(), Value::Text(value.to_owned()));
+        }
+        for name in ["NR", "FNR", "RSTART"] {
+            machine.variables.insert(name.to_owned(), Value::Number(0.0));
+        }
+        machine.variables.insert("RLENGTH".to_owned(), Value::Number(-1.0));
+        machine
+    }
+
+    /// Sets a variable from outside.
+    pub fn set(&mut self, name: &str, value: &str) {
+        self.variables.insert(name.to_owned(), Value::Input(value.to_owned()));
+    }
+
+    /// Fills an array from outside.
+    pub fn set_element(&mut self, array: &str, key: &str, value: &str) {
+        *self.arrays.entry(array.to_owned()).or_default().at(key.to_owned(), key.parse().ok()) =
+            Value::Input(value.to_owned());
+    }
+
+    /// Another file begins.
+    pub fn begin_file(&mut self, name: &str) {
+        self.set("FILENAME", name);
+        self.variables.insert("FNR".to_owned(), Value::Number(0.0));
+    }
+
+    /// Counts a line of the input.
+    pub fn count_line(&mut self) {
+        for counter in ["NR", "FNR"] {
+            let next = self.get(counter).number() + 1.0;
+            self.variables.insert(counter.to_owned(), Value::Number(next));
+        }
+    }
+
+    /// The work of a line begins, with what was answered to it so far.
+    pub fn begin(&mut self, answers: Vec<IoResult>) {
+        (self.steps, self.calls) = (0, Vec::new());
+        self.streams.begin(answers);
+    }
+
+    /// Asks for something from outside.
+    pub(super) fn ask(&mut self, ask: IoRequest) -> Result<IoResult> {
+        self.streams.ask(ask)
+    }
+
+    /// An error while the program runs, with the line that it came from.
+    pub fn run_time(&self, message: impl std::fmt::Display) -> Stop {
+        let number = |name| self.get(name).shown("%.6g");
+        let place = format!("FILENAME=\"{}\" FNR={} NR={}", self.setting("FILENAME"), number("FNR"), number("NR"));
+        Stop::Wrong(format!("run time error: {message}\n\t{place}"))
+    }
+
+    /// Counts work.
+    pub fn charge(&mut self, bytes: usize) -> Result<()> {
+        self.steps += 1 + bytes as u64 / 16;
+        match self.steps > MAX_STEPS {
+            true => Err(msg!(unsupported_awk_work).into()),
+            false => Ok(()),
+        }
+    }
+
+    /// A variable's value.
+    pub fn get(&self, name: &str) -> Value {
+        if name == "NF" {
+            return Value::Number(self.fields.len() as f64);
+        }
+        let local = self.calls.last().and_then(|call| call.get(name)).map(|local| &local.value);
+        local.or_else(|| self.variables.get(name)).cloned().unwrap_or_default()
+    }
+
+    /// A variable as a text.
+    pub fn setting(&self, name: &str) -> String {
+        self.variables.get(name).map_or_else(String::new, |value| value.shown("%.6g"))
+    }
+
+    /// A value as a text.
+    pub fn text(&self, value: &Value) -> String {
+        match value {
+            Value::Number(_) => value.shown(&self.setting("CONVFMT")),
+            other => other.shown(""),
+        }
+    }
+
+    /// The name of the array that a name stands for.
+    pub(super) fn array_name(&self, name: &str) -> String {
+        let local = self.calls.last().and_then(|call| call.get(name));
+        local.map_or_else(|| name.to_owned(), |local| local.array.clone())
+    }
+
+    /// An array, which is made if missing.
+    pub(super) fn array(&mut self, name: &str) -> &mut Array {
+        let name = self.array_name(name);
+        self.arrays.entry(name).or_default()
+    }
+
+    /// A text in fields, by a separator as `FS` has it.
+    pub fn split(&mut self, text: &str, separator: &str) -> Result<Vec<String>> {
+        if text.is_empty() {
+            return Ok(Vec::new());
+        }
+        let blank = |c: char| matches!(c, ' ' | '\t' | '\n');
+        let mut letters = separator.chars();
+        Ok(match (letters.next(), letters.next()) {
+            (None, _) => text.chars().map(String::from).collect(),
+            (Some(' '), None) => text.split(blank).filter(|part| !part.is_empty()).map(str::to_owned).collect(),
+            (Some(one), None) => text.split(one).map(str::to_owned).collect(),
+            _ => {
+                let pattern = self.pattern(separator)?;
+                split_by(&pattern, text)?
+            }
+        })
+    }
+
+    /// A compiled pattern.
+    pub fn pattern(&mut self, text: &str) -> Result<Regex> {
+        if let Some(pattern) = self.patterns.get(text) {
+            return Ok(pattern.clone());
+        }
+        let pattern = Regex::new(text, Dialect::Awk, Flags::default())?;
+        self.charge(10_000)?;
+        if self.patterns.len() < 100 {
+            self.patterns.insert(text.to_owned(), pattern.clone());
+        }
+        Ok(pattern)
+    }
+
+    /// Makes a text the record. In paragraphs line ends stand between fields, too.
+    pub fn set_record(&mut self, record: String) -> Result<()> {
+        let separator = self.setting("FS");
+        self.fields = match self.setting("RS").is_empty() && separator != " " && separator != "\n" {
+            false => self.split(&record, &separator)?,
+            true => {
+                let lines: Result<Vec<_>> = record.split('\n').map(|line| self.split(line, &separator)).collect();
+                lines?.concat()
+            }
+        };
+        self.record = record;
+        Ok(())
+    }
+
+    fn join_record(&mut self) {
+        self.record = self.fields.join(&self.setting("OFS"));
+    }
+
+    /// The text of a key, and the number if it is one.
+    pub(super) fn key(&mut self, keys: &[Expression]) -> Result<(String, Option<i64>)> {
+        if let [key] = keys {
+            let value = self.value(key)?;
+            let number = match value {
+                Value::Number(number) if number.trunc() == number => Some(number as i64),
+                _ => None,
+            };
+            return Ok((self.text(&value), number));
+        }
+        let values = keys.iter().map(|key| self.value(key)).collect::<Result<Vec<_>>>()?;
+        let texts: Vec<String> = values.iter().map(|value| self.text(value)).collect();
+        Ok((texts.join(&self.setting("SUBSEP")), None))
+    }
+
+    fn field_index(&mut self, index: &Expression) -> Result<usize> {
+        let number = self.value(index)?.whole();
+        match number {
+            ..0 => Err(self.run_time(format!("negative field index ${number}"))),
+            0..=MAX_FIELDS => Ok(number as usize),
+            _ => Err(self.run_time(format!("field ${number} is too far"))),
+        }
+    }
+
+    pub(super) fn read(&mut self, place: &Place) -> Result<Value> {
+        Ok(match place {
+            Place::Variable(name) => self.get(name),
+            Place::Field(index) => match self.field_index(index)? {
+                0 => Value::Input(self.record.clone()),
+                index => self.fields.get(index - 1).map_or(Value::Unset, |field| Value::Input(field.clone())),
+            },
+            Place::Element(array, keys) => {
+                let (key, number) = self.key(keys)?;
+                self.array(array).at(key, number).clone()
+            }
+        })
+    }
+
+    /// Assigns a value.
+    pub fn store(&mut self, place: &Place, value: Value) -> Result<()> {
+        if let Value::Text(text) | Value::Input(text) = &value {
+            self.charge(text.len())?;
+        }
+        match place {
+            Place::Variable(name) if name == "NF" => {
+                let count = value.whole().clamp(0, MAX_FIELDS) as usize;
+                self.fields.resize(count, String::new());
+                self.join_record();
+            }
+            Place::Variable(name) => match self.calls.last_mut().and_then(|call| call.get_mut(name)) {
+                Some(local) => local.value = value,
+                None => drop(self.variables.insert(name.clone(), value)),
+            },
+            Place::Field(index) => match self.field_index(index)? {
+                0 => self.set_record(self.text(&value))?,
+                index => {
+                    if self.fields.len() < index {
+                        self.fields.resize(index, String::new());
+                    }
+                    self.fields[index - 1] = self.text(&value);
+                    self.charge(self.record.len())?;
+                    self.join_record();
+                }
+            },
+            Place::Element(array, keys) => {
+                let (key, number) = self.key(keys)?;
+                *self.array(array).at(key, number) = value;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a condition holds.
+    pub fn is_true(&mut self, expression: &Expression) -> Result<bool> {
+        self.value(expression).map(|value| value.is_true())
+    }
+
+    /// The value of an expression.
+    pub fn value(&mut self, expression: &Expression) -> Result<Value> {
+        self.charge(0)?;
+        Ok(match expression {
+            Expression::Text(text) => Value::Text(text.clone()),
+            Expression::Number(number) => Value::Number(*number),
+            Expression::Regex(regex) => Value::truth(regex.is_match(self.record.as_bytes())?),
+            Expression::Get(place) => self.read(place)?,
+            Expression::Group(inner) => self.value(inner)?,
+            Expression::List(list) => Value::Text(self.key(list)?.0),
+            Expression::Not(inner) => Value::truth(!self.is_true(inner)?),
+            Expression::Negative(inner) => Value::Number(-self.value(inner)?.number()),
+            Expression::Assign(place, operator, value) => {
+                let mut value = self.value(value)?;
+                if let Some(operator) = operator {
+                    let old = self.read(place)?;
+                    value = arithmetic(operator, old.number(), value.number())?;
+                }
+                self.store(place, value.clone())?;
+                value
+            }
+            Expression::Count { place, up, before } => {
+                let old = self.read(place)?.number();
+                let new = old + if *up { 1.0 } else { -1.0 };
+                self.store(place, Value::Number(new))?;
+                Value::Number(if *before { new } else { old })
+            }
+            Expression::Binary(operator, left, right) => self.binary(operator, left, right)?,
+            Expression::Choice(condition, yes, no) => {
+                let chosen = if self.is_true(condition)? { yes } else { no };
+                self.value(chosen)?
+            }
+            Expression::Match { text, pattern, negated } => {
+                let value = self.value(text)?;
+                let (text, pattern) = (self.text(&value), self.pattern_of(pattern)?);
+                self.charge(text.len())?;
+                Value::truth(pattern.is_match(text.as_bytes())? != *negated)
+            }
+            Expression::In(key, array) => {
+                let key = match &**key {
+                    Expression::List(keys) => self.key(keys)?.0,
+                    key => self.key(std::slice::from_ref(key))?.0,
+                };
+                Value::truth(self.array(array).has(&key))
+            }
+            Expression::Getline(place, source) => self.getline(place.as_ref(), source)?,
+            Expression::Call(name, arguments) => match self.program.functions.contains_key(name) {
+                true => self.call(name, arguments)?,
+                false => functions::call(self, name, arguments)?,
+            },
+        })
+    }
+
+    /// Calls a function of the program.
+    fn call(&mut self, name: &str, arguments: &[Expression]) -> Result<Value> {
+        let function = self.program.functions[name].clone();
+        if self.calls.len() >= MAX_CALLS {
+            return Err(msg!(unsupported_recursion).into());
+        }
+        let depth = self.calls.len();
+        let mut locals = BTreeMap::new();
+        for (at, name) in function.names.iter().enumerate() {
+            // What has no name outside is gone with the call.
+            let own = format!("{depth} {name}");
+            let local = match arguments.get(at) {
+                Some(Expression::Get(Place::Variable(outer))) => {
+                    Local { value: self.get(outer), array: self.array_name(outer) }
+                }
+                Some(argument) => Local { value: self.value(argument)?, array: own },
+                None => Local { value: Value::Unset, array: own },
+            };
+            locals.insert(name.clone(), local);
+        }
+        self.calls.push(locals);
+        let done = self.run(&function.body);
+        self.calls.pop();
+        self.arrays.retain(|name, _| !name.starts_with(&format!("{depth} ")));
+        done?;
+        Ok(std::mem::take(&mut self.given))
+    }
+
+    /// The pattern an expression stands for: itself, or its text.
+    pub fn pattern_of(&mut self, expression: &Expression) -> Result<Regex> {
+        match expression {
+            Expression::Regex(regex) => Ok(regex.clone()),
+            other => {
+                let value = self.value(other)?;
+                let text = self.text(&value);
+                self.pattern(&text)
+            }
+        }
+    }
+
+    fn binary(&mut self, operator: &str, left: &Expression, right: &Expression) -> Result<Value> {
+        match operator {
+            "||" => return Ok(Value::truth(self.is_true(left)? || self.is_true(right)?)),
+            "&&" => return Ok(Value::truth(self.is_true(left)? && self.is_true(right)?)),
+            _ => {}
+        }
+        let (left, right) = (self.value(left)?, self.value(right)?);
+        if operator == " " {
+            let text = self.text(&left) + &self.text(&right);
+            self.charge(text.len())?;
+            return Ok(Value::Text(text));
+        }
+        let order = left.compare(&right, &self.setting("CONVFMT"));
+        let holds = |holds: fn(std::cmp::Ordering) -> bool| Ok(Value::truth(order.is_some_and(holds)));
+        match operator {
+            "==" => holds(|o| o.is_eq()),
+            "!=" => Ok(Value::truth(!order.is_some_and(|o| o.is_eq()))),
+            "<" => holds(|o| o.is_lt()),
+            "<=" => holds(|o| o.is_le()),
+            ">" => holds(|o| o.is_gt()),
+            ">=" => holds(|o| o.is_ge()),
+            _ => arithmetic(operator, left.number(), right.number()),
+        }
+    }
+}
+
+fn split_by(pattern: &Regex, text: &str) -> Result<Vec<String>> {
+    let mut fields = Vec::new();
+    let mut from = 0;
+    for found in pattern.find_all(text.as_bytes())?.iter().map(|found| found.range()).filter(|r| !r.is_empty()) {
+        fields.push(text[from..found.start].to_owned());
+        from = found.end;
+    }
+    fields.push(text[from..].to_owned());
+    Ok(fields)
+}
+
+fn arithmetic(operator: &str, left: f64, right: f64) -> Result<Value> {
+    Ok(Value::Number(match operator {
+        "+" => left + right,
+        "-" => left - right,
+        "*" => left * right,
+        "^" => math::power(left, right),
+        "/" => left / right,
+        _ => left % right,
+    }))
+}

@@ -1,0 +1,232 @@
+//! The statements of `awk`, and what reads and writes. Serves its machine; invariant: a file is emptied when it is first written to, and no text
+//! leaves the machine but in the order it was printed.
+
+use super::{
+    functions,
+    io::{IoRequest, IoResult, Output},
+    run::{Machine, Result},
+    tree::{Expression, Place, Source, Statement, Target},
+    value::{Value, bytes_of, text_of},
+};
+
+/// What follows a statement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flow {
+    /// The next one.
+    On,
+    /// The next line.
+    Next,
+    /// The next file.
+    NextFile,
+    /// The end of the loop.
+    Break,
+    /// The loop's next round.
+    Continue,
+    /// The end of the function.
+    Return,
+    /// The end; without a code it stays as it was.
+    Exit(Option<u8>),
+}
+
+/// What a loop does after a round: `None` is the next one.
+fn after_round(flow: Flow) -> Option<Flow> {
+    match flow {
+        Flow::On | Flow::Continue => None,
+        Flow::Break => Some(Flow::On),
+        other => Some(other),
+    }
+}
+
+/// A line from the beginning of some data.
+fn take_line(data: &mut Vec<u8>) -> Option<String> {
+    if data.is_empty() {
+        return None;
+    }
+    let end = data.iter().position(|byte| *byte == b'\n');
+    let line = text_of(&data[..end.unwrap_or(data.len())]);
+    data.drain(..end.map_or(data.len(), |end| end + 1));
+    Some(line)
+}
+
+impl Machine {
+    /// Runs a statement.
+    pub fn run(&mut self, statement: &Statement) -> Result<Flow> {
+        self.charge(0)?;
+        match statement {
+            Statement::Block(list) => {
+                for statement in list {
+                    match self.run(statement)? {
+                        Flow::On => {}
+                        other => return Ok(other),
+                    }
+                }
+            }
+            Statement::Print { values, format, to } => self.print(values, *format, to.as_ref())?,
+            Statement::If(condition, yes, no) => {
+                if self.is_true(condition)? {
+                    return self.run(yes);
+                } else if let Some(no) = no {
+                    return self.run(no);
+                }
+            }
+            Statement::While { condition, body, body_first } => {
+                let mut skip = *body_first;
+                while std::mem::take(&mut skip) || self.is_true(condition)? {
+                    if let Some(flow) = after_round(self.run(body)?) {
+                        return Ok(flow);
+                    }
+                }
+            }
+            Statement::For { first, condition, step, body } => {
+                self.value_if(first)?;
+                while condition.as_ref().map_or(Ok(true), |c| self.is_true(c))? {
+                    if let Some(flow) = after_round(self.run(body)?) {
+                        return Ok(flow);
+                    }
+                    self.value_if(step)?;
+                }
+            }
+            Statement::ForIn { variable, array, body } => {
+                for key in self.array(array).keys() {
+                    self.store(&Place::Variable(variable.clone()), Value::Input(key))?;
+                    if let Some(flow) = after_round(self.run(body)?) {
+                        return Ok(flow);
+                    }
+                }
+            }
+            Statement::Delete(array, Some(keys)) => {
+                let (key, _) = self.key(keys)?;
+                self.array(array).remove(&key);
+            }
+            Statement::Delete(array, None) => *self.array(array) = Default::default(),
+            Statement::Run(expression) => drop(self.value(expression)?),
+            Statement::Next => return Ok(Flow::Next),
+            Statement::NextFile => return Ok(Flow::NextFile),
+            Statement::Break => return Ok(Flow::Break),
+            Statement::Continue => return Ok(Flow::Continue),
+            Statement::Return(value) => {
+                self.given = value.as_ref().map_or(Ok(Value::Unset), |value| self.value(value))?;
+                return Ok(Flow::Return);
+            }
+            Statement::Exit(code) => {
+                let code = code.as_ref().map(|code| self.value(code)).transpose()?;
+                return Ok(Flow::Exit(code.map(|code| code.whole().rem_euclid(256) as u8)));
+            }
+        }
+        Ok(Flow::On)
+    }
+
+    fn value_if(&mut self, expression: &Option<Expression>) -> Result<()> {
+        expression.as_ref().map_or(Ok(()), |expression| self.value(expression).map(drop))
+    }
+
+    fn print(&mut self, values: &[Expression], format: bool, to: Option<&(Target, Expression)>) -> Result<()> {
+        let values = values.iter().map(|value| self.value(value)).collect::<Result<Vec<_>>>()?;
+        let mut wrong = None;
+        let text = if format {
+            let (format, rest) = values.split_first().ok_or("printf without a format")?;
+            let format = self.text(format);
+            let (text, complaint) = functions::format(self, &format, rest);
+            wrong = complaint.map(|what| self.run_time(format!("{what} passed to printf(\"{format}\")")));
+            text
+        } else if values.is_empty() {
+            self.record.clone() + &self.setting("ORS")
+        } else {
+            let format = self.setting("OFMT");
+            wrong = crate::utilities::format::refusal_of(&format).map(|text| self.run_time(text));
+            let texts: Vec<String> = values.iter().map(|value| value.shown(&format)).collect();
+            texts.join(&self.setting("OFS")) + &self.setting("ORS")
+        };
+        self.charge(text.len())?;
+        let text = bytes_of(&text);
+        match to {
+            None => self.streams.printed.push((Output::Out, text)),
+            Some((target, to)) => {
+                let to = self.value(to)?;
+                let name = self.text(&to);
+                self.print_to(*target, name, text);
+            }
+        }
+        wrong.map_or(Ok(()), Err)
+    }
+
+    fn print_to(&mut self, target: Target, name: String, text: Vec<u8>) {
+        let streams = &mut self.streams;
+        match (target, name.as_str()) {
+            (Target::Command, _) => match streams.fed.iter_mut().find(|(command, _)| *command == name) {
+                Some((_, data)) => data.extend(text),
+                None => streams.fed.push((name, text)),
+            },
+            (_, "/dev/stdout" | "-") => streams.printed.push((Output::Out, text)),
+            (_, "/dev/stderr") => streams.printed.push((Output::Err, text)),
+            (_, "/dev/null") => {}
+            (target, _) => {
+                let is_open = streams.opened.contains(&name);
+                if !is_open {
+                    streams.opened.push(name.clone());
+                }
+                streams.printed.push((Output::File(name, !is_open && target == Target::File), text));
+            }
+        }
+    }
+
+    /// The next line of something: 1, 0 at the end, -1 where there is nothing.
+    pub(super) fn getline(&mut self, place: Option<&Place>, source: &Source) -> Result<Value> {
+        let counts = !matches!(source, Source::File(_));
+        let line = match source {
+            Source::Input => match self.ask(IoRequest::Line)? {
+                IoResult::Data(data) => Ok(data.map(|data| text_of(&data))),
+                IoResult::Code(_) => Err(()),
+            },
+            Source::File(name) => {
+                let name = self.value(name)?;
+                let name = self.text(&name);
+                self.line_of(name.clone(), IoRequest::File(name))?
+            }
+            Source::Command(command) => {
+                let command = self.value(command)?;
+                let command = self.text(&command);
+                self.line_of(command.clone(), IoRequest::Command(command))?
+            }
+        };
+        let line = match line {
+            Ok(Some(line)) => line,
+            Ok(None) => return Ok(Value::Number(0.0)),
+            Err(()) => return Ok(Value::Number(-1.0)),
+        };
+        if counts {
+            self.count_line();
+        }
+        match place {
+            Some(place) => self.store(place, Value::Input(line))?,
+            None => self.set_record(line)?,
+        }
+        Ok(Value::Number(1.0))
+    }
+
+    fn line_of(&mut self, name: String, ask: IoRequest) -> Result<std::result::Result<Option<String>, ()>> {
+        if !self.streams.read.contains_key(&name) {
+            let IoResult::Data(data) = self.ask(ask)? else { return Ok(Err(())) };
+            self.streams.read.insert(name.clone(), data);
+        }
+        Ok(match self.streams.read.get_mut(&name) {
+            Some(Some(data)) => Ok(take_line(data)),
+            _ => Err(()),
+        })
+    }
+
+    /// `close`: what was written to a command reaches it now.
+    pub(super) fn close(&mut self, name: &str) -> Result<f64> {
+        let was_read = self.streams.read.remove(name).is_some();
+        let was_open = self.streams.opened.contains(&name.to_owned());
+        self.streams.opened.retain(|open| open != name);
+        if let Some(at) = self.streams.fed.iter().position(|(command, _)| command == name) {
+            let (command, data) = self.streams.fed.remove(at);
+            return match self.ask(IoRequest::Feed(command, data))? {
+                IoResult::Code(code) => Ok(f64::from(code)),
+                IoResult::Data(_) => Ok(0.0),
+            };
+        }
+        Ok(if was_read || was_open { 0.0 } else { -1.0 })
+    }
+}

@@ -1,0 +1,583 @@
+//! `bc`: sums of any length. Serves scripts; invariant: each line has so much work and no more, and what this `bc` leaves out is refused by its name.
+
+mod functions;
+mod library;
+
+use super::{
+    args,
+    decimal::BigDecimal,
+    filter::{Failure, Filter, Parsed},
+    io::Io,
+};
+use crate::messages::msg;
+use functions::{Function, Local};
+use std::collections::BTreeMap;
+
+/// Steps that one input may take.
+const MAX_STEPS: u32 = 100_000;
+/// Parentheses, blocks and calls inside others, at most.
+const MAX_DEPTH: u32 = 300;
+/// As in the original.
+const MAX_INDEX: i64 = 16_777_215;
+const COMPARISONS: &[&str] = &["==", "!=", "<=", ">=", "<", ">"];
+/// Operators, from those that bind least; comparisons stand between `!` and sums, as in the original.
+const LEVELS: &[&[&str]] = &[&["||"], &["&&"], COMPARISONS, &["+", "-"], &["*", "/", "%"], &["^"]];
+
+/// `bc`.
+#[derive(Clone, Debug)]
+pub struct Bc {
+    /// Members of arrays stand there as `NAME[INDEX]`.
+    variables: BTreeMap<String, BigDecimal>,
+    functions: BTreeMap<String, Function>,
+    /// `-l`
+    library: bool,
+    /// What was typed since the last whole statement.
+    text: String,
+    line: u32,
+}
+
+/// Reads the arguments of `bc`.
+pub fn bc(args: &[String]) -> Parsed<Bc> {
+    let args = args::parse("bc", args).map_err(|message| Failure::new(1, message))?;
+    let settings = [("scale", if args.has('l') { 20 } else { 0 }), ("ibase", 10), ("obase", 10)];
+    let variables = settings.into_iter().map(|(name, value)| (name.to_owned(), BigDecimal::whole(value)));
+    let (variables, library) = (variables.collect(), args.has('l'));
+    Ok((Bc { variables, functions: BTreeMap::new(), library, text: String::new(), line: 1 }, args.operands))
+}
+
+/// Why a statement does not end.
+enum Stop {
+    Wrong(String),
+    Break,
+    Return(BigDecimal),
+    Quit,
+}
+
+impl From<String> for Stop {
+    fn from(message: String) -> Stop {
+        Stop::Wrong(message)
+    }
+}
+
+type Result<T> = std::result::Result<T, Stop>;
+
+/// Reads and runs at once; what does not apply is read with `runs` off.
+struct Runner<'a> {
+    bc: &'a mut Bc,
+    text: &'a str,
+    at: usize,
+    runs: bool,
+    steps: u32,
+    depth: u32,
+    out: String,
+    /// The function it runs, and what that has for itself.
+    name: String,
+    locals: Vec<Local>,
+    /// A variable that was read to see whether it is assigned to: where it begins and ends.
+    seen: Option<(usize, usize, String)>,
+    /// The last call was of a function without a value.
+    silent: bool,
+}
+
+impl<'a> Runner<'a> {
+    fn new(bc: &'a mut Bc, text: &'a str) -> Runner<'a> {
+        let (name, locals, out) = (String::new(), Vec::new(), String::new());
+        Runner { bc, text, at: 0, runs: true, steps: 0, depth: 0, out, name, locals, seen: None, silent: false }
+    }
+}
+
+impl Runner<'_> {
+    /// Whether it runs a function.
+    fn is_inside(&self) -> bool {
+        !self.name.is_empty()
+    }
+
+    fn rest(&self) -> &str {
+        &self.text[self.at..]
+    }
+
+    fn syntax(&self) -> Stop {
+        Stop::Wrong(format!("(standard_in) {}: syntax error", self.bc.line))
+    }
+
+    fn error(&self, what: &str) -> Stop {
+        let name = if self.is_inside() { &self.name } else { "(main)" };
+        Stop::Wrong(format!("Runtime error (func={name}, adr=3): {what}"))
+    }
+
+    fn skip(&mut self, lines: bool) {
+        loop {
+            let rest = self.rest();
+            let blank = |c: char| matches!(c, ' ' | '\t' | '\r') || (lines && matches!(c, '\n' | ';'));
+            let mut next = self.text.len() - rest.trim_start_matches(blank).len();
+            let rest = &self.text[next..];
+            if rest.starts_with('#') {
+                next += rest.find('\n').unwrap_or(rest.len());
+            } else if let Some(inner) = rest.strip_prefix("/*") {
+                next += 2 + inner.find("*/").map_or(inner.len(), |at| at + 2);
+            } else if let Some(rest) = rest.strip_prefix("\\\n") {
+                next = self.text.len() - rest.len();
+            }
+            if next == self.at {
+                return;
+            }
+            self.at = next;
+        }
+    }
+
+    fn take(&mut self, what: &str) -> bool {
+        self.skip(false);
+        let found = self.rest().starts_with(what);
+        self.at += if found { what.len() } else { 0 };
+        found
+    }
+
+    fn expect(&mut self, what: &str) -> Result<()> {
+        if self.take(what) { Ok(()) } else { Err(self.syntax()) }
+    }
+
+    fn word(&mut self) -> String {
+        self.skip(false);
+        let rest = self.rest();
+        let end =
+            rest.find(|c: char| !(c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_')).unwrap_or(rest.len());
+        match rest.starts_with(|c: char| c.is_ascii_lowercase()) {
+            true => rest[..end].to_owned(),
+            false => String::new(),
+        }
+    }
+
+    fn next_word(&mut self) -> String {
+        let word = self.word();
+        self.at += word.len();
+        word
+    }
+
+    /// A variable or a member of an array, if one comes next and not a call.
+    fn place(&mut self) -> Result<Option<String>> {
+        let (before, name) = (self.at, self.next_word());
+        if name.is_empty() || self.take("(") {
+            self.at = before;
+            return Ok(None);
+        }
+        if !self.take("[") {
+            return Ok(Some(name));
+        }
+        let index = self.assignment()?.0;
+        self.expect("]")?;
+        let index = index.to_i64().filter(|index| (0..=MAX_INDEX).contains(index));
+        index
+            .map(|index| Some(format!("{name}[{index}]")))
+            .ok_or_else(|| self.error(&format!("Array {name} subscript out of bounds.")))
+    }
+
+    fn setting(&self, name: &str) -> usize {
+        self.bc.variables.get(name).and_then(BigDecimal::to_i64).and_then(|n| usize::try_from(n).ok()).unwrap_or(0)
+    }
+
+    fn charge(&mut self) -> Result<()> {
+        self.steps += 1;
+        if self.steps > MAX_STEPS { Err(Stop::Wrong(msg!(unsupported_bc_work).into())) } else { Ok(()) }
+    }
+
+    /// All statements up to the end of the text.
+    fn all(&mut self) -> Result<()> {
+        loop {
+            self.skip(true);
+            if self.rest().is_empty() {
+                return Ok(());
+            }
+            self.statement()?;
+            self.skip(false);
+            if !self.rest().is_empty() && !self.rest().starts_with([';', '\n', '}']) {
+                return Err(self.syntax());
+            }
+        }
+    }
+
+    fn statement(&mut self) -> Result<()> {
+        self.charge()?;
+        self.depth += 1;
+        if self.depth > MAX_DEPTH {
+            return Err(Stop::Wrong("statements are nested too deeply".into()));
+        }
+        let done = self.statement_inside();
+        self.depth -= 1;
+        done
+    }
+
+    fn statement_inside(&mut self) -> Result<()> {
+        if self.take("{") {
+            loop {
+                self.skip(true);
+                if self.take("}") {
+                    return Ok(());
+                }
+                if self.rest().is_empty() {
+                    return Err(self.syntax());
+                }
+                self.statement()?;
+            }
+        }
+        if self.take("\"") {
+            let text = self.text_in_quotes()?;
+            self.out += if self.runs { &text } else { "" };
+            return Ok(());
+        }
+        let word = self.word();
+        match word.as_str() {
+            "if" | "while" | "for" | "print" | "quit" | "halt" | "break" | "define" | "auto" | "return" => {
+                self.at += word.len();
+            }
+            "continue" | "read" | "limits" | "warranty" => {
+                return Err(Stop::Wrong(msg!(unsupported_in_tool, feature = word, tool = "bc")));
+            }
+            _ => {
+                self.silent = false;
+                let (value, prints) = self.assignment()?;
+                if prints && self.runs && !self.silent {
+                    self.print(&value);
+                    self.out.push('\n');
+                }
+                return Ok(());
+            }
+        }
+        match word.as_str() {
+            "if" => self.choice(),
+            "while" => self.repeat(false),
+            "for" => self.repeat(true),
+            "print" => self.print_all(),
+            "define" => self.define(),
+            "auto" => self.declare(),
+            "return" => self.give_back(),
+            _ if !self.runs => Ok(()),
+            "break" => Err(Stop::Break),
+            _ => Err(Stop::Quit),
+        }
+    }
+
+    fn text_in_quotes(&mut self) -> Result<String> {
+        let end = self.rest().find('"').ok_or_else(|| self.syntax())?;
+        let text = self.rest()[..end].to_owned();
+        self.at += end + 1;
+        Ok(text)
+    }
+
+    fn print_all(&mut self) -> Result<()> {
+        loop {
+            if self.take("\"") {
+                let text = self.text_in_quotes()?;
+                let text = String::from_utf8_lossy(&super::escape::plain(&text, super::escape::TR)).into_owned();
+                self.out += if self.runs { &text } else { "" };
+            } else {
+                let (value, _) = self.assignment()?;
+                if self.runs {
+                    self.print(&value);
+                }
+            }
+            if !self.take(",") {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Reads something, and runs it only if it applies.
+    fn only_if(&mut self, applies: bool, part: impl FnOnce(&mut Self) -> Result<()>) -> Result<()> {
+        let outer = self.runs;
+        self.runs = outer && applies;
+        let done = part(self);
+        self.runs = outer;
+        done
+    }
+
+    fn choice(&mut self) -> Result<()> {
+        self.expect("(")?;
+        let holds = !self.assignment()?.0.is_zero();
+        self.expect(")")?;
+        self.skip(true);
+        self.only_if(holds, Self::statement)?;
+        let before = self.at;
+        self.skip(true);
+        if self.word() == "else" {
+            self.at += 4;
+            self.skip(true);
+            return self.only_if(!holds, Self::statement);
+        }
+        self.at = before;
+        Ok(())
+    }
+
+    /// `while (…) …` and `for (…; …; …) …`: the same text again.
+    fn repeat(&mut self, counts: bool) -> Result<()> {
+        self.expect("(")?;
+        if counts && !self.take(";") {
+            self.assignment()?;
+            self.expect(";")?;
+        }
+        let condition = self.at;
+        loop {
+            self.charge()?;
+            self.at = condition;
+            let ends = if counts { ";" } else { ")" };
+            let holds = self.take(ends) || {
+                let holds = !self.assignment()?.0.is_zero();
+                self.expect(ends)?;
+                holds
+            };
+            let step = self.at;
+            if counts && !self.take(")") {
+                self.only_if(false, |runner| runner.assignment().map(drop))?;
+                self.expect(")")?;
+            }
+            self.skip(true);
+            let done = self.only_if(holds, Self::statement);
+            let end = self.at;
+            match done {
+                Err(Stop::Break) => {
+                    // The rest of the body is only read.
+                    self.at = step;
+                    if counts && !self.take(")") {
+                        self.only_if(false, |runner| runner.assignment().map(drop))?;
+                        self.expect(")")?;
+                    }
+                    self.skip(true);
+                    return self.only_if(false, Self::statement);
+                }
+                done => done?,
+            }
+            if !holds || !self.runs {
+                return Ok(());
+            }
+            if counts {
+                self.at = step;
+                if !self.take(")") {
+                    self.assignment()?;
+                }
+            }
+            self.at = end;
+        }
+    }
+
+    /// An expression, and whether it is one to print.
+    fn assignment(&mut self) -> Result<(BigDecimal, bool)> {
+        self.skip(false);
+        let before = self.at;
+        if let Some(name) = self.place()? {
+            let end = self.at;
+            for operator in ["", "+", "-", "*", "/", "%", "^"] {
+                let start = self.at;
+                if self.take(&format!("{operator}=")) && !self.rest().starts_with('=') {
+                    let right = self.assignment()?.0;
+                    let old = self.bc.variables.get(&name).cloned().unwrap_or_default();
+                    let value = if operator.is_empty() { right } else { self.sum(operator, &old, &right)? };
+                    self.store(&name, &value);
+                    return Ok((value, false));
+                }
+                self.at = start;
+            }
+            self.seen = Some((before, end, name));
+        }
+        self.at = before;
+        self.level(0).map(|value| (value, true))
+    }
+
+    fn store(&mut self, name: &str, value: &BigDecimal) {
+        if self.runs {
+            self.bc.variables.insert(name.to_owned(), value.clone());
+        }
+    }
+
+    fn level(&mut self, level: usize) -> Result<BigDecimal> {
+        let Some(operators) = LEVELS.get(level) else { return self.term() };
+        let mut left = self.level(level + 1)?;
+        while let Some(operator) = operators.iter().find(|operator| {
+            let start = self.at;
+            let found = self.take(operator) && (operator.len() > 1 || !self.rest().starts_with('='));
+            self.at = if found { self.at } else { start };
+            found
+        }) {
+            // Powers go from right to left.
+            let right = self.level(if *operator == "^" { level } else { level + 1 })?;
+            left = self.sum(operator, &left, &right)?;
+        }
+        Ok(left)
+    }
+
+    fn sum(&mut self, operator: &str, a: &BigDecimal, b: &BigDecimal) -> Result<BigDecimal> {
+        self.charge()?;
+        let scale = self.setting("scale");
+        let truth = |holds: bool| Some(BigDecimal::whole(i64::from(holds)));
+        let order = a.order(b);
+        let result = match operator {
+            _ if !self.runs => Some(BigDecimal::default()),
+            "||" => truth(!a.is_zero() || !b.is_zero()),
+            "&&" => truth(!a.is_zero() && !b.is_zero()),
+            "==" => truth(order.is_eq()),
+            "!=" => truth(order.is_ne()),
+            "<=" => truth(order.is_le()),
+            ">=" => truth(order.is_ge()),
+            "<" => truth(order.is_lt()),
+            ">" => truth(order.is_gt()),
+            "+" => a.plus(b),
+            "-" => a.minus(b),
+            "*" => a.times(b).map(|c| c.cut((a.scale + b.scale).min(scale.max(a.scale).max(b.scale)))),
+            "/" | "%" if b.is_zero() => return Err(self.error("Divide by zero")),
+            "/" => a.over(b, scale),
+            "%" => {
+                let whole = a.over(b, scale).and_then(|quotient| quotient.times(b));
+                whole.and_then(|whole| a.minus(&whole)).map(|rest| rest.cut((scale + b.scale).max(a.scale)))
+            }
+            _ => self.power(a, b, scale),
+        };
+        result.ok_or_else(|| self.error("the number is too long"))
+    }
+
+    fn power(&self, base: &BigDecimal, exponent: &BigDecimal, scale: usize) -> Option<BigDecimal> {
+        let count = exponent.to_i64().filter(|count| count.unsigned_abs() <= 100_000)?;
+        let (mut result, mut square, mut left) = (BigDecimal::whole(1), base.clone(), count.unsigned_abs());
+        while left > 0 {
+            if left % 2 == 1 {
+                result = result.times(&square)?;
+            }
+            left /= 2;
+            if left > 0 {
+                square = square.times(&square)?;
+            }
+        }
+        match count < 0 {
+            true => BigDecimal::whole(1).over(&result, scale),
+            false => Some(result.cut(result.scale.min(scale.max(base.scale)))),
+        }
+    }
+
+    fn term(&mut self) -> Result<BigDecimal> {
+        self.depth += 1;
+        if self.depth > MAX_DEPTH {
+            return Err(Stop::Wrong("the expression is nested too deeply".into()));
+        }
+        let value = self.term_inside()?;
+        self.depth -= 1;
+        Ok(value)
+    }
+
+    fn term_inside(&mut self) -> Result<BigDecimal> {
+        for (sign, step) in [("++", 1), ("--", -1)] {
+            if self.take(sign) {
+                let name = self.place()?.ok_or_else(|| self.syntax())?;
+                return self.count(&name, step).map(|(_, new)| new);
+            }
+        }
+        if self.take("-") {
+            return self.term().map(|value| value.negated());
+        }
+        if self.take("!") {
+            return self.level(2).map(|value| BigDecimal::whole(i64::from(value.is_zero())));
+        }
+        if self.take("(") {
+            let (value, _) = self.assignment()?;
+            self.expect(")")?;
+            return Ok(value);
+        }
+        let name = match self.seen.take_if(|(start, ..)| *start == self.at) {
+            Some((_, end, name)) => {
+                self.at = end;
+                Some(name)
+            }
+            None => self.place()?,
+        };
+        let Some(name) = name else {
+            let name = self.next_word();
+            return if name.is_empty() { self.number() } else { self.expect("(").and_then(|()| self.function(&name)) };
+        };
+        for (sign, step) in [("++", 1), ("--", -1)] {
+            if self.take(sign) {
+                return self.count(&name, step).map(|(old, _)| old);
+            }
+        }
+        Ok(self.bc.variables.get(&name).cloned().unwrap_or_default())
+    }
+
+    fn count(&mut self, name: &str, step: i64) -> Result<(BigDecimal, BigDecimal)> {
+        let old = self.bc.variables.get(name).cloned().unwrap_or_default();
+        let new = self.sum("+", &old, &BigDecimal::whole(step))?;
+        self.store(name, &new);
+        Ok((old, new))
+    }
+
+    fn number(&mut self) -> Result<BigDecimal> {
+        self.skip(false);
+        let rest = self.rest();
+        let end =
+            rest.find(|c: char| !(c.is_ascii_digit() || ('A'..='F').contains(&c) || c == '.')).unwrap_or(rest.len());
+        let digits = rest[..end].to_owned();
+        if digits == "." {
+            self.at += 1;
+            return Ok(self.bc.variables.get("last").cloned().unwrap_or_default());
+        }
+        self.at += end;
+        let base = self.setting("ibase").clamp(2, 16) as i64;
+        if base == 10 && !digits.contains(|c: char| c.is_ascii_uppercase()) {
+            return BigDecimal::parse(&digits).ok_or_else(|| self.syntax());
+        }
+        let mut value = Some(BigDecimal::default());
+        for digit in digits.chars() {
+            let digit = digit.to_digit(16).ok_or_else(|| self.syntax())?;
+            value =
+                value.and_then(|value| value.times(&BigDecimal::whole(base))?.plus(&BigDecimal::whole(digit.into())));
+        }
+        value.filter(|_| !digits.is_empty()).ok_or_else(|| self.syntax())
+    }
+
+    fn print(&mut self, value: &BigDecimal) {
+        let base = self.setting("obase").max(2) as i64;
+        self.bc.variables.insert("last".to_owned(), value.clone());
+        if base == 10 {
+            self.out += &value.to_string();
+            return;
+        }
+        let (mut left, mut digits) = (value.cut(0), Vec::new());
+        let base = BigDecimal::whole(base);
+        while !left.is_zero() {
+            let next = left.over(&base, 0).unwrap_or_default();
+            let digit = next.times(&base).and_then(|whole| left.minus(&whole)).and_then(|rest| rest.to_i64());
+            digits.push(digit.unwrap_or(0).unsigned_abs() as u32);
+            left = next;
+        }
+        let letter =
+            |digit: &u32| match char::from_digit(*digit, 16).filter(|_| base.order(&BigDecimal::whole(16)).is_le()) {
+                Some(c) => c.to_ascii_uppercase().to_string(),
+                None => format!(" {digit:02}"),
+            };
+        let text: String = digits.iter().rev().map(letter).collect();
+        self.out += if text.is_empty() { "0" } else { &text };
+    }
+}
+
+impl Filter for Bc {
+    fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
+        self.text += &String::from_utf8_lossy(line);
+        self.text.push('\n');
+        self.line += 1;
+        let open = self.text.matches('{').count() > self.text.matches('}').count()
+            || (self.text.trim_start().starts_with("define") && !self.text.contains('{'));
+        if open || line.ends_with(b"\\") {
+            return None;
+        }
+        let text = std::mem::take(&mut self.text);
+        let mut runner = Runner::new(self, &text);
+        let done = runner.all();
+        io.write(runner.out.as_bytes());
+        match done {
+            Ok(()) | Err(Stop::Break | Stop::Return(_)) => None,
+            Err(Stop::Quit) => Some(0),
+            Err(Stop::Wrong(message)) => {
+                io.complain(format!("{message}\n"));
+                None
+            }
+        }
+    }
+
+    fn end(&mut self, _: &mut Io<'_, '_>) -> u8 {
+        0
+    }
+}

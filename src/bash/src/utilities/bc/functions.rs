@@ -1,0 +1,209 @@
+//! Functions that a `bc` program defines, and arrays. Serves `bc`; invariant: what a function calls its own is as it was once it has returned.
+
+use super::{Result, Runner, Stop, library};
+use crate::{messages::msg, utilities::decimal::BigDecimal};
+use std::sync::Arc;
+
+/// `define NAME(…) { … }`
+#[derive(Clone, Debug)]
+pub struct Function {
+    /// Names, each with whether it is an array.
+    parameters: Vec<(String, bool)>,
+    /// Its commands in braces, read anew whenever it runs.
+    body: Arc<str>,
+    /// `define void`: a call prints nothing by itself.
+    void: bool,
+}
+
+/// What a function is called with.
+enum Argument {
+    Number(BigDecimal),
+    Array(String),
+}
+
+/// A name that a function has for itself, and what stood behind it before.
+#[derive(Debug)]
+pub struct Local {
+    name: String,
+    array: bool,
+    before: Vec<(String, BigDecimal)>,
+}
+
+impl Runner<'_> {
+    /// What stands behind `define`.
+    pub(super) fn define(&mut self) -> Result<()> {
+        let mut name = self.next_word();
+        let void = name == "void";
+        if void {
+            name = self.next_word();
+        }
+        self.expect("(")?;
+        let parameters = self.names()?;
+        self.expect(")")?;
+        self.skip(true);
+        let end =
+            block_end(self.rest()).filter(|_| !name.is_empty() && !self.is_inside()).ok_or_else(|| self.syntax())?;
+        let body = self.rest()[..end].into();
+        self.at += end;
+        self.bc.functions.insert(name, Function { parameters, body, void });
+        Ok(())
+    }
+
+    /// Names with commas between them.
+    fn names(&mut self) -> Result<Vec<(String, bool)>> {
+        let mut names = Vec::new();
+        loop {
+            let name = self.next_word();
+            if name.is_empty() {
+                return if names.is_empty() { Ok(names) } else { Err(self.syntax()) };
+            }
+            let array = self.take("[");
+            if array {
+                self.expect("]")?;
+            }
+            names.push((name, array));
+            if !self.take(",") {
+                return Ok(names);
+            }
+        }
+    }
+
+    /// `auto a, b[]`
+    pub(super) fn declare(&mut self) -> Result<()> {
+        for (name, array) in self.names()? {
+            if self.runs {
+                self.hide(name, array);
+            }
+        }
+        Ok(())
+    }
+
+    /// `return`, with a value or without.
+    pub(super) fn give_back(&mut self) -> Result<()> {
+        self.skip(false);
+        let bare = self.rest().is_empty() || self.rest().starts_with([';', '\n', '}']);
+        let value = if bare { BigDecimal::default() } else { self.assignment()?.0 };
+        match (self.runs, self.is_inside()) {
+            (true, true) => Err(Stop::Return(value)),
+            (true, false) => Err(self.syntax()),
+            (false, _) => Ok(()),
+        }
+    }
+
+    /// The members of an array, or a number, by their names among all variables.
+    fn take_out(&mut self, name: &str, array: bool) -> Vec<(String, BigDecimal)> {
+        let start = if array { format!("{name}[") } else { name.to_owned() };
+        let range = self.bc.variables.range(start.clone()..).map(|(key, _)| key.clone());
+        let is_it = |key: &String| if array { key.starts_with(&start) } else { *key == start };
+        let keys: Vec<String> = range.take_while(is_it).collect();
+        keys.iter().filter_map(|key| self.bc.variables.remove_entry(key)).collect()
+    }
+
+    fn hide(&mut self, name: String, array: bool) {
+        let before = self.take_out(&name, array);
+        self.locals.push(Local { name, array, before });
+    }
+
+    /// A call, whose name and opening parenthesis were read.
+    pub(super) fn function(&mut self, name: &str) -> Result<BigDecimal> {
+        let mut arguments = Vec::new();
+        while !self.take(")") {
+            if !arguments.is_empty() {
+                self.expect(",")?;
+            }
+            arguments.push(self.argument()?);
+        }
+        let own = self.bc.functions.get(name).cloned();
+        match (arguments.as_slice(), own) {
+            _ if !self.runs => Ok(BigDecimal::default()),
+            (_, Some(function)) => self.call(name, &function, arguments),
+            ([Argument::Number(value)], None) => self.known_function(name, value),
+            _ => Err(self.error(&format!("Function {name} not defined."))),
+        }
+    }
+
+    fn argument(&mut self) -> Result<Argument> {
+        let before = self.at;
+        let name = self.next_word();
+        if !name.is_empty() && self.take("[") && self.take("]") {
+            return Ok(Argument::Array(name));
+        }
+        self.at = before;
+        self.assignment().map(|(value, _)| Argument::Number(value))
+    }
+
+    fn known_function(&mut self, name: &str, value: &BigDecimal) -> Result<BigDecimal> {
+        let scale = self.setting("scale");
+        let result = match name {
+            "length" => Some(BigDecimal::whole(value.length() as i64)),
+            "scale" => Some(BigDecimal::whole(value.scale as i64)),
+            "sqrt" => match value.root(scale.max(value.scale)) {
+                None => return Err(self.error("Square root of a negative number")),
+                root => root,
+            },
+            "j" if self.bc.library => return Err(Stop::Wrong(msg!(unsupported_in_tool, feature = "j()", tool = "bc"))),
+            _ => match library::call(name, value, scale).filter(|_| self.bc.library) {
+                Some(result) => result,
+                None => return Err(self.error(&format!("Function {name} not defined."))),
+            },
+        };
+        result.ok_or_else(|| self.error("the number is too long"))
+    }
+
+    fn call(&mut self, name: &str, function: &Function, arguments: Vec<Argument>) -> Result<BigDecimal> {
+        if arguments.len() != function.parameters.len() {
+            return Err(self.error("Parameter number mismatch"));
+        }
+        let (steps, depth, out) = (self.steps, self.depth, std::mem::take(&mut self.out));
+        let text = function.body.clone();
+        let mut inner = Runner { out, steps, depth, name: name.to_owned(), ..Runner::new(self.bc, &text) };
+        let given: Vec<Vec<(String, BigDecimal)>> = arguments.iter().map(|argument| inner.given(argument)).collect();
+        for ((name, array), members) in function.parameters.iter().zip(given) {
+            inner.hide(name.clone(), *array);
+            // Each keeps what stands behind the name: nothing, or the place in its array.
+            inner.bc.variables.extend(members.into_iter().map(|(place, value)| (format!("{name}{place}"), value)));
+        }
+        let done = inner.statement();
+        for Local { name, array, before } in std::mem::take(&mut inner.locals).into_iter().rev() {
+            inner.take_out(&name, array);
+            inner.bc.variables.extend(before);
+        }
+        (self.steps, self.out) = (inner.steps, std::mem::take(&mut inner.out));
+        self.silent = function.void;
+        match done {
+            Ok(()) => Ok(BigDecimal::default()),
+            Err(Stop::Return(value)) => Ok(value),
+            Err(stop) => Err(stop),
+        }
+    }
+
+    /// The numbers of an argument, each with what stands behind the name.
+    fn given(&self, argument: &Argument) -> Vec<(String, BigDecimal)> {
+        match argument {
+            Argument::Number(value) => vec![(String::new(), value.clone())],
+            Argument::Array(array) => {
+                let start = format!("{array}[");
+                let members = self.bc.variables.range(start.clone()..).take_while(|(key, _)| key.starts_with(&start));
+                members.map(|(key, value)| (key[array.len()..].to_owned(), value.clone())).collect()
+            }
+        }
+    }
+}
+
+/// Where the block ends that a text begins with.
+fn block_end(text: &str) -> Option<usize> {
+    let (mut open, mut quoted) = (0, false);
+    for (at, c) in text.char_indices() {
+        match c {
+            '"' => quoted = !quoted,
+            _ if quoted => {}
+            '{' => open += 1,
+            '}' => open -= 1,
+            _ => {}
+        }
+        if open == 0 {
+            return (c == '}').then_some(at + 1);
+        }
+    }
+    None
+}

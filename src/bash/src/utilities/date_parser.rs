@@ -1,0 +1,286 @@
+//! The times that `date -d` understands: `2026-01-31 12:00`, `31 Jan 2026`, `1 hour ago`, `next friday`, `@SECONDS`. Serves `date`; invariant: what is
+//! not understood whole is no time.
+
+use super::float;
+use ottla_command::calendar::{DAYS, DateTime, MONTHS};
+
+const DAY: i64 = 86_400_000;
+
+/// What was read so far.
+struct ParsedDate {
+    /// Year, month and day.
+    date: (i64, i64, i64),
+    /// The time of the day in milliseconds, once it is named.
+    time: Option<i64>,
+    /// What a zone adds, in milliseconds.
+    zone: i64,
+    /// Years, months and milliseconds to go on.
+    years: i64,
+    months: i64,
+    more: i64,
+    /// A day of the week, and how many of them further.
+    weekday: Option<(i64, i64)>,
+    dated: bool,
+    now: i64,
+}
+
+/// The place of a name in a list, of which three letters are enough.
+fn named(word: &str, names: &[&str]) -> Option<i64> {
+    let word = word.trim_end_matches(['.', ',']).to_lowercase();
+    let fits = |name: &&str| word.len() >= 3 && name.to_lowercase().starts_with(&word);
+    names.iter().position(fits).map(|at| at as i64)
+}
+
+/// `2026-01-31`, `01/31/2026`, `20260131`
+fn day(word: &str) -> Option<(i64, i64, i64)> {
+    let numbers = |separator| word.split(separator).map(|part| part.parse::<i64>().ok()).collect::<Option<Vec<_>>>();
+    let (year, month, day) = match () {
+        () if word.len() == 8 && word.bytes().all(|b| b.is_ascii_digit()) => {
+            (word[..4].parse().ok()?, word[4..6].parse().ok()?, word[6..].parse().ok()?)
+        }
+        () if word.contains('/') => match numbers('/')?[..] {
+            [year, month, day] if year > 99 => (year, month, day),
+            [month, day, year] => (year, month, day),
+            _ => return None,
+        },
+        () => match numbers('-')?[..] {
+            [year, month, day] => (year, month, day),
+            _ => return None,
+        },
+    };
+    let valid = (1..=12).contains(&month) && (1..=31).contains(&day) && (0..10_000).contains(&year);
+    let date = DateTime::from_millis(DateTime::seconds_of([year, month, if valid { day } else { 1 }, 0, 0, 0]) * 1000);
+    (valid && i64::from(date.month) == month).then_some((year, month, day))
+}
+
+/// `12:00`, `12:00:30.5`, in milliseconds.
+fn clock(text: &str) -> Option<i64> {
+    let mut parts = text.split(':');
+    let (hour, minute) = (parts.next()?.parse::<i64>().ok()?, parts.next()?.parse::<i64>().ok()?);
+    let seconds = float::parse(&parts.next().unwrap_or("0").replace(',', "."))?;
+    let valid = parts.next().is_none() && (0..24).contains(&hour) && (0..60).contains(&minute);
+    (valid && (0.0..61.0).contains(&seconds))
+        .then(|| hour * 3_600_000 + minute * 60_000 + (seconds * 1000.0 + 0.000_001) as i64)
+}
+
+/// `+02:00`, `-0130`, `Z`, in milliseconds.
+fn zone(text: &str) -> Option<i64> {
+    if ["Z", "z", "UTC", "GMT", "utc"].contains(&text) {
+        return Some(0);
+    }
+    let digits = text.strip_prefix(['+', '-'])?.replace(':', "");
+    if !digits.bytes().all(|b| b.is_ascii_digit()) || ![2, 4].contains(&digits.len()) {
+        return None;
+    }
+    let hours = digits[..2].parse::<i64>().ok()?;
+    let minutes = digits.get(2..4).filter(|m| !m.is_empty()).map_or(Some(0), |m| m.parse::<i64>().ok())?;
+    Some((hours * 60 + minutes) * if text.starts_with('-') { -60_000 } else { 60_000 })
+}
+
+impl ParsedDate {
+    /// So many units more.
+    fn add(&mut self, count: i64, unit: &str) -> Option<()> {
+        let unit = unit.to_lowercase();
+        let step = match unit.strip_suffix('s').unwrap_or(&unit) {
+            "sec" | "second" => 1000,
+            "min" | "minute" => 60_000,
+            "hour" => 3_600_000,
+            "day" => DAY,
+            "week" => 7 * DAY,
+            "fortnight" => 14 * DAY,
+            "month" => {
+                self.months += count;
+                return Some(());
+            }
+            "year" => {
+                self.years += count;
+                return Some(());
+            }
+            _ => return None,
+        };
+        self.more = self.more.checked_add(count.checked_mul(step)?)?;
+        Some(())
+    }
+
+    /// A word by itself; `None` if it is none.
+    fn word(&mut self, word: &str) -> Option<()> {
+        match word.to_lowercase().as_str() {
+            "now" | "today" => {}
+            "yesterday" => self.more -= DAY,
+            "tomorrow" => self.more += DAY,
+            "noon" => self.time = Some(DAY / 2),
+            "midnight" => self.time = Some(0),
+            "ago" => (self.years, self.months, self.more) = (-self.years, -self.months, -self.more),
+            lower => {
+                if let Some(zone) = zone(word) {
+                    self.zone = zone;
+                } else if let Some(weekday) = named(word, &DAYS) {
+                    self.weekday = Some((weekday, 0));
+                } else if let Some(date) = day(word) {
+                    (self.date, self.dated) = (date, true);
+                } else if let Some(hour) = lower.strip_suffix("am").or(lower.strip_suffix("pm")) {
+                    return self.half(hour, lower.ends_with("pm"));
+                } else {
+                    let at = word.find(['+', '-', 'Z', 'z']).unwrap_or(word.len());
+                    self.time = Some(clock(&word[..at])?);
+                    if at < word.len() {
+                        self.zone = zone(&word[at..])?;
+                    }
+                }
+            }
+        }
+        Some(())
+    }
+
+    /// A word that may belong to those behind it; how many are read.
+    fn words(&mut self, word: &str, rest: &[&str]) -> Option<usize> {
+        let number = |at: usize| rest.get(at).and_then(|word| word.trim_end_matches(',').parse::<i64>().ok());
+        if let (Some(month), Some(date)) = (named(word, &MONTHS), number(0)) {
+            // `Jan 31 2026`, or with the year at the end.
+            let year = number(1).filter(|year| *year > 99);
+            self.date = day(&format!("{}-{}-{date}", year.unwrap_or(self.date.0), month + 1))?;
+            self.dated = true;
+            return Some(2 + usize::from(year.is_some()));
+        }
+        let half = rest.first().map(|half| half.to_lowercase()).filter(|half| half == "am" || half == "pm");
+        match half.filter(|_| word.contains(':')) {
+            Some(half) => self.half(word, half == "pm").map(|()| 2),
+            None => self.word(word).map(|()| 1),
+        }
+    }
+
+    /// `4`, `4:30` in the first or second half of a day.
+    fn half(&mut self, hour: &str, second: bool) -> Option<()> {
+        let time = if hour.contains(':') { clock(hour)? } else { clock(&format!("{hour}:00"))? };
+        let hours = time / 3_600_000;
+        if !(1..=12).contains(&hours) {
+            return None;
+        }
+        self.time = Some(time - if hours == 12 { DAY / 2 } else { 0 } + if second { DAY / 2 } else { 0 });
+        Some(())
+    }
+
+    fn millis(&self) -> i64 {
+        let (year, month, day) = self.date;
+        let start = DateTime::seconds_of([year + self.years, month + self.months, day, 0, 0, 0]) * 1000;
+        // A day by itself begins at midnight; steps from now keep the time.
+        let time = match self.time {
+            Some(time) => time,
+            None if self.dated || self.weekday.is_some() => 0,
+            None => self.now.rem_euclid(DAY),
+        };
+        let further = self.weekday.map_or(0, |(weekday, weeks)| {
+            let days = (weekday - i64::from(DateTime::from_millis(start).weekday)).rem_euclid(7);
+            // The next one is not today.
+            (days + 7 * if days > 0 && weeks > 0 { weeks - 1 } else { weeks }) * DAY
+        });
+        start + further + time - self.zone + self.more
+    }
+}
+
+/// `1603987358.147`, in milliseconds.
+fn since_1970(seconds: &str) -> Option<i64> {
+    let (whole, decimals) = seconds.split_once('.').unwrap_or((seconds, ""));
+    let millis: i64 = format!("{decimals:0<3}").get(..3)?.parse().ok()?;
+    let whole: i64 = whole.parse().ok()?;
+    whole.checked_mul(1000)?.checked_add(if seconds.starts_with('-') { -millis } else { millis })
+}
+
+/// The milliseconds since 1970 that a text means, if it is `now` now.
+pub fn moment(text: &str, now: i64) -> Option<i64> {
+    if let Some(seconds) = text.trim().strip_prefix('@') {
+        return since_1970(seconds);
+    }
+    let today = DateTime::from_millis(now);
+    let mut moment = ParsedDate {
+        date: (today.year, today.month.into(), today.day.into()),
+        time: None,
+        zone: 0,
+        years: 0,
+        months: 0,
+        more: 0,
+        weekday: None,
+        dated: false,
+        now,
+    };
+    let text = text.strip_prefix("TZ=\"UTC\" ").unwrap_or(text);
+    // `2026-01-31T12:00:00Z` is the same in two words.
+    let spaced = match text.get(10..11) {
+        Some("T" | "t") if day(&text[..10]).is_some() => format!("{} {}", &text[..10], &text[11..]),
+        _ => text.to_owned(),
+    };
+    let words: Vec<&str> = spaced.split_whitespace().collect();
+    let mut at = 0;
+    while let Some(word) = words.get(at) {
+        let next = words.get(at + 1).copied().unwrap_or_default();
+        let (sign, bare) = match *word {
+            "+" | "-" => (if *word == "-" { -1 } else { 1 }, next),
+            word => (1, word),
+        };
+        let after = words.get(at + 2).copied().unwrap_or_default();
+        let count = match word.to_lowercase().as_str() {
+            "next" => Some(1),
+            "last" => Some(-1),
+            "this" => Some(0),
+            _ => bare.parse::<i64>().ok().map(|count| count * sign),
+        };
+        let signed = *word == "+" || *word == "-";
+        let Some(count) = count else {
+            at += moment.words(word, &words[at + 1..])?;
+            continue;
+        };
+        if !signed && moment.add(count, next).is_some() {
+            at += 2;
+        } else if signed && moment.add(count, after).is_some() {
+            at += 3;
+        } else if let Some(weekday) = named(next, &DAYS).filter(|_| word.parse::<i64>().is_err()) {
+            moment.weekday = Some((weekday, count));
+            at += 2;
+        } else if let Some(month) = named(next, &MONTHS).filter(|_| (1..=31).contains(&count)) {
+            // `31 Jan 2026`
+            let year = words.get(at + 2).and_then(|year| year.parse().ok());
+            moment.date = day(&format!("{}-{}-{count}", year.unwrap_or(moment.date.0), month + 1))?;
+            (moment.dated, at) = (true, at + 2 + usize::from(year.is_some()));
+        } else if ["am", "pm"].contains(&next.to_lowercase().as_str()) {
+            moment.half(bare, next.to_lowercase() == "pm")?;
+            at += 2;
+        } else if word.len() == 4 && moment.dated {
+            // `Jan 31 12:00 2026`
+            moment.date.0 = count;
+            at += 1;
+        } else {
+            moment.word(word)?;
+            at += 1;
+        }
+    }
+    Some(moment.millis())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_as_typed() {
+        let now = 1_704_153_600_000; // 2024-01-02 00:00 UTC, a Tuesday
+        let cases = [
+            ("2024-01-01", Some(1_704_067_200_000)),
+            ("2024-01-01 12:00", Some(1_704_110_400_000)),
+            ("2024-01-01T12:00:00Z", Some(1_704_110_400_000)),
+            ("2024-01-01T14:00:00.5+02:00", Some(1_704_110_400_500)),
+            ("1 hour ago", Some(now - 3_600_000)),
+            ("+2 days", Some(now + 2 * DAY)),
+            ("now - 2 days", Some(now - 2 * DAY)),
+            ("yesterday 06:00", Some(now - DAY + 21_600_000)),
+            ("next friday", Some(now + 3 * DAY)),
+            ("last monday", Some(now - DAY)),
+            ("@1.5", Some(1500)),
+            ("nonsense", None),
+            ("2024-13-01", None),
+            ("", Some(now)),
+        ];
+        for (text, expected) in cases {
+            assert_eq!(moment(text, now), expected, "{text}");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! `dd`: so many blocks of a file. Serves those who want a record of a certain size; invariant: blocks are always read whole.
+
+use super::{
+    args::{marked, try_help},
+    filter::{Failure, Filter, Parsed},
+    io::Io,
+    split::size,
+};
+use crate::messages::msg;
+use ottla_command::files::resolve;
+
+/// `dd`.
+#[derive(Clone, Debug, Default)]
+pub struct Dd {
+    block: usize,
+    skip: usize,
+    left: usize,
+    copied: usize,
+    /// `of=`, and the directory that it is named from.
+    target: Option<String>,
+    cwd: String,
+    status: String,
+}
+
+/// Reads the arguments of `dd`.
+pub fn dd(args: &[String]) -> Parsed<Dd> {
+    let (mut dd, mut files) = (Dd { block: 512, left: usize::MAX, ..Dd::default() }, Vec::new());
+    for arg in args {
+        let number = |text: &str, min: usize| {
+            let invalid = || Failure::new(1, format!("invalid number: {}", marked(text)));
+            size(text).filter(|size| *size >= min).ok_or_else(invalid)
+        };
+        match arg.split_once('=') {
+            Some(("if", name)) => files = vec![name.to_owned()],
+            Some(("of", name)) => dd.target = Some(name.to_owned()),
+            Some(("bs", text)) => dd.block = number(text, 1)?,
+            Some(("count", text)) => dd.left = number(text, 0)?,
+            Some(("skip", text)) => dd.skip = number(text, 0)?,
+            Some(("status", level @ ("none" | "noxfer" | "progress"))) => level.clone_into(&mut dd.status),
+            Some(("iflag", "fullblock")) => {}
+            Some(("conv" | "seek" | "ibs" | "obs" | "cbs" | "iflag" | "oflag", _)) => {
+                return Err(Failure::new(1, msg!(unsupported_dd_operand, arg)));
+            }
+            _ => return Err(Failure::new(1, try_help(format!("unrecognized operand {}", marked(arg)), "dd"))),
+        }
+    }
+    (dd.skip, dd.left) = (dd.skip.saturating_mul(dd.block), dd.left.saturating_mul(dd.block));
+    Ok((dd, files))
+}
+
+impl Dd {
+    /// Writes to the output, which begins empty; `Some` is the code of a failure.
+    fn write(&self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
+        let name = match self.target.as_deref() {
+            Some("/dev/null") => return None,
+            None | Some("/dev/stdout") => {
+                io.write(data);
+                return None;
+            }
+            Some(name) => name,
+        };
+        let (path, disk) = (resolve(&self.cwd, name), io.cx.disk());
+        let error = if self.copied == 0 { disk.replace(&path, data) } else { disk.append(&path, data) }.err()?;
+        io.error(format!("error writing '{name}': {error}"));
+        Some(1)
+    }
+}
+
+impl Filter for Dd {
+    const RAW: bool = true;
+
+    fn set_cwd(&mut self, cwd: &str) {
+        cwd.clone_into(&mut self.cwd);
+    }
+
+    fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
+        let passed = data.len().min(self.skip);
+        let now = &data[passed..][..(data.len() - passed).min(self.left)];
+        if let Some(code) = self.write(io, now) {
+            return Some(code);
+        }
+        (self.skip, self.left, self.copied) = (self.skip - passed, self.left - now.len(), self.copied + now.len());
+        (self.left == 0).then(|| self.end(io))
+    }
+
+    fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
+        let blocks = format!("{}+{}", self.copied / self.block, usize::from(!self.copied.is_multiple_of(self.block)));
+        if self.status != "none" {
+            io.complain(format!("{blocks} records in\n{blocks} records out\n"));
+        }
+        if !["none", "noxfer"].contains(&self.status.as_str()) {
+            io.complain(format!("{} bytes copied\n", self.copied));
+        }
+        0
+    }
+}

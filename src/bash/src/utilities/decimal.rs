@@ -1,0 +1,227 @@
+//! Decimal numbers of any length. Serves `bc`, `expr` and `seq`; invariant: nothing is rounded, only cut where the caller says so, and no number
+//! grows past its bound.
+
+use std::cmp::Ordering;
+
+/// Digits that a number may have, at most.
+const MAX_DIGITS: usize = 4000;
+
+/// Half a circle.
+pub const PI: &str = "3.141592653589793238462643383279502884197169399375105820974944592307816406286208998628034825342117067982148086513282306647093844609550582231725359408128481117450284102701938521105559644622948954930381964428810975665933446128475648233786783165271201909145648566923460348610454326648213393607260249141273724587006606315588174881520920962829254091715364367892590360";
+
+/// A number: its digits, the last first, and how many of them are decimals.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct BigDecimal {
+    negative: bool,
+    digits: Vec<u8>,
+    /// Decimals.
+    pub scale: usize,
+}
+
+fn add(a: &[u8], b: &[u8]) -> Vec<u8> {
+    let (mut sum, mut carry) = (Vec::new(), 0);
+    for at in 0..a.len().max(b.len()) {
+        let digit = a.get(at).unwrap_or(&0) + b.get(at).unwrap_or(&0) + carry;
+        sum.push(digit % 10);
+        carry = digit / 10;
+    }
+    sum.push(carry);
+    sum
+}
+
+/// The difference of a larger and a smaller number.
+fn subtract(a: &[u8], b: &[u8]) -> Vec<u8> {
+    let (mut rest, mut borrowed) = (Vec::new(), 0);
+    for (at, digit) in a.iter().enumerate() {
+        let taken = b.get(at).unwrap_or(&0) + borrowed;
+        borrowed = u8::from(*digit < taken);
+        rest.push(digit + borrowed * 10 - taken);
+    }
+    rest
+}
+
+fn compare(a: &[u8], b: &[u8]) -> Ordering {
+    let length = |digits: &[u8]| digits.iter().rposition(|digit| *digit != 0).map_or(0, |at| at + 1);
+    let (m, n) = (length(a), length(b));
+    m.cmp(&n).then_with(|| a[..m].iter().rev().cmp(b[..n].iter().rev()))
+}
+
+impl BigDecimal {
+    /// A whole number.
+    pub fn whole(number: i64) -> BigDecimal {
+        BigDecimal::parse(&number.to_string()).unwrap_or_default()
+    }
+
+    fn new(negative: bool, digits: Vec<u8>, scale: usize) -> Option<BigDecimal> {
+        let length = digits.iter().rposition(|digit| *digit != 0).map_or(0, |at| at + 1);
+        let digits = digits[..length].to_vec();
+        (length <= MAX_DIGITS && scale <= MAX_DIGITS).then_some(BigDecimal {
+            negative: negative && length > 0,
+            digits,
+            scale,
+        })
+    }
+
+    /// The number that a text is: a sign, digits, a point, decimals.
+    pub fn parse(text: &str) -> Option<BigDecimal> {
+        let (negative, text) = match text.strip_prefix('-') {
+            Some(rest) => (true, rest),
+            None => (false, text.strip_prefix('+').unwrap_or(text)),
+        };
+        let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
+        let digits = [whole, decimals].concat();
+        if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_digit()) {
+            return None;
+        }
+        BigDecimal::new(negative, digits.bytes().rev().map(|b| b - b'0').collect(), decimals.len())
+    }
+
+    /// Whether it is zero.
+    pub fn is_zero(&self) -> bool {
+        self.digits.is_empty()
+    }
+
+    /// How many digits it has, as `length` in `bc` counts them.
+    pub fn length(&self) -> usize {
+        self.digits.len().max(self.scale).max(1)
+    }
+
+    /// With so many decimals; what is beyond them is cut off.
+    pub fn cut(&self, scale: usize) -> BigDecimal {
+        let digits = match scale.checked_sub(self.scale) {
+            Some(more) => [vec![0; more], self.digits.clone()].concat(),
+            None => self.digits.iter().skip(self.scale - scale).copied().collect(),
+        };
+        BigDecimal::new(self.negative, digits, scale).unwrap_or_default()
+    }
+
+    /// As a small whole number.
+    pub fn to_i64(&self) -> Option<i64> {
+        self.cut(0).to_string().parse().ok()
+    }
+
+    /// The same with the other sign.
+    pub fn negated(&self) -> BigDecimal {
+        BigDecimal { negative: !self.negative && !self.is_zero(), ..self.clone() }
+    }
+
+    /// The sum; `None` if it is too long.
+    pub fn plus(&self, other: &BigDecimal) -> Option<BigDecimal> {
+        let scale = self.scale.max(other.scale);
+        let (a, b) = (self.cut(scale), other.cut(scale));
+        if a.negative == b.negative {
+            return BigDecimal::new(a.negative, add(&a.digits, &b.digits), scale);
+        }
+        match compare(&a.digits, &b.digits) {
+            Ordering::Less => BigDecimal::new(b.negative, subtract(&b.digits, &a.digits), scale),
+            _ => BigDecimal::new(a.negative, subtract(&a.digits, &b.digits), scale),
+        }
+    }
+
+    /// The difference.
+    pub fn minus(&self, other: &BigDecimal) -> Option<BigDecimal> {
+        self.plus(&other.negated())
+    }
+
+    /// The product, with all its decimals.
+    pub fn times(&self, other: &BigDecimal) -> Option<BigDecimal> {
+        let mut sums = vec![0u32; self.digits.len() + other.digits.len() + 1];
+        for (i, a) in self.digits.iter().enumerate() {
+            for (j, b) in other.digits.iter().enumerate() {
+                sums[i + j] += u32::from(a * b);
+            }
+        }
+        let mut carry = 0;
+        let digits = sums.into_iter().map(|sum| {
+            let all = sum + carry;
+            carry = all / 10;
+            (all % 10) as u8
+        });
+        BigDecimal::new(self.negative != other.negative, digits.collect(), self.scale + other.scale)
+    }
+
+    /// The quotient, cut after so many decimals; `None` by zero.
+    pub fn over(&self, other: &BigDecimal, scale: usize) -> Option<BigDecimal> {
+        if other.is_zero() {
+            return None;
+        }
+        let dividend = self.cut(scale + other.scale).digits;
+        let (mut rest, mut digits): (Vec<u8>, Vec<u8>) = (Vec::new(), Vec::new());
+        for digit in dividend.iter().rev() {
+            rest.insert(0, *digit);
+            let mut count = 0;
+            while compare(&rest, &other.digits) != Ordering::Less {
+                rest = subtract(&rest, &other.digits);
+                count += 1;
+            }
+            while rest.last() == Some(&0) {
+                rest.pop();
+            }
+            digits.push(count);
+        }
+        digits.reverse();
+        BigDecimal::new(self.negative != other.negative, digits, scale)
+    }
+
+    /// The root, cut after so many decimals; `None` of what is less than zero.
+    pub fn root(&self, scale: usize) -> Option<BigDecimal> {
+        if self.negative {
+            return None;
+        }
+        let two = BigDecimal::whole(2);
+        let mut guess = self.cut(0).plus(&BigDecimal::whole(1))?;
+        // Newton's way comes from above and stops where it no longer falls.
+        loop {
+            let next = guess.plus(&self.over(&guess, scale + 2)?)?.over(&two, scale + 2)?;
+            if next.order(&guess) != Ordering::Less {
+                return Some(guess.cut(scale));
+            }
+            guess = next;
+        }
+    }
+
+    /// Which one is larger.
+    pub fn order(&self, other: &BigDecimal) -> Ordering {
+        let scale = self.scale.max(other.scale);
+        let sizes = compare(&self.cut(scale).digits, &other.cut(scale).digits);
+        match (self.negative, other.negative) {
+            (false, false) => sizes,
+            (true, true) => sizes.reverse(),
+            (true, false) => Ordering::Less,
+            (false, true) => Ordering::Greater,
+        }
+    }
+}
+
+/// As `bc` prints it: `.5`, `-1.50`.
+impl std::fmt::Display for BigDecimal {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        if self.is_zero() {
+            return f.write_str("0");
+        }
+        let min = self.scale.max(self.digits.len());
+        let digit = |at: usize| char::from(b'0' + self.digits.get(at).unwrap_or(&0));
+        let all: String = (0..min).rev().map(digit).collect();
+        let (whole, decimals) = all.split_at(min - self.scale);
+        let point = if decimals.is_empty() { "" } else { "." };
+        write!(f, "{}{whole}{point}{decimals}", if self.negative { "-" } else { "" })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sums_of_any_length() {
+        let big = |text: &str| BigDecimal::parse(text).unwrap();
+        let nines = big("99999999999999999999");
+        assert_eq!(nines.times(&nines).unwrap().to_string(), "9999999999999999999800000000000000000001");
+        assert_eq!(big("10").over(&big("3"), 4).unwrap().to_string(), "3.3333");
+        assert_eq!(big("-1").over(&big("2"), 3).unwrap().to_string(), "-.500");
+        assert_eq!((big("0.1").plus(&big("0.2")), big("1.5").minus(&big("2"))), (Some(big("0.3")), Some(big("-0.5"))));
+        assert_eq!(big("2").root(5).unwrap().to_string(), "1.41421");
+        assert_eq!((big("1").over(&big("0"), 0), big("-2").root(0), BigDecimal::parse("1x")), (None, None, None));
+        assert!(big("-10").order(&big("-9")).is_lt() && big("1.50").order(&big("1.5")).is_eq());
+    }
+}

@@ -1,0 +1,48 @@
+//! Files that the system makes up: zeros, chance, a UUID. Serves filters and redirections; invariant: chance is the lab's, so a run
+//! replays.
+
+use super::{io::Io, one_shot::args};
+use ottla_command::program::Invocation;
+use ottla_world::Rng;
+
+/// Bytes that are read from a file without an end at once, and how often at most.
+const BLOCK_BYTES: usize = 64 << 10;
+pub(super) const MAX_BLOCKS: u32 = 512;
+/// The file that holds another UUID each time.
+pub const UUID: &str = "/proc/sys/kernel/random/uuid";
+
+/// Whether it is a file without an end.
+pub fn is_endless(name: &str) -> bool {
+    matches!(name, "/dev/zero" | "/dev/urandom" | "/dev/random")
+}
+
+/// The next bytes of such a file.
+pub(super) fn block(name: &str, rng: &mut Rng) -> Vec<u8> {
+    match name {
+        "/dev/zero" => vec![0; BLOCK_BYTES],
+        _ => (0..BLOCK_BYTES / 8).flat_map(|_| rng.next_u64().to_le_bytes()).collect(),
+    }
+}
+
+/// What is said when it has been read for too long.
+pub(super) fn too_much(name: &str) -> String {
+    super::beyond((MAX_BLOCKS as usize * BLOCK_BYTES) >> 20, super::Limit::DeviceMib(name))
+}
+
+/// A line with a random UUID.
+pub(super) fn uuid(rng: &mut Rng) -> String {
+    let mut bytes = rng.uuid_bytes();
+    (bytes[6], bytes[8]) = (bytes[6] & 0x0f | 0x40, bytes[8] & 0x3f | 0x80);
+    let digits = format!("{:032x}", u128::from_be_bytes(bytes));
+    [&digits[..8], &digits[8..12], &digits[12..16], &digits[16..20], &digits[20..]].join("-") + "\n"
+}
+
+/// `uuidgen`.
+pub(super) fn uuidgen(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    if let Err(code) = args(io, invocation) {
+        return code;
+    }
+    let line = uuid(io.cx.rng());
+    io.write(line.as_bytes());
+    0
+}

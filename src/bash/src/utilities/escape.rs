@@ -1,0 +1,125 @@
+//! The escapes of all tools in one place: what a backslash and the letters behind it stand for. Serves `sed`, `awk`, `tr`, `printf`, `echo`,
+//! `xargs` and regular expressions; invariant: each tool has the escapes of its original and no others.
+
+/// Which escapes a tool knows, a letter for each: `a b e E f n r t v` are control characters, `x` has two hexadecimal digits behind it,
+/// `o` three octal ones, `d` three decimal ones, `u` and `U` four and eight hexadecimal ones, `c` a letter with Ctrl; `0` is a digit by
+/// itself with up to two more, `8` a zero with up to three more.
+pub type Known = &'static str;
+
+/// `sed`.
+pub const SED: Known = "afnrtvxodc";
+/// Texts and patterns of `awk`.
+pub const AWK: Known = "abfnrtvx0";
+/// `tr`, `paste -d`, `xargs -d`.
+pub const TR: Known = "abfnrtv0";
+/// The format of `printf`.
+pub const PRINTF: Known = "abeEfnrtvxuU0";
+/// `echo -e`.
+pub const ECHO: Known = "abeEfnrtvxuU8";
+/// `printf %b`.
+pub const BOTH: Known = "abeEfnrtvxuU80";
+/// `$'…'` in the shell.
+pub const QUOTE: Known = "abeEfnrtvxuU0c";
+/// Perl's regular expressions.
+pub const PERL: Known = "aefnrtxc";
+
+/// What stands for a character: its code, whether it is a byte rather than a letter, and how many characters it takes behind the
+/// backslash. `None` if it is no escape.
+pub fn escape(rest: &[char], known: Known) -> Option<(u32, bool, usize)> {
+    let letter = *rest.first()?;
+    let number = |from: usize, base: u32, max: usize| {
+        let digits = rest[from.min(rest.len())..].iter().take(max).map_while(|c| c.to_digit(base));
+        let (value, count) = digits.fold((0u32, 0), |(v, n), digit| (v.wrapping_mul(base).wrapping_add(digit), n + 1));
+        (count > 0).then_some((value, from + count))
+    };
+    if letter.is_ascii_digit() {
+        let (from, max) = if letter == '0' && known.contains('8') { (0, 4) } else { (0, 3) };
+        let octal = known.contains('0') || (letter == '0' && known.contains('8'));
+        return number(from, 8, max).filter(|_| octal).map(|(value, taken)| (value & 0xff, true, taken));
+    }
+    if !known.contains(letter) {
+        return None;
+    }
+    let byte = |found: Option<(u32, usize)>| found.map(|(value, taken)| (value & 0xff, true, taken));
+    let code = match letter {
+        'a' => 7,
+        'b' => 8,
+        'e' | 'E' => 27,
+        'f' => 12,
+        'n' => 10,
+        'r' => 13,
+        't' => 9,
+        'v' => 11,
+        'x' => return byte(number(1, 16, 2)),
+        'o' => return byte(number(1, 8, 3)),
+        'd' => return byte(number(1, 10, 3)),
+        'u' => return number(1, 16, 4).map(|(value, taken)| (value, false, taken)),
+        'U' => return number(1, 16, 8).map(|(value, taken)| (value, false, taken)),
+        _ => return rest.get(1).map(|c| ((c.to_ascii_uppercase() as u32) ^ 64, true, 2)),
+    };
+    Some((code, true, 1))
+}
+
+/// A text with its escapes as bytes; what is no escape goes to `other`, which gets what stands behind the backslash and says how many
+/// characters it has taken. `None` ends the text there.
+pub fn bytes(text: &str, known: Known, mut other: impl FnMut(&mut Vec<u8>, &[char]) -> Option<usize>) -> Vec<u8> {
+    let chars: Vec<char> = text.chars().collect();
+    let (mut out, mut at) = (Vec::new(), 0);
+    while let Some(c) = chars.get(at) {
+        at += 1;
+        if *c != '\\' {
+            push(&mut out, *c);
+            continue;
+        }
+        match escape(&chars[at..], known) {
+            Some((code, true, taken)) => {
+                out.push(code as u8);
+                at += taken;
+            }
+            Some((code, false, taken)) => {
+                push(&mut out, char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER));
+                at += taken;
+            }
+            None => match other(&mut out, &chars[at..]) {
+                Some(taken) => at += taken,
+                None => break,
+            },
+        }
+    }
+    out
+}
+
+/// Adds a character to bytes.
+pub fn push(out: &mut Vec<u8>, c: char) {
+    out.extend_from_slice(c.encode_utf8(&mut [0; 4]).as_bytes());
+}
+
+/// The same as bytes, where any other character behind a backslash stands for itself.
+pub fn plain(text: &str, known: Known) -> Vec<u8> {
+    bytes(text, known, |out, rest| {
+        push(out, *rest.first().unwrap_or(&'\\'));
+        Some(1)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_tool_has_its_own() {
+        let cases: [(&str, Known, &[u8]); 8] = [
+            (r"a\tb\r", SED, b"a\tb\r"),
+            (r"\x41\o102\d067\cA", SED, b"ABC\x01"),
+            (r"\101\x41", AWK, b"AA"),
+            (r"\x41\0", TR, b"x41\0"),
+            (r"\u00e9", PRINTF, "é".as_bytes()),
+            (r"\0101\0", ECHO, b"A\0"),
+            (r"\101", ECHO, b"101"),
+            (r"\0\0\3\377", PRINTF, b"\0\0\x03\xff"),
+        ];
+        for (text, known, expected) in cases {
+            assert_eq!(plain(text, known), expected, "{text}");
+        }
+    }
+}

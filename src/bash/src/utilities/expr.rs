@@ -1,0 +1,161 @@
+//! `expr`: sums and texts from the words of a command line. Serves old scripts; invariant: exit code 1 for zero and nothing, 2 for what is no
+//! expression.
+
+use super::{
+    args::{marked, try_help},
+    decimal::BigDecimal,
+    io::Io,
+    regex::{Dialect, Flags, Regex},
+};
+use ottla_command::program::Invocation;
+use std::cmp::Ordering;
+
+/// Operators, from those that bind least.
+const LEVELS: &[&[&str]] =
+    &[&["|"], &["&"], &["<", "<=", "=", "==", "!=", ">=", ">"], &["+", "-"], &["*", "/", "%"], &[":"]];
+/// Parentheses inside others, at most.
+const MAX_DEPTH: u32 = 100;
+
+type Result<T> = std::result::Result<T, String>;
+
+struct Words<'a> {
+    words: &'a [String],
+    at: usize,
+    depth: u32,
+}
+
+fn is_nothing(text: &str) -> bool {
+    text.is_empty() || BigDecimal::parse(text).is_some_and(|number| number.is_zero())
+}
+
+fn number(text: &str) -> Result<BigDecimal> {
+    BigDecimal::parse(text).filter(|number| number.scale == 0).ok_or_else(|| "non-integer argument".to_owned())
+}
+
+/// `TEXT : EXPRESSION`: the first group, or how much matches.
+fn found(text: &str, pattern: &str) -> Result<String> {
+    let regex = Regex::new(&format!("^{pattern}"), Dialect::Basic, Flags::default())?;
+    let found = regex.find(text.as_bytes(), 0)?;
+    let shown = |range: std::ops::Range<usize>| text[range].to_owned();
+    Ok(match (regex.names().is_empty(), found) {
+        (true, found) => found.map_or(0, |found| text[found.range()].chars().count()).to_string(),
+        (false, found) => found.and_then(|found| found.group(1)).map_or(String::new(), shown),
+    })
+}
+
+fn joined(operator: &str, left: &str, right: &str) -> Result<String> {
+    let truth = |holds: bool| Ok(u8::from(holds).to_string());
+    let order = match (BigDecimal::parse(left), BigDecimal::parse(right)) {
+        (Some(a), Some(b)) => a.order(&b),
+        _ => left.cmp(right),
+    };
+    let result = match operator {
+        "|" => return Ok(if is_nothing(left) { if is_nothing(right) { "0" } else { right } } else { left }.to_owned()),
+        "&" => return Ok(if is_nothing(left) || is_nothing(right) { "0" } else { left }.to_owned()),
+        "<" => return truth(order == Ordering::Less),
+        "<=" => return truth(order != Ordering::Greater),
+        "=" | "==" => return truth(order == Ordering::Equal),
+        "!=" => return truth(order != Ordering::Equal),
+        ">=" => return truth(order != Ordering::Less),
+        ">" => return truth(order == Ordering::Greater),
+        ":" => return found(left, right),
+        "+" => number(left)?.plus(&number(right)?),
+        "-" => number(left)?.minus(&number(right)?),
+        "*" => number(left)?.times(&number(right)?),
+        _ => {
+            let (a, b) = (number(left)?, number(right)?);
+            let quotient = a.over(&b, 0).ok_or("division by zero")?;
+            if operator == "/" { Some(quotient) } else { quotient.times(&b).and_then(|whole| a.minus(&whole)) }
+        }
+    };
+    result.map(|number| number.to_string()).ok_or_else(|| "the result is too long".to_owned())
+}
+
+impl Words<'_> {
+    fn next(&mut self) -> Result<String> {
+        let word = self.words.get(self.at).cloned();
+        self.at += 1;
+        let before = self.words.get(self.at.wrapping_sub(2)).map_or("", String::as_str);
+        word.ok_or_else(|| format!("syntax error: missing argument after {}", marked(before)))
+    }
+
+    fn level(&mut self, level: usize) -> Result<String> {
+        let Some(operators) = LEVELS.get(level) else { return self.term() };
+        let mut left = self.level(level + 1)?;
+        while let Some(operator) = self.words.get(self.at).filter(|word| operators.contains(&word.as_str())) {
+            self.at += 1;
+            let right = self.level(level + 1)?;
+            left = joined(operator, &left, &right)?;
+        }
+        Ok(left)
+    }
+
+    fn term(&mut self) -> Result<String> {
+        self.depth += 1;
+        if self.depth > MAX_DEPTH {
+            return Err("the expression is nested too deeply".to_owned());
+        }
+        let word = self.next()?;
+        let more = self.at < self.words.len();
+        let value = match word.as_str() {
+            "(" => {
+                let inner = self.level(0)?;
+                match self.words.get(self.at).map(String::as_str) {
+                    Some(")") => self.at += 1,
+                    Some(other) => return Err(format!("syntax error: expecting ')' instead of {}", marked(other))),
+                    None => {
+                        let last = self.words.last().map_or("", String::as_str);
+                        return Err(format!("syntax error: expecting ')' after {}", marked(last)));
+                    }
+                }
+                inner
+            }
+            ")" => return Err("syntax error: unexpected ')'".to_owned()),
+            "+" if more => self.next()?,
+            "length" if more => self.term()?.chars().count().to_string(),
+            "match" if more => {
+                let text = self.term()?;
+                found(&text, &self.term()?)?
+            }
+            "index" if more => {
+                let (text, letters) = (self.term()?, self.term()?);
+                text.chars().position(|c| letters.contains(c)).map_or(0, |at| at + 1).to_string()
+            }
+            "substr" if more => {
+                let (text, start, length) = (self.term()?, self.term()?, self.term()?);
+                let size = |text: &str| text.parse::<usize>().ok().filter(|n| *n > 0);
+                match (size(&start), size(&length)) {
+                    (Some(start), Some(length)) => text.chars().skip(start - 1).take(length).collect(),
+                    _ => String::new(),
+                }
+            }
+            _ => word,
+        };
+        self.depth -= 1;
+        Ok(value)
+    }
+}
+
+/// `expr`.
+pub fn expr(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = invocation.args.strip_prefix(&["--".to_owned()]).unwrap_or(&invocation.args);
+    if args.is_empty() {
+        io.error(try_help("missing operand", "expr"));
+        return 2;
+    }
+    let mut words = Words { words: args, at: 0, depth: 0 };
+    let value = words.level(0).and_then(|value| match args.get(words.at) {
+        Some(extra) => Err(format!("syntax error: unexpected argument {}", marked(extra))),
+        None => Ok(value),
+    });
+    match value {
+        Ok(value) => {
+            io.line(&value);
+            u8::from(is_nothing(&value))
+        }
+        Err(message) => {
+            io.error(message);
+            2
+        }
+    }
+}

@@ -1,0 +1,193 @@
+//! `mktemp`, `truncate`, `stat`, `realpath`: files by their names. Serves scripts; invariant: a name that `mktemp` gives was free.
+
+use super::{
+    args::{marked, try_help},
+    io::Io,
+    one_shot::args,
+};
+use ottla_command::{
+    calendar::DateTime,
+    files::{Files, has_place, make_directory, resolve},
+    program::Invocation,
+};
+
+const MISSING: &str = "No such file or directory";
+const LETTERS: &[u8] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+
+/// `mktemp`.
+pub fn mktemp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let template = args.operands.first().map_or("tmp.XXXXXXXXXX", String::as_str);
+    let (body, suffix) = match args.value('S') {
+        Some(suffix) => (template, suffix.to_owned()),
+        None => {
+            let end = template.rfind('X').map_or(template.len(), |at| at + 1);
+            (&template[..end], template[end..].to_owned())
+        }
+    };
+    let stem = body.trim_end_matches('X');
+    let count = body.len() - stem.len();
+    if count < 3 {
+        io.error(format!("too few X's in template {}", marked(template)));
+        return 1;
+    }
+    let folder = match (args.value('p'), args.has('t') || args.operands.is_empty()) {
+        (Some(folder), _) if !folder.is_empty() => format!("{folder}/"),
+        (_, true) => "/tmp/".to_owned(),
+        _ => String::new(),
+    };
+    let (name, path) = loop {
+        let letter = |_| char::from(LETTERS[io.cx.rng().below(LETTERS.len() as u64) as usize]);
+        let letters: String = (0..count).map(letter).collect();
+        let name = format!("{folder}{stem}{letters}{suffix}");
+        let path = resolve(&invocation.cwd, &name);
+        if !Files::new(io.cx).exists(&path) && !Files::new(io.cx).is_directory(&path) {
+            break (name, path);
+        }
+    };
+    let what = if args.has('d') { "directory" } else { "file" };
+    if !has_place(io.cx.disk(), &invocation.cwd, &path) {
+        if !args.has('q') {
+            io.error(format!("failed to create {what} via template {}: {MISSING}", marked(template)));
+        }
+        return 1;
+    }
+    if !args.has('u') {
+        if args.has('d') {
+            make_directory(io.cx.disk(), &path);
+        } else if let Err(error) = io.cx.disk().replace(&path, b"") {
+            io.error(format!("failed to create {what} via template {}: {error}", marked(template)));
+            return 1;
+        }
+    }
+    io.line(name);
+    0
+}
+
+/// `truncate`.
+pub fn truncate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let Some(text) = args.value('s') else {
+        io.error(try_help("you must specify either '--size' or '--reference'", "truncate"));
+        return 1;
+    };
+    let Some(size) = super::split::size(text).filter(|size| *size <= 1 << 28) else {
+        io.error(format!("Invalid number: {}", marked(text)));
+        return 1;
+    };
+    let mut code = 0;
+    for name in &args.operands {
+        let path = resolve(&invocation.cwd, name);
+        let mut data = Files::new(io.cx).read_all(&path).map(|data| data.to_vec()).unwrap_or_default();
+        data.resize(size, 0);
+        if !has_place(io.cx.disk(), &invocation.cwd, &path) {
+            io.error(format!("cannot open '{name}' for writing: {MISSING}"));
+            code = 1;
+        } else if let Err(error) = io.cx.disk().replace(&path, &data) {
+            io.error(format!("failed to truncate '{name}': {error}"));
+            code = 1;
+        }
+    }
+    code
+}
+
+/// What a letter of `stat -c` stands for.
+fn detail(letter: char, name: &str, length: Option<u64>, date: DateTime) -> Option<String> {
+    let directory = length.is_none();
+    let length = length.unwrap_or(4096);
+    Some(match letter {
+        'n' => name.to_owned(),
+        'N' => format!("'{name}'"),
+        's' => length.to_string(),
+        'b' => length.div_ceil(512).to_string(),
+        'B' => "512".to_owned(),
+        'F' if directory => "directory".to_owned(),
+        'F' if length == 0 => "regular empty file".to_owned(),
+        'F' => "regular file".to_owned(),
+        'a' => if directory { "755" } else { "644" }.to_owned(),
+        'A' => if directory { "drwxr-xr-x" } else { "-rw-r--r--" }.to_owned(),
+        'h' => if directory { "2" } else { "1" }.to_owned(),
+        'U' | 'G' => "ottla".to_owned(),
+        'u' | 'g' => "1000".to_owned(),
+        'x' | 'y' | 'z' => date.format("%F %T.%N %z"),
+        'X' | 'Y' | 'Z' => date.format("%s"),
+        '%' => "%".to_owned(),
+        _ => return None,
+    })
+}
+
+/// `stat`.
+pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    if args.operands.is_empty() {
+        io.error(try_help("missing operand", "stat"));
+        return 1;
+    }
+    let whole = "  File: %n\\n  Size: %s\\tBlocks: %b\\tIO Block: 4096\\t%F\\nAccess: (0%a/%A)  Uid: (%u/%U)   Gid: (%g/%G)\\n\
+                 Modify: %y";
+    let (format, escapes) = match (args.value('P'), args.value('c')) {
+        (Some(format), _) => (format.to_owned(), true),
+        (None, Some(format)) => (format!("{format}\n"), false),
+        (None, None) => (format!("{whole}\\n"), true),
+    };
+    let format = match escapes {
+        true => String::from_utf8_lossy(&super::escape::plain(&format, super::escape::PRINTF)).into_owned(),
+        false => format,
+    };
+    let mut code = 0;
+    for name in &args.operands {
+        let path = resolve(&invocation.cwd, name);
+        let files = Files::new(io.cx);
+        let length = files.len(&path);
+        if length.is_none() && !files.is_directory(&path) && path != invocation.cwd {
+            io.error(format!("cannot statx '{name}': {MISSING}"));
+            code = 1;
+            continue;
+        }
+        let date = DateTime::from_millis(io.cx.wall_ms());
+        let (mut text, mut rest) = (String::new(), format.chars());
+        while let Some(c) = rest.next() {
+            match (c, rest.clone().next()) {
+                ('%', Some(letter)) => {
+                    rest.next();
+                    text += &detail(letter, name, length, date).unwrap_or_else(|| "?".to_owned());
+                }
+                (c, _) => text.push(c),
+            }
+        }
+        io.write(text.as_bytes());
+    }
+    code
+}
+
+/// `realpath` and `readlink -f`: there are no links here.
+pub fn realpath(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let mut code = 0;
+    for name in &args.operands {
+        let path = resolve(&invocation.cwd, name);
+        let files = Files::new(io.cx);
+        let is_there = files.exists(&path) || files.is_directory(&path) || path == invocation.cwd;
+        let above = path.rsplit_once('/').map_or("", |(above, _)| above);
+        match is_there || (io.name == "realpath" && (files.is_directory(above) || above == invocation.cwd)) {
+            true => io.line(format!("/{path}")),
+            false => {
+                io.error(format!("{name}: {MISSING}"));
+                code = 1;
+            }
+        }
+    }
+    code
+}

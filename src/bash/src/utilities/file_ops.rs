@@ -1,0 +1,259 @@
+//! `rm`, `cp`, `mv`, `mkdir`, `rmdir`, `touch`: changes to the host's files. Serves the shell; invariant: a name that is not there is an
+//! error in the original's words.
+
+use super::{
+    args::{marked, try_help},
+    io::Io,
+    one_shot::args,
+};
+use ottla_command::{
+    files::{Files, PLAIN_MODE, has_place, is_directory, make_directory, resolve, set_mode},
+    program::Invocation,
+};
+
+const MISSING: &str = "No such file or directory";
+
+/// Whether there is nothing to do, which is an error.
+fn has_none(io: &mut Io<'_, '_>, operands: &[String]) -> bool {
+    if operands.is_empty() {
+        io.error(try_help("missing operand", io.name));
+    }
+    operands.is_empty()
+}
+
+/// `rm`.
+pub fn rm(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let mut code = u8::from(!args.has('f') && has_none(io, &args.operands));
+    for name in &args.operands {
+        let path = resolve(&invocation.cwd, name);
+        if io.cx.disk().remove(&path) {
+            set_mode(io.cx.disk(), &path, PLAIN_MODE);
+            if args.has('v') {
+                io.line(format!("removed '{name}'"));
+            }
+            continue;
+        }
+        if path.is_empty() || !is_directory(io.cx.disk(), &path) {
+            if !args.has('f') {
+                io.error(format!("cannot remove '{name}': {MISSING}"));
+                code = 1;
+            }
+        } else if args.has('r') || args.has('R') {
+            io.cx.disk().remove_all(&format!("{path}/"));
+        } else {
+            io.error(format!("cannot remove '{name}': Is a directory"));
+            code = 1;
+        }
+    }
+    code
+}
+
+/// `rmdir`.
+pub fn rmdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let mut code = 0;
+    for name in &invocation.args {
+        let path = resolve(&invocation.cwd, name);
+        let why = match () {
+            () if io.cx.disk().exists(&path) => "Not a directory",
+            () if path.is_empty() || !is_directory(io.cx.disk(), &path) => MISSING,
+            () if !Files::new(io.cx).entries(&path).is_empty() => "Directory not empty",
+            () => {
+                io.cx.disk().remove_all(&format!("{path}/"));
+                continue;
+            }
+        };
+        io.error(format!("failed to remove '{name}': {why}"));
+        code = 1;
+    }
+    code
+}
+
+/// What `cp` and `mv` shall do: each source as typed and as on the disk, with its target.
+fn plan(io: &mut Io<'_, '_>, invocation: &Invocation, operands: &[String]) -> Option<Vec<(String, String, String)>> {
+    let tool = io.name;
+    let (to, sources) = match operands.split_last() {
+        None => {
+            io.error(try_help("missing file operand", tool));
+            return None;
+        }
+        Some((only, [])) => {
+            io.error(try_help(format!("missing destination file operand after '{only}'"), tool));
+            return None;
+        }
+        Some((to, sources)) => (to, sources),
+    };
+    let target = resolve(&invocation.cwd, to);
+    let into = is_directory(io.cx.disk(), &target);
+    if !into && (sources.len() > 1 || to.ends_with('/')) {
+        io.error(format!("target '{to}': {}", if sources.len() > 1 { MISSING } else { "Not a directory" }));
+        return None;
+    }
+    if !into && !has_place(io.cx.disk(), &invocation.cwd, &target) {
+        io.error(match tool {
+            "cp" => format!("cannot create regular file '{to}': {MISSING}"),
+            _ => format!("cannot move '{}' to '{to}': {MISSING}", sources[0]),
+        });
+        return None;
+    }
+    let one = |from: &String| {
+        let source = resolve(&invocation.cwd, from);
+        let name = source.rsplit('/').next().unwrap_or(&source).to_owned();
+        let target = if into { resolve(&format!("/{target}"), &name) } else { target.clone() };
+        (from.clone(), source, target)
+    };
+    Some(sources.iter().map(one).collect())
+}
+
+/// Brings one file or directory to another place, as `copy` does it for a single file.
+fn bring(
+    io: &mut Io<'_, '_>,
+    (from, source, target): (&str, &str, &str),
+    copy: &mut dyn FnMut(&mut Io<'_, '_>, &str, &str) -> Result<(), String>,
+) -> Result<(), String> {
+    if Files::new(io.cx).exists(source) {
+        return match source == target {
+            true => Err(format!("'{from}' and '/{target}' are the same file")),
+            false => copy(io, source, target),
+        };
+    }
+    if !Files::new(io.cx).is_directory(source) {
+        return Err(format!("cannot stat '{from}': {MISSING}"));
+    }
+    if target == source || target.starts_with(&format!("{source}/")) || source.is_empty() {
+        return Err(format!("cannot bring a directory, '{from}', into itself, '/{target}'"));
+    }
+    make_directory(io.cx.disk(), target);
+    for directory in Files::new(io.cx).empty_directories_below(source) {
+        make_directory(io.cx.disk(), &format!("{target}/{directory}"));
+    }
+    let inside = Files::new(io.cx).all_below(source);
+    inside.iter().try_for_each(|file| copy(io, &format!("{source}/{file}"), &format!("{target}/{file}")))
+}
+
+/// `cp`.
+pub fn cp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let recursive = args.has('r') || args.has('R') || args.has('a');
+    let Some(plan) = plan(io, invocation, &args.operands) else { return 1 };
+    let mut code = 0;
+    for (from, source, target) in plan {
+        let done = match !recursive && !Files::new(io.cx).exists(&source) && Files::new(io.cx).is_directory(&source) {
+            true => Err(format!("-r not specified; omitting directory '{from}'")),
+            false => bring(io, (&from, &source, &target), &mut |io, source, target| {
+                let data = Files::new(io.cx).read_all(source).unwrap_or_default();
+                let mode = Files::new(io.cx).mode(source);
+                let copied = io.cx.disk().replace(target, &data).map_err(|error| error.to_string());
+                set_mode(io.cx.disk(), target, mode);
+                copied
+            }),
+        };
+        code |= report(io, done, args.has('v').then(|| format!("'{from}' -> '/{target}'")));
+    }
+    code
+}
+
+/// `mv`.
+pub fn mv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let Some(plan) = plan(io, invocation, &args.operands) else { return 1 };
+    let mut code = 0;
+    for (from, source, target) in plan {
+        if args.has('n') && Files::new(io.cx).exists(&target) {
+            continue;
+        }
+        let foreign = Files::new(io.cx).is_foreign(source.split('/').next().unwrap_or_default());
+        let done = match foreign {
+            true => Err(format!("cannot move '{from}': Permission denied")),
+            false => bring(io, (&from, &source, &target), &mut |io, source, target| {
+                let mode = Files::new(io.cx).mode(source);
+                let moved = io.cx.disk().rename(source, target).map_err(|error| error.to_string());
+                set_mode(io.cx.disk(), source, PLAIN_MODE);
+                set_mode(io.cx.disk(), target, mode);
+                moved
+            }),
+        };
+        if done.is_ok() && is_directory(io.cx.disk(), &source) {
+            io.cx.disk().remove_all(&format!("{source}/"));
+        }
+        code |= report(io, done, args.has('v').then(|| format!("renamed '{from}' -> '/{target}'")));
+    }
+    code
+}
+
+fn report(io: &mut Io<'_, '_>, done: Result<(), String>, said: Option<String>) -> u8 {
+    match done {
+        Ok(()) => {
+            said.into_iter().for_each(|text| io.line(text));
+            0
+        }
+        Err(message) => {
+            io.error(message);
+            1
+        }
+    }
+}
+
+/// `mkdir`.
+pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let mut code = u8::from(has_none(io, &args.operands));
+    for name in &args.operands {
+        let path = resolve(&invocation.cwd, name);
+        let is_taken = io.cx.disk().exists(&path) || is_directory(io.cx.disk(), &path);
+        if is_taken && !Files::new(io.cx).is_system_directory(&path) {
+            if !args.has('p') {
+                io.error(format!("cannot create directory {}: File exists", marked(name)));
+                code = 1;
+            }
+            continue;
+        }
+        let above = path.rsplit_once('/').map_or("", |(above, _)| above);
+        if !args.has('p') && above != invocation.cwd && !is_directory(io.cx.disk(), above) {
+            io.error(format!("cannot create directory {}: {MISSING}", marked(name)));
+            code = 1;
+            continue;
+        }
+        make_directory(io.cx.disk(), &path);
+        if args.has('v') {
+            io.line(format!("mkdir: created directory '{name}'"));
+        }
+    }
+    code
+}
+
+/// `touch`.
+pub fn touch(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let mut code = 0;
+    for name in &args.operands {
+        let path = resolve(&invocation.cwd, name);
+        let there = Files::new(io.cx).exists(&path) || Files::new(io.cx).is_directory(&path);
+        if there || args.has('c') {
+            continue;
+        }
+        if !has_place(io.cx.disk(), &invocation.cwd, &path) {
+            io.error(format!("cannot touch '{name}': {MISSING}"));
+            code = 1;
+        } else if let Err(error) = io.cx.disk().append(&path, b"") {
+            io.error(format!("cannot touch '{name}': {error}"));
+            code = 1;
+        }
+    }
+    code
+}

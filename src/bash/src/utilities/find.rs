@@ -1,0 +1,391 @@
+//! `find`: files below a path that pass tests, and what is done with them. Serves the shell; invariant: nodes' directories on other hosts are seen as
+//! over ssh, and nothing is changed there.
+
+use super::{args::marked, io::Io, ready};
+use crate::lang::matches_glob;
+use ottla_command::{
+    files::{Files, resolve},
+    program::{Invocation, Program},
+};
+use ottla_world::{Context, Input, Process, Source, Stdio, Time};
+use std::{any::Any, collections::VecDeque};
+
+const MISSING: &str = "No such file or directory";
+/// Parentheses inside others, at most.
+const MAX_DEPTH: u32 = 50;
+
+/// What `find` takes instead of options, for completion.
+pub const FIND_TESTS: &[&str] = &[
+    "-delete",
+    "-empty",
+    "-exec",
+    "-iname",
+    "-maxdepth",
+    "-mindepth",
+    "-name",
+    "-path",
+    "-print",
+    "-print0",
+    "-printf",
+    "-size",
+    "-type",
+];
+
+/// A test or a deed; a deed always passes.
+#[derive(Clone, Debug)]
+enum Test {
+    Name(String, bool),
+    Path(String),
+    Directory(bool),
+    /// More (1), less (-1) or exactly (0) so many units of so many bytes.
+    Size(i8, u64, u64),
+    Empty,
+    Not(Box<Test>),
+    All(Vec<Test>),
+    Any(Vec<Test>),
+    Print(char),
+    Format(String),
+    Delete,
+    /// The command, and whether it gets all names at once.
+    Run(usize, Vec<String>, bool),
+}
+
+fn size_test(text: &str) -> Option<Test> {
+    let (sign, rest) = match text.split_at_checked(1)? {
+        ("+", rest) => (1, rest),
+        ("-", rest) => (-1, rest),
+        _ => (0, text),
+    };
+    let (digits, unit) = match rest.char_indices().last()? {
+        (at, 'c') => (&rest[..at], 1),
+        (at, 'k') => (&rest[..at], 1024),
+        (at, 'M') => (&rest[..at], 1024 * 1024),
+        (at, 'G') => (&rest[..at], 1024 * 1024 * 1024),
+        _ => (rest, 512),
+    };
+    Some(Test::Size(sign, digits.parse().ok()?, unit))
+}
+
+/// Reads the tests of a command line.
+struct Reader<'a> {
+    words: &'a [String],
+    at: usize,
+    depth: u32,
+    min: usize,
+    max: usize,
+    /// Whether something is done with what is found; otherwise it is printed.
+    acts: bool,
+    commands: usize,
+}
+
+impl Reader<'_> {
+    fn value(&mut self, name: &str) -> Result<String, String> {
+        self.at += 1;
+        self.words.get(self.at - 1).cloned().ok_or(format!("missing argument to `{name}'"))
+    }
+
+    fn any(&mut self) -> Result<Test, String> {
+        self.depth += 1;
+        if self.depth > MAX_DEPTH {
+            return Err("the expression is nested too deeply".to_owned());
+        }
+        let mut groups = vec![self.all()?];
+        while self.words.get(self.at).is_some_and(|word| word == "-o" || word == "-or") {
+            self.at += 1;
+            groups.push(self.all()?);
+        }
+        self.depth -= 1;
+        Ok(Test::Any(groups))
+    }
+
+    fn all(&mut self) -> Result<Test, String> {
+        let mut tests = Vec::new();
+        while let Some(word) = self.words.get(self.at).filter(|word| !["-o", "-or", ")"].contains(&word.as_str())) {
+            self.at += 1;
+            if word != "-a" && word != "-and" {
+                tests.extend(self.test(word)?);
+            }
+        }
+        Ok(Test::All(tests))
+    }
+
+    fn depth_of(&mut self, name: &str) -> Result<usize, String> {
+        let text = self.value(name)?;
+        let wanted = format!("Expected a positive decimal integer argument to {name}, but got {}", marked(&text));
+        text.parse().map_err(|_| wanted)
+    }
+
+    fn test(&mut self, word: &str) -> Result<Option<Test>, String> {
+        self.acts |= matches!(word, "-print" | "-print0" | "-printf" | "-delete" | "-exec");
+        Ok(Some(match word {
+            "!" | "-not" => {
+                let next = self.value(word)?;
+                Test::Not(Box::new(self.test(&next)?.unwrap_or(Test::All(Vec::new()))))
+            }
+            "(" => {
+                let inner = self.any()?;
+                if self.value("(")? != ")" {
+                    return Err(
+                        "invalid expression; I was expecting to find a ')' somewhere but did not see one.".into()
+                    );
+                }
+                inner
+            }
+            "-name" => Test::Name(self.value(word)?, false),
+            "-iname" => Test::Name(self.value(word)?.to_lowercase(), true),
+            "-path" | "-wholename" => Test::Path(self.value(word)?),
+            "-empty" => Test::Empty,
+            "-print" => Test::Print('\n'),
+            "-print0" => Test::Print('\0'),
+            "-printf" => Test::Format(self.value(word)?),
+            "-delete" => Test::Delete,
+            "-type" => match self.value(word)?.as_str() {
+                "f" => Test::Directory(false),
+                "d" => Test::Directory(true),
+                other => return Err(format!("Unknown argument to -type: {other}")),
+            },
+            "-size" => {
+                let text = self.value(word)?;
+                size_test(&text).ok_or(format!("Invalid argument `{text}' to -size"))?
+            }
+            "-maxdepth" => {
+                self.max = self.depth_of(word)?;
+                return Ok(None);
+            }
+            "-mindepth" => {
+                self.min = self.depth_of(word)?;
+                return Ok(None);
+            }
+            "-exec" => {
+                let start = self.at;
+                while !self.words.get(self.at).is_some_and(|word| word == ";" || word == "+") {
+                    self.at += 1;
+                    if self.at > self.words.len() {
+                        return Err("missing argument to `-exec'".to_owned());
+                    }
+                }
+                self.at += 1;
+                self.commands += 1;
+                let command = self.words[start..self.at - 1].to_vec();
+                Test::Run(self.commands, command, self.words[self.at - 1] == "+")
+            }
+            other => return Err(format!("unknown predicate `{other}'")),
+        }))
+    }
+}
+
+/// Something that was found.
+struct Entry {
+    shown: String,
+    path: String,
+    depth: usize,
+    directory: bool,
+}
+
+/// `find`.
+#[derive(Clone, Debug)]
+struct Find {
+    invocation: Invocation,
+    /// Commands that are still to run, with the number of their `-exec`.
+    runs: VecDeque<(usize, Vec<String>)>,
+    code: u8,
+}
+
+/// The program `find`.
+pub fn start(invocation: &Invocation) -> Program {
+    ready(Find { invocation: invocation.clone(), runs: VecDeque::new(), code: 0 }, false)
+}
+
+impl Find {
+    fn passes(&mut self, io: &mut Io<'_, '_>, test: &Test, entry: &Entry) -> bool {
+        let glob =
+            |pattern: &str, text: &str| matches_glob(&pattern.chars().map(|c| (c, false)).collect::<Vec<_>>(), text);
+        let name = entry.shown.rsplit('/').next().unwrap_or(&entry.shown);
+        let files = Files::new(io.cx);
+        match test {
+            Test::Name(pattern, false) => glob(pattern, name),
+            Test::Name(pattern, true) => glob(pattern, &name.to_lowercase()),
+            Test::Path(pattern) => glob(pattern, &entry.shown),
+            Test::Directory(wanted) => *wanted == entry.directory,
+            Test::Size(sign, count, unit) => {
+                let units = files.len(&entry.path).unwrap_or(4096).div_ceil(*unit);
+                units.cmp(count) as i8 == *sign
+            }
+            Test::Empty if entry.directory => files.entries(&entry.path).is_empty(),
+            Test::Empty => files.len(&entry.path) == Some(0),
+            Test::Not(inner) => !self.passes(io, inner, entry),
+            Test::All(tests) => tests.iter().all(|test| self.passes(io, test, entry)),
+            Test::Any(tests) => tests.iter().any(|test| self.passes(io, test, entry)),
+            Test::Print(end) => {
+                io.write(format!("{}{end}", entry.shown).as_bytes());
+                true
+            }
+            Test::Format(format) => {
+                let text = formatted(format, entry, name, files.len(&entry.path).unwrap_or(4096));
+                io.write(&super::escape::plain(&text, super::escape::PRINTF));
+                true
+            }
+            Test::Delete => self.delete(io, entry),
+            Test::Run(number, command, true) => {
+                match self.runs.iter_mut().find(|(n, _)| n == number) {
+                    Some((_, words)) => words.push(entry.shown.clone()),
+                    None => {
+                        let words = command.iter().filter(|word| *word != "{}").cloned().chain([entry.shown.clone()]);
+                        self.runs.push_back((*number, words.collect()));
+                    }
+                }
+                true
+            }
+            Test::Run(_, command, false) => {
+                let words = command.iter().map(|word| word.replace("{}", &entry.shown)).collect();
+                self.runs.push_back((0, words));
+                true
+            }
+        }
+    }
+
+    fn delete(&mut self, io: &mut Io<'_, '_>, entry: &Entry) -> bool {
+        let disk = io.cx.disk();
+        let done = match entry.directory {
+            false => disk.remove(&entry.path),
+            true => {
+                let empty = Files::new(io.cx).entries(&entry.path).is_empty();
+                if empty {
+                    io.cx.disk().remove_all(&format!("{}/", entry.path));
+                }
+                empty
+            }
+        };
+        if !done {
+            let why = if entry.directory { "Directory not empty" } else { "Permission denied" };
+            io.error(format!("cannot delete {}: {why}", marked(&entry.shown)));
+            self.code = 1;
+        }
+        done
+    }
+
+    fn look(&mut self, io: &mut Io<'_, '_>) {
+        let words = self.invocation.args.clone();
+        let is_test = |word: &String| word.starts_with('-') || word == "(" || word == "!";
+        let first = words.iter().position(is_test).unwrap_or(words.len());
+        let (starts, tests) = words.split_at(first);
+        let mut reader = Reader { words: tests, at: 0, depth: 0, min: 0, max: usize::MAX, acts: false, commands: 0 };
+        let read = reader.any().and_then(|test| match reader.words.get(reader.at) {
+            Some(_) => Err("invalid expression; you have too many ')'".to_owned()),
+            None => Ok(test),
+        });
+        let test = match read {
+            Ok(test) if reader.acts => test,
+            Ok(test) => Test::All(vec![test, Test::Print('\n')]),
+            Err(message) => {
+                io.error(message);
+                self.code = 1;
+                return;
+            }
+        };
+        let here = [".".to_owned()];
+        for start in if starts.is_empty() { &here } else { starts } {
+            let path = resolve(&self.invocation.cwd, start);
+            let files = Files::new(io.cx);
+            if !files.exists(&path) && !files.is_directory(&path) && path != self.invocation.cwd {
+                io.error(format!("{}: {MISSING}", marked(start)));
+                self.code = 1;
+                continue;
+            }
+            self.walk(io, &test, (start, path), (reader.min, reader.max));
+        }
+    }
+
+    fn walk(&mut self, io: &mut Io<'_, '_>, test: &Test, start: (&str, String), (min, max): (usize, usize)) {
+        let mut found = Vec::new();
+        let mut waiting = vec![(start.0.to_owned(), start.1, 0)];
+        while let Some((shown, path, depth)) = waiting.pop() {
+            let files = Files::new(io.cx);
+            let directory = !files.exists(&path);
+            if directory && depth < max {
+                let below = |(name, _): (String, bool)| {
+                    let full = resolve(&format!("/{path}"), &name);
+                    (format!("{}/{name}", shown.trim_end_matches('/')), full, depth + 1)
+                };
+                let entries = if shown.starts_with('/') { files.all_entries(&path) } else { files.entries(&path) };
+                waiting.extend(entries.into_iter().rev().map(below));
+            }
+            found.push(Entry { shown, path, depth, directory });
+        }
+        // What is deleted goes before the directory it is in.
+        if matches!(test, Test::Any(_)) && format!("{test:?}").contains("Delete") {
+            found.reverse();
+        }
+        for entry in found.iter().filter(|entry| entry.depth >= min) {
+            self.passes(io, test, entry);
+        }
+    }
+
+    fn next(&mut self, cx: &mut Context<'_>) {
+        let Some((_, words)) = self.runs.pop_front() else { return cx.exit(self.code) };
+        let Some((name, args)) = words.split_first() else { return self.next(cx) };
+        let run = Invocation { name: name.clone(), args: args.to_vec(), ..self.invocation.clone() };
+        let stdio = Stdio { stdin: Source::Null, ..cx.stdio().clone() };
+        if run.spawn(cx, stdio).is_none() {
+            let mut io = Io::new(cx, "find");
+            io.error(format!("{}: {MISSING}", marked(name)));
+            io.finish();
+            self.next(cx);
+        }
+    }
+}
+
+/// What `-printf` makes of its letters.
+fn formatted(format: &str, entry: &Entry, name: &str, length: u64) -> String {
+    let (mut out, mut rest) = (String::new(), format.chars());
+    while let Some(c) = rest.next() {
+        if c != '%' {
+            out.push(c);
+            continue;
+        }
+        match rest.next() {
+            Some('f') => out += name,
+            Some('p') => out += &entry.shown,
+            Some('h') => out += entry.shown.rsplit_once('/').map_or(".", |(above, _)| above),
+            Some('s') => out += &length.to_string(),
+            Some('d') => out += &entry.depth.to_string(),
+            Some('y') => out.push(if entry.directory { 'd' } else { 'f' }),
+            Some('%') => out.push('%'),
+            Some(other) => out.extend(['%', other]),
+            None => out.push('%'),
+        }
+    }
+    out
+}
+
+impl Process for Find {
+    fn name(&self) -> &str {
+        "find"
+    }
+
+    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+        match input {
+            Input::Start => {
+                let mut io = Io::new(cx, "find");
+                self.look(&mut io);
+                io.finish();
+                self.next(cx);
+            }
+            Input::ChildExited { .. } => self.next(cx),
+            Input::Signal(signal) => cx.exit(128 + signal.number()),
+            _ => {}
+        }
+    }
+
+    fn next_wakeup(&self) -> Option<Time> {
+        None
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Process> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+}

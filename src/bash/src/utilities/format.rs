@@ -1,0 +1,221 @@
+//! The formats of `printf`. Serves the shell's `printf`, `awk`, `seq -f`, `numfmt`; invariant: width and precision are bounded, so a short format
+//! can't fill the memory.
+
+use super::float;
+use ottla_command::{
+    calendar::{self, DateTime},
+    pad,
+};
+
+/// Decimals of a number, at most, and the columns that it may be made to fill where nobody counts what is printed.
+pub const MAX_WIDTH: usize = 1000;
+/// Bytes that one `printf` may print: enough for a record that brokers find too large.
+pub const MAX_PRINTED: usize = 8 << 20;
+
+/// What stands between `%` and its letter, and the letter.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Directive {
+    left: bool,
+    plus: bool,
+    space: bool,
+    zero: bool,
+    alternative: bool,
+    width: usize,
+    precision: Option<usize>,
+    /// The bound that width or precision was cut to.
+    cut_to: Option<usize>,
+    /// What is to be printed: `d`, `s`, `f`, …
+    pub letter: char,
+}
+
+impl Directive {
+    /// Reads what follows a `%`, and what is left of the text; `star` gives the number that a `*` stands for. `None` if the
+    /// text ends before the letter.
+    pub fn read<'a>(text: &'a str, star: &mut dyn FnMut() -> i64) -> Option<(Directive, &'a str)> {
+        Directive::read_up_to(MAX_WIDTH, text, star)
+    }
+
+    /// The same with another bound for the columns.
+    pub fn read_up_to<'a>(max: usize, text: &'a str, star: &mut dyn FnMut() -> i64) -> Option<(Directive, &'a str)> {
+        let mut directive = Directive::default();
+        let mut rest = text;
+        while let Some(c) = rest.chars().next().filter(|c| "-+ 0#".contains(*c)) {
+            match c {
+                '-' => directive.left = true,
+                '+' => directive.plus = true,
+                ' ' => directive.space = true,
+                '0' => directive.zero = true,
+                _ => directive.alternative = true,
+            }
+            rest = &rest[1..];
+        }
+        let width = size(&mut rest, star);
+        directive.left |= width < 0;
+        directive.width = directive.bounded(width, max);
+        let mut precision = -1;
+        if let Some(after) = rest.strip_prefix('.') {
+            rest = after;
+            precision = size(&mut rest, star);
+        }
+        rest = rest.trim_start_matches(['l', 'h', 'z', 'j', 't', 'L']);
+        let mut letters = rest.chars();
+        directive.letter = letters.next()?;
+        let max = if directive.is_number() && !directive.is_whole() { MAX_WIDTH } else { max };
+        directive.precision = (precision >= 0).then(|| directive.bounded(precision, max));
+        Some((directive, letters.as_str()))
+    }
+
+    fn bounded(&mut self, number: i64, max: usize) -> usize {
+        usize::try_from(number.unsigned_abs())
+            .ok()
+            .filter(|size| *size <= max)
+            .unwrap_or_else(|| *self.cut_to.insert(max))
+    }
+
+    /// What is said if it asks for more than there is room for.
+    pub fn refusal(&self) -> Option<String> {
+        self.cut_to.map(|max| super::beyond(max, super::Limit::Columns))
+    }
+
+    /// Whether the letter asks for a number.
+    pub fn is_number(&self) -> bool {
+        "diuoxXfFeEgG".contains(self.letter)
+    }
+
+    /// A text, cut and filled up.
+    pub fn text(&self, text: &str) -> String {
+        match self.precision {
+            Some(max) => self.fill(text.chars().take(max).collect(), false),
+            None => self.fill(text.to_owned(), false),
+        }
+    }
+
+    /// Whether the letter asks for a whole number.
+    pub fn is_whole(&self) -> bool {
+        "diuoxX".contains(self.letter)
+    }
+
+    /// A whole number, as the letter wants it.
+    pub fn whole(&self, number: i128) -> String {
+        let digits = |text: String| match self.precision {
+            Some(0) if number == 0 => String::new(),
+            min => pad::zeros(&text, min.unwrap_or(1)),
+        };
+        // Without a sign a negative number is what its 64 bits mean.
+        let unsigned = number as u64;
+        let text = match self.letter {
+            'o' => digits(format!("{unsigned:o}")),
+            'x' => digits(format!("{unsigned:x}")),
+            'X' => digits(format!("{unsigned:X}")),
+            'u' => digits(unsigned.to_string()),
+            _ => digits(number.unsigned_abs().to_string()),
+        };
+        let sign = match self.letter {
+            'x' if self.alternative && number != 0 => "0x",
+            'X' if self.alternative && number != 0 => "0X",
+            'o' if self.alternative => "0",
+            'o' | 'x' | 'X' | 'u' => "",
+            _ => self.sign(number < 0),
+        };
+        self.fill(format!("{sign}{text}"), self.precision.is_none())
+    }
+
+    /// A number with decimals, as the letter wants it.
+    pub fn real(&self, number: f64) -> String {
+        let size = number.abs();
+        if let Some(text) = float::special(size) {
+            let text = text.trim_start_matches('-');
+            return self.fill(format!("{}{text}", self.sign(number < 0.0 || number.is_nan())), false);
+        }
+        let places = self.precision.unwrap_or(6);
+        let text = match self.letter {
+            'e' | 'E' => float::scientific(size, places),
+            'g' | 'G' => float::general(size, places, self.alternative),
+            _ => format!("{size:.places$}"),
+        };
+        let text = if self.letter.is_ascii_uppercase() { text.to_uppercase() } else { text };
+        self.fill(format!("{}{text}", self.sign(number.is_sign_negative())), true)
+    }
+
+    fn sign(&self, negative: bool) -> &'static str {
+        match () {
+            () if negative => "-",
+            () if self.plus => "+",
+            () if self.space => " ",
+            () => "",
+        }
+    }
+
+    fn fill(&self, text: String, zeros: bool) -> String {
+        let width = self.width;
+        if self.left {
+            return pad::left(&text, width);
+        }
+        if !(self.zero && zeros) {
+            return pad::right(&text, width);
+        }
+        let signs = usize::from(text.starts_with(['-', '+', ' ']));
+        let (sign, digits) = text.split_at(signs);
+        [sign, &pad::zeros(digits, width.saturating_sub(signs))].concat()
+    }
+}
+
+/// A time in a format that somebody gave.
+///
+/// # Errors
+/// What is said if there is no room for it.
+pub fn dated(ms: i64, format: &str) -> Result<String, String> {
+    match calendar::is_too_wide(format) {
+        true => Err(super::beyond(calendar::MAX_WIDTH, super::Limit::Columns)),
+        false => Ok(DateTime::from_millis(ms).format(format)),
+    }
+}
+
+/// What is said of a format whose first directive asks for more than there is room for.
+pub fn refusal_of(format: &str) -> Option<String> {
+    Directive::read(format.split_once('%')?.1, &mut || 0)?.0.refusal()
+}
+
+fn size(rest: &mut &str, star: &mut dyn FnMut() -> i64) -> i64 {
+    if let Some(after) = rest.strip_prefix('*') {
+        *rest = after;
+        return star();
+    }
+    let length = rest.bytes().take_while(u8::is_ascii_digit).count();
+    let (digits, after) = rest.split_at(length);
+    *rest = after;
+    if digits.is_empty() { 0 } else { digits.parse().unwrap_or(i64::MAX) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn as_c_does() {
+        let cases = [
+            ("5.2f", "3.14159", " 3.14"),
+            ("05d", "42", "00042"),
+            ("05d", "-42", "-0042"),
+            ("+d", "7", "+7"),
+            ("-4d|", "7", "7   "),
+            (".3d", "7", "007"),
+            ("x", "255", "ff"),
+            ("#X", "255", "0XFF"),
+            ("o", "8", "10"),
+            ("g", "0.5", "0.5"),
+            ("*d", "1", "  1"),
+            ("ld", "3", "3"),
+            ("99999999999999999999d", "3", &format!("{:>1000}", 3)),
+        ];
+        for (format, number, expected) in cases {
+            let (directive, _) = Directive::read(format, &mut || 3).unwrap();
+            let number: f64 = number.parse().unwrap();
+            let text = if directive.is_whole() { directive.whole(number as i128) } else { directive.real(number) };
+            assert_eq!(text, expected, "{format}");
+        }
+        let (directive, rest) = Directive::read("-5.2s|", &mut || 0).unwrap();
+        assert_eq!((directive.text("abc").as_str(), rest), ("ab   ", "|"));
+        assert_eq!(Directive::read("-5", &mut || 0), None);
+    }
+}

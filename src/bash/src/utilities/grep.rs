@@ -1,0 +1,332 @@
+//! `grep`. Serves pipelines; invariant: exit code 0 with a match, 1 without, 2 on trouble, as the original.
+
+use super::{
+    args::{self, Args},
+    filter::{Failure, Filter, Parsed},
+    io::Io,
+    regex::{Dialect, Flags, MatchScope, Regex},
+};
+use crate::lang::matches_glob;
+use std::{collections::VecDeque, ops::Range};
+
+const USAGE: &str = "Usage: grep [OPTION]... PATTERNS [FILE]...";
+
+/// The tool's settings and counts.
+#[derive(Clone, Debug)]
+pub struct Grep {
+    patterns: Vec<Regex>,
+    /// Patterns as typed.
+    texts: Vec<String>,
+    args: Args,
+    many: bool,
+    file: Option<String>,
+    number: u64,
+    /// Bytes before the line.
+    offset: u64,
+    counts: Vec<(Option<String>, u64)>,
+    matched: bool,
+    before: Context,
+    after: usize,
+    /// How many lines are still printed for the last match.
+    owed: usize,
+    /// Files as named; others were found in a directory.
+    asked: Vec<String>,
+    /// Whether a zero has come, which no text has, and whether that was told.
+    binary: bool,
+    binary_reported: bool,
+}
+
+/// Lines that are printed if the next one matches.
+#[derive(Clone, Debug, Default)]
+struct Context {
+    max: usize,
+    lines: VecDeque<(u64, u64, Vec<u8>)>,
+    /// The number of the last line printed, if any was: a gap after it is shown as `--`.
+    printed: Option<i64>,
+}
+
+/// Reads the arguments of `egrep`.
+pub fn egrep(args: &[String]) -> Parsed<Grep> {
+    grep(&[&["-E".to_owned()], args].concat())
+}
+
+/// Reads the arguments of `fgrep`.
+pub fn fgrep(args: &[String]) -> Parsed<Grep> {
+    grep(&[&["-F".to_owned()], args].concat())
+}
+
+/// Reads the arguments of `grep`.
+pub fn grep(args: &[String]) -> Parsed<Grep> {
+    let error = |message: String| Failure::new(2, message);
+    let args = super::args::number_option(args, 'C');
+    let usage = |message: String| error(message.replacen("\nTry ", &format!("\n{USAGE}\nTry "), 1));
+    let mut args = args::parse("grep", &args).map_err(usage)?;
+    let mut texts: Vec<String> = args.values('e').map(str::to_owned).collect();
+    if texts.is_empty() && !args.has('f') {
+        if args.operands.is_empty() {
+            return Err(error(format!("{USAGE}\nTry 'grep --help' for more information.")));
+        }
+        texts.push(args.operands.remove(0));
+    }
+    let lines = |letter| match args.value(letter).or(args.value('C')) {
+        None => Ok(0),
+        Some(text) => text.parse::<usize>().map_err(|_| error(format!("{text}: invalid context length argument"))),
+    };
+    let (before, after) = (lines('B')?, lines('A')?);
+    if args.value('m').is_some_and(|m| m.parse::<i64>().is_err()) {
+        return Err(error("invalid max count".to_owned()));
+    }
+    let files = std::mem::take(&mut args.operands);
+    let many = (files.len() > 1 || args.has('H')) && !args.has('h');
+    let grep = Grep {
+        patterns: Vec::new(),
+        texts,
+        args,
+        many,
+        file: None,
+        number: 0,
+        offset: 0,
+        counts: Vec::new(),
+        matched: false,
+        before: Context { max: before, ..Context::default() },
+        after,
+        owed: 0,
+        asked: files.clone(),
+        binary: false,
+        binary_reported: false,
+    };
+    Ok((grep, files))
+}
+
+impl Grep {
+    fn pattern(&self, text: &str) -> Result<Regex, String> {
+        let args = &self.args;
+        let flags = Flags { ignore_case: args.has('i') || args.has('y'), ..Flags::default() };
+        let whole = match (args.has('x'), args.has('w')) {
+            (true, _) => MatchScope::Line,
+            (false, true) => MatchScope::Word,
+            (false, false) => MatchScope::Part,
+        };
+        // Of several ways to read a pattern the last one named counts.
+        match args.letters().filter(|letter| "EFGP".contains(*letter)).last() {
+            Some('F') => Regex::literal(text, flags, whole),
+            Some('P') => Regex::whole(text, Dialect::Perl, flags, whole),
+            Some('E') => Regex::whole(text, Dialect::Extended, flags, whole),
+            _ => Regex::whole(text, Dialect::Basic, flags, whole),
+        }
+    }
+
+    /// The leftmost match from a place on, of several patterns the longest.
+    fn find(&self, line: &[u8], from: usize) -> Result<Option<Range<usize>>, String> {
+        let mut best: Option<Range<usize>> = None;
+        for pattern in &self.patterns {
+            let Some(found) = pattern.find(line, from)? else { continue };
+            let range = found.range();
+            let better = |best: &Range<usize>| (range.start, best.end) < (best.start, range.end);
+            if best.as_ref().is_none_or(better) {
+                best = Some(range);
+            }
+        }
+        Ok(best)
+    }
+
+    /// What stands before a line: `:` after the names of those that match, `-` after the others.
+    fn prefix(&self, number: u64, offset: u64, sign: char) -> String {
+        let after = if self.args.has('Z') { '\0' } else { sign };
+        let mut text = self.file.as_ref().filter(|_| self.many).map(|f| format!("{f}{after}")).unwrap_or_default();
+        if self.args.has('n') {
+            text += &format!("{number}{sign}");
+        }
+        if self.args.has('b') {
+            text += &format!("{offset}{sign}");
+        }
+        text
+    }
+
+    fn line(&self, io: &mut Io<'_, '_>, prefix: &str, line: &[u8]) {
+        io.write(&[prefix.as_bytes(), line, &[self.line_end()]].concat());
+    }
+
+    fn name(&self, io: &mut Io<'_, '_>, name: Option<&str>) {
+        let end = if self.args.has('Z') { "\0" } else { "\n" };
+        io.write(format!("{}{end}", name.unwrap_or("(standard input)")).as_bytes());
+    }
+
+    fn print(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Result<(), String> {
+        if !self.args.has('o') {
+            let mut before = std::mem::take(&mut self.before.lines);
+            let first = before.front().map_or(self.number, |(number, ..)| *number);
+            let has_context = self.before.max + self.after > 0;
+            if has_context && self.before.printed.is_some_and(|last| first as i64 > last + 1) {
+                io.line("--");
+            }
+            for (number, offset, line) in before.drain(..) {
+                self.line(io, &self.prefix(number, offset, '-'), &line);
+            }
+            self.before.printed = Some(self.number as i64);
+            self.owed = self.after;
+            self.line(io, &self.prefix(self.number, self.offset, ':'), line);
+            return Ok(());
+        }
+        let mut at = 0;
+        while let Some(range) = if self.args.has('v') { None } else { self.find(line, at)? } {
+            if !range.is_empty() {
+                let prefix = self.prefix(self.number, self.offset + range.start as u64, ':');
+                self.line(io, &prefix, &line[range.clone()]);
+            }
+            at = range.end + usize::from(range.is_empty());
+            if at > line.len() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// A line that does not match: it may stand near one that does.
+    fn pass(&mut self, io: &mut Io<'_, '_>, line: &[u8]) {
+        if self.args.has('c') || self.args.has('l') || self.args.has('L') || self.args.has('o') {
+            return;
+        }
+        if self.owed > 0 {
+            self.owed -= 1;
+            self.before.printed = Some(self.number as i64);
+            self.line(io, &self.prefix(self.number, self.offset, '-'), line);
+        } else if self.before.max > 0 {
+            self.before.lines.push_back((self.number, self.offset, line.to_vec()));
+            if self.before.lines.len() > self.before.max {
+                self.before.lines.pop_front();
+            }
+        }
+    }
+
+    fn limit(&self) -> Option<u64> {
+        self.args.value('m').and_then(|m| m.parse().ok())
+    }
+
+    fn look_at(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Result<Option<u8>, String> {
+        let count = self.counts.last().map_or(0, |(_, count)| *count);
+        let limit = self.limit();
+        if limit.is_some_and(|limit| count >= limit) {
+            // Only other files, or lines owed to the last match, are still of interest.
+            self.pass(io, line);
+            return Ok(None);
+        }
+        if self.find(line, 0)?.is_some() == self.args.has('v') {
+            self.pass(io, line);
+            return Ok(None);
+        }
+        self.matched = true;
+        if self.args.has('q') {
+            return Ok(Some(0));
+        }
+        if let Some((_, count)) = self.counts.last_mut() {
+            *count += 1;
+        }
+        let is_text = self.args.has('a') || self.args.has('z') || !self.binary;
+        let names = self.args.has('l') || self.args.has('L');
+        if self.args.has('l') {
+            if count == 0 {
+                self.name(io, self.file.as_deref());
+            }
+        } else if !is_text && !self.args.has('c') && !names {
+            // Nobody can read the rest of such a file: it is named once.
+            if !std::mem::replace(&mut self.binary_reported, true) {
+                io.error(format!("{}: binary file matches", self.file.as_deref().unwrap_or("(standard input)")));
+            }
+        } else if !self.args.has('c') && !names {
+            self.print(io, line)?;
+            let done = limit.is_some_and(|limit| count + 1 >= limit) && self.after == 0;
+            let alone = self.file.is_none() || (self.asked.len() == 1 && self.wants("").is_none());
+            return Ok((done && alone).then_some(0));
+        }
+        Ok(None)
+    }
+}
+
+impl Filter for Grep {
+    fn gives_back(&self) -> bool {
+        !self.args.has('q')
+    }
+
+    fn line_end(&self) -> u8 {
+        if self.args.has('z') { 0 } else { b'\n' }
+    }
+
+    fn first_files(&self) -> Vec<String> {
+        self.args.values('f').map(str::to_owned).collect()
+    }
+
+    fn prepare(&mut self, files: Vec<Option<Vec<u8>>>) -> Result<(), Failure> {
+        for (data, name) in files.into_iter().zip(self.args.values('f')) {
+            let data = data.ok_or_else(|| Failure::new(2, format!("{name}: No such file or directory")))?;
+            self.texts.extend(String::from_utf8_lossy(&data).lines().map(str::to_owned));
+        }
+        let texts = self.texts.iter().flat_map(|text| text.split('\n'));
+        let patterns: Result<Vec<Regex>, String> = texts.map(|text| self.pattern(text)).collect();
+        self.patterns = patterns.map_err(|message| Failure::new(2, message))?;
+        Ok(())
+    }
+
+    fn wants(&self, file: &str) -> Option<bool> {
+        let recursive = self.args.has('r') || self.args.has('R');
+        let name = file.rsplit('/').next().unwrap_or(file);
+        let fits = |glob: &str| matches_glob(&glob.chars().map(|c| (c, false)).collect::<Vec<_>>(), name);
+        let within = |glob: &str| {
+            let directories = file.rsplit_once('/').map_or("", |(above, _)| above).split('/');
+            let glob: Vec<_> = glob.chars().map(|c| (c, false)).collect();
+            directories.into_iter().any(|name| matches_glob(&glob, name))
+        };
+        let included = self.args.value('I').is_none() || self.args.values('I').any(fits);
+        recursive.then(|| included && !self.args.values('X').any(fits) && !self.args.values('D').any(within))
+    }
+
+    fn is_silent(&self) -> bool {
+        self.args.has('s')
+    }
+
+    fn piece(&mut self, data: &[u8]) {
+        self.binary |= data.contains(&0);
+    }
+
+    fn file(&mut self, _: &mut Io<'_, '_>, name: &str) {
+        self.file = Some(name.to_owned());
+        (self.binary, self.binary_reported) = (false, false);
+        // With -r files are found in directories, which may be many.
+        self.many |= !self.asked.iter().any(|asked| asked == name) && !self.args.has('h');
+        (self.number, self.offset, self.owed) = (0, 0, 0);
+        self.before.lines.clear();
+        // A gap between two files is one, too.
+        self.before.printed = self.before.printed.map(|_| -1);
+        self.counts.push((self.file.clone(), 0));
+    }
+
+    fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
+        self.number += 1;
+        if self.counts.is_empty() {
+            self.counts.push((None, 0));
+        }
+        let done = self.look_at(io, line).unwrap_or_else(|message| {
+            io.error(message);
+            Some(2)
+        });
+        self.offset += line.len() as u64 + 1;
+        done
+    }
+
+    fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
+        if self.counts.is_empty() {
+            self.counts.push((None, 0));
+        }
+        for (file, count) in &self.counts {
+            if self.args.has('L') && *count == 0 {
+                self.name(io, file.as_deref());
+            } else if self.args.has('c') && !self.args.has('l') && !self.args.has('L') && !self.args.has('q') {
+                match file.as_ref().filter(|_| self.many) {
+                    Some(file) => io.line(format!("{file}:{count}")),
+                    None => io.line(count.to_string()),
+                }
+            }
+        }
+        u8::from(!self.matched)
+    }
+}

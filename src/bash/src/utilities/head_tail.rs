@@ -1,0 +1,264 @@
+//! `head` and `tail`. Serves pipelines; invariant: `head` ends as soon as it has enough, so that its writer learns of it.
+
+use super::{
+    args::{self, marked, number_option},
+    filter::{self, Failure, Filter, Parsed},
+    io::Io,
+};
+use ottla_command::program::{Invocation, Program};
+use std::collections::VecDeque;
+
+/// `head`: the first lines, or all but the last.
+#[derive(Clone, Debug)]
+pub struct Head {
+    lines: u64,
+    left: u64,
+    /// `-n -N`: lines that are held back, for they may be among the last.
+    held: Option<VecDeque<Vec<u8>>>,
+    many: bool,
+    /// Nothing comes behind this file.
+    alone: bool,
+    zeros: bool,
+    files: u32,
+}
+
+fn count(text: &str, what: &str) -> Result<u64, Failure> {
+    let (digits, unit) = match text.char_indices().last() {
+        Some((at, 'k' | 'K')) => (&text[..at], 1024),
+        Some((at, 'M')) => (&text[..at], 1024 * 1024),
+        _ => (text, 1),
+    };
+    let digits = digits.strip_prefix(['-', '+']).unwrap_or(digits);
+    let number = digits.parse::<u64>().ok().and_then(|n| n.checked_mul(unit));
+    number.ok_or_else(|| Failure::new(1, format!("invalid number of {what}: {}", marked(text))))
+}
+
+/// Reads the arguments of `head`.
+pub fn head(args: &[String]) -> Parsed<Head> {
+    let args = args::parse("head", &number_option(args, 'n')).map_err(|m| Failure::new(1, m))?;
+    let text = args.value('n').unwrap_or("10");
+    let lines = count(text, "lines")?;
+    let many = (args.operands.len() > 1 || args.has('v')) && !args.has('q');
+    let held = text.starts_with('-').then(VecDeque::new);
+    let (alone, zeros) = (args.operands.len() < 2, args.has('z'));
+    Ok((Head { lines, left: lines, held, many, alone, zeros, files: 0 }, args.operands))
+}
+
+fn title(io: &mut Io<'_, '_>, files: &mut u32, name: &str) {
+    if *files > 0 {
+        io.line("");
+    }
+    *files += 1;
+    io.line(format!("==> {name} <=="));
+}
+
+impl Filter for Head {
+    const ENDS: bool = true;
+
+    fn gives_back(&self) -> bool {
+        true
+    }
+
+    fn line_end(&self) -> u8 {
+        if self.zeros { 0 } else { b'\n' }
+    }
+
+    fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
+        self.left = self.lines;
+        self.held.iter_mut().for_each(VecDeque::clear);
+        if self.many {
+            title(io, &mut self.files, name);
+        }
+    }
+
+    fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
+        if let Some(held) = &mut self.held {
+            held.push_back(line.to_vec());
+            if held.len() as u64 > self.lines {
+                io.write(&held.pop_front().unwrap_or_default());
+            }
+            return None;
+        }
+        if self.left > 0 {
+            self.left -= 1;
+            io.write(line);
+        }
+        (self.left == 0 && self.alone).then_some(0)
+    }
+
+    fn end(&mut self, _: &mut Io<'_, '_>) -> u8 {
+        0
+    }
+}
+
+/// `head -c` and `tail -c`: the first or the last bytes.
+#[derive(Clone, Debug)]
+pub struct Bytes {
+    left: usize,
+    last: Option<VecDeque<u8>>,
+    /// `tail -c +N`: skip so many.
+    skip: Option<usize>,
+    /// `head -c -N`: so many are held back.
+    held: Option<usize>,
+    many: bool,
+    alone: bool,
+    files: u32,
+    max: usize,
+}
+
+/// Whether it is asked for bytes rather than lines.
+fn wants_bytes(invocation: &Invocation) -> bool {
+    invocation.args.iter().any(|arg| arg.starts_with("-c") || arg.starts_with("--bytes"))
+}
+
+/// The program `head`.
+pub fn start_head(name: &'static str, invocation: &Invocation) -> Program {
+    match wants_bytes(invocation) {
+        true => filter::start(name, head_bytes, invocation),
+        false => filter::start(name, head, invocation),
+    }
+}
+
+/// The program `tail`.
+pub fn start_tail(name: &'static str, invocation: &Invocation) -> Program {
+    match wants_bytes(invocation) {
+        true => filter::start(name, tail_bytes, invocation),
+        false => filter::start(name, tail, invocation),
+    }
+}
+
+/// Reads the arguments of `head -c`.
+pub fn head_bytes(args: &[String]) -> Parsed<Bytes> {
+    let args = args::parse("head", args).map_err(|m| Failure::new(1, m))?;
+    let text = args.value('c').unwrap_or_default();
+    let left = usize::try_from(count(text, "bytes")?).unwrap_or(usize::MAX);
+    let held = text.starts_with('-').then_some(left);
+    let (many, alone) = ((args.operands.len() > 1 || args.has('v')) && !args.has('q'), args.operands.len() < 2);
+    let last = held.map(|_| VecDeque::new());
+    Ok((Bytes { left, last, skip: None, held, many, alone, files: 0, max: left }, args.operands))
+}
+
+/// Reads the arguments of `tail -c`.
+pub fn tail_bytes(args: &[String]) -> Parsed<Bytes> {
+    let args = args::parse("tail", args).map_err(|m| Failure::new(1, m))?;
+    let text = args.value('c').unwrap_or_default();
+    let left = usize::try_from(count(text, "bytes")?).unwrap_or(usize::MAX);
+    let skip = text.starts_with('+').then(|| left.saturating_sub(1));
+    let (many, alone) = (args.operands.len() > 1 && !args.has('q'), args.operands.len() < 2);
+    let last = Some(VecDeque::new());
+    Ok((Bytes { left, last, skip, held: None, many, alone, files: 0, max: left }, args.operands))
+}
+
+impl Filter for Bytes {
+    const RAW: bool = true;
+
+    fn gives_back(&self) -> bool {
+        true
+    }
+
+    fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
+        self.end(io);
+        self.left = self.max;
+        if self.many {
+            title(io, &mut self.files, name);
+        }
+    }
+
+    fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
+        if let Some(skip) = &mut self.skip {
+            let passed = data.len().min(*skip);
+            *skip -= passed;
+            io.write(&data[passed..]);
+            return None;
+        }
+        if let Some(last) = &mut self.last {
+            last.extend(data);
+            let over = last.drain(..last.len().saturating_sub(self.left));
+            if self.held.is_some() {
+                io.write(&over.collect::<Vec<u8>>());
+            }
+            return None;
+        }
+        let (now, rest) = data.split_at(data.len().min(self.left));
+        self.left -= now.len();
+        io.write(now);
+        io.unused = rest.to_vec();
+        (self.left == 0 && self.alone).then_some(0)
+    }
+
+    fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
+        if let Some(last) = &mut self.last {
+            let kept: Vec<u8> = last.drain(..).collect();
+            if self.held.is_none() && self.skip.is_none() {
+                io.write(&kept);
+            }
+        }
+        0
+    }
+}
+
+/// `tail`: the last lines, or those from one on.
+#[derive(Clone, Debug)]
+pub struct Tail {
+    /// `-n +N`: skip so many.
+    skip: Option<u64>,
+    left: Option<u64>,
+    keep: usize,
+    kept: VecDeque<Vec<u8>>,
+    follow: bool,
+    many: bool,
+    files: u32,
+}
+
+/// Reads the arguments of `tail`.
+pub fn tail(args: &[String]) -> Parsed<Tail> {
+    // `tail +5` is `tail -n +5`.
+    let from = args.first().filter(|a| a.len() > 1 && a.starts_with('+') && a[1..].bytes().all(|b| b.is_ascii_digit()));
+    let args = &match from {
+        Some(from) => [&[format!("-n{from}")], &args[1..]].concat(),
+        None => args.to_vec(),
+    };
+    let args = args::parse("tail", &number_option(args, 'n')).map_err(|m| Failure::new(1, m))?;
+    let text = args.value('n').unwrap_or("10");
+    let number = count(text, "lines")?;
+    let skip = text.starts_with('+').then(|| number.saturating_sub(1));
+    let keep = usize::try_from(number).unwrap_or(usize::MAX);
+    let follow = args.has('f') || args.has('F');
+    let many = args.operands.len() > 1 && !args.has('q');
+    Ok((Tail { skip, left: skip, keep, kept: VecDeque::new(), follow, many, files: 0 }, args.operands))
+}
+
+impl Filter for Tail {
+    const ENDS: bool = true;
+
+    fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
+        self.end(io);
+        self.left = self.skip;
+        if self.many {
+            title(io, &mut self.files, name);
+        }
+    }
+
+    fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
+        match &mut self.left {
+            Some(0) => io.write(line),
+            Some(left) => *left -= 1,
+            None => {
+                self.kept.push_back(line.to_vec());
+                if self.kept.len() > self.keep {
+                    self.kept.pop_front();
+                }
+            }
+        }
+        None
+    }
+
+    fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
+        self.kept.drain(..).for_each(|line| io.write(&line));
+        0
+    }
+
+    fn follow_ms(&self) -> Option<u64> {
+        self.follow.then_some(200)
+    }
+}

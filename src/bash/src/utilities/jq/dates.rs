@@ -1,0 +1,159 @@
+//! Dates in `jq`: seconds since 1970, and lists of year, month, day, hour, minute, second, day of the week and of the year. Serves its functions;
+//! invariant: everything is UTC, as the lab is.
+
+use super::{json::Json, run::Stop};
+use ottla_command::calendar::{DAYS, DateTime, MONTHS};
+
+type Result<T> = std::result::Result<T, Stop>;
+
+/// `gmtime`
+///
+/// # Errors
+/// It is no number.
+pub fn broken_down(value: &Json) -> Result<Json> {
+    let Json::Number(seconds) = value else { return Err("gmtime() requires numeric inputs".into()) };
+    let whole = seconds.floor();
+    let date = DateTime::from_millis((whole as i64).saturating_mul(1000));
+    Ok(list(date, f64::from(date.second) + (seconds - whole)))
+}
+
+fn list(date: DateTime, second: f64) -> Json {
+    let whole = [date.month - 1, date.day, date.hour, date.minute].map(f64::from);
+    let rest = [second, f64::from(date.weekday), date.day_of_year() as f64 - 1.0];
+    Json::Array([date.year as f64].into_iter().chain(whole).chain(rest).map(Json::Number).collect())
+}
+
+/// `mktime`
+///
+/// # Errors
+/// It is no such list.
+pub fn seconds(value: &Json) -> Result<i64> {
+    let Json::Array(parts) = value else { return Err("mktime requires array inputs".into()) };
+    let number = |at: usize| match parts.get(at) {
+        Some(Json::Number(number)) => Ok(*number as i64),
+        _ => Err(Stop::from("mktime requires parsed datetime inputs")),
+    };
+    let (year, month, day) = (number(0)?, number(1)?.saturating_add(1), number(2)?);
+    Ok(DateTime::seconds_of([year, month, day, number(3)?, number(4)?, number(5)?]))
+}
+
+/// `strftime`
+///
+/// # Errors
+/// It is no date, or the format no text.
+pub fn shown(value: &Json, format: &Json, name: &str) -> Result<Json> {
+    let seconds = match value {
+        Json::Number(seconds) => seconds.floor() as i64,
+        Json::Array(_) => seconds(value)?,
+        _ => return Err(format!("{name}/1 requires parsed datetime inputs").into()),
+    };
+    let Json::Text(format) = format else { return Err(format!("{name}/1 requires a string format").into()) };
+    Ok(Json::Text(crate::utilities::format::dated(seconds.saturating_mul(1000), format)?))
+}
+
+/// What `strptime` has read so far.
+#[derive(Default)]
+struct Parts {
+    /// Year, month, day, hour, minute, second.
+    date: [i64; 6],
+    afternoon: bool,
+    seconds: Option<i64>,
+}
+
+/// A number of at most so many digits, and what stands behind it.
+fn number(text: &str, max: usize) -> Option<(i64, &str)> {
+    let text = text.trim_start();
+    let end = text.bytes().take(max).take_while(u8::is_ascii_digit).count();
+    Some((text[..end].parse().ok()?, &text[end..]))
+}
+
+/// A name, of which three letters are enough, by its place in a list.
+fn name<'t>(text: &'t str, names: &[&str]) -> Option<(i64, &'t str)> {
+    let fits = |name: &str| text.get(..name.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(name));
+    let at = names.iter().position(|name| fits(&name[..3]))?;
+    let length = if fits(names[at]) { names[at].len() } else { 3 };
+    Some((at as i64, &text[length..]))
+}
+
+impl Parts {
+    fn read<'t>(&mut self, mut text: &'t str, format: &str) -> Option<&'t str> {
+        let mut letters = format.chars();
+        while let Some(c) = letters.next() {
+            if c.is_whitespace() {
+                text = text.trim_start();
+                continue;
+            }
+            if c != '%' {
+                text = text.strip_prefix(c)?;
+                continue;
+            }
+            let letter = letters.next()?;
+            let field = "YmdHMS".find(match letter {
+                'e' => 'd',
+                'I' | 'k' | 'l' => 'H',
+                other => other,
+            });
+            text = match letter {
+                _ if field.is_some() => {
+                    let (number, rest) = number(text, if letter == 'Y' { 4 } else { 2 })?;
+                    self.date[field?] = number;
+                    rest
+                }
+                'y' => {
+                    let (number, rest) = number(text, 2)?;
+                    self.date[0] = number + if number < 69 { 2000 } else { 1900 };
+                    rest
+                }
+                'b' | 'B' | 'h' => {
+                    let (month, rest) = name(text, &MONTHS)?;
+                    self.date[1] = month + 1;
+                    rest
+                }
+                'a' | 'A' => name(text, &DAYS)?.1,
+                'p' => {
+                    self.afternoon = text.get(..2)?.eq_ignore_ascii_case("pm");
+                    &text[2..]
+                }
+                's' => {
+                    let (seconds, rest) = number(text, 18)?;
+                    self.seconds = Some(seconds);
+                    rest
+                }
+                'j' => number(text, 3)?.1,
+                'F' => self.read(text, "%Y-%m-%d")?,
+                'T' => self.read(text, "%H:%M:%S")?,
+                'R' => self.read(text, "%H:%M")?,
+                'D' => self.read(text, "%m/%d/%y")?,
+                'Z' => text.trim_start_matches(|c: char| c.is_ascii_alphabetic()),
+                'z' => {
+                    let rest = text.trim_start().strip_prefix(['+', '-', 'Z'])?;
+                    rest.trim_start_matches(|c: char| c.is_ascii_digit() || c == ':')
+                }
+                'n' | 't' => text.trim_start(),
+                '%' => text.strip_prefix('%')?,
+                _ => return None,
+            };
+        }
+        Some(text)
+    }
+}
+
+/// `strptime`
+///
+/// # Errors
+/// The text is not as the format says.
+pub fn read(value: &Json, format: &Json) -> Result<Json> {
+    let (Json::Text(text), Json::Text(format)) = (value, format) else {
+        return Err("strptime/1 requires string inputs and arguments".into());
+    };
+    let mut parts = Parts { date: [1900, 1, 1, 0, 0, 0], ..Parts::default() };
+    if parts.read(text, format) != Some("") {
+        return Err(format!("date \"{text}\" does not match format \"{format}\"").into());
+    }
+    if parts.afternoon {
+        parts.date[3] = parts.date[3] % 12 + 12;
+    }
+    let seconds = parts.seconds.unwrap_or_else(|| DateTime::seconds_of(parts.date));
+    let date = DateTime::from_millis(seconds.saturating_mul(1000));
+    Ok(list(date, f64::from(date.second)))
+}

@@ -1,0 +1,679 @@
+//! The functions of `jq` that are not written in jq, and its operators. Serves its interpreter; invariant: errors say what jq says, with the value
+//! shortened as there.
+
+use super::{
+    dates,
+    json::Json,
+    matching, paths,
+    reader::Reader,
+    run::{Done, Item, Names, Out, Place, Run, Stop},
+    tree::Filter,
+};
+use crate::{messages::msg, utilities::math};
+use std::cmp::Ordering;
+
+/// Functions that take filters, with how many.
+const WITH_FILTERS: &[(&str, usize)] = &[
+    ("empty", 0),
+    ("error", 1),
+    ("getpath", 1),
+    ("group_by", 1),
+    ("input", 0),
+    ("inputs", 0),
+    ("limit", 2),
+    ("max_by", 1),
+    ("min_by", 1),
+    ("path", 1),
+    ("range", 2),
+    ("range", 3),
+    ("recurse", 1),
+    ("sort_by", 1),
+    ("sub", 3),
+    ("unique_by", 1),
+    ("until", 2),
+    ("while", 2),
+];
+/// Functions of values, with how many they take beside the input.
+const OF_VALUES: &[(&str, usize)] = &[
+    ("ascii_downcase", 0),
+    ("ascii_upcase", 0),
+    ("atan", 0),
+    ("atan2", 2),
+    ("ceil", 0),
+    ("contains", 1),
+    ("cos", 0),
+    ("debug", 0),
+    ("delpaths", 1),
+    ("endswith", 1),
+    ("exp", 0),
+    ("exp10", 0),
+    ("exp2", 0),
+    ("explode", 0),
+    ("fabs", 0),
+    ("flatten", 1),
+    ("floor", 0),
+    ("fromjson", 0),
+    ("gmtime", 0),
+    ("halt", 0),
+    ("halt_error", 1),
+    ("has", 1),
+    ("implode", 0),
+    ("indices", 1),
+    ("infinite", 0),
+    ("input_filename", 0),
+    ("input_line_number", 0),
+    ("isinfinite", 0),
+    ("isnan", 0),
+    ("isnormal", 0),
+    ("join", 1),
+    ("keys", 0),
+    ("keys_unsorted", 0),
+    ("length", 0),
+    ("log", 0),
+    ("log10", 0),
+    ("log2", 0),
+    ("localtime", 0),
+    ("ltrim", 0),
+    ("ltrimstr", 1),
+    ("match", 2),
+    ("mktime", 0),
+    ("nan", 0),
+    ("not", 0),
+    ("now", 0),
+    ("pow", 2),
+    ("reverse", 0),
+    ("round", 0),
+    ("rtrim", 0),
+    ("rtrimstr", 1),
+    ("setpath", 2),
+    ("sin", 0),
+    ("split", 1),
+    ("sqrt", 0),
+    ("startswith", 1),
+    ("stderr", 0),
+    ("strflocaltime", 1),
+    ("strftime", 1),
+    ("strptime", 1),
+    ("test", 2),
+    ("tojson", 0),
+    ("tonumber", 0),
+    ("tostream", 0),
+    ("tostring", 0),
+    ("trim", 0),
+    ("trunc", 0),
+    ("type", 0),
+    ("utf8bytelength", 0),
+];
+
+type Result<T> = std::result::Result<T, Stop>;
+
+/// Whether there is a function of this name that takes so many arguments.
+pub fn exists(name: &str, arguments: usize) -> bool {
+    WITH_FILTERS.contains(&(name, arguments)) || OF_VALUES.contains(&(name, arguments))
+}
+
+fn error<T>(message: String) -> Result<T> {
+    Err(Stop::from(message))
+}
+
+fn cannot<T>(a: &Json, b: &Json, what: &str) -> Result<T> {
+    error(format!("{} and {} cannot be {what}", a.named(), b.named()))
+}
+
+/// Comparisons and sums.
+///
+/// # Errors
+/// The values can't be joined so.
+pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
+    let order = |holds: fn(Ordering) -> bool| Ok(Json::Bool(holds(left.order(right))));
+    match (operator, left, right) {
+        ("==", ..) => order(Ordering::is_eq),
+        ("!=", ..) => order(Ordering::is_ne),
+        ("<", ..) => order(Ordering::is_lt),
+        ("<=", ..) => order(Ordering::is_le),
+        (">", ..) => order(Ordering::is_gt),
+        (">=", ..) => order(Ordering::is_ge),
+        ("+", Json::Null, other) | ("+", other, Json::Null) => Ok(other.clone()),
+        ("/", Json::Number(_), Json::Number(0.0)) => cannot(left, right, "divided because the divisor is zero"),
+        ("%", Json::Number(a), Json::Number(b)) => match (*a as i64, *b as i64) {
+            (_, 0) => cannot(left, right, "divided (remainder) because the divisor is zero"),
+            (a, b) => Ok(Json::Number(a.wrapping_rem(b) as f64)),
+        },
+        ("+", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a + b)),
+        ("-", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a - b)),
+        ("*", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a * b)),
+        ("/", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a / b)),
+        ("+", Json::Text(a), Json::Text(b)) => Ok(Json::Text(format!("{a}{b}"))),
+        ("+", Json::Array(a), Json::Array(b)) => Ok(Json::Array([a.as_slice(), b].concat())),
+        ("+", Json::Object(a), Json::Object(b)) => {
+            let mut sum = a.clone();
+            sum.extend(b.clone());
+            Ok(Json::Object(sum))
+        }
+        ("-", Json::Array(a), Json::Array(b)) => {
+            let kept = |value: &&Json| !b.iter().any(|other| other.order(value).is_eq());
+            Ok(Json::Array(a.iter().filter(kept).cloned().collect()))
+        }
+        ("*", Json::Text(text), Json::Number(times)) | ("*", Json::Number(times), Json::Text(text)) => {
+            let times = times.ceil();
+            match times * text.len() as f64 {
+                _ if times <= 0.0 => Ok(Json::Null),
+                size if size > 1e7 => Err(Stop::Over(msg!(unsupported_jq_string))),
+                _ => Ok(Json::Text(text.repeat(times as usize))),
+            }
+        }
+        ("*", Json::Object(a), Json::Object(b)) => {
+            let mut merged = a.clone();
+            for (key, new) in b {
+                let new = match (merged.get(key), new) {
+                    (Some(old @ Json::Object(_)), Json::Object(_)) => binary("*", old, new)?,
+                    _ => new.clone(),
+                };
+                merged.insert(key.clone(), new);
+            }
+            Ok(Json::Object(merged))
+        }
+        ("/", Json::Text(a), Json::Text(b)) => Ok(split(a, b)),
+        ("+", ..) => cannot(left, right, "added"),
+        ("-", ..) => cannot(left, right, "subtracted"),
+        ("*", ..) => cannot(left, right, "multiplied"),
+        _ => cannot(left, right, "divided"),
+    }
+}
+
+fn split(text: &str, separator: &str) -> Json {
+    let parts: Vec<&str> = match (text, separator) {
+        ("", _) => Vec::new(),
+        (text, "") => text.split("").filter(|c| !c.is_empty()).collect(),
+        (text, separator) => text.split(separator).collect(),
+    };
+    Json::Array(parts.into_iter().map(Json::from).collect())
+}
+
+/// Where a row of values stands in another.
+pub fn places_of(values: &[Json], part: &[Json]) -> Json {
+    if part.is_empty() {
+        return Json::Null;
+    }
+    let same = |window: &[Json]| window.iter().zip(part).all(|(a, b)| a.order(b).is_eq());
+    let places = values.windows(part.len()).enumerate().filter(|(_, window)| same(window));
+    Json::Array(places.map(|(at, _)| Json::from(at)).collect())
+}
+
+/// Calls a function.
+///
+/// # Errors
+/// The value does not fit it, or whoever gets the results has enough.
+pub fn call<'p>(
+    run: &mut Run<'p>,
+    name: &str,
+    arguments: &'p [Filter],
+    names: &Names<'p>,
+    input: Item,
+    out: Out<'_, 'p>,
+) -> Done {
+    match (name, arguments) {
+        ("empty", _) => Ok(()),
+        ("error", [message]) => match run.all(message, names, &input.value)?.into_iter().next() {
+            Some(message) => Err(Stop::Error(message)),
+            None => Ok(()),
+        },
+        ("path", [filter]) => {
+            let paths = paths::paths(run, filter, names, &input.value)?;
+            paths.into_iter().try_for_each(|path| out(run, input.made(Json::Array(path))))
+        }
+        ("getpath", [path]) => getpath(run, path, names, input, out),
+        ("limit", [count, filter]) => limit(run, (count, filter), names, input, out),
+        ("recurse" | "while" | "until", _) => rounds(run, name, arguments, names, input, out),
+        ("range", [from, to, by @ ..]) => range(run, (from, to, by.first()), names, input, out),
+        ("input", _) => match run.input() {
+            Some(value) => out(run, input.made(value)),
+            None => Err("break".into()),
+        },
+        ("inputs", _) => {
+            while let Some(value) = run.input() {
+                out(run, input.made(value))?;
+            }
+            Ok(())
+        }
+        ("sub", [pattern, new, flags]) => {
+            let (patterns, flags) = (run.all(pattern, names, &input.value)?, run.all(flags, names, &input.value)?);
+            for (pattern, flags) in patterns.iter().flat_map(|p| flags.iter().map(move |f| (p, f))) {
+                for text in matching::replaced(run, &input.value, (pattern, flags), new, names)? {
+                    out(run, input.made(text))?;
+                }
+            }
+            Ok(())
+        }
+        ("sort_by" | "group_by" | "unique_by" | "min_by" | "max_by", [key]) => {
+            let value = by_key(run, name, key, names, &input.value)?;
+            out(run, input.made(value))
+        }
+        _ => with_values(run, name, arguments, names, input, out),
+    }
+}
+
+/// A function of values, for every result of one argument with every result of the others; the last goes round most slowly.
+fn with_values<'p>(
+    run: &mut Run<'p>,
+    name: &str,
+    arguments: &'p [Filter],
+    names: &Names<'p>,
+    input: Item,
+    out: Out<'_, 'p>,
+) -> Done {
+    let mut rows = vec![Vec::new()];
+    for argument in arguments.iter().rev() {
+        let values = run.all(argument, names, &input.value)?;
+        let with = |row: &Vec<Json>| values.iter().map(|v| [std::slice::from_ref(v), row].concat()).collect::<Vec<_>>();
+        rows = rows.iter().flat_map(with).collect();
+    }
+    for row in rows {
+        run.charge(input.value.size())?;
+        match (name, of_values(run, name, &input.value, &row)?) {
+            // These give one result after the other.
+            ("match" | "tostream", Json::Array(all)) => {
+                all.into_iter().try_for_each(|value| out(run, input.made(value)))?;
+            }
+            (_, value) => out(run, input.made(value))?,
+        }
+    }
+    Ok(())
+}
+
+fn getpath<'p>(run: &mut Run<'p>, path: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+    for path in run.all(path, names, &input.value)? {
+        let Json::Array(path) = path else { return Err("Path must be specified as an array".into()) };
+        let value = paths::get(&input.value, &path)?;
+        let place = match &input.place {
+            Place::At(above) => Place::At([above.as_slice(), &path].concat()),
+            other => other.clone(),
+        };
+        out(run, Item { value, place })?;
+    }
+    Ok(())
+}
+
+fn limit<'p>(
+    run: &mut Run<'p>,
+    (count, filter): (&'p Filter, &'p Filter),
+    names: &Names<'p>,
+    input: Item,
+    out: Out<'_, 'p>,
+) -> Done {
+    for count in run.all(count, names, &input.value)? {
+        let Json::Number(mut left) = count else { return Err("Invalid arguments".into()) };
+        if left < 1.0 {
+            continue;
+        }
+        let label = run.label();
+        let done = run.run(filter, names, input.clone(), &mut |run, item| {
+            left -= 1.0;
+            out(run, item)?;
+            if left < 1.0 { Err(Stop::Break(label)) } else { Ok(()) }
+        });
+        match done {
+            Err(Stop::Break(id)) if id == label => {}
+            done => done?,
+        }
+    }
+    Ok(())
+}
+
+fn range<'p>(
+    run: &mut Run<'p>,
+    (from, to, by): (&'p Filter, &'p Filter, Option<&'p Filter>),
+    names: &Names<'p>,
+    input: Item,
+    out: Out<'_, 'p>,
+) -> Done {
+    let numbers = |run: &mut Run<'p>, filter| {
+        let values = run.all(filter, names, &input.value)?.into_iter();
+        let number = |value| match value {
+            Json::Number(number) => Ok(number),
+            _ => Err(Stop::from("Range bounds must be numeric")),
+        };
+        values.map(number).collect::<Result<Vec<f64>>>()
+    };
+    let (from, to) = (numbers(run, from)?, numbers(run, to)?);
+    let by = by.map_or(Ok(vec![1.0]), |by| numbers(run, by))?;
+    for (from, to) in from.iter().flat_map(|from| to.iter().map(move |to| (*from, *to))) {
+        for by in &by {
+            let mut at = from;
+            while (*by > 0.0 && at < to) || (*by < 0.0 && at > to) {
+                run.charge(0)?;
+                out(run, input.made(Json::Number(at)))?;
+                at += by;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// `recurse(f)`, `while(c; f)`, `until(c; f)`: the same again with each result.
+fn rounds<'p>(
+    run: &mut Run<'p>,
+    name: &str,
+    arguments: &'p [Filter],
+    names: &Names<'p>,
+    input: Item,
+    out: Out<'_, 'p>,
+) -> Done {
+    let mut waiting = vec![input];
+    while let Some(item) = waiting.pop() {
+        run.charge(0)?;
+        let (condition, next) = match arguments {
+            [condition, next] => (run.all(condition, names, &item.value)?.pop().is_some_and(|v| v.is_true()), next),
+            [next, ..] => (true, next),
+            [] => return Ok(()),
+        };
+        match (name, condition) {
+            ("until", true) => {
+                out(run, item)?;
+                continue;
+            }
+            ("while", false) => continue,
+            ("until", false) => {}
+            _ => out(run, item.clone())?,
+        }
+        let mut found = Vec::new();
+        run.run(next, names, item, &mut |run, item| {
+            run.charge(item.value.size())?;
+            found.push(item);
+            Ok(())
+        })?;
+        waiting.extend(found.into_iter().rev());
+    }
+    Ok(())
+}
+
+fn by_key<'p>(run: &mut Run<'p>, name: &str, key: &'p Filter, names: &Names<'p>, input: &Json) -> Result<Json> {
+    let what = if name == "group_by" { "grouped" } else { "sorted" };
+    let Json::Array(values) = input else {
+        return error(format!("{} cannot be {what}, as it is not an array", input.named()));
+    };
+    let mut keyed = Vec::new();
+    for value in values {
+        keyed.push((Json::Array(run.all(key, names, value)?), value.clone()));
+    }
+    keyed.sort_by(|(a, _), (b, _)| a.order(b));
+    let mut groups: Vec<(Json, Vec<Json>)> = Vec::new();
+    for (key, value) in keyed {
+        match groups.last_mut() {
+            Some((last, group)) if last.order(&key).is_eq() => group.push(value),
+            _ => groups.push((key, vec![value])),
+        }
+    }
+    let groups = groups.into_iter().map(|(_, group)| group);
+    Ok(match name {
+        "group_by" => Json::Array(groups.map(Json::Array).collect()),
+        "unique_by" => Json::Array(groups.filter_map(|group| group.into_iter().next()).collect()),
+        "sort_by" => Json::Array(groups.flatten().collect()),
+        "min_by" => groups.flatten().next().unwrap_or(Json::Null),
+        _ => groups.flatten().last().unwrap_or(Json::Null),
+    })
+}
+
+fn contains(value: &Json, part: &Json) -> Result<bool> {
+    Ok(match (value, part) {
+        (Json::Text(text), Json::Text(part)) => text.contains(part.as_str()),
+        (Json::Array(values), Json::Array(parts)) => {
+            parts.iter().all(|part| values.iter().any(|value| contains(value, part).unwrap_or(false)))
+        }
+        (Json::Object(object), Json::Object(parts)) => {
+            parts.iter().all(|(key, part)| object.get(key).is_some_and(|value| contains(value, part).unwrap_or(false)))
+        }
+        (a, b) if a.kind() == b.kind() => a.order(b).is_eq(),
+        (a, b) => return error(format!("{} and {} cannot have their containment checked", a.named(), b.named())),
+    })
+}
+
+fn flat(values: &[Json], depth: f64) -> Vec<Json> {
+    let part = |value: &Json| match value {
+        Json::Array(inner) if depth > 0.0 => flat(inner, depth - 1.0),
+        other => vec![other.clone()],
+    };
+    values.iter().flat_map(part).collect()
+}
+
+/// What `tostream` gives: each leaf with its path, and where something ends.
+fn events(value: &Json, path: &[Json], all: &mut Vec<Json>) {
+    let parts: Vec<(Json, &Json)> = match value {
+        Json::Array(values) => values.iter().enumerate().map(|(at, value)| (Json::from(at), value)).collect(),
+        Json::Object(object) => object.iter().map(|(key, value)| (Json::Text(key.clone()), value)).collect(),
+        _ => Vec::new(),
+    };
+    if parts.is_empty() {
+        return all.push(Json::Array(vec![Json::Array(path.to_vec()), value.clone()]));
+    }
+    for (key, part) in &parts {
+        events(part, &[path, std::slice::from_ref(key)].concat(), all);
+    }
+    let last = parts.last().map(|(key, _)| key.clone());
+    all.push(Json::Array(vec![Json::Array(path.iter().cloned().chain(last).collect())]));
+}
+
+/// A value as the events of a stream.
+pub fn stream(value: &Json) -> Vec<Json> {
+    let mut all = Vec::new();
+    events(value, &[], &mut all);
+    all
+}
+
+fn round(number: f64) -> f64 {
+    number.trunc() + if number.fract().abs() >= 0.5 { number.signum() } else { 0.0 }
+}
+
+fn parsed(text: &str) -> Result<Json> {
+    let values = Reader::all(text).map_err(|why| Stop::from(format!("{why} (while parsing '{text}')")))?;
+    Ok(values.into_iter().next().unwrap_or(Json::Null))
+}
+
+/// Functions of numbers.
+fn of_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
+    Ok(Json::Number(match (name, arguments) {
+        ("floor", _) => number.floor(),
+        ("ceil", _) => number.ceil(),
+        ("round", _) => round(number),
+        ("trunc", _) => number.trunc(),
+        ("fabs" | "length", _) => number.abs(),
+        ("sqrt", _) => number.sqrt(),
+        ("exp", _) => math::exp(number),
+        ("exp2", _) => math::power(2.0, number),
+        ("exp10", _) => math::power(10.0, number),
+        ("log", _) => math::log(number),
+        ("log2", _) => math::log_to(2.0, number),
+        ("log10", _) => math::log_to(10.0, number),
+        ("sin", _) => math::sin(number),
+        ("cos", _) => math::cos(number),
+        ("atan", _) => math::atan2(number, 1.0),
+        ("isnan", _) => return Ok(Json::Bool(number.is_nan())),
+        ("isinfinite", _) => return Ok(Json::Bool(number.is_infinite())),
+        ("isnormal", _) => return Ok(Json::Bool(number.is_normal())),
+        _ => number,
+    }))
+}
+
+/// Functions of texts.
+fn of_text(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
+    Ok(match (name, arguments) {
+        ("length", _) => Json::from(text.chars().count()),
+        ("utf8bytelength", _) => Json::from(text.len()),
+        ("ascii_downcase", _) => Json::Text(text.to_ascii_lowercase()),
+        ("ascii_upcase", _) => Json::Text(text.to_ascii_uppercase()),
+        ("explode", _) => Json::Array(text.chars().map(|c| Json::from(c as usize)).collect()),
+        ("reverse", _) => Json::Text(text.chars().rev().collect()),
+        ("trim", _) => Json::from(text.trim()),
+        ("ltrim", _) => Json::from(text.trim_start()),
+        ("rtrim", _) => Json::from(text.trim_end()),
+        ("fromjson", _) => parsed(text)?,
+        ("tonumber", _) => match parsed(text)? {
+            number @ Json::Number(_) => number,
+            _ => return error(format!("{} cannot be parsed as a number", Json::from(text).named())),
+        },
+        ("startswith", [Json::Text(part)]) => Json::Bool(text.starts_with(part.as_str())),
+        ("endswith", [Json::Text(part)]) => Json::Bool(text.ends_with(part.as_str())),
+        ("ltrimstr", [Json::Text(part)]) => Json::from(text.strip_prefix(part.as_str()).unwrap_or(text)),
+        ("rtrimstr", [Json::Text(part)]) => Json::from(text.strip_suffix(part.as_str()).unwrap_or(text)),
+        ("ltrimstr" | "rtrimstr", _) => Json::from(text),
+        ("split", [Json::Text(separator)]) => split(text, separator),
+        ("indices", [Json::Text(part)]) if !part.is_empty() => {
+            let starts =
+                (0..text.len()).filter(|at| text.is_char_boundary(*at) && text[*at..].starts_with(part.as_str()));
+            Json::Array(starts.map(|at| Json::from(text[..at].chars().count())).collect())
+        }
+        _ => return of_any(name, &Json::from(text), arguments),
+    })
+}
+
+/// Functions of arrays.
+fn of_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
+    Ok(match (name, arguments) {
+        ("length", _) => Json::from(values.len()),
+        ("keys" | "keys_unsorted", _) => Json::Array((0..values.len()).map(Json::from).collect()),
+        ("reverse", _) => Json::Array(values.iter().rev().cloned().collect()),
+        ("has", [Json::Number(at)]) => Json::Bool(*at >= 0.0 && *at < values.len() as f64),
+        ("flatten", [Json::Number(depth)]) if *depth < 0.0 => {
+            return Err("flatten depth must not be negative".into());
+        }
+        ("flatten", [Json::Number(depth)]) => Json::Array(flat(values, *depth)),
+        ("implode", _) => {
+            let letter = |value: &Json| match value {
+                Json::Number(code) => char::from_u32(*code as u32).ok_or("Invalid codepoint literal"),
+                _ => Err("Unicode codepoint must be numeric"),
+            };
+            Json::Text(values.iter().map(letter).collect::<std::result::Result<_, _>>()?)
+        }
+        ("indices", [Json::Array(part)]) => places_of(values, part),
+        ("indices", [value]) => places_of(values, std::slice::from_ref(value)),
+        ("join", [separator]) => {
+            let mut sum = Json::Null;
+            for value in values {
+                let text = match value {
+                    Json::Null => Json::from(""),
+                    Json::Number(_) | Json::Bool(_) => Json::Text(value.line()),
+                    other => other.clone(),
+                };
+                let before = if sum == Json::Null { Json::from("") } else { binary("+", &sum, separator)? };
+                sum = binary("+", &before, &text)?;
+            }
+            if sum == Json::Null { Json::from("") } else { sum }
+        }
+        _ => return of_any(name, &Json::Array(values.to_vec()), arguments),
+    })
+}
+
+/// What is left: functions of all values, and errors for the others.
+fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
+    Ok(match (name, input, arguments) {
+        ("not", ..) => Json::Bool(!input.is_true()),
+        ("type", ..) => Json::from(input.kind()),
+        ("tojson", ..) => Json::Text(input.line()),
+        ("tostring", Json::Text(_), _) | ("tonumber", Json::Number(_), _) => input.clone(),
+        ("tostring", ..) => Json::Text(input.line()),
+        ("ltrimstr" | "rtrimstr", ..) => input.clone(),
+        ("length", Json::Null, _) => Json::Number(0.0),
+        ("length", Json::Object(object), _) => Json::from(object.len()),
+        ("length", ..) => return error(format!("{} has no length", input.named())),
+        ("keys" | "keys_unsorted", Json::Object(object), _) => {
+            let mut keys: Vec<String> = object.keys().cloned().collect();
+            if name == "keys" {
+                keys.sort();
+            }
+            Json::Array(keys.into_iter().map(Json::Text).collect())
+        }
+        ("keys" | "keys_unsorted", ..) => return error(format!("{} has no keys", input.named())),
+        ("has", Json::Object(object), [Json::Text(key)]) => Json::Bool(object.contains_key(key)),
+        ("has", _, [key]) => {
+            return error(format!("Cannot check whether {} has a {} key", input.kind(), key.kind()));
+        }
+        ("contains", _, [part]) => Json::Bool(contains(input, part)?),
+        ("setpath", _, [Json::Array(path), value]) => paths::set(input.clone(), path, value.clone())?,
+        ("setpath", ..) => return Err("Path must be specified as an array".into()),
+        ("delpaths", _, [Json::Array(all)]) => {
+            let path = |path: &Json| match path {
+                Json::Array(path) => Ok(path.clone()),
+                _ => Err(Stop::from("Path must be specified as an array")),
+            };
+            paths::without(input.clone(), all.iter().map(path).collect::<Result<_>>()?)?
+        }
+        ("delpaths", ..) => return Err("Paths must be specified as an array".into()),
+        ("reverse", Json::Null, _) => Json::Array(Vec::new()),
+        ("indices", Json::Null, _) => Json::Null,
+        ("tostream", ..) => Json::Array(stream(input)),
+        ("mktime", ..) => Json::Number(dates::seconds(input)? as f64),
+        ("gmtime" | "localtime", ..) => dates::broken_down(input)?,
+        ("strftime" | "strflocaltime", _, [format]) => dates::shown(input, format, name)?,
+        ("strptime", _, [format]) => dates::read(input, format)?,
+        ("match", _, [pattern, flags]) => Json::Array(matching::matches(input, pattern, flags)?),
+        ("test", _, [pattern, flags]) => Json::Bool(matching::test(input, pattern, flags)?),
+        ("pow", _, [Json::Number(base), Json::Number(exponent)]) => Json::Number(math::power(*base, *exponent)),
+        ("atan2", _, [Json::Number(y), Json::Number(x)]) => Json::Number(math::atan2(*y, *x)),
+        ("infinite", ..) => Json::Number(f64::INFINITY),
+        ("nan", ..) => Json::Number(f64::NAN),
+        ("startswith" | "endswith", ..) => return error(format!("{name}() requires string inputs")),
+        ("split", ..) => return Err("split input and separator must be strings".into()),
+        ("ascii_downcase" | "ascii_upcase" | "explode", ..) => return Err("explode input must be a string".into()),
+        ("implode", ..) => return Err("implode input must be an array".into()),
+        ("tonumber", ..) => return error(format!("{} cannot be parsed as a number", input.named())),
+        ("fromjson", ..) => return error(format!("{} cannot be parsed, as it is not a string", input.named())),
+        ("trim" | "ltrim" | "rtrim", ..) => return error(format!("{} cannot be trimmed", input.named())),
+        ("utf8bytelength", ..) => return error(format!("{} only strings have UTF-8 byte length", input.named())),
+        ("flatten" | "join", ..) => return error(format!("Cannot iterate over {}", input.named())),
+        _ => return error(format!("{} number required", input.named())),
+    })
+}
+
+fn of_values(run: &mut Run<'_>, name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
+    match (name, arguments) {
+        ("now", _) => return Ok(Json::Number(run.now_ms as f64 / 1000.0)),
+        ("input_line_number", _) => return Ok(Json::Number(run.line as f64)),
+        ("input_filename", _) => return Ok(run.file.clone().map_or(Json::Null, Json::Text)),
+        ("debug", _) => {
+            run.said += &format!("[\"DEBUG:\",{}]\n", input.line());
+            return Ok(input.clone());
+        }
+        ("stderr", _) => {
+            run.said += &input.line();
+            return Ok(input.clone());
+        }
+        ("halt", _) => return Err(Stop::Halt(0, None)),
+        ("halt_error", [Json::Number(code)]) => {
+            let text = match input {
+                Json::Null => None,
+                Json::Text(text) => Some(text.clone()),
+                other => Some(format!("{}\n", other.line())),
+            };
+            return Err(Stop::Halt(*code as u8, text));
+        }
+        _ => {}
+    }
+    match input {
+        Json::Number(number) if OF_NUMBERS.contains(&name) => of_number(name, *number, arguments),
+        Json::Text(text) => of_text(name, text, arguments),
+        Json::Array(values) => of_array(name, values, arguments),
+        other => of_any(name, other, arguments),
+    }
+}
+
+const OF_NUMBERS: &[&str] = &[
+    "atan",
+    "ceil",
+    "cos",
+    "exp",
+    "exp10",
+    "exp2",
+    "fabs",
+    "floor",
+    "isinfinite",
+    "isnan",
+    "isnormal",
+    "length",
+    "log",
+    "log10",
+    "log2",
+    "round",
+    "sin",
+    "sqrt",
+    "trunc",
+];

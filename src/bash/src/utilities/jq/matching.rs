@@ -1,0 +1,147 @@
+//! Regular expressions in `jq`. Serves its functions; invariant: places and lengths count characters.
+
+use super::{
+    json::Json,
+    run::{Names, Run, Stop},
+    tree::Filter,
+};
+use crate::{
+    messages::msg,
+    utilities::regex::{Dialect, Flags, Found, Regex},
+};
+
+type Result<T> = std::result::Result<T, Stop>;
+
+/// An expression with its flags, and whether all matches are wanted.
+fn compiled(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
+    // `test(["a", "i"])` has both in one.
+    let (pattern, flags) = match pattern {
+        Json::Array(both) => (both.first().unwrap_or(&Json::Null), both.get(1).unwrap_or(flags)),
+        other => (other, flags),
+    };
+    let Json::Text(pattern) = pattern else {
+        return Err(format!("{} not a string or array", pattern.kind()).into());
+    };
+    let letters = match flags {
+        Json::Null => "",
+        Json::Text(letters) => letters,
+        other => return Err(format!("{} is not a string", other.named()).into()),
+    };
+    let mut options = Flags::default();
+    for letter in letters.chars() {
+        match letter {
+            'i' => options.ignore_case = true,
+            'x' => options.verbose = true,
+            's' => options.dot_all = true,
+            'g' | 'n' => {}
+            'p' => options.dot_all = true,
+            'l' => return Err(msg!(unsupported_jq_flag).into()),
+            _ => return Err(format!("{letters} is not a valid modifier string").into()),
+        }
+    }
+    let regex = Regex::new(pattern, Dialect::Perl, options).map_err(|why| {
+        let why = match why.as_str() {
+            "missing closing parenthesis" => "end pattern with unmatched parenthesis",
+            "unmatched closing parenthesis" => "unmatched close parenthesis",
+            "missing terminating ] for character class" => "premature end of char-class",
+            "quantifier does not follow a repeatable item" => "target of repeat operator is not specified",
+            other => other,
+        };
+        Stop::from(format!("Regex failure: {why}"))
+    })?;
+    Ok((regex, letters.contains('g')))
+}
+
+fn text_of(input: &Json) -> Result<&str> {
+    match input {
+        Json::Text(text) => Ok(text),
+        other => Err(format!("{} cannot be matched, as it is not a string", other.named()).into()),
+    }
+}
+
+fn search(input: &Json, pattern: &Json, flags: &Json) -> Result<(Regex, Vec<Found>)> {
+    let text = text_of(input)?.as_bytes();
+    let (regex, all) = compiled(pattern, flags)?;
+    let found = if all { regex.find_all(text)? } else { regex.find(text, 0)?.into_iter().collect() };
+    Ok((regex, found))
+}
+
+/// `test`
+///
+/// # Errors
+/// The input is no text, or the pattern none.
+pub fn test(input: &Json, pattern: &Json, flags: &Json) -> Result<bool> {
+    search(input, pattern, flags).map(|(_, found)| !found.is_empty())
+}
+
+fn object(entries: Vec<(&str, Json)>) -> Json {
+    Json::Object(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
+}
+
+/// What `match` gives, as an array.
+///
+/// # Errors
+/// The input is no text, or the pattern none.
+pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> {
+    let (regex, all) = search(input, pattern, flags)?;
+    let text = text_of(input)?;
+    let place = |range: Option<std::ops::Range<usize>>| match range {
+        Some(range) => (
+            Json::from(text[..range.start].chars().count()),
+            Json::from(text[range.clone()].chars().count()),
+            Json::from(&text[range]),
+        ),
+        None => (Json::Number(-1.0), Json::Number(0.0), Json::Null),
+    };
+    let capture = |(found, at): (&Found, usize)| {
+        let (offset, length, string) = place(found.group(at));
+        let name = regex.names()[at - 1].clone().map_or(Json::Null, Json::Text);
+        // What took no part has its length last, as in the original.
+        match string {
+            Json::Null => object(vec![("offset", offset), ("string", string), ("length", length), ("name", name)]),
+            _ => object(vec![("offset", offset), ("length", length), ("string", string), ("name", name)]),
+        }
+    };
+    let one = |found: &Found| {
+        let (offset, length, string) = place(Some(found.range()));
+        let captures = (1..=regex.names().len()).map(|at| capture((found, at))).collect();
+        object(vec![("offset", offset), ("length", length), ("string", string), ("captures", Json::Array(captures))])
+    };
+    Ok(all.iter().map(one).collect())
+}
+
+/// `sub` and `gsub`: a text for each row of results of what takes the matches' place.
+///
+/// # Errors
+/// The input is no text, the pattern none, or a result no text.
+pub fn replaced<'p>(
+    run: &mut Run<'p>,
+    input: &Json,
+    (pattern, flags): (&Json, &Json),
+    new: &'p Filter,
+    names: &Names<'p>,
+) -> Result<Vec<Json>> {
+    let (regex, all) = search(input, pattern, flags)?;
+    let text = text_of(input)?;
+    let (mut texts, mut copied) = (vec![String::new()], 0);
+    for found in &all {
+        let range = found.range();
+        let groups = regex.names().iter().enumerate().filter_map(|(at, name)| {
+            let value = found.group(at + 1).map_or(Json::Null, |range| Json::from(&text[range]));
+            name.clone().map(|name| (name, value))
+        });
+        let mut next = Vec::new();
+        for value in run.all(new, names, &Json::Object(groups.collect()))? {
+            for before in &texts {
+                let before = format!("{before}{}", &text[copied..range.start]);
+                let Json::Text(value) = &value else {
+                    return Err(format!("{} and {} cannot be added", Json::Text(before).named(), value.named()).into());
+                };
+                run.charge(before.len() / 16)?;
+                next.push(before + value);
+            }
+        }
+        (texts, copied) = (next, range.end);
+    }
+    Ok(texts.into_iter().map(|before| Json::Text(before + &text[copied..])).collect())
+}

@@ -1,0 +1,133 @@
+//! The command line of `jq`, which is no getopt's: options may stand anywhere, and some take two values. Serves `jq`; invariant: what its page does not
+//! name is refused.
+
+use super::{
+    json::{Json, Style},
+    reader::Reader,
+};
+use crate::utilities::{filter::Failure, pages::flags_of};
+use std::collections::BTreeMap;
+
+/// What was asked for.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// Options without values, by their letters on the page.
+    letters: Vec<char>,
+    /// `$name` for each name, in order.
+    pub variables: Vec<(String, Json)>,
+    /// `--slurpfile` and `--rawfile`: the name, the file, and whether it is JSON.
+    pub files: Vec<(String, String, bool)>,
+    /// `--args`
+    pub positional: Vec<Json>,
+    /// The filter, or the file with it, and then files.
+    pub operands: Vec<String>,
+    indent: Option<usize>,
+}
+
+/// How a failure ends.
+const MANUAL: &str = "Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at \
+                      https://stedolan.github.io/jq";
+
+fn failure(what: &str) -> Failure {
+    Failure::new(2, format!("{what}\n{MANUAL}"))
+}
+
+/// A value of `--argjson` and `--jsonargs`.
+fn json(text: &str, option: &str) -> Result<Json, Failure> {
+    let values = Reader::all(text).ok().filter(|values| values.len() == 1);
+    let value = values.and_then(|mut values| values.pop());
+    value.ok_or_else(|| failure(&format!("invalid JSON text passed to --{option}")))
+}
+
+impl Options {
+    /// Reads the arguments.
+    ///
+    /// # Errors
+    /// An option that is none, or lacks its values.
+    pub fn read(args: &[String]) -> Result<Options, Failure> {
+        let mut options = Options::default();
+        let (mut rest, mut lists) = (args.iter(), None);
+        while let Some(arg) = rest.next() {
+            if let Some(name) = arg.strip_prefix("--").filter(|name| !name.is_empty()) {
+                let unknown = || failure(&format!("Unknown option --{name}"));
+                let flag = flags_of("jq").iter().find(|flag| flag.long == name).ok_or_else(unknown)?;
+                let count = flag.value.split_whitespace().count();
+                let values: Vec<&String> = rest.by_ref().take(count).collect();
+                if values.len() < count {
+                    return Err(failure(&match count {
+                        1 => format!("--{name} takes one parameter"),
+                        _ => format!("--{name} takes two parameters (e.g. --{name} varname value)"),
+                    }));
+                }
+                match name {
+                    "args" | "jsonargs" => lists = Some(name == "jsonargs"),
+                    _ => options.take(name, flag.letter, &values)?,
+                }
+                continue;
+            }
+            match arg.strip_prefix('-').filter(|letters| !letters.is_empty() && *letters != "-") {
+                Some(letters) => {
+                    for letter in letters.chars() {
+                        let known = flags_of("jq").iter().any(|flag| flag.letter == letter && !flag.long_only);
+                        if !known {
+                            return Err(failure(&format!("Unknown option {arg}")));
+                        }
+                        options.letters.push(letter);
+                    }
+                }
+                None if arg == "--" => {}
+                None => match lists.filter(|_| !options.operands.is_empty()) {
+                    Some(true) => options.positional.push(json(arg, "jsonargs")?),
+                    Some(false) => options.positional.push(Json::from(arg.as_str())),
+                    None => options.operands.push(arg.clone()),
+                },
+            }
+        }
+        Ok(options)
+    }
+
+    fn take(&mut self, name: &str, letter: char, values: &[&String]) -> Result<(), Failure> {
+        match (name, values) {
+            ("arg", [name, text]) => self.variables.push(((*name).clone(), Json::from(text.as_str()))),
+            ("argjson", [name, text]) => self.variables.push(((*name).clone(), json(text, "argjson")?)),
+            ("slurpfile" | "rawfile", [variable, file]) => {
+                self.files.push(((*variable).clone(), (*file).clone(), name == "slurpfile"));
+            }
+            ("indent", [text]) => {
+                let number = text.parse().ok().filter(|n| *n <= 7);
+                let wrong = || failure("Cannot indent more than 7 characters");
+                self.indent = Some(number.ok_or_else(wrong)?);
+            }
+            _ => self.letters.push(letter),
+        }
+        Ok(())
+    }
+
+    /// Whether an option was given.
+    pub fn has(&self, letter: char) -> bool {
+        self.letters.contains(&letter)
+    }
+
+    /// How values are printed.
+    pub fn style(&self) -> Style {
+        let indent = match (self.has('T'), self.indent) {
+            _ if self.has('c') => None,
+            (true, _) => Some(('\t', 1)),
+            (false, Some(0)) => None,
+            (false, count) => Some((' ', count.unwrap_or(2))),
+        };
+        Style { indent, sorted: self.has('S'), ascii: self.has('a') }
+    }
+
+    /// `$ARGS`
+    pub fn all(&self) -> Json {
+        let named = Json::Object(self.variables.iter().cloned().collect());
+        let entries = [("positional", Json::Array(self.positional.clone())), ("named", named)];
+        Json::Object(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
+    }
+}
+
+/// The environment as an object.
+pub fn environment(variables: &BTreeMap<String, String>) -> Json {
+    Json::Object(variables.iter().map(|(name, value)| (name.clone(), Json::from(value.as_str()))).collect())
+}

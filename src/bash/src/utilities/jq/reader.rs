@@ -1,0 +1,256 @@
+//! Reads JSON piece by piece. Serves `jq`; invariant: a value is there as soon as its last character is, nesting is bounded, and an error names
+//! its place as jq does.
+
+use super::json::Json;
+use crate::utilities::float;
+use indexmap::IndexMap;
+
+/// Values inside values, at most.
+const MAX_DEPTH: usize = 256;
+
+/// A value that is not whole yet.
+#[derive(Clone, Debug)]
+enum Part {
+    Array(Vec<Json>),
+    Object(IndexMap<String, Json>),
+    /// A key whose value is to come.
+    Key(String),
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum State {
+    #[default]
+    Plain,
+    Text,
+    Escape,
+}
+
+/// A reader.
+#[derive(Clone, Debug, Default)]
+pub struct Reader {
+    parts: Vec<Part>,
+    next: Option<Json>,
+    token: String,
+    state: State,
+    line: u64,
+    column: u64,
+}
+
+type Step = Result<(), &'static str>;
+
+impl Reader {
+    /// All values of a text.
+    ///
+    /// # Errors
+    /// What is wrong with it, and where.
+    pub fn all(text: &str) -> Result<Vec<Json>, String> {
+        let (mut reader, mut values) = (Reader::default(), Vec::new());
+        reader.read(text, &mut |value| values.push(value))?;
+        values.extend(reader.end()?);
+        Ok(values)
+    }
+
+    fn place(&self, why: &str) -> String {
+        format!("{why} at line {}, column {}", self.line + 1, self.column)
+    }
+
+    /// Reads a piece of text; each value that it ends is handed on.
+    ///
+    /// # Errors
+    /// What is wrong, and where.
+    pub fn read(&mut self, text: &str, take: &mut dyn FnMut(Json)) -> Result<(), String> {
+        for c in text.chars() {
+            // Places count bytes.
+            self.column += c.len_utf8() as u64;
+            if c == '\n' {
+                (self.line, self.column) = (self.line + 1, 0);
+            }
+            self.step(c).map_err(|why| self.place(why))?;
+            if self.parts.is_empty()
+                && let Some(value) = self.next.take()
+            {
+                take(value);
+            }
+        }
+        Ok(())
+    }
+
+    /// Nothing more comes: a last value may have waited for that.
+    ///
+    /// # Errors
+    /// Something is not whole.
+    pub fn end(&mut self) -> Result<Option<Json>, String> {
+        let wrong = match self.state {
+            State::Plain => self.literal().err().or((!self.parts.is_empty()).then_some("Unfinished JSON term")),
+            _ => Some("Unfinished string"),
+        };
+        match wrong {
+            Some(why) => Err(self.place(&format!("{why} at EOF"))),
+            None => Ok(self.next.take()),
+        }
+    }
+
+    fn step(&mut self, c: char) -> Step {
+        match (self.state, c) {
+            (State::Escape, c) => {
+                self.token.push(c);
+                self.state = State::Text;
+                Ok(())
+            }
+            (State::Text, '"') => {
+                self.state = State::Plain;
+                let text = unescaped(&std::mem::take(&mut self.token))?;
+                self.value(Json::Text(text))
+            }
+            (State::Text, c) => {
+                self.token.push(c);
+                if c == '\\' {
+                    self.state = State::Escape;
+                }
+                Ok(())
+            }
+            (State::Plain, '"') => {
+                self.literal()?;
+                self.state = State::Text;
+                Ok(())
+            }
+            (State::Plain, ' ' | '\t' | '\n' | '\r' | '\u{1e}' | '\u{feff}') => self.literal(),
+            (State::Plain, '[' | '{' | ']' | '}' | ',' | ':') => {
+                self.literal()?;
+                self.sign(c)
+            }
+            (State::Plain, c) => {
+                self.token.push(c);
+                Ok(())
+            }
+        }
+    }
+
+    fn value(&mut self, value: Json) -> Step {
+        match self.next.replace(value) {
+            Some(_) => Err("Expected separator between values"),
+            None => Ok(()),
+        }
+    }
+
+    /// What was read since the last sign: a number or a word.
+    fn literal(&mut self) -> Step {
+        let token = std::mem::take(&mut self.token);
+        let value = match token.as_str() {
+            "" => return Ok(()),
+            "null" => Json::Null,
+            "true" => Json::Bool(true),
+            "false" => Json::Bool(false),
+            "nan" => Json::Number(f64::NAN),
+            word if word.starts_with(['t', 'f']) || (word.starts_with('n') && word.len() != 3) => {
+                return Err("Invalid literal");
+            }
+            word => match float::parse(word).filter(|_| !word.starts_with('+') && !word.contains(['x', 'X'])) {
+                Some(number) => Json::Number(number),
+                None => return Err("Invalid numeric literal"),
+            },
+        };
+        self.value(value)
+    }
+
+    fn sign(&mut self, sign: char) -> Step {
+        match sign {
+            '[' | '{' => {
+                if self.parts.len() >= MAX_DEPTH {
+                    return Err("Exceeds depth limit for parsing");
+                }
+                if self.next.is_some() {
+                    return Err("Expected separator between values");
+                }
+                self.parts.push(if sign == '[' { Part::Array(Vec::new()) } else { Part::Object(IndexMap::new()) });
+            }
+            ':' => match (self.parts.last(), self.next.take()) {
+                (Some(Part::Object(_)), None) => return Err("Expected string key before ':'"),
+                (Some(Part::Object(_)), Some(Json::Text(key))) => self.parts.push(Part::Key(key)),
+                (Some(Part::Object(_)), Some(_)) => return Err("Object keys must be strings"),
+                _ => return Err("':' not as part of an object"),
+            },
+            ',' => {
+                let value = self.next.take().ok_or("Expected value before ','")?;
+                self.add(value)?;
+            }
+            ']' => {
+                let next = self.next.take();
+                let Some(Part::Array(mut values)) = self.parts.pop() else { return Err("Unmatched ']'") };
+                if next.is_none() && !values.is_empty() {
+                    return Err("Expected another array element");
+                }
+                values.extend(next);
+                self.next = Some(Json::Array(values));
+            }
+            _ => {
+                match self.next.take() {
+                    Some(_) if self.parts.is_empty() => return Err("Unmatched '}'"),
+                    Some(value) => self.add(value)?,
+                    None => match self.parts.last() {
+                        Some(Part::Object(object)) if !object.is_empty() => {
+                            return Err("Expected another key-value pair");
+                        }
+                        _ => {}
+                    },
+                }
+                let Some(Part::Object(object)) = self.parts.pop() else { return Err("Unmatched '}'") };
+                self.next = Some(Json::Object(object));
+            }
+        }
+        Ok(())
+    }
+
+    /// Puts a value where it belongs.
+    fn add(&mut self, value: Json) -> Step {
+        match self.parts.pop() {
+            Some(Part::Array(mut values)) => {
+                values.push(value);
+                self.parts.push(Part::Array(values));
+            }
+            Some(Part::Key(key)) => {
+                if let Some(Part::Object(object)) = self.parts.last_mut() {
+                    object.insert(key, value);
+                }
+            }
+            Some(Part::Object(_)) => return Err("Objects must consist of key:value pairs"),
+            None => return Err("',' not as part of an object or array"),
+        }
+        Ok(())
+    }
+}
+
+/// What a text in quotes means.
+///
+/// # Errors
+/// An escape is none.
+pub fn unescaped(raw: &str) -> Result<String, &'static str> {
+    let mut text = String::with_capacity(raw.len());
+    let mut rest = raw;
+    while let Some(at) = rest.find('\\') {
+        text.push_str(&rest[..at]);
+        let letter = rest[at + 1..].chars().next().ok_or("Expected escape character at end of string")?;
+        rest = &rest[at + 1 + letter.len_utf8()..];
+        text.push(match letter {
+            'n' => '\n',
+            't' => '\t',
+            'r' => '\r',
+            'b' => '\u{8}',
+            'f' => '\u{c}',
+            '"' | '\\' | '/' => letter,
+            'u' => {
+                let unit = |text: &str| text.get(..4).and_then(|digits| u32::from_str_radix(digits, 16).ok());
+                let mut code = unit(rest).ok_or("invalid \\uXXXX escape")?;
+                rest = &rest[4..];
+                let low = rest.strip_prefix("\\u").and_then(unit).filter(|low| (0xdc00..0xe000).contains(low));
+                if let (0xd800..0xdc00, Some(low)) = (code, low) {
+                    code = 0x1_0000 + ((code - 0xd800) << 10) + (low - 0xdc00);
+                    rest = &rest[6..];
+                }
+                char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER)
+            }
+            _ => return Err("Invalid escape"),
+        });
+    }
+    Ok(text + rest)
+}

@@ -1,0 +1,648 @@
+//! Runs a `jq` filter on a value. Serves `jq`; invariant: each result is handed on before the next is computed, and the work for one value is
+//! bounded.
+
+use super::{
+    formats, functions,
+    json::Json,
+    paths,
+    tree::{Filter, Function, Pattern, Piece, Program},
+};
+use crate::messages::msg;
+use std::{collections::VecDeque, rc::Rc};
+
+/// Steps that one value may take; what is made counts, too.
+const MAX_STEPS: u64 = 2_000_000;
+/// Filters that wait for each other, at most.
+const MAX_DEPTH: u32 = if cfg!(debug_assertions) { 120 } else { 500 };
+
+/// Where a value stands in what the filter was given.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Place {
+    /// Nobody asks.
+    Unasked,
+    /// Names and numbers from the top down.
+    At(Vec<Json>),
+    /// Nowhere: it was computed.
+    Nowhere,
+}
+
+/// A value and where it stands.
+#[derive(Clone, Debug)]
+pub struct Item {
+    /// The value.
+    pub value: Json,
+    /// Its place.
+    pub place: Place,
+}
+
+impl Item {
+    /// A value that was computed from this one.
+    pub fn made(&self, value: Json) -> Item {
+        let place = if self.place == Place::Unasked { Place::Unasked } else { Place::Nowhere };
+        Item { value, place }
+    }
+}
+
+/// Why a filter does not go on.
+#[derive(Clone, Debug)]
+pub enum Stop {
+    /// An error, which `try` catches.
+    Error(Json),
+    /// An error of what got a result, which `try` lets pass.
+    Beyond(Box<Stop>),
+    /// `break`
+    Break(u64),
+    /// `halt`, with what goes to standard error.
+    Halt(u8, Option<String>),
+    /// It is given up.
+    Over(&'static str),
+}
+
+impl From<String> for Stop {
+    fn from(message: String) -> Stop {
+        Stop::Error(Json::Text(message))
+    }
+}
+
+impl From<&str> for Stop {
+    fn from(message: &str) -> Stop {
+        Stop::Error(Json::from(message))
+    }
+}
+
+/// Whether a filter goes on.
+pub type Done = Result<(), Stop>;
+/// What gets the results.
+pub type Out<'o, 'p> = &'o mut dyn FnMut(&mut Run<'p>, Item) -> Done;
+
+/// What a name means.
+#[derive(Clone)]
+enum Binding<'p> {
+    Value(Json),
+    /// An argument that is a filter, with the names around it.
+    Filter(&'p Filter, Names<'p>),
+    Function(&'p Function),
+    Label(u64),
+}
+
+/// Names, the latest first.
+#[derive(Clone, Default)]
+pub struct Names<'p>(Option<Rc<Name<'p>>>);
+
+struct Name<'p> {
+    name: &'p str,
+    meaning: Binding<'p>,
+    rest: Names<'p>,
+}
+
+impl<'p> Names<'p> {
+    fn with(&self, name: &'p str, meaning: Binding<'p>) -> Names<'p> {
+        Names(Some(Rc::new(Name { name, meaning, rest: self.clone() })))
+    }
+
+    /// With a value for a name.
+    pub fn set(&self, name: &'p str, value: Json) -> Names<'p> {
+        self.with(name, Binding::Value(value))
+    }
+
+    fn find(&self, fits: impl Fn(&Name<'p>) -> bool) -> Option<&Name<'p>> {
+        let mut at = self;
+        while let Some(name) = at.0.as_deref() {
+            if fits(name) {
+                return Some(name);
+            }
+            at = &name.rest;
+        }
+        None
+    }
+
+    fn value(&self, wanted: &str) -> Option<&Json> {
+        let found = self.find(|name| name.name == wanted && matches!(name.meaning, Binding::Value(_)));
+        found.and_then(|name| if let Binding::Value(value) = &name.meaning { Some(value) } else { None })
+    }
+}
+
+/// A run: what it may still do, and what it can ask for.
+pub struct Run<'p> {
+    program: &'p Program,
+    steps: u64,
+    depth: u32,
+    labels: u64,
+    /// `input` takes from here.
+    pub inputs: VecDeque<Json>,
+    /// Variables of the environment.
+    pub env: Json,
+    /// The time, in milliseconds since 1970.
+    pub now_ms: i64,
+    /// The file that is read, and how many of its lines.
+    pub file: Option<String>,
+    /// Lines that were read.
+    pub line: u64,
+    /// What `debug` and `stderr` say.
+    pub said: String,
+}
+
+impl<'p> Run<'p> {
+    /// A run of a program.
+    pub fn new(program: &'p Program, env: Json, now_ms: i64) -> Run<'p> {
+        let (inputs, said) = (VecDeque::new(), String::new());
+        Run { program, steps: 0, depth: 0, labels: 0, inputs, env, now_ms, file: None, line: 0, said }
+    }
+
+    /// Counts work.
+    ///
+    /// # Errors
+    /// Nothing is left.
+    pub fn charge(&mut self, steps: usize) -> Done {
+        self.steps += steps as u64 + 1;
+        if self.steps > MAX_STEPS { Err(Stop::Over(msg!(unsupported_jq_work))) } else { Ok(()) }
+    }
+
+    /// A place to leave a loop from.
+    pub fn label(&mut self) -> u64 {
+        self.labels += 1;
+        self.labels
+    }
+
+    /// The next value of the input, for which there is work anew.
+    pub fn input(&mut self) -> Option<Json> {
+        self.steps = 0;
+        self.inputs.pop_front()
+    }
+
+    /// All results of a filter.
+    ///
+    /// # Errors
+    /// It has one.
+    pub fn all(&mut self, filter: &'p Filter, names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+        let mut all = Vec::new();
+        let item = Item { value: input.clone(), place: Place::Unasked };
+        self.run(filter, names, item, &mut |run, item| {
+            run.charge(item.value.size())?;
+            all.push(item.value);
+            Ok(())
+        })?;
+        Ok(all)
+    }
+
+    /// Hands on each result of a filter.
+    ///
+    /// # Errors
+    /// The filter does not fit the value, or whoever gets the results has enough.
+    pub fn run(&mut self, filter: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+        self.charge(0)?;
+        self.depth += 1;
+        let done = match self.depth > MAX_DEPTH {
+            true => Err(Stop::Over(msg!(unsupported_recursion))),
+            false => self.step(filter, names, input, out),
+        };
+        self.depth -= 1;
+        done
+    }
+
+    /// Each kind of filter has its own function, so that nested ones take little of the stack.
+    fn step(&mut self, filter: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+        match filter {
+            Filter::Identity => out(self, input),
+            Filter::Pipe(left, right) => {
+                self.run(left, names, input, &mut |run, item| run.run(right, names, item, out))
+            }
+            Filter::Comma(left, right) => {
+                self.run(left, names, input.clone(), out)?;
+                self.run(right, names, input, out)
+            }
+            Filter::Index(target, key) => self.index(target, key, names, input, out),
+            Filter::Slice(target, from, to) => self.slice(target, (from, to), names, input, out),
+            Filter::Iterate(target) => self.iterate(target, names, input, out),
+            Filter::Recurse => self.recurse(input, out),
+            Filter::Call(name, arguments) => self.call(name, arguments, names, input, out),
+            Filter::Try(inner, handler) => self.attempt(inner, handler.as_deref(), names, input, out),
+            Filter::Binary("//", left, right) => self.alternative(left, right, names, input, out),
+            Filter::If(condition, yes, no) => self.choose(condition, (yes, no.as_deref()), names, input, out),
+            Filter::Bind(source, patterns, body) => self.bind(source, patterns, body, names, input, out),
+            Filter::Reduce(source, pattern, first, next) => {
+                self.reduce((source, pattern), (first, next), names, input, out)
+            }
+            Filter::Foreach(source, pattern, first, next, shown) => {
+                self.foreach((source, pattern), (first, next, shown.as_deref()), names, input, out)
+            }
+            Filter::Define(function, rest) => {
+                self.run(rest, &names.with(&function.name, Binding::Function(function)), input, out)
+            }
+            Filter::Label(name, rest) => self.labelled(name, rest, names, input, out),
+            Filter::Break(name) => self.leave(name, names),
+            _ => self.compute(filter, names, input, out),
+        }
+    }
+
+    fn compute(&mut self, filter: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+        for value in self.computed(filter, names, &input.value)? {
+            self.charge(value.size())?;
+            out(self, input.made(value))?;
+        }
+        Ok(())
+    }
+
+    fn index(&mut self, target: &'p Filter, key: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+        for key in self.all(key, names, &input.value)? {
+            self.run(target, names, input.clone(), &mut |run, item| {
+                let item = paths::below(item, &key)?;
+                out(run, item)
+            })?;
+        }
+        Ok(())
+    }
+
+    fn slice(
+        &mut self,
+        target: &'p Filter,
+        (from, to): (&'p Option<Box<Filter>>, &'p Option<Box<Filter>>),
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        let mut bound = |filter: &'p Option<Box<Filter>>| match filter {
+            Some(filter) => Ok::<_, Stop>(self.all(filter, names, &input.value)?.pop().unwrap_or(Json::Null)),
+            None => Ok(Json::Null),
+        };
+        let key = [("start".to_owned(), bound(from)?), ("end".to_owned(), bound(to)?)];
+        let key = Json::Object(key.into_iter().collect());
+        self.run(target, names, input, &mut |run, item| out(run, paths::below(item, &key)?))
+    }
+
+    fn iterate(&mut self, target: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+        self.run(target, names, input, &mut |run, item| {
+            for part in paths::parts(item)? {
+                run.charge(0)?;
+                out(run, part)?;
+            }
+            Ok(())
+        })
+    }
+
+    fn recurse(&mut self, input: Item, out: Out<'_, 'p>) -> Done {
+        let mut waiting = vec![input];
+        while let Some(item) = waiting.pop() {
+            self.charge(item.value.size())?;
+            if matches!(item.value, Json::Array(_) | Json::Object(_)) {
+                waiting.extend(paths::parts(item.clone())?.into_iter().rev());
+            }
+            out(self, item)?;
+        }
+        Ok(())
+    }
+
+    fn choose(
+        &mut self,
+        condition: &'p Filter,
+        (yes, no): (&'p Filter, Option<&'p Filter>),
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        for value in self.all(condition, names, &input.value)? {
+            match (value.is_true(), no) {
+                (true, _) => self.run(yes, names, input.clone(), out)?,
+                (false, Some(no)) => self.run(no, names, input.clone(), out)?,
+                (false, None) => out(self, input.clone())?,
+            }
+        }
+        Ok(())
+    }
+
+    fn reduce(
+        &mut self,
+        (source, pattern): (&'p Filter, &'p Pattern),
+        (first, next): (&'p Filter, &'p Filter),
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        let mut state = input.made(Json::Null);
+        self.run(first, names, input.clone(), &mut |_, item| {
+            state = item;
+            Ok(())
+        })?;
+        for value in self.all(source, names, &input.value)? {
+            let names = self.named(pattern, value, names)?;
+            let last = std::mem::replace(&mut state, input.made(Json::Null));
+            self.run(next, &names, last, &mut |run, item| {
+                run.charge(item.value.size() / 16)?;
+                state = item;
+                Ok(())
+            })?;
+        }
+        out(self, state)
+    }
+
+    fn labelled(&mut self, name: &'p str, rest: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+        let label = self.label();
+        match self.run(rest, &names.with(name, Binding::Label(label)), input, out) {
+            Err(Stop::Break(id)) if id == label => Ok(()),
+            done => done,
+        }
+    }
+
+    fn leave(&mut self, name: &str, names: &Names<'p>) -> Done {
+        let label = names.find(|n| n.name == name && matches!(n.meaning, Binding::Label(_)));
+        match label.map(|label| &label.meaning) {
+            Some(Binding::Label(id)) => Err(Stop::Break(*id)),
+            _ => Err(Stop::Over("no label")),
+        }
+    }
+
+    /// Filters whose results are made, and stand nowhere in the input.
+    fn computed(&mut self, filter: &'p Filter, names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+        Ok(match filter {
+            Filter::Literal(value) => vec![value.clone()],
+            Filter::Array(None) => vec![Json::Array(Vec::new())],
+            Filter::Array(Some(inner)) => vec![Json::Array(self.all(inner, names, input)?)],
+            Filter::Object(entries) => self.object(entries, names, input)?,
+            Filter::Text(pieces, format) => self.text(pieces, format, names, input)?,
+            Filter::Format(format) => vec![Json::Text(formats::formatted(format, input)?)],
+            Filter::Variable(name) if name == "ENV" => vec![self.env.clone()],
+            Filter::Variable(name) => {
+                vec![names.value(name).cloned().ok_or_else(|| format!("${name} is not defined"))?]
+            }
+            Filter::Negative(inner) => {
+                let values = self.all(inner, names, input)?.into_iter();
+                let negative = |value: Json| match value {
+                    Json::Number(number) => Ok(Json::Number(-number)),
+                    other => Err(Stop::from(format!("{} cannot be negated", other.named()))),
+                };
+                values.map(negative).collect::<Result<_, _>>()?
+            }
+            Filter::Binary(operator @ ("and" | "or"), left, right) => {
+                let mut all = Vec::new();
+                for value in self.all(left, names, input)? {
+                    match value.is_true() == (*operator == "or") {
+                        true => all.push(Json::Bool(value.is_true())),
+                        false => all.extend(self.all(right, names, input)?.iter().map(|v| Json::Bool(v.is_true()))),
+                    }
+                }
+                all
+            }
+            Filter::Binary(operator, left, right) => {
+                let (rights, lefts) = (self.all(right, names, input)?, self.all(left, names, input)?);
+                let mut all = Vec::new();
+                for right in &rights {
+                    for left in &lefts {
+                        all.push(functions::binary(operator, left, right)?);
+                    }
+                }
+                all
+            }
+            Filter::Update(operator, target, new) => paths::update(self, operator, target, new, names, input)?,
+            _ => return Err(Stop::Over("unknown filter")),
+        })
+    }
+
+    /// `try a catch b`: only errors of `a` itself are caught, not those of whoever gets its results.
+    fn attempt(
+        &mut self,
+        inner: &'p Filter,
+        handler: Option<&'p Filter>,
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        let done = self.run(inner, names, input.clone(), &mut |run, item| {
+            out(run, item).map_err(|stop| Stop::Beyond(Box::new(stop)))
+        });
+        match done {
+            Err(Stop::Beyond(stop)) => Err(*stop),
+            Err(Stop::Error(error)) => match handler {
+                Some(handler) => self.run(handler, names, input.made(error), out),
+                None => Ok(()),
+            },
+            done => done,
+        }
+    }
+
+    /// `a // b`: what is neither false nor null, or else `b`.
+    fn alternative(
+        &mut self,
+        left: &'p Filter,
+        right: &'p Filter,
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        let mut any = false;
+        let done = self.run(left, names, input.clone(), &mut |run, item| {
+            if !item.value.is_true() {
+                return Ok(());
+            }
+            any = true;
+            out(run, item).map_err(|stop| Stop::Beyond(Box::new(stop)))
+        });
+        match done {
+            Err(Stop::Beyond(stop)) => return Err(*stop),
+            Err(Stop::Error(_)) => {}
+            done => done?,
+        }
+        if any { Ok(()) } else { self.run(right, names, input, out) }
+    }
+
+    fn bind(
+        &mut self,
+        source: &'p Filter,
+        patterns: &'p [Pattern],
+        body: &'p Filter,
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        for value in self.all(source, names, &input.value)? {
+            for (at, pattern) in patterns.iter().enumerate() {
+                // Names of the other patterns are there, too.
+                let others = patterns.iter().filter(|_| patterns.len() > 1);
+                let empty = others.fold(names.clone(), |names, pattern| nothing(pattern, names));
+                let done = self
+                    .named(pattern, value.clone(), &empty)
+                    .and_then(|names| self.run(body, &names, input.clone(), out));
+                match done {
+                    Err(Stop::Error(_)) if at + 1 < patterns.len() => {}
+                    Err(stop) => return Err(stop),
+                    Ok(()) => break,
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The names of a pattern with their values.
+    fn named(&mut self, pattern: &'p Pattern, value: Json, names: &Names<'p>) -> Result<Names<'p>, Stop> {
+        Ok(match pattern {
+            Pattern::Name(name) => names.set(name, value),
+            Pattern::Array(parts) => {
+                let mut names = names.clone();
+                for (at, part) in parts.iter().enumerate() {
+                    names = self.named(part, paths::index(&value, &Json::from(at))?, &names)?;
+                }
+                names
+            }
+            Pattern::Object(entries) => {
+                let mut names = names.clone();
+                for (name, key, inner) in entries {
+                    let key = self.all(key, &names, &value)?.pop().unwrap_or(Json::Null);
+                    let part = paths::index(&value, &key)?;
+                    if let Some(name) = name {
+                        names = names.set(name, part.clone());
+                    }
+                    if let Some(inner) = inner {
+                        names = self.named(inner, part, &names)?;
+                    }
+                }
+                names
+            }
+        })
+    }
+
+    fn foreach(
+        &mut self,
+        (source, pattern): (&'p Filter, &'p Pattern),
+        (first, next, shown): (&'p Filter, &'p Filter, Option<&'p Filter>),
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        let mut states = Vec::new();
+        self.run(first, names, input.clone(), &mut |_, item| {
+            states.push(item);
+            Ok(())
+        })?;
+        for mut state in states {
+            let item = Item { value: input.value.clone(), place: Place::Unasked };
+            self.run(source, names, item, &mut |run, value| {
+                let names = run.named(pattern, value.value, names)?;
+                let last = state.clone();
+                run.run(next, &names, last, &mut |run, item| {
+                    state = item.clone();
+                    match shown {
+                        Some(shown) => run.run(shown, &names, item, out),
+                        None => out(run, item),
+                    }
+                })
+            })?;
+        }
+        Ok(())
+    }
+
+    fn call(
+        &mut self,
+        name: &'p str,
+        arguments: &'p [Filter],
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        let found = names.find(|known| {
+            known.name == name
+                && match &known.meaning {
+                    Binding::Function(function) => function.arguments.len() == arguments.len(),
+                    Binding::Filter(..) => arguments.is_empty(),
+                    _ => false,
+                }
+        });
+        let (function, around) = match found {
+            Some(Name { meaning: Binding::Filter(filter, around), .. }) => {
+                let (filter, around) = (*filter, around.clone());
+                return self.run(filter, &around, input, out);
+            }
+            Some(known) => match known.meaning {
+                // A function knows itself and what was known where it stands.
+                Binding::Function(function) => (function, known.rest.with(name, Binding::Function(function))),
+                _ => return Err(Stop::Over("unknown function")),
+            },
+            None => match self.program.functions.get(&(name.to_owned(), arguments.len())) {
+                Some(function) => (&**function, Names::default()),
+                None => return functions::call(self, name, arguments, names, input, out),
+            },
+        };
+        self.enter(function, arguments, around, names, input, out)
+    }
+
+    /// Gives the arguments their meanings, one after the other, and runs the function.
+    fn enter(
+        &mut self,
+        function: &'p Function,
+        arguments: &'p [Filter],
+        mut around: Names<'p>,
+        names: &Names<'p>,
+        input: Item,
+        out: Out<'_, 'p>,
+    ) -> Done {
+        let done = function.arguments.len() - arguments.len();
+        for (at, argument) in arguments.iter().enumerate() {
+            let name = &function.arguments[done + at];
+            let Some(value_name) = name.strip_prefix('$') else {
+                around = around.with(name, Binding::Filter(argument, names.clone()));
+                continue;
+            };
+            // `$name` is a value, and a filter that gives it: the rest follows for each.
+            for value in self.all(argument, names, &input.value)? {
+                let around = around.with(value_name, Binding::Filter(argument, names.clone())).set(value_name, value);
+                self.enter(function, &arguments[at + 1..], around, names, input.clone(), out)?;
+            }
+            return Ok(());
+        }
+        self.run(&function.body, &around, input, out)
+    }
+
+    fn object(&mut self, entries: &'p [(Filter, Filter)], names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+        let mut objects = vec![indexmap::IndexMap::new()];
+        for (key, value) in entries {
+            let (keys, values) = (self.all(key, names, input)?, self.all(value, names, input)?);
+            let mut next = Vec::new();
+            for object in &objects {
+                for key in &keys {
+                    let Json::Text(key) = key else {
+                        return Err(format!("Cannot use {} as object key", key.named()).into());
+                    };
+                    for value in &values {
+                        self.charge(object.len() + value.size())?;
+                        let mut object: indexmap::IndexMap<String, Json> = object.clone();
+                        object.insert(key.clone(), value.clone());
+                        next.push(object);
+                    }
+                }
+            }
+            objects = next;
+        }
+        Ok(objects.into_iter().map(Json::Object).collect())
+    }
+
+    fn text(&mut self, pieces: &'p [Piece], format: &str, names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+        let mut texts = vec![String::new()];
+        for piece in pieces {
+            match piece {
+                Piece::Plain(text) => texts.iter_mut().for_each(|t| t.push_str(text)),
+                Piece::Filled(filter) => {
+                    let mut next = Vec::new();
+                    for value in self.all(filter, names, input)? {
+                        let shown = formats::formatted(format, &value)?;
+                        for text in &texts {
+                            self.charge((text.len() + shown.len()) / 16)?;
+                            next.push(format!("{text}{shown}"));
+                        }
+                    }
+                    texts = next;
+                }
+            }
+        }
+        Ok(texts.into_iter().map(Json::Text).collect())
+    }
+}
+
+/// All names of a pattern, with null.
+fn nothing<'p>(pattern: &'p Pattern, names: Names<'p>) -> Names<'p> {
+    match pattern {
+        Pattern::Name(name) => names.set(name, Json::Null),
+        Pattern::Array(parts) => parts.iter().fold(names, |names, part| nothing(part, names)),
+        Pattern::Object(entries) => entries.iter().fold(names, |names, (name, _, inner)| {
+            let names = name.iter().fold(names, |names, name| names.set(name, Json::Null));
+            inner.iter().fold(names, |names, inner| nothing(inner, names))
+        }),
+    }
+}

@@ -1,0 +1,193 @@
+//! `ls` and `du`: what files there are. Serves the shell; invariant: nodes' directories on other hosts are seen as over ssh, and
+//! nothing is changed.
+
+use super::{io::Io, one_shot::args};
+use ottla_command::{
+    calendar::DateTime,
+    files::{Files, permissions, resolve},
+    program::Invocation,
+};
+
+const MISSING: &str = "No such file or directory";
+
+/// A length with K, M and G, as `-h` shows it.
+fn human(bytes: u64) -> String {
+    let (mut size, mut unit) = (bytes.saturating_mul(10), 0);
+    while size >= 10_240 && unit < 4 {
+        size = size.div_ceil(1024);
+        unit += 1;
+    }
+    match (["", "K", "M", "G", "T"][unit], size) {
+        ("", _) => bytes.to_string(),
+        (unit, size) if size < 100 => format!("{}.{}{unit}", size / 10, size % 10),
+        (unit, size) => format!("{}{unit}", size.div_ceil(10)),
+    }
+}
+
+/// How `ls` shows entries.
+struct Listing {
+    long: bool,
+    human: bool,
+    all: bool,
+    reverse: bool,
+    by_size: bool,
+    recursive: bool,
+}
+
+/// `ls`.
+pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(_) => return 2,
+    };
+    let listing = Listing {
+        long: args.has('l'),
+        human: args.has('h'),
+        all: args.has('a') || args.has('A'),
+        reverse: args.has('r'),
+        by_size: args.has('S'),
+        recursive: args.has('R'),
+    };
+    let mut names = args.operands.clone();
+    if names.is_empty() {
+        names.push(".".to_owned());
+    }
+    let mut code = 0;
+    let many = names.len() > 1 || listing.recursive;
+    let (mut files, mut directories) = (Vec::new(), Vec::new());
+    for name in names {
+        let path = resolve(&invocation.cwd, &name);
+        let disks = Files::new(io.cx);
+        let directory = disks.is_directory(&path) || path == invocation.cwd;
+        if disks.exists(&path) || (directory && args.has('d')) {
+            files.push((name, path, directory));
+        } else if directory {
+            directories.push((name, path));
+        } else {
+            io.error(format!("cannot access '{name}': {MISSING}"));
+            code = 2;
+        }
+    }
+    let mut begun = !files.is_empty();
+    listing.print(io, files);
+    directories.reverse();
+    while let Some((name, path)) = directories.pop() {
+        if many {
+            if begun {
+                io.line("");
+            }
+            io.line(format!("{name}:"));
+        }
+        begun = true;
+        let disks = Files::new(io.cx);
+        let mut inside = if name.starts_with('/') { disks.all_entries(&path) } else { disks.entries(&path) };
+        if args.operands.is_empty() {
+            // The nodes' directories are shown to those who ask for the root, not beside one's own files.
+            inside.retain(|(file, _)| !(path.is_empty() && disks.is_foreign(file)));
+        }
+        inside.retain(|(file, _)| listing.all || !file.starts_with('.'));
+        let entry = |(file, directory): (String, bool)| {
+            let full = resolve(&format!("/{path}"), &file);
+            (file, full, directory)
+        };
+        let mut entries: Vec<(String, String, bool)> = inside.into_iter().map(entry).collect();
+        if listing.recursive {
+            let below = entries.iter().filter(|(_, _, directory)| *directory).rev();
+            directories
+                .extend(below.map(|(file, full, _)| (format!("{}/{file}", name.trim_end_matches('/')), full.clone())));
+        }
+        if args.has('a') {
+            let above = resolve(&format!("/{path}"), "..");
+            entries.splice(0..0, [(".".to_owned(), path.clone(), true), ("..".to_owned(), above, true)]);
+        }
+        listing.print(io, entries);
+    }
+    code
+}
+
+impl Listing {
+    fn print(&self, io: &mut Io<'_, '_>, mut entries: Vec<(String, String, bool)>) {
+        let length = |io: &Io<'_, '_>, path: &str, directory: bool| match directory {
+            true => 4096,
+            false => Files::new(io.cx).len(path).unwrap_or(0),
+        };
+        if self.by_size {
+            entries.sort_by_key(|(_, path, directory)| std::cmp::Reverse(length(io, path, *directory)));
+        }
+        if self.reverse {
+            entries.reverse();
+        }
+        for (name, path, directory) in entries {
+            if !self.long {
+                io.line(name);
+                continue;
+            }
+            let bytes = length(io, &path, directory);
+            let size = if self.human { human(bytes) } else { bytes.to_string() };
+            let now = DateTime::from_millis(io.cx.wall_ms()).format("%b %e %H:%M");
+            let mode = match directory {
+                true => "drwxr-xr-x 2".to_owned(),
+                false => format!("-{} 1", permissions(Files::new(io.cx).mode(&path))),
+            };
+            io.line(format!("{mode} ottla ottla {size:>8} {now} {name}"));
+        }
+    }
+}
+
+/// `du`.
+pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let mut names = args.operands.clone();
+    if names.is_empty() {
+        names.push(".".to_owned());
+    }
+    let shown = |bytes: u64| match (args.has('b'), args.has('h')) {
+        (true, _) => bytes.to_string(),
+        (false, true) => human(bytes),
+        (false, false) => bytes.div_ceil(1024).to_string(),
+    };
+    let mut code = 0;
+    for name in names {
+        let path = resolve(&invocation.cwd, &name);
+        let files = Files::new(io.cx);
+        if let Some(bytes) = files.len(&path) {
+            io.line(format!("{}\t{name}", shown(bytes)));
+            continue;
+        }
+        if !files.is_directory(&path) && path != invocation.cwd {
+            io.error(format!("cannot access '{name}': {MISSING}"));
+            code = 1;
+            continue;
+        }
+        let mut rows = Vec::new();
+        add_up(files, &path, &name, args.has('a'), &mut rows);
+        if args.has('s') {
+            rows.drain(..rows.len() - 1);
+        }
+        rows.into_iter().for_each(|(bytes, name)| io.line(format!("{}\t{name}", shown(bytes))));
+    }
+    code
+}
+
+/// Adds a row for each directory below a path, those inside first; the sum.
+fn add_up(files: Files<'_>, path: &str, name: &str, all: bool, rows: &mut Vec<(u64, String)>) -> u64 {
+    let mut sum = 0;
+    for (entry, directory) in files.entries(path) {
+        let full = resolve(&format!("/{path}"), &entry);
+        let shown = format!("{}/{entry}", name.trim_end_matches('/'));
+        if directory {
+            sum += add_up(files, &full, &shown, all, rows);
+            continue;
+        }
+        let bytes = files.len(&full).unwrap_or(0);
+        sum += bytes;
+        if all {
+            rows.push((bytes, shown));
+        }
+    }
+    rows.push((sum, name.to_owned()));
+    sum
+}

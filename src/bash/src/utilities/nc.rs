@@ -1,0 +1,164 @@
+//! `nc`: says what it reads to a port, and prints what comes back. Serves whoever asks a server in plain text, such as `echo ruok | nc localhost
+//! 2181`; invariant: it ends when the other side closes, as Debian's (OpenBSD's) does.
+
+use super::{
+    args::{duration_us, parse},
+    io::Io,
+    ready,
+};
+use bytes::Bytes;
+use ottla_command::program::{Invocation, Program};
+use ottla_world::{ConnectError, ConnectionId, Context, Input, Process, Time};
+use std::any::Any;
+
+#[derive(Clone, Debug)]
+struct Netcat {
+    args: Vec<String>,
+    /// As typed, for what is said of it.
+    host: String,
+    port: u16,
+    connection: Option<ConnectionId>,
+    is_open: bool,
+    /// What was read before the connection was open.
+    waiting: Vec<Bytes>,
+    has_ended: bool,
+    is_chatty: bool,
+    only_looks: bool,
+    /// `-N`: closes when there is nothing more to read; `-q`: so many microseconds later.
+    closes_after_us: Option<u64>,
+    /// `-w`: how long it may be silent.
+    timeout_us: Option<u64>,
+    until: Option<Time>,
+}
+
+/// The program `nc`.
+pub fn start(invocation: &Invocation) -> Program {
+    let netcat = Netcat {
+        args: invocation.args.clone(),
+        host: String::new(),
+        port: 0,
+        connection: None,
+        is_open: false,
+        waiting: Vec::new(),
+        has_ended: false,
+        is_chatty: false,
+        only_looks: false,
+        closes_after_us: None,
+        timeout_us: None,
+        until: None,
+    };
+    ready(netcat, true)
+}
+
+impl Netcat {
+    fn start(&mut self, cx: &mut Context<'_>) -> Result<(), String> {
+        let args = parse("nc", &self.args)?;
+        let seconds = |letter| match args.value(letter) {
+            None => Ok(None),
+            Some(text) => duration_us(text).map(Some).ok_or_else(|| format!("timeout invalid: {text}")),
+        };
+        self.timeout_us = seconds('w')?;
+        self.closes_after_us = if args.has('N') { Some(0) } else { seconds('q')? };
+        (self.is_chatty, self.only_looks) = (args.has('v'), args.has('z'));
+        let [host, port] = args.operands.as_slice() else {
+            return Err("a host and a port are wanted: nc localhost 2181".to_owned());
+        };
+        self.port = port.parse().ok().filter(|port| *port > 0).ok_or_else(|| format!("port number invalid: {port}"))?;
+        self.host.clone_from(host);
+        self.connection = Some(cx.connect(host, self.port));
+        self.until = self.timeout_us.map(|us| cx.now() + us);
+        Ok(())
+    }
+
+    fn say(&self, cx: &mut Context<'_>, text: impl AsRef<[u8]>) {
+        let mut io = Io::new(cx, "nc");
+        io.complain(text);
+        io.finish();
+    }
+
+    fn opened(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
+        self.is_open = true;
+        if self.is_chatty {
+            let (host, port) = (&self.host, self.port);
+            self.say(cx, format!("Connection to {host} (127.0.0.1) {port} port [tcp/*] succeeded!\n"));
+        }
+        if self.only_looks {
+            return cx.exit(0);
+        }
+        std::mem::take(&mut self.waiting).into_iter().for_each(|piece| cx.send(connection, piece));
+        if self.has_ended {
+            self.read_all(cx);
+        }
+    }
+
+    fn failed(&self, cx: &mut Context<'_>, error: ConnectError) {
+        let Netcat { host, port, .. } = self;
+        match error {
+            ConnectError::UnknownHost => {
+                let why = "Name or service not known";
+                self.say(cx, format!("nc: getaddrinfo for host \"{host}\" port {port}: {why}\n"));
+            }
+            ConnectError::Refused if self.is_chatty => {
+                let what = format!("nc: connect to {host} (127.0.0.1) port {port} (tcp) failed");
+                self.say(cx, format!("{what}: Connection refused\n"));
+            }
+            ConnectError::Refused => {}
+        }
+        cx.exit(1);
+    }
+
+    /// Nothing more is to be said.
+    fn read_all(&mut self, cx: &Context<'_>) {
+        self.has_ended = true;
+        if let Some(us) = self.closes_after_us.filter(|_| self.is_open) {
+            self.until = Some(cx.now() + us);
+        }
+    }
+}
+
+impl Process for Netcat {
+    fn name(&self) -> &str {
+        "nc"
+    }
+
+    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+        if let (Input::Frame { .. } | Input::Stdin(_), Some(us), false) = (&input, self.timeout_us, self.has_ended) {
+            self.until = Some(cx.now() + us);
+        }
+        match input {
+            Input::Start => {
+                if let Err(message) = self.start(cx) {
+                    self.say(cx, format!("nc: {message}\n"));
+                    cx.exit(1);
+                }
+            }
+            Input::Connected { connection } => self.opened(cx, connection),
+            Input::ConnectFailed { error, .. } => self.failed(cx, error),
+            Input::Frame { frame, .. } => {
+                let mut io = Io::new(cx, "nc");
+                io.write(&frame);
+                io.finish();
+            }
+            Input::Stdin(data) => match self.connection.filter(|_| self.is_open) {
+                Some(connection) => cx.send(connection, data),
+                None => self.waiting.push(data),
+            },
+            Input::StdinClosed => self.read_all(cx),
+            Input::Closed { .. } | Input::Wake => cx.exit(0),
+            Input::Signal(signal) => cx.exit(128 + signal.number()),
+            _ => {}
+        }
+    }
+
+    fn next_wakeup(&self) -> Option<Time> {
+        self.until
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Process> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+}

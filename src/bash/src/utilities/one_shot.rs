@@ -1,0 +1,75 @@
+//! Tools that do their work at the start and end. Serves `ls`, `seq`, `date`, …; invariant: one input, one answer.
+
+use super::{
+    args::{self, Args},
+    io::Io,
+    ready,
+};
+use ottla_command::program::{Invocation, Program};
+use ottla_world::{Context, Input, Process, Time};
+use std::{any::Any, fmt};
+
+type Run = fn(&mut Io<'_, '_>, &Invocation) -> u8;
+
+/// What a process runs. It is no part of its state: addresses differ from one start of this program to the next.
+#[derive(Clone, Copy)]
+pub struct Code<F>(pub F);
+
+impl<F> fmt::Debug for Code<F> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Code")
+    }
+}
+
+#[derive(Clone, Debug)]
+struct OneShot {
+    name: &'static str,
+    run: Code<Run>,
+    invocation: Invocation,
+}
+
+/// The program of such a tool.
+pub fn start(name: &'static str, run: Run, invocation: &Invocation) -> Program {
+    ready(OneShot { name, run: Code(run), invocation: invocation.clone() }, false)
+}
+
+/// Reads options; an error is printed and ends the tool with code 1.
+pub fn args(io: &mut Io<'_, '_>, invocation: &Invocation) -> Result<Args, u8> {
+    try_args(io, &invocation.args)
+}
+
+/// The same for arguments that were looked at before.
+pub fn try_args(io: &mut Io<'_, '_>, args: &[String]) -> Result<Args, u8> {
+    args::parse(io.name, args).map_err(|message| {
+        io.error(message);
+        1
+    })
+}
+
+impl Process for OneShot {
+    fn name(&self) -> &str {
+        self.name
+    }
+
+    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+        if input != Input::Start {
+            return;
+        }
+        let mut io = Io::new(cx, self.name);
+        let code = (self.run.0)(&mut io, &self.invocation);
+        io.finish();
+        cx.exit(code);
+    }
+
+    fn next_wakeup(&self) -> Option<Time> {
+        None
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Process> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+}

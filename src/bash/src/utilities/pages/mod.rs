@@ -1,0 +1,125 @@
+//! What each small tool takes, as one table. Serves the parser of options, `--help`, `man` and completion; invariant: what the
+//! table does not name the tool refuses, so a page can't promise more than the tool does.
+
+mod a_to_j;
+mod k_to_z;
+
+use crate::messages::msg;
+use ottla_command::getopt::Flag;
+
+/// One small tool.
+#[derive(Clone, Copy, Debug)]
+pub struct Page {
+    /// Its name.
+    pub name: &'static str,
+    /// What stands behind the name in its synopsis.
+    pub synopsis: &'static str,
+    /// Its options.
+    pub flags: &'static [Flag],
+    /// More to know, line by line.
+    pub notes: &'static [&'static str],
+}
+
+pub(super) const fn flag(letter: char, long: &'static str, about: &'static str) -> Flag {
+    Flag { letter, long, value: "", about, long_only: false }
+}
+
+pub(super) const fn valued(letter: char, long: &'static str, value: &'static str, about: &'static str) -> Flag {
+    Flag { letter, long, value, about, long_only: false }
+}
+
+pub(super) const fn long(key: char, long: &'static str, value: &'static str, about: &'static str) -> Flag {
+    Flag { letter: key, long, value, about, long_only: true }
+}
+
+pub(super) const fn page(
+    name: &'static str,
+    synopsis: &'static str,
+    flags: &'static [Flag],
+    notes: &'static [&'static str],
+) -> Page {
+    Page { name, synopsis, flags, notes }
+}
+
+/// The tools, by name.
+fn pages() -> impl Iterator<Item = &'static Page> {
+    a_to_j::PAGES.iter().chain(k_to_z::PAGES)
+}
+
+/// Other names of some tools.
+const ALIASES: &[(&str, &str)] = &[
+    ("docker-compose", "docker"),
+    ("edit", "nano"),
+    ("egrep", "grep"),
+    ("fgrep", "grep"),
+    ("hd", "hexdump"),
+    ("more", "less"),
+    ("readlink", "realpath"),
+    ("sha1sum", "md5sum"),
+    ("sha256sum", "md5sum"),
+    ("sha512sum", "md5sum"),
+    ("sh", "bash"),
+    ("vi", "nano"),
+];
+
+/// The page of a tool; `None` for what is none of these.
+pub fn page_of(name: &str) -> Option<&'static Page> {
+    let name = ALIASES.iter().find(|(alias, _)| *alias == name).map_or(name, |(_, name)| name);
+    pages().find(|page| page.name == name)
+}
+
+/// The options of a tool.
+pub fn flags_of(name: &str) -> &'static [Flag] {
+    page_of(name).map_or(&[], |page| page.flags)
+}
+
+impl Page {
+    /// The page as `man` and `--help` print it; `summary` says what the tool is for.
+    pub fn text(&self, name: &str, summary: &str) -> String {
+        let mut text = msg!(man_heading, name, synopsis = self.synopsis, summary) + "\n";
+        if !self.flags.is_empty() {
+            text += "\n";
+        }
+        for flag in self.flags {
+            text += &format!("  {:<29} {}\n", flag.shown(), flag.about);
+        }
+        if !self.notes.is_empty() {
+            text += "\n";
+        }
+        for note in self.notes {
+            text += &format!("{note}\n");
+        }
+        text
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::utilities::COMMANDS;
+
+    #[test]
+    fn every_tool_has_a_page_and_every_page_a_tool() {
+        assert!(pages().is_sorted_by_key(|page| page.name));
+        for info in COMMANDS.iter().filter(|info| info.name != "fault") {
+            assert!(page_of(info.name).is_some(), "{}", info.name);
+        }
+        for page in pages() {
+            assert!(COMMANDS.iter().any(|info| info.name == page.name), "{}", page.name);
+            let mut letters: Vec<char> = page.flags.iter().map(|f| f.letter).collect();
+            letters.sort_unstable();
+            letters.dedup();
+            assert_eq!(letters.len(), page.flags.len(), "{}", page.name);
+        }
+    }
+
+    #[test]
+    fn a_page_says_how_options_are_typed() {
+        let text = page_of("head").unwrap().text("head", "print the first lines");
+        assert!(
+            text.starts_with("Usage: head [OPTION]... [FILE]...\nhead: print the first lines.\n\n  -n, --lines=N ")
+        );
+        let color = flags_of("grep").iter().find(|f| f.long == "color").unwrap();
+        assert_eq!(color.shown(), "    --color[=WHEN]");
+    }
+}

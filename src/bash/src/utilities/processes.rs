@@ -1,0 +1,216 @@
+//! The processes of the lab: `ps`, `jps`, `pgrep`, `pkill`. Serves the shell; invariant: what is listed and signalled is what the world
+//! says, nothing else.
+
+use super::{
+    args::Args,
+    io::Io,
+    one_shot::args,
+    regex::{Dialect, Flags, MatchScope, Regex},
+};
+use ottla_command::{calendar::DateTime, catalogue::Catalogue, program::Invocation};
+use ottla_world::{Pid, ProcessInfo, ProcessState, Signal};
+
+/// A process as the tools show it.
+struct Row {
+    pid: Pid,
+    parent: u32,
+    /// The program's name: `java` for all of Kafka, its own for an application.
+    program: String,
+    /// The main class of a Java program, whole.
+    class: Option<String>,
+    /// What stands behind the program's name, or behind the class.
+    arguments: String,
+    stopped: bool,
+    started_ms: i64,
+    seconds: u64,
+}
+
+impl Row {
+    fn new(io: &Io<'_, '_>, catalogue: Catalogue, info: &ProcessInfo) -> Row {
+        let (first, rest) = info.command.split_once(' ').unwrap_or((&info.command, ""));
+        let tool = first.rsplit('/').next().unwrap_or(first);
+        let tool = tool.strip_suffix(".sh").unwrap_or(tool);
+        // Programs of the Java machine are named after their main class; applications have a launcher of their own name.
+        let is_java = info.name.starts_with(|c: char| c.is_ascii_uppercase());
+        let kafka = if first == "kafka.Kafka" { Some(first.to_owned()) } else { catalogue.class(tool) };
+        let (program, class) = match (is_java, kafka) {
+            (true, Some(class)) => ("java", Some(class)),
+            (true, None) => (tool, Some(info.name.clone())),
+            (false, _) => (info.name.as_str(), None),
+        };
+        let elapsed_ms = io.cx.now().millis_since(info.started);
+        Row {
+            pid: info.pid,
+            parent: info.parent.map_or(1, |pid| pid.0),
+            program: program.to_owned(),
+            class,
+            arguments: rest.to_owned(),
+            stopped: info.state == ProcessState::Stopped,
+            started_ms: io.cx.wall_ms().saturating_sub(elapsed_ms as i64),
+            seconds: elapsed_ms / 1000,
+        }
+    }
+
+    /// The whole command line.
+    fn command(&self) -> String {
+        let class = self.class.as_deref().filter(|_| self.program == "java");
+        let words = [Some(self.program.as_str()), class, Some(self.arguments.as_str())];
+        words.into_iter().flatten().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    }
+
+    fn state(&self) -> char {
+        if self.stopped { 'T' } else { 'S' }
+    }
+}
+
+/// All processes but the one that asks, by their ids.
+fn others(io: &Io<'_, '_>, catalogue: Catalogue) -> Vec<Row> {
+    let own = io.cx.pid();
+    io.cx.processes().values().filter(|info| info.pid != own).map(|info| Row::new(io, catalogue, info)).collect()
+}
+
+/// `jps`.
+pub fn jps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let mut lines = Vec::new();
+    for row in others(io, invocation.env.catalogue) {
+        let Some(class) = row.class else { continue };
+        let class = if args.has('l') { class.as_str() } else { class.rsplit('.').next().unwrap_or(&class) };
+        let arguments = if args.has('m') { row.arguments } else { String::new() };
+        lines.push((row.pid.0, format!("{class} {arguments}").trim_end().to_owned()));
+    }
+    lines.push((io.cx.pid().0, if args.has('l') { "jdk.jcmd/sun.tools.jps.Jps" } else { "Jps" }.to_owned()));
+    lines.sort();
+    for (pid, name) in lines {
+        io.line(if args.has('q') { pid.to_string() } else { format!("{pid} {name}") });
+    }
+    0
+}
+
+/// `ps`: all processes of the lab, with the columns of the way it is asked.
+pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let is_number = |word: &String| word.split(',').all(|part| part.parse::<u32>().is_ok());
+    let (numbers, letters): (Vec<String>, Vec<String>) = args.operands.iter().cloned().partition(is_number);
+    if let Some(word) = letters.iter().find(|word| !word.chars().all(|c| "aefuwx".contains(c))) {
+        io.error(format!("error: unsupported option {word}"));
+        return 1;
+    }
+    let asked = numbers.iter().map(String::as_str).chain(args.values('p')).flat_map(|list| list.split(','));
+    let asked: Vec<u32> = asked.filter_map(|pid| pid.parse().ok()).collect();
+    let by_user = letters.iter().any(|word| word.contains('u'));
+    io.line(match () {
+        () if by_user => "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND",
+        () if args.has('f') => "UID          PID    PPID  C STIME TTY          TIME CMD",
+        () => "    PID TTY      STAT   TIME COMMAND",
+    });
+    let row = |info| Row::new(io, invocation.env.catalogue, info);
+    let mut rows: Vec<Row> = io.cx.processes().values().map(row).collect();
+    rows.retain(|row| asked.is_empty() || asked.contains(&row.pid.0));
+    for row in &rows {
+        let (pid, state, command) = (row.pid.0, row.state(), row.command());
+        let (hours, minutes, seconds) = (row.seconds / 3600, row.seconds / 60, row.seconds % 60);
+        let start = DateTime::from_millis(row.started_ms).format("%H:%M");
+        io.line(match () {
+            () if by_user => format!(
+                "{:<8} {pid:>7}  0.0  0.0      0     0 ?        {state:<4} {start} {minutes:>3}:{seconds:02} {command}",
+                "ottla"
+            ),
+            () if args.has('f') => format!(
+                "{:<8} {pid:>7} {:>7}  0 {start} ?        {hours:02}:{:02}:{seconds:02} {command}",
+                "ottla",
+                row.parent,
+                minutes % 60
+            ),
+            () => format!("{pid:>7} ?        {state:<4} {minutes:>3}:{seconds:02} {command}"),
+        });
+    }
+    u8::from(rows.is_empty())
+}
+
+/// The processes that `pgrep` and `pkill` are asked for.
+fn wanted(io: &mut Io<'_, '_>, catalogue: Catalogue, args: &Args) -> Result<Vec<Row>, u8> {
+    let text = match args.operands.as_slice() {
+        [text] => text,
+        [] => {
+            io.error(format!("no matching criteria specified\nTry `{} --help' for more information.", io.name));
+            return Err(2);
+        }
+        _ => {
+            io.error(format!("only one pattern can be provided\nTry `{} --help' for more information.", io.name));
+            return Err(2);
+        }
+    };
+    let flags = Flags { ignore_case: args.has('i'), ..Flags::default() };
+    let whole = if args.has('x') { MatchScope::Line } else { MatchScope::Part };
+    let pattern = Regex::whole(text, Dialect::Extended, flags, whole);
+    let Ok(pattern) = pattern.or_else(|_| Regex::literal(text, flags, whole)) else { return Err(2) };
+    let subject = |row: &Row| if args.has('f') { row.command() } else { row.program.clone() };
+    let mut rows = others(io, catalogue);
+    rows.retain(|row| pattern.is_match(subject(row).as_bytes()).unwrap_or(false) != args.has('v'));
+    rows.sort_by_key(|row| (row.started_ms, row.pid));
+    if args.has('n') {
+        rows.drain(..rows.len().saturating_sub(1));
+    }
+    if args.has('o') {
+        rows.truncate(1);
+    }
+    rows.sort_by_key(|row| row.pid);
+    Ok(rows)
+}
+
+/// `pgrep`.
+pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let found = args(io, invocation).and_then(|args| Ok((wanted(io, invocation.env.catalogue, &args)?, args)));
+    let (rows, args) = match found {
+        Ok(found) => found,
+        Err(_) => return 2,
+    };
+    let shown = |row: &Row| match () {
+        () if args.has('a') => format!("{} {}", row.pid.0, row.command()),
+        () if args.has('l') => format!("{} {}", row.pid.0, row.program),
+        () => row.pid.0.to_string(),
+    };
+    if args.has('c') {
+        io.line(rows.len().to_string());
+    } else if !rows.is_empty() {
+        io.line(rows.iter().map(shown).collect::<Vec<_>>().join(args.value('d').unwrap_or("\n")));
+    }
+    u8::from(rows.is_empty())
+}
+
+/// `pkill`.
+pub fn pkill(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    // `-9` and `-KILL` are no options of getopt.
+    let named = |word: &String| word.strip_prefix('-').and_then(Signal::parse);
+    let mut signal = invocation.args.iter().find_map(named).unwrap_or(Signal::Terminate);
+    let words = invocation.args.iter().filter(|word| named(word).is_none()).cloned().collect();
+    let Ok(args) = args(io, &Invocation { args: words, ..invocation.clone() }) else { return 2 };
+    if let Some(name) = args.value('s') {
+        let Some(given) = Signal::parse(name) else {
+            io.error(format!("Unknown signal \"{name}\"."));
+            return 2;
+        };
+        signal = given;
+    }
+    let rows = match wanted(io, invocation.env.catalogue, &args) {
+        Ok(rows) => rows,
+        Err(code) => return code,
+    };
+    for row in &rows {
+        io.cx.signal(row.pid, signal);
+        if args.has('e') {
+            io.line(format!("{} killed (pid {})", row.program, row.pid.0));
+        }
+    }
+    if args.has('c') {
+        io.line(rows.len().to_string());
+    }
+    u8::from(rows.is_empty())
+}

@@ -1,0 +1,463 @@
+//! Reads regular expressions in all dialects. Serves their compiler; invariant: nesting is bounded, and what an expression may not say is an
+//! error in the words of the tool.
+
+use super::{
+    Dialect, Flags,
+    set::{Class, Set},
+};
+use crate::{
+    messages::msg,
+    utilities::escape::{self, escape},
+};
+
+/// Groups inside others, at most.
+const MAX_DEPTH: u32 = 100;
+/// What a repeat may say, at most.
+const MAX_REPEATS: u32 = 32_767;
+
+/// A place in a text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Assert {
+    Start,
+    End,
+    LineStart,
+    LineEnd,
+    /// The end, or before a line end that is the last character.
+    LastEnd,
+    Edge,
+    NoEdge,
+    WordStart,
+    WordEnd,
+    NoWordBefore,
+    NoWordBehind,
+}
+
+/// A part of an expression.
+#[derive(Clone, Debug)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Node {
+    /// A character, and whether its other form counts, too.
+    Char(char, bool),
+    /// Any character; also a line end.
+    Any(bool),
+    Set(Box<Set>),
+    Assert(Assert),
+    Group(usize, Box<Node>),
+    Row(Vec<Node>),
+    Either(Vec<Node>),
+    Repeat {
+        node: Box<Node>,
+        min: u32,
+        max: Option<u32>,
+        lazy: bool,
+    },
+    Back(usize, bool),
+    Look {
+        node: Box<Node>,
+        behind: bool,
+        negative: bool,
+    },
+    Atomic(Box<Node>),
+    /// `\K`: the match begins here.
+    Keep,
+}
+
+impl Node {
+    /// Whether it can match without reading anything.
+    pub fn may_be_empty(&self) -> bool {
+        match self {
+            Node::Char(..) | Node::Any(_) | Node::Set(_) => false,
+            Node::Group(_, inner) | Node::Atomic(inner) => inner.may_be_empty(),
+            Node::Row(nodes) => nodes.iter().all(Node::may_be_empty),
+            Node::Either(nodes) => nodes.iter().any(Node::may_be_empty),
+            Node::Repeat { node, min, .. } => *min == 0 || node.may_be_empty(),
+            Node::Assert(_) | Node::Back(..) | Node::Look { .. } | Node::Keep => true,
+        }
+    }
+}
+
+/// A whole expression.
+#[derive(Debug)]
+pub struct Parsed {
+    /// What it says.
+    pub node: Node,
+    /// The names of its groups, from the first on.
+    pub names: Vec<Option<String>>,
+}
+
+/// Why an expression is none.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum ParseError {
+    Group,
+    Close,
+    Bracket,
+    ClassName,
+    ClassSyntax,
+    Brace,
+    Content,
+    Operand,
+    Backslash,
+    Reference,
+    Range,
+    Big,
+    /// It is right, but not known here.
+    Unknown(String),
+}
+
+impl ParseError {
+    /// What the tools of a dialect say.
+    pub fn words(&self, text: &str, dialect: Dialect) -> String {
+        let posix = match self {
+            ParseError::Group => r"Unmatched ( or \(",
+            ParseError::Close => r"Unmatched ) or \)",
+            ParseError::Bracket => "Unmatched [, [^, [:, [., or [=",
+            ParseError::ClassName => "Invalid character class name",
+            ParseError::ClassSyntax => "character class syntax is [[:space:]], not [:space:]",
+            ParseError::Brace => r"Unmatched \{",
+            ParseError::Content => r"Invalid content of \{\}",
+            ParseError::Operand => "Invalid preceding regular expression",
+            ParseError::Backslash => "Trailing backslash",
+            ParseError::Reference => "Invalid back reference",
+            ParseError::Range => "Invalid range end",
+            ParseError::Big => "Regular expression too big",
+            ParseError::Unknown(what) => return msg!(unsupported_regex, syntax = what),
+        };
+        match (dialect, self) {
+            (Dialect::Perl, ParseError::Group) => "missing closing parenthesis".to_owned(),
+            (Dialect::Perl, ParseError::Close) => "unmatched closing parenthesis".to_owned(),
+            (Dialect::Perl, ParseError::Bracket) => "missing terminating ] for character class".to_owned(),
+            (Dialect::Perl, ParseError::Operand) => "quantifier does not follow a repeatable item".to_owned(),
+            (Dialect::Perl, ParseError::Reference) => "reference to non-existent subpattern".to_owned(),
+            (Dialect::Perl, ParseError::Backslash) => "\\ at end of pattern".to_owned(),
+            (Dialect::Awk, _) => {
+                let why = match self {
+                    ParseError::Group => "missing ')'",
+                    ParseError::Close => "missing '('",
+                    ParseError::Operand => "missing operand",
+                    ParseError::Bracket => "bad class -- [], [^] or [",
+                    _ => "syntax error",
+                };
+                format!("regular expression compile failed ({why})\n{text}")
+            }
+            _ => posix.to_owned(),
+        }
+    }
+}
+
+type Result<T> = std::result::Result<T, ParseError>;
+
+/// An expression that is the text itself.
+pub fn literal(text: &str, flags: Flags) -> Parsed {
+    Parsed { node: Node::Row(text.chars().map(|c| Node::Char(c, flags.ignore_case)).collect()), names: Vec::new() }
+}
+
+/// Reads an expression.
+///
+/// # Errors
+/// It is none.
+pub fn parse(text: &str, dialect: Dialect, flags: Flags) -> Result<Parsed> {
+    let mut parser =
+        Parser { chars: text.chars().collect(), at: 0, dialect, flags, names: Vec::new(), depth: 0, back: 0 };
+    let node = parser.either()?;
+    if parser.at < parser.chars.len() {
+        return Err(ParseError::Close);
+    }
+    match parser.back > parser.names.len() {
+        true => Err(ParseError::Reference),
+        false => Ok(Parsed { node, names: parser.names }),
+    }
+}
+
+pub(super) struct Parser {
+    pub(super) chars: Vec<char>,
+    pub(super) at: usize,
+    pub(super) dialect: Dialect,
+    pub(super) flags: Flags,
+    pub(super) names: Vec<Option<String>>,
+    pub(super) depth: u32,
+    /// The highest group that a reference names.
+    pub(super) back: usize,
+}
+
+impl Parser {
+    pub(super) fn peek(&self) -> Option<char> {
+        self.chars.get(self.at).copied()
+    }
+
+    pub(super) fn take(&mut self, text: &str) -> bool {
+        let found = text.chars().enumerate().all(|(at, c)| self.chars.get(self.at + at) == Some(&c));
+        self.at += if found { text.chars().count() } else { 0 };
+        found
+    }
+
+    /// Whether an operator stands here, which basic expressions write with a backslash.
+    fn is_at(&self, operator: char) -> bool {
+        match self.dialect {
+            Dialect::Basic => self.chars[self.at..].starts_with(&['\\', operator]),
+            _ => self.peek() == Some(operator),
+        }
+    }
+
+    fn operator(&mut self, operator: char) -> bool {
+        let found = self.is_at(operator);
+        self.at += if found { 1 + usize::from(self.dialect == Dialect::Basic) } else { 0 };
+        found
+    }
+
+    pub(super) fn either(&mut self) -> Result<Node> {
+        self.depth += 1;
+        if self.depth > MAX_DEPTH {
+            return Err(ParseError::Big);
+        }
+        let flags = self.flags;
+        let mut nodes = vec![self.row()?];
+        while self.operator('|') {
+            nodes.push(self.row()?);
+        }
+        // What `(?i)` says holds up to the end of its group.
+        self.flags = flags;
+        self.depth -= 1;
+        Ok(if nodes.len() == 1 { nodes.remove(0) } else { Node::Either(nodes) })
+    }
+
+    /// Whether a closing parenthesis ends something here, or is a character.
+    fn closes(&self) -> bool {
+        self.is_at(')') && (self.depth > 1 || self.dialect != Dialect::Extended)
+    }
+
+    fn row(&mut self) -> Result<Node> {
+        let start = self.at;
+        let mut nodes: Vec<Node> = Vec::new();
+        while self.at < self.chars.len() && !self.is_at('|') && !self.closes() {
+            if self.flags.verbose && self.skips() {
+                continue;
+            }
+            let Some(atom) = self.atom(start)? else { continue };
+            let repeated = self.repeats(atom)?;
+            nodes.push(repeated);
+        }
+        if nodes.is_empty() && self.dialect == Dialect::Awk && self.at == start && !self.chars.is_empty() {
+            return Err(ParseError::Operand);
+        }
+        Ok(if nodes.len() == 1 { nodes.remove(0) } else { Node::Row(nodes) })
+    }
+
+    /// Perl's `x`: blanks and comments between the parts.
+    fn skips(&mut self) -> bool {
+        let Some(c) = self.peek() else { return false };
+        if c == '#' {
+            while self.peek().is_some_and(|c| c != '\n') {
+                self.at += 1;
+            }
+        } else if c.is_whitespace() {
+            self.at += 1;
+        }
+        c == '#' || c.is_whitespace()
+    }
+
+    fn repeats(&mut self, mut node: Node) -> Result<Node> {
+        if self.dialect == Dialect::Basic && matches!(node, Node::Assert(Assert::Start | Assert::LineStart)) {
+            return Ok(node);
+        }
+        loop {
+            let (min, max) = match () {
+                () if self.peek() == Some('*') => {
+                    self.at += 1;
+                    (0, None)
+                }
+                () if self.operator('+') => (1, None),
+                () if self.operator('?') => (0, Some(1)),
+                () => match self.braces()? {
+                    Some(counts) => counts,
+                    None => return Ok(node),
+                },
+            };
+            let perl = self.dialect == Dialect::Perl;
+            let lazy = perl && self.take("?");
+            node = Node::Repeat { node: Box::new(node), min, max, lazy };
+            if perl && !lazy && self.take("+") {
+                node = Node::Atomic(Box::new(node));
+            }
+        }
+    }
+
+    /// `{2}`, `{2,}`, `{,3}`, `{2,3}`.
+    fn braces(&mut self) -> Result<Option<(u32, Option<u32>)>> {
+        let before = self.at;
+        if self.dialect == Dialect::Awk || !self.operator('{') {
+            return Ok(None);
+        }
+        let min = self.count();
+        let comma = self.take(",");
+        let max = if comma { self.count() } else { min };
+        let is_count = min.is_some() || (comma && (max.is_some() || self.dialect != Dialect::Perl));
+        if !is_count || !self.operator('}') {
+            if self.dialect == Dialect::Basic {
+                return Err(if self.at >= self.chars.len() { ParseError::Brace } else { ParseError::Content });
+            }
+            self.at = before;
+            return Ok(None);
+        }
+        let min = min.unwrap_or(0);
+        match max {
+            Some(max) if max < min => Err(ParseError::Content),
+            _ if min.max(max.unwrap_or(0)) > MAX_REPEATS => Err(ParseError::Big),
+            max => Ok(Some((min, max))),
+        }
+    }
+
+    fn count(&mut self) -> Option<u32> {
+        let start = self.at;
+        while self.peek().is_some_and(|c| c.is_ascii_digit()) {
+            self.at += 1;
+        }
+        let digits: String = self.chars[start..self.at].iter().collect();
+        (!digits.is_empty()).then(|| digits.parse().unwrap_or(u32::MAX))
+    }
+
+    pub(super) fn char(&self, c: char) -> Node {
+        Node::Char(c, self.flags.ignore_case)
+    }
+
+    pub(super) fn set(&self, set: Set) -> Node {
+        Node::Set(Box::new(Set { fold: self.flags.ignore_case, ..set }))
+    }
+
+    /// One part; `None` for what only changes how the rest is read.
+    fn atom(&mut self, row: usize) -> Result<Option<Node>> {
+        let basic = self.dialect == Dialect::Basic;
+        let begins = self.at == row;
+        if self.operator('(') {
+            return match self.dialect {
+                Dialect::Perl => self.perl_group(),
+                _ => self.group(None).map(Some),
+            };
+        }
+        let c = self.chars[self.at];
+        self.at += 1;
+        let ends = || self.at == self.chars.len() || self.is_at('|') || self.is_at(')');
+        Ok(Some(match c {
+            '\\' => return self.escaped(),
+            '[' => self.bracket()?,
+            '.' => Node::Any(self.dialect != Dialect::Perl || self.flags.dot_all),
+            '^' if !basic || begins => Node::Assert(if self.flags.lines { Assert::LineStart } else { Assert::Start }),
+            '$' if !basic || ends() => Node::Assert(match (self.flags.lines, self.dialect) {
+                (true, _) => Assert::LineEnd,
+                (false, Dialect::Perl) => Assert::LastEnd,
+                (false, _) => Assert::End,
+            }),
+            // Behind nothing a star is a character, also behind the sign of the beginning.
+            '*' | '+' | '?' if basic => self.char(c),
+            '*' | '+' | '?' if self.dialect == Dialect::Extended && begins => Node::Row(Vec::new()),
+            '*' | '+' | '?' => return Err(ParseError::Operand),
+            c => self.char(c),
+        }))
+    }
+
+    /// A group that has begun, by its name if it has one.
+    pub(super) fn group(&mut self, name: Option<String>) -> Result<Node> {
+        self.names.push(name);
+        let number = self.names.len();
+        let inner = self.either()?;
+        if self.operator(')') { Ok(Node::Group(number, Box::new(inner))) } else { Err(ParseError::Group) }
+    }
+
+    fn escaped(&mut self) -> Result<Option<Node>> {
+        let c = self.peek().ok_or(ParseError::Backslash)?;
+        if self.dialect == Dialect::Perl {
+            return self.perl_escape(c);
+        }
+        if self.dialect == Dialect::Awk {
+            if let Some((code, _, taken)) = escape(&self.chars[self.at..], escape::AWK) {
+                self.at += taken;
+                return Ok(Some(self.char(char::from_u32(code).unwrap_or_default())));
+            }
+            self.at += 1;
+            return Ok(Some(self.char(c)));
+        }
+        self.at += 1;
+        Ok(Some(match c {
+            'w' | 'W' => self.set(Set::from_class(Class::Word, c == 'W')),
+            's' | 'S' => self.set(Set::from_class(Class::Space, c == 'S')),
+            'b' => Node::Assert(Assert::Edge),
+            'B' => Node::Assert(Assert::NoEdge),
+            '<' => Node::Assert(Assert::WordStart),
+            '>' => Node::Assert(Assert::WordEnd),
+            '`' => Node::Assert(Assert::Start),
+            '\'' => Node::Assert(Assert::End),
+            '1'..='9' => {
+                let number = c as usize - '0' as usize;
+                self.back = self.back.max(number);
+                Node::Back(number, self.flags.ignore_case)
+            }
+            // An operator with nothing before it.
+            '{' | '+' | '?' if self.dialect == Dialect::Basic => self.char(c),
+            c => self.char(c),
+        }))
+    }
+
+    /// `[…]`, whose bracket was read.
+    fn bracket(&mut self) -> Result<Node> {
+        let mut set = Set { negative: self.take("^"), ..Set::default() };
+        let start = self.at;
+        loop {
+            let c = self.peek().ok_or(ParseError::Bracket)?;
+            self.at += 1;
+            if c == ']' && self.at - 1 > start {
+                let named: String = self.chars[start..self.at - 1].iter().collect();
+                let is_class = named.len() > 2 && named.starts_with(':') && named.ends_with(':');
+                return match is_class && matches!(self.dialect, Dialect::Basic | Dialect::Extended) {
+                    true => Err(ParseError::ClassSyntax),
+                    false => Ok(self.set(set)),
+                };
+            }
+            if c == '[' && self.take(":") {
+                let rest = &self.chars[self.at..];
+                let end = rest.windows(2).position(|pair| pair == [':', ']']).ok_or(ParseError::Bracket)?;
+                let name: String = rest[..end].iter().collect();
+                let positive = name.trim_start_matches('^');
+                set.classes.push((Class::named(positive).ok_or(ParseError::ClassName)?, positive != name));
+                self.at += end + 2;
+                continue;
+            }
+            let Some(first) = self.in_bracket(c, &mut set)? else { continue };
+            let ranges = self.peek() == Some('-') && self.chars.get(self.at + 1).is_some_and(|c| *c != ']');
+            if !ranges {
+                set.ranges.push((first, first));
+                continue;
+            }
+            self.at += 2;
+            let last = self.in_bracket(self.chars[self.at - 1], &mut set)?.ok_or(ParseError::Range)?;
+            if last < first {
+                return Err(ParseError::Range);
+            }
+            set.ranges.push((first, last));
+        }
+    }
+
+    /// A character in brackets; `None` if it was a class.
+    fn in_bracket(&mut self, c: char, set: &mut Set) -> Result<Option<char>> {
+        if c == '[' && (self.take(".") || self.take("=")) {
+            let close = [self.chars[self.at - 1], ']'];
+            let found =
+                self.peek().filter(|_| self.chars[self.at + 1..].starts_with(&close)).ok_or(ParseError::Bracket)?;
+            self.at += 3;
+            return Ok(Some(found));
+        }
+        if c != '\\' || matches!(self.dialect, Dialect::Basic | Dialect::Extended) {
+            return Ok(Some(c));
+        }
+        if self.dialect == Dialect::Perl {
+            return self.perl_in_bracket(set);
+        }
+        if let Some((code, _, taken)) = escape(&self.chars[self.at..], escape::AWK) {
+            self.at += taken;
+            return Ok(char::from_u32(code));
+        }
+        let c = self.peek().ok_or(ParseError::Bracket)?;
+        self.at += 1;
+        Ok(Some(c))
+    }
+}

@@ -1,0 +1,176 @@
+//! What Perl's expressions have beyond POSIX': `\d`, `(?i)`, `(?<name>…)`, look-around. Serves the parser of expressions; invariant: what is
+//! not known is refused by its name.
+
+use super::{
+    parse::{Assert, Node, ParseError, Parser},
+    set::{Class, Set},
+};
+use crate::utilities::escape::{self, escape};
+
+type Result<T> = std::result::Result<T, ParseError>;
+
+/// `\d`, `\W` and their like.
+fn class(c: char) -> Option<(Class, bool)> {
+    let class = match c.to_ascii_lowercase() {
+        'd' => Class::Digit,
+        'w' => Class::Word,
+        's' => Class::Space,
+        'h' => Class::Blank,
+        _ => return None,
+    };
+    Some((class, c.is_ascii_uppercase()))
+}
+
+impl Parser {
+    fn until(&mut self, end: char) -> Result<String> {
+        let length = self.chars[self.at..].iter().position(|c| *c == end).ok_or(ParseError::Group)?;
+        let text = self.chars[self.at..self.at + length].iter().collect();
+        self.at += length + 1;
+        Ok(text)
+    }
+
+    /// What a parenthesis begins, which was read.
+    pub(super) fn perl_group(&mut self) -> Result<Option<Node>> {
+        if !self.take("?") {
+            return self.group(None).map(Some);
+        }
+        for (sign, behind, negative) in
+            [("=", false, false), ("!", false, true), ("<=", true, false), ("<!", true, true)]
+        {
+            if self.take(sign) {
+                let node = Box::new(self.closed()?);
+                return Ok(Some(Node::Look { node, behind, negative }));
+            }
+        }
+        if self.take(">") {
+            return self.closed().map(|node| Some(Node::Atomic(Box::new(node))));
+        }
+        if self.take("#") {
+            return self.until(')').map(|_| None);
+        }
+        for (open, close) in [("<", '>'), ("P<", '>'), ("'", '\'')] {
+            if self.take(open) {
+                let name = self.until(close)?;
+                return self.group(Some(name)).map(Some);
+            }
+        }
+        let (outer, mut on) = (self.flags, true);
+        loop {
+            let c = self.peek().ok_or(ParseError::Group)?;
+            self.at += 1;
+            match c {
+                '-' => on = false,
+                'i' => self.flags.ignore_case = on,
+                'm' => self.flags.lines = on,
+                's' => self.flags.dot_all = on,
+                'x' => self.flags.verbose = on,
+                ')' => return Ok(None),
+                ':' => {
+                    let node = self.closed()?;
+                    self.flags = outer;
+                    return Ok(Some(node));
+                }
+                other => return Err(ParseError::Unknown(format!("(?{other}"))),
+            }
+        }
+    }
+
+    /// What stands up to the closing parenthesis.
+    fn closed(&mut self) -> Result<Node> {
+        let node = self.either()?;
+        if self.take(")") { Ok(node) } else { Err(ParseError::Group) }
+    }
+
+    /// `\x{1f600}`, or another character.
+    fn code(&mut self) -> Option<char> {
+        if self.take("x{") {
+            let code = u32::from_str_radix(&self.until('}').ok()?, 16).ok()?;
+            return char::from_u32(code);
+        }
+        let (code, _, taken) = escape(&self.chars[self.at..], escape::PERL)?;
+        self.at += taken;
+        char::from_u32(code)
+    }
+
+    /// What stands behind a backslash.
+    pub(super) fn perl_escape(&mut self, c: char) -> Result<Option<Node>> {
+        if let Some((class, negative)) = class(c) {
+            self.at += 1;
+            return Ok(Some(self.set(Set::from_class(class, negative))));
+        }
+        let assert = match c {
+            'b' => Some(Assert::Edge),
+            'B' => Some(Assert::NoEdge),
+            'A' => Some(Assert::Start),
+            'z' => Some(Assert::End),
+            'Z' => Some(Assert::LastEnd),
+            _ => None,
+        };
+        if let Some(assert) = assert {
+            self.at += 1;
+            return Ok(Some(Node::Assert(assert)));
+        }
+        if let Some(c) = self.code() {
+            return Ok(Some(self.char(c)));
+        }
+        self.at += 1;
+        Ok(Some(match c {
+            'K' => Node::Keep,
+            'N' => Node::Any(false),
+            'R' => {
+                let both = Node::Row(vec![self.char('\r'), self.char('\n')]);
+                Node::Either(vec![both, self.set(Set { ranges: vec![('\n', '\r')], ..Set::default() })])
+            }
+            'Q' => {
+                let rest = &self.chars[self.at..];
+                let length = rest.windows(2).position(|pair| pair == ['\\', 'E']).unwrap_or(rest.len());
+                let nodes = rest[..length].iter().map(|c| self.char(*c)).collect();
+                self.at = (self.at + length + 2).min(self.chars.len());
+                Node::Row(nodes)
+            }
+            'E' => return Ok(None),
+            '1'..='9' => {
+                self.at -= 1;
+                let start = self.at;
+                while self.peek().is_some_and(|c| c.is_ascii_digit()) && self.at < start + 2 {
+                    self.at += 1;
+                }
+                let digits: String = self.chars[start..self.at].iter().collect();
+                self.refer(digits.parse().unwrap_or(usize::MAX / 4))
+            }
+            'k' => {
+                let close = match self.peek() {
+                    Some('<') => '>',
+                    Some('{') => '}',
+                    _ => '\'',
+                };
+                self.at += 1;
+                let name = self.until(close)?;
+                let number = self.names.iter().position(|n| n.as_ref() == Some(&name)).ok_or(ParseError::Reference)?;
+                self.refer(number + 1)
+            }
+            c if c.is_ascii_alphanumeric() => return Err(ParseError::Unknown(format!("\\{c}"))),
+            c => self.char(c),
+        }))
+    }
+
+    fn refer(&mut self, number: usize) -> Node {
+        self.back = self.back.max(number);
+        Node::Back(number, self.flags.ignore_case)
+    }
+
+    /// What stands behind a backslash in brackets; `None` if it was a class.
+    pub(super) fn perl_in_bracket(&mut self, set: &mut Set) -> Result<Option<char>> {
+        let c = self.peek().ok_or(ParseError::Bracket)?;
+        if let Some(class) = class(c) {
+            self.at += 1;
+            set.classes.push(class);
+            return Ok(None);
+        }
+        if let Some(c) = self.code() {
+            return Ok(Some(c));
+        }
+        self.at += 1;
+        Ok(Some(if c == 'b' { '\u{8}' } else { c }))
+    }
+}

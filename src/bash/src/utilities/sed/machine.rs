@@ -1,0 +1,417 @@
+//! Runs a `sed` script for each line. Serves `sed`; invariant: the last line lacks its end in the output where it lacks it in the input.
+
+use super::script::{Action, Address, Command, Part, Substitute};
+use crate::utilities::{
+    io::Io,
+    regex::{Found, Regex},
+};
+use ottla_command::files::{Files, resolve};
+use ottla_world::Fd;
+use std::collections::BTreeMap;
+
+/// Commands that are run for one line, at most.
+const MAX_STEPS: u32 = 1_000_000;
+/// Hold spaces grow no further than this.
+const MAX_HOLD: usize = 1 << 20;
+/// Columns of a line that `l` shows.
+const SHOWN: usize = 69;
+
+/// What is printed once a line is done.
+#[derive(Clone, Debug)]
+enum After {
+    Text(Vec<u8>),
+    File(String),
+}
+
+/// What a script leaves of its line.
+enum Left {
+    /// It is printed, unless `-n` says otherwise.
+    Line,
+    /// Nothing.
+    Nothing,
+    /// `D`: the script begins again with what is left.
+    Rest,
+    /// `n` or `N` waits for another line.
+    Waiting,
+}
+
+/// A script and its state.
+#[derive(Clone, Debug, Default)]
+pub struct Machine {
+    commands: Vec<Command>,
+    silent: bool,
+    end: u8,
+    cwd: String,
+    /// The line's number.
+    pub number: u64,
+    /// The file it comes from.
+    pub file: String,
+    hold: Vec<u8>,
+    /// A line that `n` or `N` left, and where its script goes on.
+    suspended: Option<(Vec<u8>, usize)>,
+    after: Vec<After>,
+    /// How much `R` has read of its files.
+    read: BTreeMap<String, usize>,
+    /// Whether something was replaced since the line came or a branch was taken.
+    replaced: bool,
+    regex: Option<Regex>,
+    /// Whether the line that is run has an end, and whether what was printed last lacks one.
+    ended: bool,
+    /// Reset where another file is written.
+    pub owes_end: bool,
+    code: Option<u8>,
+}
+
+fn join(first: &mut Vec<u8>, second: &[u8]) -> Result<(), String> {
+    if first.len() + second.len() >= MAX_HOLD {
+        return Err(crate::utilities::beyond(MAX_HOLD, crate::utilities::Limit::HeldBytes));
+    }
+    first.push(b'\n');
+    first.extend_from_slice(second);
+    Ok(())
+}
+
+fn first_line(line: &[u8]) -> &[u8] {
+    line.split(|b| *b == b'\n').next().unwrap_or_default()
+}
+
+/// A line as `l` shows it.
+fn shown(line: &[u8]) -> Vec<u8> {
+    let mut out = String::new();
+    let mut column = 0;
+    for byte in line {
+        let piece = match byte {
+            7..=13 => format!("\\{}", char::from(b"abtnvfr"[usize::from(*byte) - 7])),
+            b'\\' => "\\\\".to_owned(),
+            b' '..=b'~' => char::from(*byte).to_string(),
+            _ => format!("\\{byte:03o}"),
+        };
+        if column + piece.len() > SHOWN {
+            out += "\\\n";
+            column = 0;
+        }
+        column += piece.len();
+        out += &piece;
+    }
+    (out + "$").into_bytes()
+}
+
+/// What stands for a match; `\U`, `\L`, `\u`, `\l` change the letters behind them, up to `\E`.
+fn replacement(new: &[Part], line: &[u8], found: &Found) -> Vec<u8> {
+    let (mut out, mut all, mut next) = (Vec::new(), None, None);
+    for part in new {
+        let piece: &[u8] = match part {
+            Part::Text(text) => text,
+            Part::Group(number) => found.text(line, *number),
+            Part::Case(case @ ('u' | 'l')) => {
+                next = Some(*case);
+                continue;
+            }
+            Part::Case(case) => {
+                (all, next) = (Some(*case).filter(|case| *case != 'E'), None);
+                continue;
+            }
+        };
+        if piece.is_empty() || (all.is_none() && next.is_none()) {
+            out.extend_from_slice(piece);
+            continue;
+        }
+        let text = String::from_utf8_lossy(piece);
+        let mut chars = text.chars();
+        let first = chars.next().map(|c| (c, next.take().or(all)));
+        for (c, case) in first.into_iter().chain(chars.map(|c| (c, all))) {
+            let changed: String = match case {
+                Some('U' | 'u') => c.to_uppercase().collect(),
+                Some(_) => c.to_lowercase().collect(),
+                None => c.to_string(),
+            };
+            out.extend_from_slice(changed.as_bytes());
+        }
+    }
+    out
+}
+
+impl Command {
+    fn applies(&mut self, number: u64, line: &[u8], last: bool, regex: &mut Option<Regex>) -> Result<bool, String> {
+        let mut hits = |address: &Address| {
+            Ok::<bool, String>(match address {
+                Address::Line(wanted) => *wanted == number,
+                Address::Step(first, 0) => *first == number,
+                Address::Step(first, step) => number >= *first && (number - first).is_multiple_of(*step),
+                Address::More(_) | Address::Multiple(_) => false,
+                Address::Last => last,
+                Address::Match(given) => used(given, regex)?.is_match(line)?,
+            })
+        };
+        let selected = match (&self.from, &self.to, self.inside) {
+            (None, ..) => true,
+            (Some(from), None, _) => hits(from)?,
+            (Some(_), Some(to), Some(end)) => {
+                self.inside = (number < end && !hits(to)?).then_some(end);
+                // A range whose last line is past ends before this one.
+                number <= end
+            }
+            (Some(from), Some(to), None) => {
+                let begins = hits(from)?;
+                let end = match to {
+                    Address::Line(wanted) => *wanted,
+                    Address::More(more) => number.saturating_add(*more),
+                    Address::Multiple(of) => (number + 1).next_multiple_of((*of).max(1)),
+                    Address::Last if last => number,
+                    _ => u64::MAX,
+                };
+                self.inside = (begins && number < end).then_some(end);
+                begins
+            }
+        };
+        Ok(selected != self.negated)
+    }
+}
+
+/// The expression that is meant, which is the one used last from then on.
+fn used(given: &Option<Regex>, last: &mut Option<Regex>) -> Result<Regex, String> {
+    if given.is_some() {
+        last.clone_from(given);
+    }
+    last.clone().ok_or_else(|| "-e expression #1, char 0: no previous regular expression".to_owned())
+}
+
+impl Machine {
+    /// A machine at the beginning.
+    pub fn new(commands: Vec<Command>, silent: bool, end: u8, cwd: &str) -> Machine {
+        Machine { commands, silent, end, cwd: cwd.to_owned(), file: "-".to_owned(), ..Machine::default() }
+    }
+
+    /// Files that the script writes are there from the beginning.
+    pub fn open_files(&mut self, io: &mut Io<'_, '_>) {
+        for command in &self.commands {
+            let name = match &command.action {
+                Action::Write(name) | Action::WriteFirst(name) => Some(name),
+                Action::Substitute(substitute) => substitute.file.as_ref(),
+                _ => None,
+            };
+            if let Some(name) = name.filter(|name| !name.starts_with("/dev/std"))
+                && let Err(error) = io.cx.disk().replace(&resolve(&self.cwd, name), b"")
+            {
+                io.error(format!("couldn't open file {name}: {error}"));
+            }
+        }
+    }
+
+    /// Prints a line, with an end if it has one.
+    fn put(&mut self, io: &mut Io<'_, '_>, line: &[u8], ended: bool) {
+        if std::mem::replace(&mut self.owes_end, !ended) {
+            io.write(&[self.end]);
+        }
+        io.write(line);
+        if ended {
+            io.write(&[self.end]);
+        }
+    }
+
+    fn write_file(&mut self, io: &mut Io<'_, '_>, name: &str, line: &[u8]) {
+        let text = [line, &[self.end]].concat();
+        match name {
+            "/dev/stdout" => self.put(io, line, true),
+            "/dev/stderr" => io.cx.print(Fd::Stderr, text),
+            name => {
+                if let Err(error) = io.cx.disk().append(&resolve(&self.cwd, name), &text) {
+                    io.error(format!("couldn't write to {name}: {error}"));
+                }
+            }
+        }
+    }
+
+    /// The next line of a file that `R` reads.
+    fn next_line(&mut self, io: &Io<'_, '_>, name: &str) -> Option<Vec<u8>> {
+        let data = Files::new(io.cx).read_all(&resolve(&self.cwd, name))?;
+        let read = self.read.entry(name.to_owned()).or_default();
+        let rest = data.get(*read..).filter(|rest| !rest.is_empty())?;
+        let line = rest.split_inclusive(|byte| *byte == self.end).next()?;
+        *read += line.len();
+        Some(line.to_vec())
+    }
+
+    /// Prints what waits for the end of the line.
+    fn finish_line(&mut self, io: &mut Io<'_, '_>) {
+        for after in std::mem::take(&mut self.after) {
+            let text = match after {
+                After::Text(text) => text,
+                After::File(name) => {
+                    Files::new(io.cx).read_all(&resolve(&self.cwd, &name)).map(|data| data.to_vec()).unwrap_or_default()
+                }
+            };
+            match text.strip_suffix(b"\n") {
+                Some(line) => self.put(io, line, true),
+                None if text.is_empty() => {}
+                None => self.put(io, &text, false),
+            }
+        }
+    }
+
+    /// Runs the script for a line; `Some` is the exit code after `q`.
+    pub fn run(&mut self, io: &mut Io<'_, '_>, new: &[u8], last: bool) -> Option<u8> {
+        self.number += 1;
+        let stripped = new.strip_suffix(&[self.end]);
+        self.ended = stripped.is_some();
+        let new = stripped.unwrap_or(new);
+        let (mut line, mut start) = match self.suspended.take() {
+            // `N` adds the new line to what it has; `n` has nothing left.
+            Some((mut line, start)) => {
+                line.extend_from_slice(new);
+                (line, start)
+            }
+            None => (new.to_vec(), 0),
+        };
+        if start == 0 {
+            self.replaced = false;
+        }
+        loop {
+            let left = self.script(io, &mut line, start, last).unwrap_or_else(|message| {
+                io.error(message);
+                self.code = Some(1);
+                Left::Nothing
+            });
+            if matches!(left, Left::Line) && !self.silent {
+                self.put(io, &line, self.ended);
+            }
+            self.finish_line(io);
+            if !matches!(left, Left::Rest) || self.code.is_some() {
+                return self.code;
+            }
+            start = 0;
+        }
+    }
+
+    fn script(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, start: usize, last: bool) -> Result<Left, String> {
+        let (mut at, mut steps) = (start, 0);
+        while let Some(command) = self.commands.get_mut(at) {
+            at += 1;
+            steps += 1;
+            if steps > MAX_STEPS {
+                return Err("a loop without end".to_owned());
+            }
+            let applies = command.applies(self.number, line, last, &mut self.regex)?;
+            let ranges = command.inside.is_some() && !command.negated;
+            match &command.action {
+                Action::Block(end) if !applies => at = *end,
+                _ if !applies => {}
+                Action::Branch { to, replaced } => {
+                    let (to, replaced) = (to.clone(), *replaced);
+                    if replaced.is_none_or(|wanted| wanted == self.replaced) {
+                        let is_label = |c: &Command| matches!(&c.action, Action::Label(name) if *name == to);
+                        at = self.commands.iter().position(is_label).unwrap_or(usize::MAX);
+                    }
+                    self.replaced &= replaced.is_none();
+                }
+                Action::Next { .. } if last => {
+                    self.code = Some(0);
+                    return Ok(Left::Line);
+                }
+                Action::Next { add } => {
+                    let add = *add;
+                    return Ok(self.suspend(io, line, at, add));
+                }
+                Action::DeleteFirst if line.contains(&b'\n') => {
+                    line.drain(..=first_line(line).len());
+                    return Ok(Left::Rest);
+                }
+                Action::Delete | Action::DeleteFirst => return Ok(Left::Nothing),
+                Action::Change(text) => {
+                    // Of a range only the last line is replaced by the text.
+                    if !ranges {
+                        let text = text.clone();
+                        self.put(io, text.strip_suffix(b"\n").unwrap_or(&text), true);
+                    }
+                    return Ok(Left::Nothing);
+                }
+                Action::Quit(code, prints) => {
+                    self.code = Some(*code);
+                    return Ok(if *prints { Left::Line } else { Left::Nothing });
+                }
+                action => {
+                    let action = action.clone();
+                    self.act(io, line, &action)?;
+                }
+            }
+        }
+        Ok(Left::Line)
+    }
+
+    /// What a command does that goes on with the next.
+    fn act(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, action: &Action) -> Result<(), String> {
+        match action {
+            Action::Substitute(substitute) => return self.substitute(io, line, substitute),
+            Action::Transliterate(pairs) => {
+                let map = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |(_, to)| *to);
+                *line = String::from_utf8_lossy(line).chars().map(map).collect::<String>().into_bytes();
+            }
+            Action::Print => self.put(io, line, self.ended),
+            Action::Show => self.put(io, &shown(line), true),
+            Action::PrintFirst => self.put(io, first_line(line), true),
+            Action::LineNumber => self.put(io, self.number.to_string().as_bytes(), true),
+            Action::FileName => self.put(io, self.file.clone().as_bytes(), true),
+            Action::Append(text) => self.after.push(After::Text(text.clone())),
+            Action::Read(name) => self.after.push(After::File(name.clone())),
+            Action::ReadLine(name) => {
+                let line = self.next_line(io, name).map(After::Text);
+                self.after.extend(line);
+            }
+            Action::Insert(text) => self.put(io, text.strip_suffix(b"\n").unwrap_or(text), true),
+            Action::Write(name) => self.write_file(io, name, line),
+            Action::WriteFirst(name) => self.write_file(io, name, first_line(line)),
+            Action::Hold { add: false } => self.hold.clone_from(line),
+            Action::Hold { add: true } => join(&mut self.hold, line)?,
+            Action::Get { add: false } => line.clone_from(&self.hold),
+            Action::Get { add: true } => join(line, &self.hold)?,
+            Action::Exchange => std::mem::swap(line, &mut self.hold),
+            Action::Empty => line.clear(),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn substitute(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, how: &Substitute) -> Result<(), String> {
+        let regex = used(&how.regex, &mut self.regex)?;
+        let all = match how.global || how.nth > 1 {
+            true => regex.find_all(line)?,
+            false => regex.find(line, 0)?.into_iter().collect(),
+        };
+        let (mut out, mut copied) = (Vec::new(), 0);
+        let wanted = if how.global { usize::MAX } else { 1 };
+        let mut hits = all.iter().skip(how.nth - 1).take(wanted).peekable();
+        if hits.peek().is_none() {
+            return Ok(());
+        }
+        for found in hits {
+            let range = found.range();
+            out.extend_from_slice(&line[copied..range.start]);
+            out.extend(replacement(&how.new, line, found));
+            copied = range.end;
+        }
+        out.extend_from_slice(&line[copied..]);
+        *line = out;
+        self.replaced = true;
+        if how.print {
+            self.put(io, line, self.ended);
+        }
+        if let Some(name) = &how.file {
+            self.write_file(io, name, line);
+        }
+        Ok(())
+    }
+
+    /// `n` and `N`: the script goes on with the next line.
+    fn suspend(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, at: usize, add: bool) -> Left {
+        if add {
+            line.push(b'\n');
+            self.suspended = Some((std::mem::take(line), at));
+        } else {
+            if !self.silent {
+                self.put(io, line, self.ended);
+            }
+            self.suspended = Some((Vec::new(), at));
+        }
+        Left::Waiting
+    }
+}

@@ -1,0 +1,364 @@
+//! `sort` and `uniq`. Serves pipelines; invariant: lines compare byte by byte, as in the C locale.
+
+use super::{
+    args::{self, Args, marked},
+    filter::{Failure, Filter, Parsed},
+    float,
+    io::Io,
+};
+use ottla_command::{calendar::MONTHS, files::resolve};
+use std::cmp::Ordering;
+
+/// Options that say how keys compare.
+const ORDERS: &str = "nghVMfdbriR";
+
+/// `sort`.
+#[derive(Clone, Debug)]
+pub struct Sort {
+    args: Args,
+    keys: Vec<Key>,
+    lines: Vec<Vec<u8>>,
+    separator: Option<u8>,
+    cwd: String,
+}
+
+/// A place in a line: a field, and a character in it; both count from 1, and 0 is the end.
+type Place = (usize, usize);
+
+/// What lines are compared by: fields, and how.
+#[derive(Clone, Debug)]
+struct Key {
+    from: Place,
+    to: Option<Place>,
+    letters: String,
+}
+
+impl Key {
+    fn read(text: &str, common: &str) -> Result<Key, Failure> {
+        let wrong = |message: String| Failure::new(2, message);
+        let field = |part: &str, first: bool| {
+            let count = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
+            let digits = count(part);
+            let (number, mut rest) = part.split_at(digits);
+            let invalid =
+                || wrong(format!("invalid number at field start: invalid count at start of {}", marked(text)));
+            let number = number.parse::<usize>().map_err(|_| invalid())?;
+            if number == 0 {
+                return Err(wrong(format!("field number is zero: invalid field specification {}", marked(text))));
+            }
+            let mut character = usize::from(first);
+            if let Some(after) = rest.strip_prefix('.') {
+                let digits = count(after);
+                character = after[..digits].parse().map_err(|_| invalid())?;
+                rest = &after[digits..];
+            }
+            if let Some(letter) = rest.chars().find(|c| !ORDERS.contains(*c)) {
+                let _ = letter;
+                return Err(wrong(format!(
+                    "stray character in field spec: invalid field specification {}",
+                    marked(text)
+                )));
+            }
+            Ok(((number, character), rest.to_owned()))
+        };
+        let (first, second) = text.split_once(',').map_or((text, None), |(f, s)| (f, Some(s)));
+        let (from, mut letters) = field(first, true)?;
+        let to = second.map(|second| field(second, false)).transpose()?;
+        letters.extend(to.iter().map(|(_, letters)| letters.as_str()));
+        if letters.is_empty() {
+            common.clone_into(&mut letters);
+        }
+        Ok(Key { from, to: to.map(|(to, _)| to), letters })
+    }
+}
+
+/// Reads the arguments of `sort`.
+pub fn sort(args: &[String]) -> Parsed<Sort> {
+    let mut args = args::parse("sort", args).map_err(|m| Failure::new(2, m))?;
+    let files = std::mem::take(&mut args.operands);
+    let common: String = ORDERS.chars().filter(|letter| args.has(*letter)).collect();
+    let mut keys = args.values('k').map(|key| Key::read(key, &common)).collect::<Result<Vec<_>, _>>()?;
+    if keys.is_empty() {
+        keys.push(Key { from: (0, 0), to: None, letters: common });
+    }
+    let separator = match args.value('t') {
+        None => None,
+        Some("\\0") => Some(0),
+        Some(text) => match text.as_bytes() {
+            [one] => Some(*one),
+            [] => return Err(Failure::new(2, "empty tab")),
+            _ => return Err(Failure::new(2, format!("multi-character tab {}", marked(&text.replace('\\', "\\\\"))))),
+        },
+    };
+    Ok((Sort { args, keys, lines: Vec::new(), separator, cwd: String::new() }, files))
+}
+
+/// A number as it stands in a line: no plus, no exponent, any length.
+struct Digits<'a> {
+    negative: bool,
+    /// Without zeros in front, and without zeros at the end.
+    whole: &'a [u8],
+    decimals: &'a [u8],
+    /// The place of the unit behind it, from 1; 0 without one.
+    unit: usize,
+}
+
+impl<'a> Digits<'a> {
+    fn read(text: &'a [u8]) -> Digits<'a> {
+        let text = &text[text.iter().take_while(|byte| b" \t\n".contains(byte)).count()..];
+        let (negative, text) = text.strip_prefix(b"-").map_or((false, text), |rest| (true, rest));
+        let digits = |text: &[u8]| text.iter().take_while(|byte| byte.is_ascii_digit()).count();
+        let (whole, rest) = text.split_at(digits(text));
+        let (decimals, rest) = match rest.strip_prefix(b".") {
+            Some(rest) => rest.split_at(digits(rest)),
+            None => (&rest[..0], rest),
+        };
+        let first = whole.iter().take_while(|byte| **byte == b'0').count();
+        let last = decimals.iter().rposition(|byte| *byte != b'0').map_or(0, |at| at + 1);
+        let (whole, decimals) = (&whole[first..], &decimals[..last]);
+        let unit = rest.first().and_then(|unit| "KMGTPEZY".find(char::from(unit.to_ascii_uppercase())));
+        let is_zero = whole.is_empty() && decimals.is_empty();
+        Digits { negative: negative && !is_zero, whole, decimals, unit: unit.map_or(0, |unit| unit + 1) }
+    }
+
+    /// Units come before digits: 1M is more than 900K.
+    fn compare(&self, other: &Digits<'_>, human: bool) -> Ordering {
+        let sign = |digits: &Digits<'_>| match (digits.negative, digits.whole.len() + digits.decimals.len()) {
+            (true, _) => -1,
+            (false, 0) => 0,
+            (false, _) => 1,
+        };
+        let units = if human { self.unit.cmp(&other.unit) } else { Ordering::Equal };
+        let size = units
+            .then(self.whole.len().cmp(&other.whole.len()))
+            .then_with(|| self.whole.cmp(other.whole))
+            .then_with(|| self.decimals.cmp(other.decimals));
+        match sign(self).cmp(&sign(other)) {
+            Ordering::Equal if self.negative => size.reverse(),
+            Ordering::Equal if sign(self) == 0 => Ordering::Equal,
+            Ordering::Equal => size,
+            signs => signs,
+        }
+    }
+}
+
+fn general(a: &[u8], b: &[u8]) -> Ordering {
+    let value = |text: &[u8]| float::leading(&String::from_utf8_lossy(text)).map(|(number, _)| number);
+    // What is no number comes first.
+    match (value(a), value(b)) {
+        (Some(a), Some(b)) => a.partial_cmp(&b).unwrap_or(Ordering::Equal),
+        (a, b) => a.is_some().cmp(&b.is_some()),
+    }
+}
+
+fn month(text: &[u8]) -> usize {
+    let text = String::from_utf8_lossy(text).trim_start().to_lowercase();
+    MONTHS.iter().position(|month| text.starts_with(&month[..3].to_lowercase())).map_or(0, |at| at + 1)
+}
+
+/// The order of versions: runs of digits compare as numbers, letters before other signs, and `~` before all, even the end.
+fn version(a: &[u8], b: &[u8]) -> Ordering {
+    let weight = |byte: Option<&u8>| match byte {
+        Some(b'~') => -1,
+        None => 0,
+        Some(byte) if byte.is_ascii_digit() => 0,
+        Some(byte) if byte.is_ascii_alphabetic() => i32::from(*byte),
+        Some(byte) => i32::from(*byte) + 256,
+    };
+    let (mut a, mut b) = (a, b);
+    while !a.is_empty() || !b.is_empty() {
+        let text = |text: &[u8]| text.iter().take_while(|c| !c.is_ascii_digit()).count();
+        let (x, y) = (text(a), text(b));
+        for at in 0..x.max(y) {
+            let order = weight(a[..x].get(at)).cmp(&weight(b[..y].get(at)));
+            if order.is_ne() {
+                return order;
+            }
+        }
+        (a, b) = (&a[x..], &b[y..]);
+        let digits = |text: &[u8]| text.iter().take_while(|c| c.is_ascii_digit()).count();
+        let (x, y) = (digits(a), digits(b));
+        let trimmed = |text: &[u8]| text.iter().skip_while(|c| **c == b'0').copied().collect::<Vec<u8>>();
+        let (m, n) = (trimmed(&a[..x]), trimmed(&b[..y]));
+        let order = m.len().cmp(&n.len()).then_with(|| m.cmp(&n));
+        if order.is_ne() {
+            return order;
+        }
+        (a, b) = (&a[x..], &b[y..]);
+    }
+    Ordering::Equal
+}
+
+/// A name without its endings, such as `.tar.gz`, which only count where all else is equal.
+fn stem(name: &[u8]) -> &[u8] {
+    let mut end = name.len();
+    while let Some(dot) = name[..end].iter().rposition(|byte| *byte == b'.') {
+        let ending = &name[dot + 1..end];
+        let begins = ending.first().is_some_and(|byte| byte.is_ascii_alphabetic() || *byte == b'~');
+        if dot == 0 || !begins || !ending.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'~') {
+            break;
+        }
+        end = dot;
+    }
+    &name[..end]
+}
+
+impl Sort {
+    /// Where the fields of a line begin.
+    fn starts(&self, line: &[u8]) -> Vec<usize> {
+        let mut starts = vec![0];
+        for (at, byte) in line.iter().enumerate() {
+            match self.separator {
+                Some(separator) if *byte == separator => starts.push(at + 1),
+                None if byte.is_ascii_whitespace() && at > 0 && !line[at - 1].is_ascii_whitespace() => starts.push(at),
+                _ => {}
+            }
+        }
+        starts
+    }
+
+    fn part<'a>(&self, line: &'a [u8], key: &Key) -> &'a [u8] {
+        if key.from.0 == 0 {
+            return line;
+        }
+        let starts = self.starts(line);
+        let start = |field: usize| starts.get(field - 1).copied().unwrap_or(line.len());
+        let after_blanks = |from: usize| {
+            let blanks = line[from..].iter().take_while(|byte| byte.is_ascii_whitespace()).count();
+            from + if key.letters.contains('b') { blanks } else { 0 }
+        };
+        let from = (after_blanks(start(key.from.0)) + key.from.1 - 1).min(line.len());
+        let to = match key.to {
+            None => line.len(),
+            Some((field, 0)) => match starts.get(field) {
+                Some(next) => next - usize::from(self.separator.is_some()),
+                None => line.len(),
+            },
+            Some((field, character)) => (after_blanks(start(field)) + character).min(line.len()),
+        };
+        &line[from..to.max(from)]
+    }
+
+    fn compare_by(&self, a: &[u8], b: &[u8], key: &Key) -> Ordering {
+        let (mut x, mut y) = (self.part(a, key), self.part(b, key));
+        let has = |letter| key.letters.contains(letter);
+        if has('b') {
+            (x, y) = (x.trim_ascii_start(), y.trim_ascii_start());
+        }
+        let shown = |text: &[u8]| -> Vec<u8> {
+            let kept =
+                text.iter().filter(|byte| !has('d') || byte.is_ascii_alphanumeric() || matches!(byte, b' ' | b'\t'));
+            kept.map(|byte| if has('f') { byte.to_ascii_uppercase() } else { *byte }).collect()
+        };
+        let order = match () {
+            () if has('n') || has('h') => Digits::read(x).compare(&Digits::read(y), has('h')),
+            () if has('g') => general(x, y),
+            () if has('M') => month(x).cmp(&month(y)),
+            () if has('V') => version(stem(x), stem(y)).then_with(|| version(x, y)),
+            () if has('d') || has('f') => shown(x).cmp(&shown(y)),
+            () => x.cmp(y),
+        };
+        if has('r') { order.reverse() } else { order }
+    }
+
+    fn compare(&self, a: &[u8], b: &[u8]) -> Ordering {
+        let by_keys = self.keys.iter().map(|key| self.compare_by(a, b, key)).find(|order| order.is_ne());
+        match by_keys {
+            Some(order) => order,
+            None if self.args.has('u') || self.args.has('s') => Ordering::Equal,
+            None if self.args.has('r') => b.cmp(a),
+            None => a.cmp(b),
+        }
+    }
+
+    /// `-c` and `-C`: the first line that stands wrong.
+    fn check(&self, io: &mut Io<'_, '_>, lines: &[Vec<u8>]) -> u8 {
+        let wrong = lines.windows(2).position(|pair| {
+            let order = self.compare(&pair[0], &pair[1]);
+            order.is_gt() || (order.is_eq() && self.args.has('u'))
+        });
+        match wrong {
+            None => 0,
+            Some(at) => {
+                if self.args.has('c') {
+                    io.error(format!("-:{}: disorder: {}", at + 2, String::from_utf8_lossy(&lines[at + 1])));
+                }
+                1
+            }
+        }
+    }
+}
+
+impl Filter for Sort {
+    fn set_cwd(&mut self, cwd: &str) {
+        cwd.clone_into(&mut self.cwd);
+    }
+
+    fn line_end(&self) -> u8 {
+        if self.args.has('z') { 0 } else { b'\n' }
+    }
+
+    fn take(&mut self, _: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
+        self.lines.push(line.to_vec());
+        None
+    }
+
+    fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
+        let mut lines = std::mem::take(&mut self.lines);
+        if self.args.has('c') || self.args.has('C') {
+            return self.check(io, &lines);
+        }
+        if self.args.has('R') {
+            // Any order will do, as long as equal lines stand together.
+            let salt = io.cx.rng().next_u64();
+            let hash = |line: &[u8]| {
+                line.iter().fold(salt, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3))
+            };
+            lines.sort_by_key(|line| (hash(line), line.clone()));
+        } else {
+            lines.sort_by(|a, b| self.compare(a, b));
+        }
+        if self.args.has('u') {
+            lines.dedup_by(|a, b| self.compare(a, b) == Ordering::Equal);
+        }
+        let end = [self.line_end()];
+        let text: Vec<u8> = lines.into_iter().flat_map(|line| [line.as_slice(), &end].concat()).collect();
+        match self.args.value('o') {
+            None => io.write(&text),
+            Some(file) => {
+                if let Err(error) = io.cx.disk().replace(&resolve(&self.cwd, file), &text) {
+                    io.error(format!("open failed: {file}: {error}"));
+                    return 2;
+                }
+            }
+        }
+        0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn orders() {
+        let cases = [
+            ("", "b B a", "B a b"),
+            ("-n", "10 9 -1 x", "-1 x 9 10"),
+            ("-h", "2M 1K 900 1G", "900 1K 2M 1G"),
+            ("-V", "4.10 4.9 4.2", "4.2 4.9 4.10"),
+            ("-t: -k2,2n -k1r", "a:2 b:1 c:2", "b:1 c:2 a:2"),
+            ("-rn", "1 3 2", "3 2 1"),
+            ("-fu", "b B a", "a b"),
+        ];
+        for (options, lines, expected) in cases {
+            let options: Vec<String> = options.split_whitespace().map(str::to_owned).collect();
+            let (sort, _) = sort(&options).unwrap();
+            let mut lines: Vec<&str> = lines.split(' ').collect();
+            lines.sort_by(|a, b| sort.compare(a.as_bytes(), b.as_bytes()));
+            lines.dedup_by(|a, b| sort.args.has('u') && sort.compare(a.as_bytes(), b.as_bytes()).is_eq());
+            assert_eq!(lines.join(" "), expected, "{options:?}");
+        }
+        assert!(sort(&["-k0".to_owned()]).is_err() && sort(&["-kx".to_owned()]).is_err());
+    }
+}
