@@ -3,18 +3,19 @@
 //! They reach a cluster only through Kafka's protocol.
 
 mod apps;
+mod compat;
 mod diagnostic;
 mod java;
 pub mod jmx;
+mod legacy;
 pub mod manual;
-mod old;
 mod tools;
 
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-pub use apps::{Book, Document, Documents, Entry, Index, LedgerServer, SERVICES, SearchServer};
+pub use apps::{Document, Documents, Entry, Index, LedgerServer, OrderLedger, SERVICES, SearchServer};
 pub use diagnostic::{Cause, Diagnostic, Diagnostics};
 pub use java::{parse_properties, stack_trace};
 pub use tools::{
@@ -24,6 +25,9 @@ pub use tools::{
 use ottla_command::catalogue::Section;
 use ottla_world::{Pid, World};
 use tools::JavaProcess;
+
+#[allow(deprecated)]
+pub use crate::compat::Book;
 
 /// The sample applications, for the catalogue.
 pub const APPLICATIONS: Section = apps::SECTION;

@@ -53,9 +53,14 @@ pub use ledger::{HandedOver, Ledger};
 pub use link::{Link, LinkError};
 pub use networks::ExternalListener;
 pub use ottla_shell::shell::BUILTINS;
-pub use ottla_shell::{Book, Cause, CommandInfo, Document, Documents, Entry, commands, is_command, lang, manual};
+pub use ottla_shell::{
+    Cause, CommandInfo, Document, Documents, Entry, OrderLedger, commands, is_command, lang, manual,
+};
 pub use ottla_wire::KafkaVersion;
 pub use ottla_world::text_of;
 pub use replay::{ENGINE_VERSION, LabJournal};
 pub use views::{LogRecord, LogSegment};
 pub use xray::CommandLine;
+
+#[allow(deprecated)]
+pub use ottla_shell::Book;

@@ -12,9 +12,12 @@ mod tests;
 pub use ottla_bash::{ErrorMessage, JqPredicate, WRAPPERS, lang};
 pub use ottla_command::{calendar, files};
 pub use ottla_kafkatools::{
-    Book, Cause, Clients, Diagnostic, Diagnostics, Document, Documents, Entry, Index, LedgerServer, SERVICES,
+    Cause, Clients, Diagnostic, Diagnostics, Document, Documents, Entry, Index, LedgerServer, OrderLedger, SERVICES,
     START_SERVER, START_ZOOKEEPER, SearchServer, clients_of, jmx, manual, parse_properties, stack_trace,
     validate_server,
 };
 pub use program::{CommandInfo, CommandKind};
 pub use shell::{Shell, ShellOptions, commands, is_command, shell_beside, shell_process};
+
+#[allow(deprecated)]
+pub use ottla_kafkatools::Book;

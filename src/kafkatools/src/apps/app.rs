@@ -15,7 +15,7 @@ pub trait App: Clone + Debug + 'static {
     /// The main class, as `jps` shows it.
     const CLASS: &'static str;
     /// How it is called.
-    const ABOUT: &'static About;
+    const ABOUT: &'static AppInfo;
     /// Reads the command line and begins.
     ///
     /// # Errors
@@ -33,7 +33,7 @@ pub trait App: Clone + Debug + 'static {
 
 /// How an application is called.
 #[derive(Debug)]
-pub struct About {
+pub struct AppInfo {
     /// The command.
     pub name: &'static str,
     /// What it does, in a few sentences.
@@ -88,7 +88,7 @@ impl<A: App> Main for AppMain<A> {
 
 impl<A: App> AppMain<A> {
     fn start(&mut self, tool: &mut Tool<'_, '_>) {
-        let About { name, does, options, words } = A::ABOUT;
+        let AppInfo { name, does, options, words } = A::ABOUT;
         let parsed = Parsed::parse(options, &tool.invocation.args).map_err(|error| explained(&error));
         if parsed.as_ref().is_ok_and(|parsed| parsed.has("help")) {
             tool.print(format!("{name}: {does}\n\n{}", java::help(None, options)).as_bytes());

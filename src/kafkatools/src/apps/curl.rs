@@ -21,7 +21,7 @@ Usage: curl [options...] <url>
      --json <data>     HTTP POST JSON
 ";
 /// How long an answer may take, in milliseconds.
-const PATIENCE_MS: u64 = 120_000;
+const TIMEOUT_MS: u64 = 120_000;
 
 /// What the command line says.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -159,7 +159,7 @@ impl Curl {
         }
         headers.extend(self.call.headers.iter().cloned());
         let request = Request { method, target, headers, body };
-        self.exchange = Some(Exchange::begin(cx, &address, &request, PATIENCE_MS));
+        self.exchange = Some(Exchange::begin(cx, &address, &request, TIMEOUT_MS));
         self.address = Some(address);
         Ok(())
     }
@@ -210,7 +210,7 @@ impl Curl {
                 (7, format!("(7) Failed to connect to {host} port {port} after 0 ms: Couldn't connect to server"))
             }
             Failure::Closed => (52, "(52) Empty reply from server".to_owned()),
-            Failure::TimedOut => (28, format!("(28) Operation timed out after {PATIENCE_MS} milliseconds")),
+            Failure::TimedOut => (28, format!("(28) Operation timed out after {TIMEOUT_MS} milliseconds")),
             Failure::NoHttp => (1, "(1) Received HTTP/0.9 when not allowed".to_owned()),
         }
     }

@@ -14,7 +14,7 @@ mod settings;
 mod source;
 mod streams;
 
-pub use ledger::{Book, Entry, LedgerServer};
+pub use ledger::{Entry, LedgerServer, OrderLedger};
 pub use search::{Document, Documents, Index, SearchServer};
 
 use crate::{
@@ -22,7 +22,7 @@ use crate::{
     messages::msg,
     tools::{JavaProcess, STARTUP_US},
 };
-use app::{About, App, AppMain};
+use app::{App, AppInfo, AppMain};
 use ledger::LedgerCommand;
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
@@ -55,8 +55,8 @@ pub const COMMANDS: &[CommandInfo] = &[
 /// The applications; each explains itself with `--help`.
 pub const SECTION: Section = Section { commands: COMMANDS, program, page: |_| None, class: |_| None, release: None };
 
-fn about(name: &str) -> Option<&'static About> {
-    let all: &[&'static About] = &[
+fn about(name: &str) -> Option<&'static AppInfo> {
+    let all: &[&'static AppInfo] = &[
         LedgerCommand::ABOUT,
         Processor::<processor::Orders>::ABOUT,
         Processor::<processor::Posts>::ABOUT,

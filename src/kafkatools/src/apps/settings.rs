@@ -37,14 +37,14 @@ impl ClientSettings {
 
     /// The settings of one client: those given over those the application chose. How long a session is the broker says to members
     /// of the consumer protocol, and they refuse to be told otherwise.
-    pub fn of(&self, kind: ConfigKind, chosen: &[(&str, &str)]) -> BTreeMap<String, String> {
+    pub fn for_client(&self, kind: ConfigKind, chosen: &[(&str, &str)]) -> BTreeMap<String, String> {
         let own = if kind == ConfigKind::Producer { "producer." } else { "consumer." };
         let shared = self.0.iter().filter(|(name, _)| config_key(kind, name).is_some());
         let mut all: BTreeMap<String, String> = shared.map(|(name, value)| (name.clone(), value.clone())).collect();
         let mine = self.0.iter().filter_map(|(name, value)| Some((name.strip_prefix(own)?, value)));
         all.extend(mine.map(|(name, value)| (name.to_owned(), value.clone())));
-        let is_told = all.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer"));
-        for (name, value) in chosen.iter().filter(|(name, _)| !is_told || *name != "session.timeout.ms") {
+        let is_given = all.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer"));
+        for (name, value) in chosen.iter().filter(|(name, _)| !is_given || *name != "session.timeout.ms") {
             all.entry((*name).to_owned()).or_insert_with(|| (*value).to_owned());
         }
         all
@@ -78,11 +78,11 @@ mod tests {
             ("client.id", "both"),
         ];
         let settings = ClientSettings(pairs.iter().map(|(k, v)| ((*k).into(), (*v).into())).collect());
-        let consumer = settings.of(ConfigKind::Consumer, &[("session.timeout.ms", "6000"), ("group.id", "g")]);
+        let consumer = settings.for_client(ConfigKind::Consumer, &[("session.timeout.ms", "6000"), ("group.id", "g")]);
         let text =
             |map: &BTreeMap<String, String>| map.iter().map(|(k, v)| format!("{k}={v}")).collect::<Vec<_>>().join(" ");
         assert_eq!(text(&consumer), "bootstrap.servers=a:1 client.id=both group.id=g session.timeout.ms=7000");
-        assert_eq!(text(&settings.of(ConfigKind::Producer, &[])), "bootstrap.servers=a:1 client.id=p");
+        assert_eq!(text(&settings.for_client(ConfigKind::Producer, &[])), "bootstrap.servers=a:1 client.id=p");
         assert!(is_known("consumer.group.id") && !is_known("producer.group.id") && !is_known("sesion.timeout.ms"));
     }
 }

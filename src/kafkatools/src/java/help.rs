@@ -16,7 +16,7 @@ pub fn help(width: Option<usize>, table: &[OptionSpec]) -> String {
     let title = if options.iter().any(|option| option.required) { "Option (* = required)" } else { "Option" };
     let rows: Vec<(String, String)> = options.into_iter().map(row).collect();
     let widest =
-        |pick: fn(&(String, String)) -> usize, least: &str| rows.iter().map(pick).max().unwrap_or(0).max(least.len());
+        |pick: fn(&(String, String)) -> usize, min: &str| rows.iter().map(pick).max().unwrap_or(0).max(min.len());
     let left = widest(|r| r.0.chars().count(), title).min((TOTAL - GAP) / 2);
     let right =
         widest(|r| r.1.lines().map(|l| l.chars().count()).max().unwrap_or(0), "Description").min(TOTAL - GAP - left);

@@ -141,7 +141,7 @@ impl OptionSpec {
     }
 
     /// The same option for these values only.
-    pub const fn of(self, choices: &'static [&'static str]) -> OptionSpec {
+    pub const fn one_of(self, choices: &'static [&'static str]) -> OptionSpec {
         OptionSpec { choices, ..self }
     }
 

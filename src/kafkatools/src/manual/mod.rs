@@ -58,7 +58,7 @@ pub struct Entry {
 }
 
 impl Entry {
-    fn of(option: &OptionSpec) -> Entry {
+    fn from_option(option: &OptionSpec) -> Entry {
         let name = if option.shown.is_empty() { option.kind.shown() } else { option.shown };
         let value = match option.argument {
             Argument::None => String::new(),
@@ -77,7 +77,7 @@ impl Entry {
 }
 
 fn section(command: &'static str, about: &'static str, options: &[OptionSpec]) -> Section {
-    Section { command, about, options: options.iter().map(Entry::of).collect() }
+    Section { command, about, options: options.iter().map(Entry::from_option).collect() }
 }
 
 fn documented(name: &str) -> Option<(&'static ToolSpec, &'static Text)> {

@@ -52,7 +52,7 @@ impl AdminTool<'_, '_, '_> {
     /// # Errors
     /// What Kafka's `Admin.create` throws.
     pub fn open(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
-        let config = crate::old::client_settings(self.tool, ConfigKind::Admin, config);
+        let config = crate::legacy::client_settings(self.tool, ConfigKind::Admin, config);
         let admin =
             Admin::with_resolver(&config, self.tool.cx.resolver()).inspect_err(|error| self.tool.log_of(error))?;
         *self.admin = Some(admin);

@@ -151,7 +151,7 @@ fn versions(ranges: &[(i16, i16, i16)], version: KafkaVersion) -> Vec<String> {
     }
     for (key, low, high) in ranges {
         let range = if low == high { low.to_string() } else { format!("{low} to {high}") };
-        let usable = ours.iter().find(|(own, ..)| own == key).map(|(_, least, most)| (most.min(high), least.max(low)));
+        let usable = ours.iter().find(|(own, ..)| own == key).map(|(_, min, max)| (max.min(high), min.max(low)));
         let usable = match usable {
             Some((highest, lowest)) if highest >= lowest => format!("usable: {highest}"),
             Some(_) => "unusable: node too new".to_owned(),

@@ -5,7 +5,7 @@ use super::{
     registry::{TOOLS, ToolSpec},
     run_class, unsupported, version_of,
 };
-use crate::{manual, old};
+use crate::{legacy, manual};
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
     program::{Invocation, Program},
@@ -90,7 +90,7 @@ fn program_in(version: KafkaVersion, name: &str, invocation: &Invocation) -> Opt
         return Some(notice);
     }
     let name = find(name).filter(|tool| tool.is_in(version))?.name;
-    let old = if version.has_zookeeper() { old::program(version, name, invocation) } else { None };
+    let old = if version.has_zookeeper() { legacy::program(version, name, invocation) } else { None };
     old.or_else(|| program(name, invocation))
 }
 

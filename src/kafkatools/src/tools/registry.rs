@@ -11,10 +11,9 @@ use super::{
     transactions, verifiable,
 };
 use crate::{
-    jmx,
+    jmx, legacy,
     manual::{Text, run},
     messages::msg,
-    old,
 };
 use ottla_command::program::Invocation;
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
@@ -485,7 +484,7 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kafka-preferred-replica-election",
         summary: msg!(summary_kafka_preferred_replica_election_about),
         until: V2_8,
-        process: old::preferred_election,
+        process: legacy::preferred_election,
         reads_stdin: true,
         ..DEFAULTS
     },
@@ -745,7 +744,7 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "zookeeper-shell",
         summary: msg!(summary_zookeeper_shell_about),
         until: V3_9,
-        process: old::zookeeper_shell,
+        process: legacy::zookeeper_shell,
         reads_stdin: true,
         ..DEFAULTS
     },

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     diagnostic::Cause,
     java::{self, OptionSpec, Parsed},
-    old,
+    legacy,
 };
 use ottla_client::{Admin, Consumer, JavaError, Level, LogLine, Producer, ShareConsumer};
 use ottla_command::{
@@ -111,12 +111,12 @@ impl Tool<'_, '_> {
     }
 
     fn said<'t>(&self, text: &'t str) -> Cow<'t, str> {
-        old::said(self.version(), command_of(self.invocation), text)
+        legacy::said(self.version(), command_of(self.invocation), text)
     }
 
     /// What `--version` prints.
     pub fn print_version(&mut self) {
-        self.println(old::release(self.version()));
+        self.println(legacy::release(self.version()));
     }
 
     /// Says what its version has to say to settings of a topic.
@@ -124,7 +124,7 @@ impl Tool<'_, '_> {
         let version = self.version();
         configs
             .iter()
-            .filter_map(|(name, value)| old::warning(version, name, value))
+            .filter_map(|(name, value)| legacy::warning(version, name, value))
             .for_each(|text| self.println(text));
     }
 
@@ -133,7 +133,7 @@ impl Tool<'_, '_> {
     /// # Errors
     /// As [`Parsed::parse`].
     pub fn parse(&self, table: &'static [OptionSpec]) -> Result<Parsed, JavaError> {
-        old::parse(table, self.invocation)
+        legacy::parse(table, self.invocation)
     }
 
     /// A producer with the defaults of its version.
@@ -141,7 +141,7 @@ impl Tool<'_, '_> {
     /// # Errors
     /// As [`Producer::new`].
     pub fn producer(&mut self, given: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
-        old::producer(self, given)
+        legacy::producer(self, given)
     }
 
     /// A consumer with the defaults of its version.
@@ -149,7 +149,7 @@ impl Tool<'_, '_> {
     /// # Errors
     /// As [`Consumer::new`].
     pub fn consumer(&mut self, given: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
-        Consumer::with_resolver(&old::client_settings(self, ConfigKind::Consumer, given), self.cx.resolver())
+        Consumer::with_resolver(&legacy::client_settings(self, ConfigKind::Consumer, given), self.cx.resolver())
     }
 
     /// Which Kafka it came with.
@@ -214,7 +214,7 @@ impl Tool<'_, '_> {
     }
 
     fn log_with_cause(&mut self, line: &LogLine, cause: Cause) {
-        if old::logs(self.version(), line.logger) {
+        if legacy::logs(self.version(), line.logger) {
             let text = java::log_line(self.cx.wall_ms(), line);
             self.report(Fd::Stderr, &text, Some(line.level), cause);
         }
@@ -258,7 +258,7 @@ impl Tool<'_, '_> {
     /// Message and help on standard error, exit code 1 (`CommandLineUtils.printUsageAndExit`).
     pub fn usage(&mut self, message: &str, table: &[OptionSpec]) {
         self.eprintln(message);
-        self.eprint(java::help(self.help_width(), old::table(self.invocation).unwrap_or(table)));
+        self.eprint(java::help(self.help_width(), legacy::table(self.invocation).unwrap_or(table)));
         self.exit(1);
     }
 

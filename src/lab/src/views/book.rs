@@ -5,7 +5,7 @@ use crate::{
     Lab,
     protocol::{OrderLedgerCard, OrderLedgerRow},
 };
-use ottla_shell::{Book, LedgerServer};
+use ottla_shell::{LedgerServer, OrderLedger};
 use ottla_world::Pid;
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ const SHOWN: usize = 30;
 
 impl Lab {
     /// The contents of the ledger service, if it is running.
-    pub fn book(&self) -> Option<&Book> {
+    pub fn book(&self) -> Option<&OrderLedger> {
         self.book_server().map(|(_, server)| server.resource())
     }
 

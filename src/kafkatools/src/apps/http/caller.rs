@@ -10,7 +10,7 @@ const AGAIN_MS: u64 = 1000;
 
 /// How far a call is.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Called {
+pub enum CallStatus {
     /// The service answered.
     Answered(Response),
     /// It did not; it is asked again in a second.
@@ -45,7 +45,7 @@ impl Caller {
     }
 
     /// Takes any input of the process.
-    pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Called> {
+    pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<CallStatus> {
         if self.again_at <= cx.now()
             && let Some(request) = self.request.take()
         {
@@ -55,12 +55,12 @@ impl Caller {
         match self.exchange.as_mut()?.handle(cx, input)? {
             Ok(response) => {
                 (self.exchange, self.request) = (None, None);
-                Some(Called::Answered(response))
+                Some(CallStatus::Answered(response))
             }
             Err(failure) => {
                 self.exchange = None;
                 self.again_at = cx.now().plus_millis(AGAIN_MS);
-                Some(Called::Failed(failure))
+                Some(CallStatus::Failed(failure))
             }
         }
     }

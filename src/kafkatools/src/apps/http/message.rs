@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 /// Longer heads are refused, in bytes.
-const MOST_HEAD: usize = 16_384;
+const MAX_HEAD_BYTES: usize = 16_384;
 
 /// A request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,7 +36,7 @@ struct Message<'a> {
 }
 
 fn parse(frame: &Bytes) -> Option<Message<'_>> {
-    let end = frame.windows(4).take(MOST_HEAD).position(|four| four == b"\r\n\r\n")?;
+    let end = frame.windows(4).take(MAX_HEAD_BYTES).position(|four| four == b"\r\n\r\n")?;
     let head = std::str::from_utf8(&frame[..end]).ok()?;
     let mut lines = head.split("\r\n");
     let first = lines.next()?;

@@ -1,9 +1,9 @@
 //! `ledger`: prints the ledger, or clears it. Serves whoever wants to know what was done; invariant: it asks the service, as anybody could.
 
-use super::{Book, Entry, PORT};
+use super::{Entry, OrderLedger, PORT};
 use crate::{
     apps::{
-        app::{About, App, HELP},
+        app::{App, AppInfo, HELP},
         http::{Address, Exchange, Failure, Request, Response},
     },
     java::{Kind, OptionSpec, Parsed, required_arg},
@@ -16,11 +16,11 @@ use ottla_world::{Input, Time};
 pub const SERVER: OptionSpec =
     required_arg("ledger", Kind::String, "HOST:PORT", msg!(app_ledger_address)).or("localhost:7000");
 
-const ABOUT: About =
-    About { name: "ledger", does: msg!(app_ledger_about), options: &[SERVER, HELP], words: &["clear", "serve"] };
+const ABOUT: AppInfo =
+    AppInfo { name: "ledger", does: msg!(app_ledger_about), options: &[SERVER, HELP], words: &["clear", "serve"] };
 
 /// How long the service may take, in milliseconds.
-const PATIENCE_MS: u64 = 5000;
+const TIMEOUT_MS: u64 = 5000;
 
 /// The `ledger` command.
 #[derive(Clone, Debug)]
@@ -32,7 +32,7 @@ pub struct LedgerCommand {
 
 impl App for LedgerCommand {
     const CLASS: &'static str = "LedgerCommand";
-    const ABOUT: &'static About = &ABOUT;
+    const ABOUT: &'static AppInfo = &ABOUT;
 
     fn start(_: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<LedgerCommand, String> {
         let method = if parsed.operands.is_empty() { "GET" } else { "DELETE" };
@@ -42,7 +42,7 @@ impl App for LedgerCommand {
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         match (input, &mut self.exchange) {
             (Input::Start, _) => {
-                self.exchange = Some(Exchange::begin(tool.cx, &self.address, &self.request, PATIENCE_MS));
+                self.exchange = Some(Exchange::begin(tool.cx, &self.address, &self.request, TIMEOUT_MS));
             }
             (Input::Signal(signal), _) => tool.exit(128 + signal.number()),
             (input, Some(exchange)) => {
@@ -63,7 +63,7 @@ impl LedgerCommand {
     fn ended(&self, tool: &mut Tool<'_, '_>, end: Result<Response, Failure>) {
         let entries = end.map(|response| serde_json::from_slice::<Vec<Entry>>(&response.body));
         match entries {
-            Ok(Ok(entries)) => tool.print(table(&Book::of(entries)).as_bytes()),
+            Ok(Ok(entries)) => tool.print(table(&OrderLedger::from_entries(entries)).as_bytes()),
             Ok(Err(_)) if self.request.method == "DELETE" => tool.println(msg!(app_ledger_empty)),
             Ok(Err(why)) => {
                 tool.error_line(msg!(app_ledger_bad_response, address = self.address, why));
@@ -96,7 +96,7 @@ pub fn no_answer(address: &Address, failure: Failure) -> String {
     }
 }
 
-fn table(book: &Book) -> String {
+fn table(book: &OrderLedger) -> String {
     let mut text = format!("{:<6} {:<10} {:<10} {:>6}  {}\n", "ENTRY", "ORDER", "CUSTOMER", "AMOUNT", "RECORD");
     let mut seen = std::collections::BTreeSet::new();
     for (n, Entry { order, customer, amount, record, .. }) in (1..).zip(book.entries()) {
@@ -126,7 +126,7 @@ mod tests {
             record: format!("orders-0@{offset}"),
             by: "billing".into(),
         };
-        let text = table(&Book::of(vec![entry("1", 30, 0), entry("2", 5, 1), entry("1", 30, 0)]));
+        let text = table(&OrderLedger::from_entries(vec![entry("1", 30, 0), entry("2", 5, 1), entry("1", 30, 0)]));
         let expected = "\
 ENTRY  ORDER      CUSTOMER   AMOUNT  RECORD
 1      1          ada            30  orders-0@0

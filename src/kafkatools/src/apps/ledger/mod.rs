@@ -3,11 +3,11 @@
 //! Serves the order processor and whoever wants to see what a crash did. Invariant: it knows nothing of Kafka, and what it was told
 //! it keeps, twice if it was told twice.
 
-mod book;
 mod command;
+mod entries;
 
-pub use book::{Book, Entry};
 pub use command::{LedgerCommand, SERVER, address, no_answer};
+pub use entries::{Entry, OrderLedger};
 
 use super::http::Server;
 
@@ -15,4 +15,4 @@ use super::http::Server;
 pub const PORT: u16 = 7000;
 
 /// The ledger's process.
-pub type LedgerServer = Server<Book>;
+pub type LedgerServer = Server<OrderLedger>;

@@ -2,7 +2,7 @@
 
 use crate::{
     apps::{
-        app::About,
+        app::AppInfo,
         http::{Address, Failure, Request, Response},
     },
     java::Parsed,
@@ -15,9 +15,9 @@ pub trait Job: Clone + Debug + 'static {
     /// The main class.
     const CLASS: &'static str;
     /// How it is called.
-    const ABOUT: &'static About;
+    const ABOUT: &'static AppInfo;
     /// How many records one request may be for.
-    const MOST: usize;
+    const MAX_RECORDS: usize;
     /// Reads its own options, and where its service listens.
     ///
     /// # Errors
@@ -34,7 +34,7 @@ pub trait Job: Clone + Debug + 'static {
     ///
     /// # Errors
     /// The service refused.
-    fn told(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String>;
+    fn report(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String>;
     /// What to say when there is no answer.
     fn no_answer(address: &Address, failure: Failure) -> String;
 }

@@ -4,8 +4,8 @@
 //! Serves the lessons on delivery. Invariant: it is one loop, as a developer would write it: poll, process, commit, each step done before
 //! the next begins; only crashes and refusals get between.
 
+mod dead_letters;
 mod job;
-mod letters;
 mod options;
 mod orders;
 mod posts;

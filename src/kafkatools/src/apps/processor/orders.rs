@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     apps::{
-        app::{About, BOOTSTRAP, CONFIG, HELP, PROPERTY, text},
+        app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, text},
         crash::CRASH_AT,
         fields::field,
         http::{Address, Failure, Request, Response},
@@ -17,7 +17,7 @@ use crate::{
 };
 use ottla_client::ConsumerRecord;
 
-const ABOUT: About = About {
+const ABOUT: AppInfo = AppInfo {
     name: "order-processor",
     does: msg!(app_orders_about),
     options: &[
@@ -48,8 +48,8 @@ pub struct Orders {
 
 impl Job for Orders {
     const CLASS: &'static str = "OrderProcessor";
-    const ABOUT: &'static About = &ABOUT;
-    const MOST: usize = 1;
+    const ABOUT: &'static AppInfo = &ABOUT;
+    const MAX_RECORDS: usize = 1;
 
     fn read(parsed: &Parsed) -> Result<(Orders, Address), String> {
         Ok((Orders { group: text(parsed, "group")?, idempotent: parsed.has("idempotent") }, address(parsed)?))
@@ -68,7 +68,7 @@ impl Job for Orders {
         }
     }
 
-    fn told(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
+    fn report(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
         let how = match response.status {
             200 => msg!(app_duplicate_ignored),
             201 => msg!(app_booked),

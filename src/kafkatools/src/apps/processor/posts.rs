@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     apps::{
-        app::{About, BOOTSTRAP, CONFIG, HELP, PROPERTY, choice, text},
+        app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, choice, text},
         crash::CRASH_AT,
         http::{Address, Failure, Request, Response},
         search,
@@ -17,7 +17,7 @@ use crate::{
 use ottla_client::ConsumerRecord;
 use serde_json::{Map, Value, json};
 
-const ABOUT: About = About {
+const ABOUT: AppInfo = AppInfo {
     name: "tweet-indexer",
     does: msg!(app_indexer_about),
     options: &[
@@ -57,8 +57,8 @@ pub struct Posts {
 
 impl Job for Posts {
     const CLASS: &'static str = "TweetIndexer";
-    const ABOUT: &'static About = &ABOUT;
-    const MOST: usize = 500;
+    const ABOUT: &'static AppInfo = &ABOUT;
+    const MAX_RECORDS: usize = 500;
 
     fn read(parsed: &Parsed) -> Result<(Posts, Address), String> {
         let search = text(parsed, "search")?;
@@ -90,7 +90,7 @@ impl Job for Posts {
         request
     }
 
-    fn told(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
+    fn report(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
         let answer: Value = serde_json::from_slice(&response.body).unwrap_or_default();
         if response.status != 200 || answer["errors"] != false {
             return Err(msg!(app_indexer_rejected, body = String::from_utf8_lossy(&response.body)));

@@ -2,15 +2,15 @@
 //! keeps its membership, as Java's does.
 
 use super::{
+    dead_letters::DeadLetters,
     job::{Job, place},
-    letters::DeadLetters,
     options::{CommitWhen, OnError, Options},
 };
 use crate::{
     apps::{
-        app::{About, App, explained},
+        app::{App, AppInfo, explained},
         crash::{Crash, Point},
-        http::{Called, Caller},
+        http::{CallStatus, Caller},
         settings::{ClientSettings, refused},
     },
     java::Parsed,
@@ -71,14 +71,14 @@ pub struct Processor<J> {
 
 impl<J: Job> App for Processor<J> {
     const CLASS: &'static str = J::CLASS;
-    const ABOUT: &'static About = J::ABOUT;
+    const ABOUT: &'static AppInfo = J::ABOUT;
 
     fn start(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Processor<J>, String> {
         let (job, address) = J::read(parsed)?;
         let options = Options::read(parsed)?;
         let settings = ClientSettings::read(tool, parsed)?;
         let auto = (options.commit == CommitWhen::Auto).to_string();
-        let mut chosen = settings.of(
+        let mut chosen = settings.for_client(
             ConfigKind::Consumer,
             &[("client.id", J::ABOUT.name), ("auto.offset.reset", "earliest"), ("session.timeout.ms", "6000")],
         );
@@ -86,7 +86,7 @@ impl<J: Job> App for Processor<J> {
         chosen.insert("enable.auto.commit".to_owned(), auto);
         let mut consumer = Consumer::with_resolver(&chosen, tool.cx.resolver()).map_err(refused)?;
         consumer.subscribe(std::slice::from_ref(&options.topic)).map_err(refused)?;
-        let producer = settings.of(ConfigKind::Producer, &[("client.id", J::ABOUT.name)]);
+        let producer = settings.for_client(ConfigKind::Producer, &[("client.id", J::ABOUT.name)]);
         let dead_letters = (options.on_error == OnError::DeadLetter).then(|| {
             Producer::with_resolver(&producer, tool.cx.resolver())
                 .map(|producer| DeadLetters::new(producer, options.dead_letters.clone()))
@@ -204,8 +204,8 @@ impl<J: Job> Processor<J> {
     /// Takes as many records as one request is for; one that can't be read goes alone.
     fn take_up(&mut self) {
         let room = self.options.count.map_or(u64::MAX, |count| count - self.taken);
-        let most = J::MOST.min(usize::try_from(room).unwrap_or(usize::MAX));
-        let good = self.batch.iter().take(most).take_while(|record| self.job.check(record).is_ok()).count();
+        let max = J::MAX_RECORDS.min(usize::try_from(room).unwrap_or(usize::MAX));
+        let good = self.batch.iter().take(max).take_while(|record| self.job.check(record).is_ok()).count();
         self.current = self.batch.drain(..good.max(1)).collect();
         self.taken += self.current.len() as u64;
     }
@@ -242,12 +242,12 @@ impl<J: Job> Processor<J> {
         }
     }
 
-    fn called(&mut self, tool: &mut Tool<'_, '_>, called: Called) {
+    fn called(&mut self, tool: &mut Tool<'_, '_>, called: CallStatus) {
         if self.stage != Stage::Calling {
             return;
         }
         match called {
-            Called::Answered(response) => match self.job.told(&self.current, &response) {
+            CallStatus::Answered(response) => match self.job.report(&self.current, &response) {
                 Ok(lines) => {
                     lines.iter().for_each(|line| tool.println(line));
                     self.done(tool);
@@ -257,7 +257,7 @@ impl<J: Job> Processor<J> {
                     tool.exit(1);
                 }
             },
-            Called::Failed(failure) => {
+            CallStatus::Failed(failure) => {
                 tool.eprintln(msg!(app_retrying, error = J::no_answer(self.service.address(), failure)));
             }
         }

@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
 /// More changes in one request are refused.
-const MOST: usize = 10_000;
+const MAX_CHANGES: usize = 10_000;
 
 /// Reads the lines of a bulk request: its answer, and the changes.
 ///
@@ -47,8 +47,8 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
         errors |= status >= 400 && action != "delete";
         let outcome = if status == 400 || status == 409 { "error" } else { "result" };
         items.push(json!({ action: { "_index": name, "_id": id, outcome: result, "status": status } }));
-        if items.len() > MOST {
-            return Err(msg!(app_bulk_too_large, limit = MOST));
+        if items.len() > MAX_CHANGES {
+            return Err(msg!(app_bulk_too_large, limit = MAX_CHANGES));
         }
     }
     Ok((json!({ "took": 1, "errors": errors, "items": items }), changes))

@@ -15,7 +15,7 @@ use serde_json::{Map, Value, json};
 /// Documents in one answer, without `size` and at most.
 const SIZE: (usize, usize) = (10, 1000);
 /// Longer names of indices are refused.
-const MOST_NAME: usize = 100;
+const MAX_NAME_LENGTH: usize = 100;
 
 type Answer = (u16, Value, Vec<Change>);
 
@@ -99,7 +99,7 @@ impl Documents {
 
     fn put(&self, request: &Request, index: &str, id: String) -> Result<Answer, (u16, String)> {
         let is_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || matches!(c, '-' | '_' | '.');
-        if index.len() > MOST_NAME || index.starts_with(['_', '-']) || !index.chars().all(is_name) {
+        if index.len() > MAX_NAME_LENGTH || index.starts_with(['_', '-']) || !index.chars().all(is_name) {
             return Err((400, msg!(app_bad_index_name, index)));
         }
         let source = object(request)?;

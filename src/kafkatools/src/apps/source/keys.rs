@@ -5,7 +5,7 @@ use ottla_world::Rng;
 
 const NAMES: [&str; 12] = ["ada", "bob", "cleo", "dan", "eva", "finn", "gil", "hana", "ivo", "june", "kofi", "lena"];
 /// More keys are refused.
-const MOST: u64 = 1_000_000;
+const MAX_KEYS: u64 = 1_000_000;
 
 /// How keys are chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,8 +27,8 @@ impl Keys {
     /// None of these.
     pub fn parse(text: &str) -> Result<Keys, String> {
         let count = |text: &str| {
-            let count = text.parse().ok().filter(|count| (1..=MOST).contains(count));
-            count.ok_or_else(|| msg!(app_bad_key_count, limit = MOST, text))
+            let count = text.parse().ok().filter(|count| (1..=MAX_KEYS).contains(count));
+            count.ok_or_else(|| msg!(app_bad_key_count, limit = MAX_KEYS, text))
         };
         match text.split_once(':') {
             Some(("random", n)) => Ok(Keys::Random(count(n)?)),

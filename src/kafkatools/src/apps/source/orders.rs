@@ -2,16 +2,16 @@
 
 use super::{
     keys::Keys,
-    program::{COUNT, Made, Maker, QUIET, RATE},
+    program::{COUNT, GeneratedRecord, Generator, QUIET, RATE},
 };
 use crate::{
-    apps::app::{About, BOOTSTRAP, CONFIG, HELP, PROPERTY, number, text},
+    apps::app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, number, text},
     java::{Kind, Parsed, required_arg},
     messages::msg,
 };
 use ottla_world::Rng;
 
-const ABOUT: About = About {
+const ABOUT: AppInfo = AppInfo {
     name: "order-producer",
     does: msg!(app_order_producer_about),
     options: &[
@@ -33,7 +33,7 @@ const ABOUT: About = About {
 };
 
 /// Larger values are refused, in bytes: no broker would take them.
-const MOST_BYTES: u64 = 10_000_000;
+const MAX_BYTES: u64 = 10_000_000;
 
 /// Makes orders.
 #[derive(Clone, Debug)]
@@ -45,14 +45,14 @@ pub struct Orders {
     malformed: u64,
 }
 
-impl Maker for Orders {
+impl Generator for Orders {
     const CLASS: &'static str = "OrderProducer";
-    const ABOUT: &'static About = &ABOUT;
+    const ABOUT: &'static AppInfo = &ABOUT;
 
     fn read(parsed: &Parsed) -> Result<Orders, String> {
         let size = number(parsed, "size", 0)?;
-        if size > MOST_BYTES {
-            return Err(msg!(app_size_too_large, limit = MOST_BYTES));
+        if size > MAX_BYTES {
+            return Err(msg!(app_size_too_large, limit = MAX_BYTES));
         }
         Ok(Orders {
             keys: Keys::parse(&text(parsed, "keys")?)?,
@@ -63,7 +63,7 @@ impl Maker for Orders {
         })
     }
 
-    fn make(&mut self, n: u64, rng: &mut Rng) -> Made {
+    fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord {
         let key = self.keys.key(n, rng);
         let amount = rng.between(5, 95).to_string();
         let is_malformed = self.malformed > 0 && (n + 1).is_multiple_of(self.malformed);
@@ -75,7 +75,7 @@ impl Maker for Orders {
             value.push(' ');
             value.extend((b'a'..=b'z').cycle().map(char::from).take(self.size - value.len()));
         }
-        Made { key, value }
+        GeneratedRecord { key, value }
     }
 }
 
@@ -83,7 +83,7 @@ impl Maker for Orders {
 mod tests {
     use super::*;
 
-    fn made(args: &str) -> Vec<Made> {
+    fn made(args: &str) -> Vec<GeneratedRecord> {
         let args: Vec<String> = args.split_whitespace().map(str::to_owned).collect();
         let mut orders = Orders::read(&Parsed::parse(ABOUT.options, &args).unwrap()).unwrap();
         let mut rng = Rng::new(1);
@@ -96,7 +96,7 @@ mod tests {
         assert_eq!(plain[0].key.as_deref(), Some("ada"));
         assert!(plain[0].value.starts_with("order=7 customer=ada amount="), "{}", plain[0].value);
         assert!(made("--malformed 3")[2].value.ends_with("amount=plenty"));
-        assert_eq!(made("--keys none --value click-{n}")[1], Made { key: None, value: "click-2".into() });
+        assert_eq!(made("--keys none --value click-{n}")[1], GeneratedRecord { key: None, value: "click-2".into() });
         assert!(made("--size 300").iter().all(|made| made.value.len() == 300));
     }
 }

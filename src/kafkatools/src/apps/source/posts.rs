@@ -1,15 +1,15 @@
 //! `tweet-producer`: posts as a public stream has them. Serves the pipeline to a search index; invariant: the same seed gives the same posts.
 
-use super::program::{COUNT, Made, Maker, QUIET, RATE};
+use super::program::{COUNT, GeneratedRecord, Generator, QUIET, RATE};
 use crate::{
-    apps::app::{About, BOOTSTRAP, CONFIG, HELP, PROPERTY, number},
+    apps::app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, number},
     java::{Kind, Parsed, required_arg},
     messages::msg,
 };
 use ottla_world::Rng;
 use serde_json::json;
 
-const ABOUT: About = About {
+const ABOUT: AppInfo = AppInfo {
     name: "tweet-producer",
     does: msg!(app_tweet_producer_about),
     options: &[
@@ -66,15 +66,15 @@ pub struct Posts {
     malformed: u64,
 }
 
-impl Maker for Posts {
+impl Generator for Posts {
     const CLASS: &'static str = "TweetProducer";
-    const ABOUT: &'static About = &ABOUT;
+    const ABOUT: &'static AppInfo = &ABOUT;
 
     fn read(parsed: &Parsed) -> Result<Posts, String> {
         Ok(Posts { first: number(parsed, "first", 1)?, malformed: number(parsed, "malformed", 0)? })
     }
 
-    fn make(&mut self, n: u64, rng: &mut Rng) -> Made {
+    fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord {
         let author = pick(rng, &AUTHORS);
         // Half of the world writes English.
         let (lang, openings, subjects, ends) = if rng.chance(1, 2) { LANGUAGES[0] } else { pick(rng, &LANGUAGES) };
@@ -84,7 +84,7 @@ impl Maker for Posts {
         if self.malformed > 0 && (n + 1).is_multiple_of(self.malformed) {
             value = value.chars().take(value.chars().count() / 2).collect();
         }
-        Made { key: Some(author.to_owned()), value }
+        GeneratedRecord { key: Some(author.to_owned()), value }
     }
 }
 
@@ -100,7 +100,7 @@ mod tests {
     #[test]
     fn posts() {
         let (mut posts, mut rng) = (Posts { first: 5, malformed: 4 }, Rng::new(1));
-        let made: Vec<Made> = (0..40).map(|n| posts.make(n, &mut rng)).collect();
+        let made: Vec<GeneratedRecord> = (0..40).map(|n| posts.make(n, &mut rng)).collect();
         let read: Vec<serde_json::Value> = made.iter().filter_map(|m| serde_json::from_str(&m.value).ok()).collect();
         assert_eq!((read.len(), read[0]["id"].as_str()), (30, Some("5")));
         let languages: BTreeSet<&str> = read.iter().filter_map(|post| post["lang"].as_str()).collect();

@@ -3,7 +3,7 @@
 
 use crate::{
     apps::{
-        app::{About, App, explained, number, text},
+        app::{App, AppInfo, explained, number, text},
         settings::{ClientSettings, refused},
     },
     java::{Kind, OptionSpec, Parsed, flag, required_arg},
@@ -27,7 +27,7 @@ const BURST: (u64, u64) = (100, 10_000);
 
 /// A record to be written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Made {
+pub struct GeneratedRecord {
     /// Its key.
     pub key: Option<String>,
     /// Its value.
@@ -35,18 +35,18 @@ pub struct Made {
 }
 
 /// What makes the records of a source.
-pub trait Maker: Clone + Debug + 'static {
+pub trait Generator: Clone + Debug + 'static {
     /// The main class.
     const CLASS: &'static str;
     /// How it is called; the options have `topic`, [`COUNT`], [`RATE`], [`QUIET`] and those of the client.
-    const ABOUT: &'static About;
+    const ABOUT: &'static AppInfo;
     /// Reads its own options.
     ///
     /// # Errors
     /// What is wrong with them.
     fn read(parsed: &Parsed) -> Result<Self, String>;
     /// The `n`-th record, from 0.
-    fn make(&mut self, n: u64, rng: &mut Rng) -> Made;
+    fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord;
 }
 
 /// A program that writes what its maker makes.
@@ -68,13 +68,13 @@ pub struct Source<M> {
     code: Option<u8>,
 }
 
-impl<M: Maker> App for Source<M> {
+impl<M: Generator> App for Source<M> {
     const CLASS: &'static str = M::CLASS;
-    const ABOUT: &'static About = M::ABOUT;
+    const ABOUT: &'static AppInfo = M::ABOUT;
 
     fn start(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Source<M>, String> {
         let settings = ClientSettings::read(tool, parsed)?;
-        let settings = settings.of(ConfigKind::Producer, &[("client.id", M::ABOUT.name)]);
+        let settings = settings.for_client(ConfigKind::Producer, &[("client.id", M::ABOUT.name)]);
         let rate = number(parsed, "rate", 1)?;
         if rate > 1_000_000 {
             return Err(msg!(app_rate_too_high).to_owned());
@@ -127,7 +127,7 @@ impl<M: Maker> App for Source<M> {
     }
 }
 
-impl<M: Maker> Source<M> {
+impl<M: Generator> Source<M> {
     fn wants_more(&self) -> bool {
         self.code.is_none() && self.count.is_none_or(|count| self.made < count)
     }
@@ -150,7 +150,7 @@ impl<M: Maker> Source<M> {
             if !self.wants_more() || self.producer.is_blocked() || self.next > now {
                 return;
             }
-            let Made { key, value } = self.maker.make(self.made, tool.cx.rng());
+            let GeneratedRecord { key, value } = self.maker.make(self.made, tool.cx.rng());
             self.made += 1;
             let record = ProducerRecord {
                 topic: self.topic.clone(),

@@ -3,14 +3,14 @@
 use super::transform::Transform;
 use crate::{
     apps::{
-        app::{About, BOOTSTRAP, CONFIG, HELP, PROPERTY, choice, number, text},
+        app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, choice, number, text},
         crash::{CRASH_AT, Crash},
     },
     java::{Kind, Parsed, flag, required_arg},
     messages::msg,
 };
 
-pub(super) const ABOUT: About = About {
+pub(super) const ABOUT: AppInfo = AppInfo {
     name: "stream-processor",
     does: msg!(app_stream_about),
     options: &[

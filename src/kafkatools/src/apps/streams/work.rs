@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     apps::{
-        app::{About, App, explained},
+        app::{App, AppInfo, explained},
         crash::{Crash, Point},
         settings::{ClientSettings, refused},
     },
@@ -75,13 +75,13 @@ pub struct StreamProcessor {
 
 impl App for StreamProcessor {
     const CLASS: &'static str = "StreamProcessor";
-    const ABOUT: &'static About = &ABOUT;
+    const ABOUT: &'static AppInfo = &ABOUT;
 
     fn start(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<StreamProcessor, String> {
         let options = Options::read(parsed)?;
         let settings = ClientSettings::read(tool, parsed)?;
         let isolation = if options.is_transactional() { "read_committed" } else { "read_uncommitted" };
-        let mut reads = settings.of(
+        let mut reads = settings.for_client(
             ConfigKind::Consumer,
             &[
                 ("client.id", &options.id),
@@ -96,7 +96,7 @@ impl App for StreamProcessor {
         if options.is_transactional() {
             chosen.extend([("transactional.id", options.id.as_str()), ("transaction.timeout.ms", "10000")]);
         }
-        let writes = settings.of(ConfigKind::Producer, &chosen);
+        let writes = settings.for_client(ConfigKind::Producer, &chosen);
         let servers: BTreeMap<String, String> = writes
             .iter()
             .filter(|(name, _)| *name == "bootstrap.servers")
@@ -439,7 +439,7 @@ impl StreamProcessor {
 
     fn begin_restore(&mut self, tool: &mut Tool<'_, '_>, partitions: &[TopicPartition]) {
         let isolation = if self.options.is_transactional() { "read_committed" } else { "read_uncommitted" };
-        let mut settings = self.settings.of(ConfigKind::Consumer, &[("isolation.level", isolation)]);
+        let mut settings = self.settings.for_client(ConfigKind::Consumer, &[("isolation.level", isolation)]);
         ["group.id", "group.instance.id", "enable.auto.commit"].iter().for_each(|name| _ = settings.remove(*name));
         match Consumer::with_resolver(&settings, tool.cx.resolver()) {
             Ok(consumer) => {

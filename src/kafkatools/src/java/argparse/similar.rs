@@ -14,8 +14,8 @@ pub fn suggestions(word: &str, names: &[(String, &str)]) -> String {
         .map(|(shown, body)| (if body.starts_with(word) { 0 } else { distance(word, body) }, shown.as_str()))
         .collect();
     near.sort_unstable();
-    let Some((least, _)) = near.first().copied().filter(|(least, _)| *least < THRESHOLD) else { return String::new() };
-    let lines = near.iter().take_while(|(distance, _)| *distance == least).map(|(_, shown)| format!("\t{shown}\n"));
+    let Some((min, _)) = near.first().copied().filter(|(min, _)| *min < THRESHOLD) else { return String::new() };
+    let lines = near.iter().take_while(|(distance, _)| *distance == min).map(|(_, shown)| format!("\t{shown}\n"));
     format!("\nDid you mean:\n{}", lines.collect::<String>())
 }
 

@@ -97,7 +97,7 @@ impl Entities {
     }
 
     /// What the options name.
-    fn of(parsed: &Parsed) -> Result<Entities, Refusal> {
+    fn from_options(parsed: &Parsed) -> Result<Entities, Refusal> {
         let given = |flags: &[(&'static str, &'static str)]| -> Vec<(&'static str, String)> {
             flags.iter().filter(|(flag, _)| parsed.has(flag)).map(|(flag, kind)| (*flag, (*kind).to_owned())).collect()
         };
@@ -138,7 +138,7 @@ pub fn check(parsed: &Parsed) -> Result<Entities, Refusal> {
         return Err(Refusal::Usage("Command must include exactly one action: --describe, --alter".to_owned()));
     }
     invalid_with(parsed, "describe", &["add-config", "delete-config"]).map_err(Refusal::Usage)?;
-    let entities = Entities::of(parsed)?;
+    let entities = Entities::from_options(parsed)?;
     let kinds = &entities.kinds;
     let repeated = kinds.iter().enumerate().filter(|(at, kind)| kinds[..*at].contains(kind));
     let repeated: Vec<&str> = repeated.map(|(_, kind)| kind.as_str()).collect();

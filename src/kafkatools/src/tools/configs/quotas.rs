@@ -29,7 +29,7 @@ fn line<T>(text: impl Into<String>) -> Result<T, Refusal> {
 
 impl QuotaCommand {
     /// Whose quotas these entities have; `None` if they are of another kind.
-    pub fn of(entities: &Entities) -> Option<QuotaCommand> {
+    pub fn for_entities(entities: &Entities) -> Option<QuotaCommand> {
         let names = entities.names.iter().cloned().map(Some).chain(std::iter::repeat(None));
         let parts: Vec<(String, Option<String>)> = entities.kinds.iter().cloned().zip(names).collect();
         let is_known = |(kind, _): &(String, Option<String>)| TYPES.iter().any(|(known, ..)| known == kind);

@@ -108,7 +108,7 @@ impl Configs {
         if self.entities.kind() == "broker-loggers" {
             return Ok(Err(Refusal::Line(msg!(configs_log_levels_fixed).to_owned())));
         }
-        self.quota = QuotaCommand::of(&self.entities);
+        self.quota = QuotaCommand::for_entities(&self.entities);
         let mut config = match self.parsed.value("command-config")? {
             Some(path) => io.tool.load_properties(path)?,
             None => BTreeMap::new(),

@@ -125,7 +125,7 @@ pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, 
         }
     }
     properties.extend(parse_key_values(parsed.values(used[0])));
-    crate::old::forget_later(tool.version(), &mut properties);
+    crate::legacy::forget_later(tool.version(), &mut properties);
     Formatter::new(tool, class, &properties).map_err(|error| match tool.version() {
         _ if error.is("UnsupportedOperationException") => Refusal::Line(error.text().to_owned()),
         KafkaVersion::V2_8 => Refusal::Thrown(error),

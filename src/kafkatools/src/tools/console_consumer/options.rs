@@ -44,7 +44,7 @@ pub const TABLE: &[OptionSpec] = &[
 
 /// Where a partition is read from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum From {
+pub enum StartOffset {
     /// Its first record.
     Earliest,
     /// Its end.
@@ -61,7 +61,7 @@ pub struct Settings {
     /// Settings of the consumer.
     pub consumer: BTreeMap<String, String>,
     /// Where --partition begins.
-    pub from: From,
+    pub from: StartOffset,
     /// How long to wait for a record.
     pub timeout_ms: Option<u64>,
     /// What prints.
@@ -122,16 +122,16 @@ fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMa
     Ok(settings)
 }
 
-fn offset(parsed: &Parsed) -> Result<From, Refusal> {
+fn offset(parsed: &Parsed) -> Result<StartOffset, Refusal> {
     if !parsed.has("offset") {
-        return Ok(if parsed.has("from-beginning") { From::Earliest } else { From::Latest });
+        return Ok(if parsed.has("from-beginning") { StartOffset::Earliest } else { StartOffset::Latest });
     }
     let text = parsed.value("offset")?.unwrap_or_default();
     match text.to_lowercase().as_str() {
-        "earliest" => Ok(From::Earliest),
-        "latest" => Ok(From::Latest),
+        "earliest" => Ok(StartOffset::Earliest),
+        "latest" => Ok(StartOffset::Latest),
         _ => match text.parse() {
-            Ok(offset @ 0..) => Ok(From::At(offset)),
+            Ok(offset @ 0..) => Ok(StartOffset::At(offset)),
             _ => Err(Refusal::Usage(format!(
                 "The provided offset value '{text}' is incorrect. Valid values are 'earliest', 'latest', or a \
                  non-negative long."

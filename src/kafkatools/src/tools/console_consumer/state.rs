@@ -2,7 +2,7 @@
 //! out, not behind what was fetched.
 
 use super::{
-    options::{From, Settings, TABLE, read},
+    options::{Settings, StartOffset, TABLE, read},
     reading::{ConsoleReader, Reading, Source, unknown_error},
 };
 use crate::tools::tool::{Clients, Tool};
@@ -28,9 +28,9 @@ fn open(tool: &mut Tool<'_, '_>, settings: &Settings) -> Result<Consumer, JavaEr
             let partition = TopicPartition::new(topic, partition);
             consumer.assign(std::slice::from_ref(&partition));
             match settings.from {
-                From::Earliest => consumer.seek_to_beginning(std::slice::from_ref(&partition)),
-                From::Latest => consumer.seek_to_end(std::slice::from_ref(&partition)),
-                From::At(offset) => consumer.seek(&partition, offset)?,
+                StartOffset::Earliest => consumer.seek_to_beginning(std::slice::from_ref(&partition)),
+                StartOffset::Latest => consumer.seek_to_end(std::slice::from_ref(&partition)),
+                StartOffset::At(offset) => consumer.seek(&partition, offset)?,
             }
         }
         (Some(topic), None, _) => consumer.subscribe(&[topic.to_owned()])?,

@@ -135,7 +135,7 @@ pub fn reader_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTr
     }
     properties.insert("topic".to_owned(), parsed.value("topic")?.unwrap_or_default().to_owned());
     properties.extend(parse_key_values(parsed.values(either(parsed, "reader-property", "property"))));
-    crate::old::forget_later(tool.version(), &mut properties);
+    crate::legacy::forget_later(tool.version(), &mut properties);
     Ok(properties)
 }
 

@@ -78,7 +78,7 @@ impl LineReader {
 
     /// The same reader as a version had it: its words for a line without a key are its own.
     #[must_use]
-    pub fn of(self, version: KafkaVersion) -> LineReader {
+    pub fn with_version(self, version: KafkaVersion) -> LineReader {
         LineReader { version, ..self }
     }
 

@@ -101,7 +101,7 @@ impl ConsoleProducer {
         if class != "org.apache.kafka.tools.LineMessageReader" && !is_old {
             return Err(Refusal::Thrown(JavaError::new("java.lang.ClassNotFoundException", class)));
         }
-        let reader = LineReader::new(&reader_properties(tool, &parsed)?)?.of(tool.version());
+        let reader = LineReader::new(&reader_properties(tool, &parsed)?)?.with_version(tool.version());
         let properties = producer_properties(tool, &parsed)?;
         let producer = tool.producer(&properties)?;
         let (console, sync) = (tool.has_console(), parsed.has("sync"));

@@ -99,10 +99,10 @@ impl Schema {
                 Some(name) => row.offset = self.number(cell, name, "long")?,
                 None => {
                     let (column, text) = cell;
-                    let (most, size) = (self.names.len(), text.chars().count());
+                    let (max, size) = (self.names.len(), text.chars().count());
                     let class = "com.fasterxml.jackson.dataformat.csv.CsvReadException";
                     let why = format!(
-                        "Too many entries: expected at most {most} (value #{most} ({size} chars) \"{text}\")\n at \
+                        "Too many entries: expected at most {max} (value #{max} ({size} chars) \"{text}\")\n at \
                          [Source: (StringReader); line: 1, column: {column}]"
                     );
                     return Err(JavaError::new(class, why));
@@ -158,9 +158,9 @@ mod tests {
         assert_eq!(WITHOUT_GROUP.read("a,\u{ff10},\u{ff12},").unwrap(), WITHOUT_GROUP.read("a,0,2").unwrap());
         assert!(WITHOUT_GROUP.read("a,0,2,,").is_err());
         let error = WITHOUT_GROUP.read("\"g\",\"b\",0,3").unwrap_err();
-        let told = "Cannot deserialize value of type `int` from String \"b\": not a valid `int` value\n at [Source: \
+        let shown = "Cannot deserialize value of type `int` from String \"b\": not a valid `int` value\n at [Source: \
                     (StringReader); line: 1, column: 5] (through reference chain: \
                     org.apache.kafka.tools.consumer.group.CsvUtils$CsvRecordNoGroup[\"partition\"])";
-        assert_eq!(error.text(), told);
+        assert_eq!(error.text(), shown);
     }
 }

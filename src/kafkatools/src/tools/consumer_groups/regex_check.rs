@@ -8,7 +8,7 @@ use regex::Regex;
 const WORDS: &[(&str, &str)] =
     &[("unexpected )", "regexp/syntax: internal error"), ("invalid repetition count", "invalid repeat count")];
 /// The most that `{n}` may ask for.
-const MOST_REPEATS: u32 = 1000;
+const MAX_REPEATS: u32 = 1000;
 
 /// The line that tells it.
 pub fn validate(expression: &str) -> String {
@@ -39,7 +39,7 @@ fn repetition_complaint(expression: &str) -> Option<&'static str> {
             return Some("invalid nested repetition operator");
         }
         if let Some(counts) = counts.filter(|_| repeats) {
-            if counts.split(',').any(|count| count.parse::<u32>().is_ok_and(|count| count > MOST_REPEATS)) {
+            if counts.split(',').any(|count| count.parse::<u32>().is_ok_and(|count| count > MAX_REPEATS)) {
                 return Some("invalid repeat count");
             }
             rest = &rest[counts.len() + 1..];

@@ -9,26 +9,26 @@ pub struct Column {
     /// The header.
     pub header: &'static str,
     /// At least so wide.
-    pub least: usize,
+    pub min_width: usize,
     /// Whether longer cells make it wider.
     pub grows: bool,
 }
 
 /// A column that grows with its cells.
-pub const fn growing(header: &'static str, least: usize) -> Column {
-    Column { header, least, grows: true }
+pub const fn growing(header: &'static str, min_width: usize) -> Column {
+    Column { header, min_width, grows: true }
 }
 
 /// A column of one width.
-pub const fn fixed(header: &'static str, least: usize) -> Column {
-    Column { header, least, grows: false }
+pub const fn fixed(header: &'static str, min_width: usize) -> Column {
+    Column { header, min_width, grows: false }
 }
 
 /// An empty line, the header and the rows; each line with `tail` at its end.
 pub fn lines(columns: &[Column], rows: &[Vec<String>], tail: &str) -> Vec<String> {
     let width = |(at, column): (usize, &Column)| {
         let longest = rows.iter().filter_map(|row| row.get(at)).map(|cell| cell.chars().count()).max().unwrap_or(0);
-        if column.grows { column.least.max(longest) } else { column.least }
+        if column.grows { column.min_width.max(longest) } else { column.min_width }
     };
     let widths: Vec<usize> = columns.iter().enumerate().map(width).collect();
     let line = |cells: &mut dyn Iterator<Item = &str>| {

@@ -47,7 +47,7 @@ const FLAGS: [&str; 5] = [
 pub const NO_CLASS: &str = "Failed to load decoder class";
 
 impl Class {
-    fn of(name: &str) -> Result<Class, JavaError> {
+    fn from_name(name: &str) -> Result<Class, JavaError> {
         match name.strip_prefix("org.apache.kafka.tools.api.").or_else(|| name.strip_prefix("kafka.serializer.")) {
             Some("StringDecoder") => Ok(Class::Text),
             Some("IntegerDecoder") => Ok(Class::Integer),
@@ -72,7 +72,7 @@ impl Decoder {
     ///
     /// # Errors
     /// `ClassNotFoundException`, or an option given twice.
-    pub fn of(parsed: &Parsed) -> Result<Decoder, JavaError> {
+    pub fn from_options(parsed: &Parsed) -> Result<Decoder, JavaError> {
         Ok(match FLAGS.iter().position(|flag| parsed.has(flag)) {
             Some(0) => Decoder::Coordinator(CoordinatorLog::Groups),
             Some(1) => Decoder::Coordinator(CoordinatorLog::Transactions),
@@ -80,7 +80,7 @@ impl Decoder {
             Some(4) => Decoder::Coordinator(CoordinatorLog::Shares),
             Some(_) => Decoder::Unknown,
             None => {
-                let class = |name| Class::of(parsed.value(name)?.unwrap_or_default());
+                let class = |name| Class::from_name(parsed.value(name)?.unwrap_or_default());
                 Decoder::Plain { key: class("key-decoder-class")?, value: class("value-decoder-class")? }
             }
         })

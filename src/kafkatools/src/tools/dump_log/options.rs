@@ -47,7 +47,7 @@ pub fn complaint(parsed: &Parsed) -> Option<&'static str> {
 /// # Errors
 /// An option twice, a number that is none, a decoder that is not there.
 pub fn dump(parsed: &Parsed) -> Result<Dump, JavaError> {
-    let decoder = Decoder::of(parsed)?;
+    let decoder = Decoder::from_options(parsed)?;
     let print_data = parsed.has("print-data-log") || decoder.is_chosen(parsed);
     Ok(Dump {
         print_data,

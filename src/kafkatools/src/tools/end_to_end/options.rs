@@ -29,7 +29,7 @@ pub const TABLE: &[OptionSpec] = &[
 
 const NEEDED: [&str; 5] = ["bootstrap-server", "topic", "num-records", "producer-acks", "record-size"];
 /// Sizes above this are no records, in bytes; and no more headers than this.
-const MOST: i32 = 100_000_000;
+const MAX_SIZE: i32 = 100_000_000;
 
 /// What is measured.
 #[derive(Clone, Debug, Default)]
@@ -80,8 +80,8 @@ pub fn options(parsed: &Parsed) -> Result<Options, String> {
     required(parsed, &NEEDED)?;
     let text =
         |name: &str| parsed.value(name).map(|v| v.unwrap_or_default().to_owned()).map_err(|e| e.text().to_owned());
-    let number = |name: &str, least: i32, wanted: &str| match parsed.integer(name) {
-        Ok(Some(number)) if number >= least => Ok(number.min(MOST)),
+    let number = |name: &str, min: i32, wanted: &str| match parsed.integer(name) {
+        Ok(Some(number)) if number >= min => Ok(number.min(MAX_SIZE)),
         Ok(_) => Err(format!("Value for --{name} must be a {wanted}.")),
         Err(error) => Err(error.text().to_owned()),
     };

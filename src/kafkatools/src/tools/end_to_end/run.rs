@@ -17,7 +17,7 @@ const ABOUT: &str = "This tool measures end-to-end latency in Kafka by sending m
 /// How long a record may take, in milliseconds.
 const TIMEOUT_MS: u64 = 60_000;
 /// Every so many records one is told.
-const TOLD: u64 = 1000;
+const REPORT_INTERVAL: u64 = 1000;
 
 /// kafka-e2e-latency.
 #[derive(Clone, Debug, Default)]
@@ -155,7 +155,7 @@ impl Running {
     fn work(&mut self, tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
         self.admin.poll(tool.cx);
         for event in self.admin.take_events() {
-            self.told(tool, event.result?)?;
+            self.on_admin_response(tool, event.result?)?;
         }
         self.producer.poll(tool.cx);
         self.consumer.poll(tool.cx);
@@ -193,7 +193,7 @@ impl Running {
     }
 
     /// What the brokers say of the topic.
-    fn told(&mut self, tool: &mut Tool<'_, '_>, response: AdminResponse) -> Result<(), JavaError> {
+    fn on_admin_response(&mut self, tool: &mut Tool<'_, '_>, response: AdminResponse) -> Result<(), JavaError> {
         let name = self.options.topic.clone();
         let describe = || AdminRequest::DescribeTopics { topics: vec![name.clone()] };
         match response {
@@ -271,7 +271,7 @@ impl Running {
 
     fn measured(&mut self, tool: &mut Tool<'_, '_>, latency_us: u64) {
         let number = self.latencies_us.len() as u64;
-        if number.is_multiple_of(TOLD) {
+        if number.is_multiple_of(REPORT_INTERVAL) {
             tool.println(format!("{number}\t{:?}", latency_us as f64 / 1000.0));
         }
         self.latencies_us.push(latency_us);

@@ -228,11 +228,11 @@ fn level(feature: &str, level: i16) -> String {
 
 fn rows(features: &FeatureMetadata) -> Vec<String> {
     let epoch = features.finalized_epoch.map_or("-".to_owned(), |epoch| epoch.to_string());
-    let row = |(name, (least, most)): (&String, &(i16, i16))| {
-        let (least, most) = (level(name, *least), level(name, *most));
+    let row = |(name, (lowest, highest)): (&String, &(i16, i16))| {
+        let (lowest, highest) = (level(name, *lowest), level(name, *highest));
         let now = level(name, features.finalized.get(name).map_or(0, |(_, max)| *max));
         format!(
-            "Feature: {name:<40}  SupportedMinVersion: {least:<15}  SupportedMaxVersion: {most:<15}  FinalizedVersionLevel: {now:<15}  Epoch: {epoch}"
+            "Feature: {name:<40}  SupportedMinVersion: {lowest:<15}  SupportedMaxVersion: {highest:<15}  FinalizedVersionLevel: {now:<15}  Epoch: {epoch}"
         )
     };
     features.supported.iter().map(row).collect()

@@ -66,12 +66,12 @@ fn server(name: &str, protocol: &str) -> Result<Server, String> {
         None => name,
         Some(("", _)) => return Err("empty protocol name".to_owned()),
         Some((scheme, address)) => {
-            let told = scheme.to_ascii_uppercase();
+            let shown = scheme.to_ascii_uppercase();
             if !PROTOCOLS.iter().any(|known| known.eq_ignore_ascii_case(scheme)) {
-                return Err(format!("unsupported protocol \"{told}\""));
+                return Err(format!("unsupported protocol \"{shown}\""));
             }
             if !protocol.eq_ignore_ascii_case(scheme) {
-                return Err(format!("protocol \"{told}\" does not match security.protocol setting \"{protocol}\""));
+                return Err(format!("protocol \"{shown}\" does not match security.protocol setting \"{protocol}\""));
             }
             address.split('/').next().unwrap_or_default()
         }

@@ -1,9 +1,9 @@
 //! `-C` and `-G`: records to output. Serves kcat; invariant: the end of a partition is told each time it is reached.
 
 use super::{
-    ask::log,
     format::write,
-    options::{From, Options},
+    metadata_request::log,
+    options::{Options, StartOffset},
     stdout::Stdout,
 };
 use crate::tools::tool::Tool;
@@ -33,7 +33,7 @@ pub struct Consuming {
     /// Leaders, for `-J`.
     leaders: BTreeMap<TopicPartition, i32>,
     /// The offset at which each partition's end was told last.
-    ends_told: BTreeMap<TopicPartition, i64>,
+    reported_ends: BTreeMap<TopicPartition, i64>,
     /// Partitions whose end, or stop time, is reached for good.
     finished: BTreeSet<TopicPartition>,
     count: u64,
@@ -66,7 +66,7 @@ impl Consuming {
             consumer,
             group,
             leaders: BTreeMap::new(),
-            ends_told: BTreeMap::new(),
+            reported_ends: BTreeMap::new(),
             finished: BTreeSet::new(),
             count: 0,
             uncommitted: BTreeMap::new(),
@@ -95,12 +95,12 @@ impl Consuming {
         consumer.assign(&names);
         for (partition, (leader, bounds)) in partitions {
             let wanted = match options.from {
-                From::Beginning => bounds.start,
-                From::End | From::Stored => bounds.end,
-                From::At(offset) => offset,
-                From::Back(count) => bounds.end.saturating_sub(count).max(bounds.start),
-                From::Time(_) if bounds.at_time < 0 => bounds.end,
-                From::Time(_) => bounds.at_time,
+                StartOffset::Beginning => bounds.start,
+                StartOffset::End | StartOffset::Stored => bounds.end,
+                StartOffset::At(offset) => offset,
+                StartOffset::Back(count) => bounds.end.saturating_sub(count).max(bounds.start),
+                StartOffset::Time(_) if bounds.at_time < 0 => bounds.end,
+                StartOffset::Time(_) => bounds.at_time,
             };
             let is_there = (bounds.start..=bounds.end).contains(&wanted);
             let reset = options.settings.offset_reset();
@@ -166,10 +166,12 @@ impl Consuming {
     /// Applies `-o` to the partitions of each rebalance, in place of the committed offsets.
     fn seek_assigned(&mut self, tool: &mut Tool<'_, '_>, options: &Options, partitions: &[TopicPartition]) {
         match options.from {
-            From::Beginning if options.has_offset => self.consumer.seek_to_beginning(partitions),
-            From::End => self.consumer.seek_to_end(partitions),
+            StartOffset::Beginning if options.has_offset => self.consumer.seek_to_beginning(partitions),
+            StartOffset::End => self.consumer.seek_to_end(partitions),
             // A partition that was revoked meanwhile has no position.
-            From::At(offset) => partitions.iter().for_each(|partition| _ = self.consumer.seek(partition, offset)),
+            StartOffset::At(offset) => {
+                partitions.iter().for_each(|partition| _ = self.consumer.seek(partition, offset))
+            }
             _ => return,
         }
         self.consumer.poll(tool.cx);
@@ -224,7 +226,7 @@ impl Consuming {
                 }
                 ConsumerEvent::Revoked { partitions } | ConsumerEvent::Lost { partitions } if self.group.is_some() => {
                     self.commit(tool);
-                    partitions.iter().for_each(|partition| _ = self.ends_told.remove(partition));
+                    partitions.iter().for_each(|partition| _ = self.reported_ends.remove(partition));
                     self.tell_group(tool, "revoked", &partitions);
                 }
                 ConsumerEvent::Failed { error } => {
@@ -295,8 +297,8 @@ impl Consuming {
         for partition in self.consumer.assignment() {
             let Some(offset) = self.consumer.position(&partition) else { continue };
             let is_end = self.consumer.current_lag(&partition) == Some(0);
-            if is_end && !self.finished.contains(&partition) && self.ends_told.get(&partition) != Some(&offset) {
-                self.ends_told.insert(partition.clone(), offset);
+            if is_end && !self.finished.contains(&partition) && self.reported_ends.get(&partition) != Some(&offset) {
+                self.reported_ends.insert(partition.clone(), offset);
                 self.finish(tool, options, &partition, "end of", offset);
             }
         }

@@ -1,6 +1,6 @@
 //! `-L`: brokers, topics, partitions. Serves kcat; invariant: all lists stand in the order of the broker's answer.
 
-use super::{ask::Answer, errors::broker_error};
+use super::{errors::broker_error, metadata_request::Answer};
 use ottla_wire::{
     messages::{MetadataResponse, metadata_response::MetadataResponsePartition},
     schema::quoted,

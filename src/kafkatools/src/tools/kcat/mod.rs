@@ -2,12 +2,13 @@
 //! and places keys as librdkafka does.
 
 mod addresses;
-mod ask;
 mod consume;
 mod errors;
 mod format;
 mod input;
 mod metadata;
+mod metadata_request;
+mod missing_topic;
 mod options;
 mod partitioner;
 mod produce;
@@ -17,7 +18,6 @@ mod settings;
 mod state;
 mod stdout;
 mod table;
-mod unmade;
 mod unpack;
 
 pub use state::Kcat;

@@ -30,7 +30,7 @@ pub enum Mode {
 
 /// Where a consumer begins (`-o`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum From {
+pub enum StartOffset {
     /// At the first record.
     Beginning,
     /// At the end.
@@ -59,7 +59,7 @@ pub struct Options {
     /// `-p`.
     pub partition: Option<i32>,
     /// `-o`.
-    pub from: From,
+    pub from: StartOffset,
     /// Whether `-o` was given. Without it, a group member resumes from its committed offsets.
     pub has_offset: bool,
     /// `-o e@…`: ends at the first record at or after this time.
@@ -157,9 +157,9 @@ pub fn unescape(text: &str) -> Result<Vec<u8>, String> {
             (b'\\', [b't', ..]) => (b'\t', 1),
             (b'\\', [b'x', hex @ ..]) => {
                 let digits = hex.iter().map_while(|digit| char::from(*digit).to_digit(16));
-                let told = || format!("% ERROR: Delimiter {} expects hex number", String::from_utf8_lossy(rest));
+                let shown = || format!("% ERROR: Delimiter {} expects hex number", String::from_utf8_lossy(rest));
                 let (count, sum) = digits.fold((0, 0_u32), |(n, sum), digit| (n + 1, sum.wrapping_mul(16) + digit));
-                ((count > 0).then_some(sum as u8).ok_or_else(told)?, count + 1)
+                ((count > 0).then_some(sum as u8).ok_or_else(shown)?, count + 1)
             }
             _ => (first, 0),
         };
@@ -189,7 +189,7 @@ fn query(text: &str) -> Result<(TopicPartition, i64), Refusal> {
 }
 
 /// What kcat finds where it is started.
-pub struct Surroundings<'a> {
+pub struct StartupContext<'a> {
     /// Whether a person types the input.
     pub is_terminal: bool,
     /// The variables it can see.
@@ -202,11 +202,11 @@ pub struct Surroundings<'a> {
 
 /// The options as far as they are read.
 #[derive(Debug)]
-struct Given {
+struct PartialOptions {
     mode: Option<Mode>,
     topic: Option<String>,
     queries: Vec<(TopicPartition, i64)>,
-    from: From,
+    from: StartOffset,
     start_ms: Option<i64>,
     until_ms: Option<i64>,
     headers: Vec<(String, Option<Vec<u8>>)>,
@@ -218,13 +218,13 @@ struct Given {
     knows_file: bool,
 }
 
-impl Given {
-    fn new() -> Given {
-        Given {
+impl PartialOptions {
+    fn new() -> PartialOptions {
+        PartialOptions {
             mode: None,
             topic: None,
             queries: Vec::new(),
-            from: From::Beginning,
+            from: StartOffset::Beginning,
             start_ms: None,
             until_ms: None,
             headers: Vec::new(),
@@ -237,7 +237,7 @@ impl Given {
     }
 
     /// Takes the next option; those that only the last one of counts are left to [`Options::read`].
-    fn take(&mut self, letter: char, value: &str, around: &mut Surroundings<'_>) -> Result<(), Refusal> {
+    fn take(&mut self, letter: char, value: &str, around: &mut StartupContext<'_>) -> Result<(), Refusal> {
         match letter {
             'P' => self.mode = Some(Mode::Produce),
             'C' => self.mode = Some(Mode::Consume),
@@ -281,22 +281,22 @@ impl Given {
     fn place(&mut self, text: &str) {
         let time = |text: &str| Some(leading(text)).filter(|ms| *ms != 0);
         match text {
-            "beginning" => self.from = From::Beginning,
-            "end" => self.from = From::End,
-            "stored" => self.from = From::Stored,
+            "beginning" => self.from = StartOffset::Beginning,
+            "end" => self.from = StartOffset::End,
+            "stored" => self.from = StartOffset::Stored,
             _ if text.starts_with("s@") => self.start_ms = time(&text[2..]),
             _ if text.starts_with("e@") => self.until_ms = time(&text[2..]),
             _ => {
                 self.from = match leading(text) {
-                    back if back < 0 => From::Back(back.saturating_neg()),
-                    offset => From::At(offset),
+                    back if back < 0 => StartOffset::Back(back.saturating_neg()),
+                    offset => StartOffset::At(offset),
                 }
             }
         }
     }
 
     /// Reads a file of settings, and says so.
-    fn read_file(&mut self, path: &str, around: &mut Surroundings<'_>) -> Result<(), Refusal> {
+    fn read_file(&mut self, path: &str, around: &mut StartupContext<'_>) -> Result<(), Refusal> {
         let missing = || Refusal::Line(format!("% ERROR: Failed to open {path}: No such file or directory"));
         let text = (around.file)(path).ok_or_else(missing)?;
         if self.verbosity > 0 {
@@ -327,7 +327,7 @@ impl Given {
     }
 
     /// The files of settings that are read though no option names them.
-    fn read_usual_files(&mut self, around: &mut Surroundings<'_>) -> Result<(), Refusal> {
+    fn read_usual_files(&mut self, around: &mut StartupContext<'_>) -> Result<(), Refusal> {
         let named = |name: &str| around.variables.get(name).filter(|path| !path.is_empty()).cloned();
         if self.knows_file {
             return Ok(());
@@ -341,7 +341,7 @@ impl Given {
     }
 
     /// The mode that was asked for, or the one that the input is for.
-    fn mode(&self, around: &mut Surroundings<'_>) -> Mode {
+    fn mode(&self, around: &mut StartupContext<'_>) -> Mode {
         self.mode.clone().unwrap_or_else(|| {
             let (mode, name) = match around.is_terminal {
                 true => (Mode::Consume, "Consumer"),
@@ -400,7 +400,7 @@ impl Options {
     ///
     /// # Errors
     /// What kcat refuses.
-    pub fn read(args: &[String], around: &mut Surroundings<'_>) -> Result<Options, Refusal> {
+    pub fn read(args: &[String], around: &mut StartupContext<'_>) -> Result<Options, Refusal> {
         // Images that start kcat by themselves are given its name once more.
         let args = match args {
             [first, rest @ ..] if ["kcat", "kafkacat"].contains(&first.as_str()) => rest,
@@ -408,7 +408,7 @@ impl Options {
         };
         let args = Args::by_letters("kcat", args, &letters(false), &letters(true))
             .map_err(|_| Refusal::Usage("unknown argument"))?;
-        let mut given = Given::new();
+        let mut given = PartialOptions::new();
         args.given().try_for_each(|(letter, value)| given.take(letter, value, around))?;
         given.read_usual_files(around)?;
         if given.dumps {
@@ -426,7 +426,7 @@ impl Options {
             topic: given.topic,
             queries: given.queries,
             partition: args.value('p').map(|text| leading(text) as i32).filter(|partition| *partition >= 0),
-            from: given.start_ms.map_or(given.from, From::Time),
+            from: given.start_ms.map_or(given.from, StartOffset::Time),
             until_ms: given.until_ms,
             count: number('c').filter(|count| *count > 0),
             exits_at_end: args.has('e'),
@@ -465,7 +465,7 @@ mod tests {
             _ => None,
         };
         let mut around =
-            Surroundings { is_terminal: false, variables: &variables, file: &mut { text }, notices: Vec::new() };
+            StartupContext { is_terminal: false, variables: &variables, file: &mut { text }, notices: Vec::new() };
         Options::read(&args, &mut around)
     }
 
@@ -485,13 +485,13 @@ mod tests {
     fn offsets_and_delimiters() {
         let from = |text: &str| read(&format!("-b h:1 -C -t x -o {text}")).unwrap().from;
         let rows = [
-            ("end", From::End),
-            ("7", From::At(7)),
-            ("-2", From::Back(2)),
-            ("s@5", From::Time(5)),
-            ("s@0", From::Beginning),
-            ("2x", From::At(2)),
-            ("sometime", From::At(0)),
+            ("end", StartOffset::End),
+            ("7", StartOffset::At(7)),
+            ("-2", StartOffset::Back(2)),
+            ("s@5", StartOffset::Time(5)),
+            ("s@0", StartOffset::Beginning),
+            ("2x", StartOffset::At(2)),
+            ("sometime", StartOffset::At(0)),
         ];
         rows.into_iter().for_each(|(text, expected)| assert_eq!(from(text), expected, "{text}"));
         assert_eq!(unescape(r"a\t\x41\q").unwrap(), b"a\tA\\q");

@@ -59,8 +59,8 @@ impl Producing {
             producer.begin_transaction(tool.cx);
         }
         if options.verbosity > 2 {
-            let most = options.settings.message_max_bytes();
-            tool.eprintln(format!("% Setting producer input buffer max size to message.max.bytes value {most}"));
+            let max = options.settings.message_max_bytes();
+            tool.eprintln(format!("% Setting producer input buffer max size to message.max.bytes value {max}"));
         }
         let partitions = u32::try_from(leaders.len()).unwrap_or(u32::MAX);
         Ok(Producing {
@@ -93,11 +93,11 @@ impl Producing {
             && !self.is_full(options)
             && let Some(piece) = input.piece(&options.delimiter)
         {
-            let most = options.settings.message_max_bytes();
-            let is_over = |bytes: usize| i64::try_from(bytes).is_ok_and(|bytes| bytes > most);
+            let max = options.settings.message_max_bytes();
+            let is_over = |bytes: usize| i64::try_from(bytes).is_ok_and(|bytes| bytes > max);
             // kcat wants room for the next piece behind what it has read of a line.
             if !piece.is_file && is_over(piece.bytes.len() + PIECE_BYTES) {
-                return self.give_up(tool, &format!("Input is too large, maximum size is {}", most + 1));
+                return self.give_up(tool, &format!("Input is too large, maximum size is {}", max + 1));
             }
             let (shown, (key, value)) = (piece.bytes.clone(), split(piece.clone(), options));
             let bytes = value.as_ref().map_or(0, Vec::len);

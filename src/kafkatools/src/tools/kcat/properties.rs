@@ -369,7 +369,7 @@ fn broken(text: &str) -> Option<f64> {
 }
 
 /// `%g` of C, for the few numbers that are told.
-fn told(number: f64) -> String {
+fn format_float(number: f64) -> String {
     let (text, size) = (format!("{number:.5e}"), number.abs());
     match text.split_once('e') {
         Some((digits, power)) if size >= 1e6 => {
@@ -387,7 +387,7 @@ fn among(words: &[&'static str], text: &str) -> Option<&'static str> {
 
 impl Property {
     /// Whether it has a value of its own: other names and calls have none.
-    pub fn is_told(&self) -> bool {
+    pub fn has_value(&self) -> bool {
         !matches!(self.kind, Kind::Alias(_) | Kind::Call | Kind::Internal)
     }
 
@@ -418,7 +418,7 @@ impl Property {
             },
             Kind::Float(from, to) => match broken(value).ok_or_else(invalid)? {
                 number if (from as f64..=to as f64).contains(&number) => Ok(number.to_string()),
-                number => out_of_range(told(number), from, to),
+                number => out_of_range(format_float(number), from, to),
             },
             Kind::Truth => match value.to_ascii_lowercase().as_str() {
                 "true" | "t" | "1" => Ok("true".to_owned()),

@@ -3,7 +3,7 @@
 
 use super::{
     consume::Bounds,
-    options::{From, Options},
+    options::{Options, StartOffset},
 };
 use crate::tools::tool::Tool;
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError, OffsetSpec, TopicPartition};
@@ -55,7 +55,7 @@ impl Query {
     pub fn bounds(tool: &Tool<'_, '_>, options: &Options, partitions: &[TopicPartition]) -> Result<Query, JavaError> {
         let all = |spec: OffsetSpec| partitions.iter().map(|partition| (partition.clone(), spec)).collect();
         let mut open = vec![all(OffsetSpec::Earliest), all(OffsetSpec::Latest)];
-        if let From::Time(ms) = options.from {
+        if let StartOffset::Time(ms) = options.from {
             open.push(all(OffsetSpec::Timestamp(ms)));
         }
         let read_committed = options.settings.reads_committed();

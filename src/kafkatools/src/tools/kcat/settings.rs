@@ -92,8 +92,8 @@ impl Settings {
         };
         let mut kept = property.take(value).map_err(|why| format!("% ERROR: {why}"))?;
         if property.name == "partitioner" {
-            let told = if value.is_empty() { "(null)" } else { value };
-            let invalid = || format!("% ERROR: Invalid value for configuration property \"partitioner\": {told}");
+            let shown = if value.is_empty() { "(null)" } else { value };
+            let invalid = || format!("% ERROR: Invalid value for configuration property \"partitioner\": {shown}");
             self.partitioner = Partitioner::named(value).ok_or_else(invalid)?;
         }
         if let Some((_, first)) = SYNONYMS.iter().find(|(word, _)| *word == kept) {
@@ -117,12 +117,12 @@ impl Settings {
     /// All of them with their values.
     pub fn dump(&self) -> String {
         let lines = |table: &[Property], set: &BTreeMap<&'static str, String>| {
-            let told = table.iter().filter(|property| property.is_told());
+            let shown = table.iter().filter(|property| property.has_value());
             let value = |property: &Property| {
                 Some((property.name, set.get(property.name).map_or(property.default?, String::as_str)))
             };
             let line = |(name, value)| format!("{name} = {value}\n");
-            told.filter_map(value).map(line).collect::<String>()
+            shown.filter_map(value).map(line).collect::<String>()
         };
         format!("# Global config\n{}\n# Topic config\n{}\n", lines(GLOBAL, &self.global), lines(TOPIC, &self.topic))
     }

@@ -1,14 +1,14 @@
 //! kcat from start to exit. Serves the shell; invariant: every mode but `-G` begins with the metadata.
 
 use super::{
-    ask::{Answer, Ask, Outcome, log},
     consume::Consuming,
     input::Reading,
     metadata,
-    options::{From, Mode, Options, Refusal, Surroundings, VERSION, usage},
+    metadata_request::{Answer, MetadataLookup, Outcome, log},
+    missing_topic::MissingTopic,
+    options::{Mode, Options, Refusal, StartOffset, StartupContext, VERSION, usage},
     produce::Producing,
     query::{Query, bounds_of, spec},
-    unmade::Unmade,
 };
 use crate::tools::tool::{Clients, Main, Tool};
 use ottla_client::{JavaError, TopicPartition};
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 /// Pause before a topic that is being made is looked for again, in milliseconds.
 const CREATING_MS: u64 = 100;
 /// How long who does not ask for an answer in time waits for one, in milliseconds.
-const PATIENCE_MS: u64 = 86_400_000;
+const UNLIMITED_TIMEOUT_MS: u64 = 86_400_000;
 
 /// kcat.
 #[derive(Clone, Debug, Default)]
@@ -29,7 +29,7 @@ pub struct Kcat {
     input: Reading,
     /// It was told to end while it read its input, and will when there is some.
     interrupted: bool,
-    unmade: Unmade,
+    unmade: MissingTopic,
     /// It was told that no broker can be reached.
     is_cut_off: bool,
 }
@@ -38,7 +38,7 @@ pub struct Kcat {
 enum Phase {
     #[default]
     Starting,
-    Asking(Ask),
+    Asking(MetadataLookup),
     /// A topic is being made: it is looked for again then.
     Creating(Time),
     /// `-Q`: the partitions in the order in which they were named.
@@ -80,15 +80,15 @@ impl Main for Kcat {
 
     fn clients(&self) -> Clients<'_> {
         let topic = self.options.as_ref().and_then(|options| Some((&options.mode, options.topic.as_deref()?)));
-        let told = match topic {
+        let shown = match topic {
             Some((Mode::Produce, topic)) => Clients { target: Some(topic), ..Clients::default() },
             Some((Mode::Consume, topic)) => Clients { source: Some(topic), ..Clients::default() },
             _ => Clients::default(),
         };
         match &self.phase {
-            Phase::Producing(producing) => Clients { producer: Some(producing.producer()), ..told },
-            Phase::Consuming(consuming) => Clients { consumer: Some(consuming.consumer()), ..told },
-            _ => told,
+            Phase::Producing(producing) => Clients { producer: Some(producing.producer()), ..shown },
+            Phase::Consuming(consuming) => Clients { consumer: Some(consuming.consumer()), ..shown },
+            _ => shown,
         }
     }
 }
@@ -122,9 +122,9 @@ fn print_offsets(
 }
 
 /// Troubles that do not end it.
-fn tell(tool: &mut Tool<'_, '_>, options: &Options, troubles: &[String]) {
-    let told = troubles.iter().filter(|_| !options.quiet);
-    told.for_each(|trouble| tool.error_line(format!("% ERROR: {trouble}")));
+fn tell(tool: &mut Tool<'_, '_>, options: &Options, errors: &[String]) {
+    let shown = errors.iter().filter(|_| !options.quiet);
+    shown.for_each(|failure| tool.error_line(format!("% ERROR: {failure}")));
 }
 
 impl Kcat {
@@ -132,9 +132,9 @@ impl Kcat {
         let args = tool.invocation.args.clone();
         let is_terminal = matches!(tool.cx.stdio().stdin, Source::Terminal(_));
         self.input = Reading::new(is_terminal);
-        self.unmade = Unmade::new(tool.cx.now());
+        self.unmade = MissingTopic::new(tool.cx.now());
         let variables = tool.invocation.env.variables.clone();
-        let mut around = Surroundings {
+        let mut around = StartupContext {
             is_terminal,
             variables: &variables,
             file: &mut |path: &str| tool.read_file(path),
@@ -263,9 +263,9 @@ impl Kcat {
     fn ask(tool: &Tool<'_, '_>, options: &Options) -> Phase {
         let topic = options.topic.as_deref().filter(|_| !matches!(options.mode, Mode::Query | Mode::Group(_)));
         let creates = matches!(options.mode, Mode::Produce | Mode::List);
-        let is_patient = matches!(options.mode, Mode::Produce | Mode::Group(_));
-        let timeout_ms = if is_patient { PATIENCE_MS } else { options.timeout_ms };
-        Phase::Asking(Ask::new(tool, options, topic, creates, timeout_ms))
+        let waits_forever = matches!(options.mode, Mode::Produce | Mode::Group(_));
+        let timeout_ms = if waits_forever { UNLIMITED_TIMEOUT_MS } else { options.timeout_ms };
+        Phase::Asking(MetadataLookup::new(tool, options, topic, creates, timeout_ms))
     }
 
     /// A producer that has no partitions yet looks at what waits for them; true if that was its end.
@@ -300,7 +300,7 @@ impl Kcat {
                 Outcome::Waiting => self.keep_asking(tool, options, ask),
                 Outcome::Answered(answer) => {
                     if !matches!(options.mode, Mode::List | Mode::Query) {
-                        tell(tool, options, &ask.take_troubles());
+                        tell(tool, options, &ask.take_errors());
                     }
                     self.answered(tool, options, &answer);
                 }
@@ -361,7 +361,7 @@ impl Kcat {
 
     /// A producer or a group's member that can't reach anybody gives up at once. librdkafka tells its troubles when it is asked, which
     /// a producer does with its first record.
-    fn keep_asking(&mut self, tool: &mut Tool<'_, '_>, options: &Options, mut ask: Ask) {
+    fn keep_asking(&mut self, tool: &mut Tool<'_, '_>, options: &Options, mut ask: MetadataLookup) {
         let listens = match options.mode {
             Mode::Produce => self.input.has_begun(),
             Mode::Group(_) => true,
@@ -371,7 +371,7 @@ impl Kcat {
             !self.is_cut_off && ask.is_cut_off() && (options.servers.is_given || !options.servers.all.is_empty());
         if listens && is_new {
             self.is_cut_off = true;
-            tell(tool, options, &ask.take_troubles());
+            tell(tool, options, &ask.take_errors());
             let text = match options.servers.all.len() {
                 0 => "No brokers configured".to_owned(),
                 count => format!("{count}/{count} brokers are down"),
@@ -382,7 +382,7 @@ impl Kcat {
             }
             tool.error_line(format!("% ERROR: {text}"));
         } else if listens {
-            tell(tool, options, &ask.take_troubles());
+            tell(tool, options, &ask.take_errors());
         }
         self.phase = Phase::Asking(ask);
     }
@@ -475,7 +475,7 @@ impl Kcat {
                 return Ok(());
             }
         }
-        if options.from == From::Stored && options.settings.group().is_none() {
+        if options.from == StartOffset::Stored && options.settings.group().is_none() {
             let first = partitions.first().map_or(0, |(partition, _)| *partition);
             let why = "Local: Invalid argument or configuration";
             self.fail(tool, &format!("Failed to start consuming topic {topic} [{first}]: {why}"));

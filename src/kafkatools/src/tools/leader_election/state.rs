@@ -45,7 +45,7 @@ impl AdminCommand for LeaderElection {
             Ok(AdminResponse::LeadersElected(each)) => self.report(io, each),
             Ok(_) => Step::Exit(1),
             Err(error) => {
-                let told = match error.simple_name() {
+                let shown = match error.simple_name() {
                     "TimeoutException" => "Timeout waiting for election results",
                     "ClusterAuthorizationException" => "Not authorized to perform leader election",
                     _ => {
@@ -54,9 +54,9 @@ impl AdminCommand for LeaderElection {
                         return die(io, &runtime(execution));
                     }
                 };
-                io.tool.println(told);
+                io.tool.println(shown);
                 let class = "org.apache.kafka.tools.AdminCommandFailedException";
-                die(io, &JavaError::new(class, told).caused_by(error))
+                die(io, &JavaError::new(class, shown).caused_by(error))
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The table that `--print-metrics` prints (`ToolsUtils.printMetrics`), computed from a client's sensors.
 
-use crate::{old, tools::tool::Tool};
+use crate::{legacy, tools::tool::Tool};
 use ottla_client::{Scope, Sensor, Sensors, Series};
 use ottla_command::pad;
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
@@ -277,7 +277,7 @@ impl Report {
                 V3_9 => "f745dfdcee2b9851",
                 V4_3 => "26b251a451ce941d",
             };
-            let release = old::release(version).split(' ').next().unwrap_or_default();
+            let release = legacy::release(version).split(' ').next().unwrap_or_default();
             let info = [("commit-id", commit), ("start-time-ms", &self.start_ms.to_string()), ("version", release)];
             rows.extend(info.map(|(name, value)| (key(&format!("app-info:{name}"), &Scope::Client), value.to_owned())));
         }

@@ -4,7 +4,7 @@
 use ottla_world::Time;
 
 /// Waits shorter than this are saved up, in microseconds.
-const LEAST_WAIT_US: u64 = 2000;
+const MIN_WAIT_US: u64 = 2000;
 /// No wait is longer, in microseconds: a year, so that times stay in range.
 const LONGEST_WAIT_US: f64 = 365.0 * 86_400.0 * 1e6;
 
@@ -32,7 +32,7 @@ impl Throttler {
             return now;
         }
         self.deficit_us += (1e6 / self.rate).min(LONGEST_WAIT_US) as u64;
-        if self.deficit_us < LEAST_WAIT_US {
+        if self.deficit_us < MIN_WAIT_US {
             return now;
         }
         Time::from_micros(now.as_micros() + std::mem::take(&mut self.deficit_us))

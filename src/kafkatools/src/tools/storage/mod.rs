@@ -127,7 +127,7 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, Refusal> {
 /// Tutorials begin by formatting storage. At a terminal, explains why that fails for a node of a running cluster.
 fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, refusal: Refusal) -> Refusal {
     let Ok(properties) = server_properties(tool, arguments.text("config").unwrap_or_default()) else { return refusal };
-    let directory = resolve(&tool.invocation.cwd, &Directories::of(&properties).metadata);
+    let directory = resolve(&tool.invocation.cwd, &Directories::from_properties(&properties).metadata);
     if !matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) || !Files::new(tool.cx).is_foreign(&directory) {
         return refusal;
     }
@@ -166,7 +166,7 @@ struct Directories {
 }
 
 impl Directories {
-    fn of(properties: &BTreeMap<String, String>) -> Directories {
+    fn from_properties(properties: &BTreeMap<String, String>) -> Directories {
         let named = properties.get("log.dirs").or_else(|| properties.get("log.dir"));
         let named = named.map_or("/tmp/kafka-logs", String::as_str);
         let mut all: Vec<String> = named.split(',').map(|name| name.trim().to_owned()).collect();
@@ -197,7 +197,7 @@ fn list(tool: &mut Tool<'_, '_>, one: &str, many: &str, items: &[String]) {
 
 fn info(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal> {
     let file = arguments.text("config").unwrap_or_default();
-    let directories = Directories::of(&server_properties(tool, file)?);
+    let directories = Directories::from_properties(&server_properties(tool, file)?);
     let (mut found, mut problems, mut first) = (Vec::new(), Vec::new(), None);
     for directory in &directories.all {
         let path = resolve(&tool.invocation.cwd, directory);
@@ -302,7 +302,7 @@ fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal>
         users.push(first_user(argument, tool.cx.rng()).map_err(|message| message + "\n")?);
     }
     let begins_with = FirstRecords { metadata_level, levels, users };
-    let directories = Directories::of(&properties);
+    let directories = Directories::from_properties(&properties);
     let empty = unformatted(tool, arguments, &directories, cluster_id)?;
     if empty.is_empty() {
         tool.println("All of the log directories are already formatted.");

@@ -26,7 +26,7 @@ pub const TOOL: CommandSpec = command(
         required_arg("topic", Kind::String, "TOPIC", msg!(option_topic)).needed(),
         required_arg("max-messages", Kind::Integer, "MAX-MESSAGES", msg!(option_record_limit)).or("-1"),
         required_arg("throughput", Kind::Integer, "THROUGHPUT", msg!(option_throughput)).or("-1"),
-        required_arg("acks", Kind::Integer, "ACKS", msg!(option_acks)).of(&["0", "1", "-1"]).or("-1"),
+        required_arg("acks", Kind::Integer, "ACKS", msg!(option_acks)).one_of(&["0", "1", "-1"]).or("-1"),
         required_arg("producer.config", Kind::String, "CONFIG-FILE", msg!(option_old_command_config)),
         required_arg("message-create-time", Kind::Long, "CREATE-TIME", msg!(verifiable_producer_message_create_time))
             .or("-1"),

@@ -1,12 +1,12 @@
 //! Command lines in the words of their time: they are checked by the old table, and what is right is said to today's tool in today's words.
 
-use super::options::{OLD, Old};
+use super::options::{LegacyTool, OLD};
 use crate::java::{Argument, OptionSpec, Parsed};
 use crate::tools::{command_of, version_of};
 use ottla_client::JavaError;
 use ottla_command::program::Invocation;
 
-fn old_of(invocation: &Invocation) -> Option<&'static Old> {
+fn old_of(invocation: &Invocation) -> Option<&'static LegacyTool> {
     let (version, tool) = (version_of(invocation), command_of(invocation));
     OLD.iter().find(|old| old.version == version && old.tool == tool)
 }

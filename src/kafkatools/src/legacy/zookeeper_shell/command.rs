@@ -9,7 +9,7 @@ use ottla_zookeeper::{Acl, CreateMode, Id, Release, Request, RequestId, check_pa
 
 /// What the shell does now.
 #[derive(Clone, Debug)]
-pub(super) struct Doing {
+pub(super) struct PendingCommand {
     pub(super) id: Option<RequestId>,
     pub(super) step: Step,
 }

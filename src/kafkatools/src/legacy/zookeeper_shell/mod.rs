@@ -7,7 +7,7 @@ mod command;
 mod table;
 
 use crate::tools::{Main, Tool};
-use command::{Doing, Failure, Next};
+use command::{Failure, Next, PendingCommand};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Time};
 use ottla_zookeeper::{ConnectString, EventKind, Session, SessionEvent};
@@ -32,7 +32,7 @@ pub struct ZooKeeperShell {
     history: Vec<String>,
     prints_watches: bool,
     code: u8,
-    doing: Option<Doing>,
+    doing: Option<PendingCommand>,
 }
 
 impl ZooKeeperShell {
@@ -112,11 +112,11 @@ impl ZooKeeperShell {
         match next {
             Ok(Next::Ask(request, step)) => {
                 let id = self.session.as_mut().map(|session| session.send(request));
-                self.doing = Some(Doing { id, step });
+                self.doing = Some(PendingCommand { id, step });
                 return;
             }
             Ok(Next::Wait(step)) => {
-                self.doing = Some(Doing { id: None, step });
+                self.doing = Some(PendingCommand { id: None, step });
                 return;
             }
             Ok(Next::Done) => self.code = 0,

@@ -13,7 +13,7 @@ use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use std::{collections::BTreeMap, sync::LazyLock};
 
 /// What a tool was like in a version.
-pub(super) struct Old {
+pub(super) struct LegacyTool {
     pub(super) version: KafkaVersion,
     pub(super) tool: &'static str,
     pub(super) table: LazyLock<Vec<OptionSpec>>,
@@ -23,8 +23,9 @@ pub(super) struct Old {
 
 /// Today's table without some options and with others, in the order of their names.
 fn changed(today: &[OptionSpec], without: &[&str], with: &[OptionSpec]) -> Vec<OptionSpec> {
-    let is_kept = |option: &&OptionSpec| !without.contains(&option.name) && !with.iter().any(|o| o.name == option.name);
-    let mut table: Vec<OptionSpec> = today.iter().filter(is_kept).chain(with).copied().collect();
+    let is_retained =
+        |option: &&OptionSpec| !without.contains(&option.name) && !with.iter().any(|o| o.name == option.name);
+    let mut table: Vec<OptionSpec> = today.iter().filter(is_retained).chain(with).copied().collect();
     table.sort_by_key(|option| option.name);
     table
 }
@@ -241,13 +242,13 @@ const fn old(
     tool: &'static str,
     table: fn() -> Vec<OptionSpec>,
     renamed: &'static [(&'static str, &'static str)],
-) -> Old {
-    Old { version, tool, table: LazyLock::new(table), renamed }
+) -> LegacyTool {
+    LegacyTool { version, tool, table: LazyLock::new(table), renamed }
 }
 
 /// Tools that had other options.
 #[rustfmt::skip]
-pub(super) static OLD: [Old; 20] = [
+pub(super) static OLD: [LegacyTool; 20] = [
     old(V2_8, "kafka-console-producer", producer_2_8, PRODUCER_NAMES_2_8),
     old(V3_9, "kafka-console-producer", || changed(console_producer::TABLE, PRODUCER_SINCE, &producer_names()), PRODUCER_NAMES),
     old(V2_8, "kafka-console-consumer", consumer_2_8, CONSUMER_NAMES),

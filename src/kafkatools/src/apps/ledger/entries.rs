@@ -26,7 +26,7 @@ pub struct Entry {
 
 /// All entries, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Book {
+pub struct OrderLedger {
     entries: Vec<Entry>,
     /// How often each order is booked.
     times: BTreeMap<String, u32>,
@@ -45,9 +45,9 @@ enum Line {
 }
 
 /// More entries are refused.
-const MOST: usize = 100_000;
+const MAX_ENTRIES: usize = 100_000;
 
-impl Book {
+impl OrderLedger {
     /// The entries.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
@@ -69,8 +69,8 @@ impl Book {
     }
 
     /// A book of these entries.
-    pub fn of(entries: Vec<Entry>) -> Book {
-        let mut book = Book::default();
+    pub fn from_entries(entries: Vec<Entry>) -> OrderLedger {
+        let mut book = OrderLedger::default();
         entries.into_iter().for_each(|entry| book.add(entry));
         book
     }
@@ -81,7 +81,7 @@ impl Book {
     }
 
     fn added(&self, entry: Entry) -> (Response, Vec<String>) {
-        if self.entries.len() >= MOST {
+        if self.entries.len() >= MAX_ENTRIES {
             return (error(409, msg!(app_ledger_full)), Vec::new());
         }
         let line = serde_json::to_string(&Line::Add(entry)).expect("plain text and numbers");
@@ -93,7 +93,7 @@ fn error(status: u16, text: &str) -> Response {
     Response::json(status, json!({ "error": text }).to_string())
 }
 
-impl Resource for Book {
+impl Resource for OrderLedger {
     const NAME: &'static str = "Ledger";
     const FILE: &'static str = "var/ledger.jsonl";
 
@@ -125,7 +125,7 @@ impl Resource for Book {
         match serde_json::from_str(line) {
             Ok(Line::Add(entry)) => self.add(entry),
             Ok(Line::Ignore(order)) => *self.ignored.entry(order).or_default() += 1,
-            Ok(Line::Clear) => *self = Book::default(),
+            Ok(Line::Clear) => *self = OrderLedger::default(),
             // The torn end of a file that a power cut left.
             Err(_) => {}
         }
@@ -136,7 +136,7 @@ impl Resource for Book {
 mod tests {
     use super::*;
 
-    fn ask(book: &mut Book, method: &str, target: &str, body: &'static str) -> (u16, String) {
+    fn ask(book: &mut OrderLedger, method: &str, target: &str, body: &'static str) -> (u16, String) {
         let (response, lines) = book.answer(&Request::json(method, target, body));
         lines.iter().for_each(|line| book.replay(line));
         (response.status, String::from_utf8_lossy(&response.body).into_owned())
@@ -144,7 +144,7 @@ mod tests {
 
     #[test]
     fn adding_is_repeated_and_putting_is_not() {
-        let mut book = Book::default();
+        let mut book = OrderLedger::default();
         let lamp = r#"{"order":"3","customer":"ada","amount":20,"record":"orders-0@2"}"#;
         assert_eq!(ask(&mut book, "POST", "/entries", lamp).0, 201);
         assert_eq!(ask(&mut book, "POST", "/entries", lamp), (201, r#"{"entry":2,"new":true}"#.into()));
@@ -153,15 +153,15 @@ mod tests {
         assert_eq!((book.orders(), book.repeated().collect::<Vec<_>>()), (2, vec![("3", 2)]));
         assert_eq!(std::mem::take(&mut book.ignored), BTreeMap::from([("3".into(), 1)]));
         let all = ask(&mut book, "GET", "/entries", "").1;
-        assert_eq!(Book::of(serde_json::from_str(&all).unwrap()), book);
+        assert_eq!(OrderLedger::from_entries(serde_json::from_str(&all).unwrap()), book);
         assert_eq!(ask(&mut book, "DELETE", "/entries", "").0, 200);
-        assert_eq!(book, Book::default());
+        assert_eq!(book, OrderLedger::default());
     }
 
     #[test]
     fn strangers_are_told_what_is_wrong() {
         let cases = [("POST", "/entries", "{"), ("PATCH", "/entries", ""), ("GET", "/", ""), ("PUT", "/entries/1", "")];
-        let status = |(method, target, body)| ask(&mut Book::default(), method, target, body).0;
+        let status = |(method, target, body)| ask(&mut OrderLedger::default(), method, target, body).0;
         assert_eq!(cases.map(status), [400, 405, 404, 400]);
     }
 }

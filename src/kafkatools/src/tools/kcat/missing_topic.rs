@@ -8,7 +8,7 @@ use ottla_world::Time;
 
 /// What brokers say of the topic, and what became of the records for it.
 #[derive(Clone, Debug, Default)]
-pub struct Unmade {
+pub struct MissingTopic {
     /// The error of the topic in the last answer; 0 before there is one.
     pub error: i16,
     started: Time,
@@ -20,10 +20,10 @@ pub struct Unmade {
     held_bytes: usize,
 }
 
-impl Unmade {
+impl MissingTopic {
     /// Nothing is known yet.
-    pub fn new(now: Time) -> Unmade {
-        Unmade { started: now, ..Unmade::default() }
+    pub fn new(now: Time) -> MissingTopic {
+        MissingTopic { started: now, ..MissingTopic::default() }
     }
 
     /// Lets the records fail that have waited for too long; the exit code if that was all there was to do.
@@ -35,12 +35,12 @@ impl Unmade {
         let now = tool.cx.now();
         let late_at = *self.late_at.get_or_insert(now.plus_millis(options.settings.message_timeout_ms()));
         self.wakes_at = Some(late_at).filter(|at| *at > now);
-        let patience_ms = match ErrorCode::from_code(self.error) {
+        let timeout_ms = match ErrorCode::from_code(self.error) {
             ErrorCode::None => u64::MAX,
             ErrorCode::InvalidTopicException => 0,
             _ => options.settings.propagation_ms(),
         };
-        let is_missing = self.error != 0 && now >= self.started.plus_millis(patience_ms);
+        let is_missing = self.error != 0 && now >= self.started.plus_millis(timeout_ms);
         if !is_missing {
             self.held_bytes = input.held_bytes();
         } else if let Some(piece) = input.piece_behind(self.held_bytes, &options.delimiter) {

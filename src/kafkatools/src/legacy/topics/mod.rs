@@ -1,7 +1,7 @@
 //! kafka-topics `--zookeeper` (`ZookeeperTopicService`): the tool writes what it wants into ZooKeeper, and the controller finds it there.
 
 mod describe;
-mod place;
+mod placement;
 
 use super::options::TOPICS_2_8;
 use super::znodes::{Answers, Round, ZnodeCommand, json, names};
@@ -212,10 +212,10 @@ impl Topics {
             None => {
                 let count = self.parsed.integer("partitions")?.unwrap_or(1);
                 let factor = self.parsed.integer("replication-factor")?.unwrap_or(1);
-                place::check(count, factor, self.brokers.len())?;
+                placement::check(count, factor, self.brokers.len())?;
                 let n = self.brokers.len() as u64;
                 let (start, shift) = (tool.cx.rng().below(n), tool.cx.rng().below(n));
-                place::replicas(&self.brokers, 0..count, factor as usize, (start as usize, shift as usize))
+                placement::replicas(&self.brokers, 0..count, factor as usize, (start as usize, shift as usize))
             }
         };
         let id = Uuid::from_bytes(tool.cx.rng().uuid_bytes());
@@ -267,7 +267,7 @@ impl Topics {
                     None => {
                         let first = topic.partitions.get(&0).cloned().unwrap_or_default();
                         let start = self.brokers.iter().position(|id| Some(id) == first.first()).unwrap_or(0);
-                        place::replicas(&self.brokers, before..total, first.len().max(1), (start, start))
+                        placement::replicas(&self.brokers, before..total, first.len().max(1), (start, start))
                     }
                 };
                 topic.partitions.extend(more);

@@ -18,7 +18,7 @@ const RETRY_MS: u64 = 1000;
 
 /// The question under way.
 #[derive(Clone, Debug)]
-pub struct Ask {
+pub struct MetadataLookup {
     /// The servers, each with how often it could not be reached.
     servers: Vec<(Server, u32)>,
     topic: Option<String>,
@@ -29,7 +29,7 @@ pub struct Ask {
     connection: Option<ConnectionId>,
     retry_at: Option<Time>,
     deadline: Time,
-    troubles: Vec<String>,
+    errors: Vec<String>,
     quiet: bool,
 }
 
@@ -53,10 +53,16 @@ pub enum Outcome {
     TimedOut,
 }
 
-impl Ask {
+impl MetadataLookup {
     /// Asks for a topic, or for all of them. `creates`: a topic that is not there may be made.
-    pub fn new(tool: &Tool<'_, '_>, options: &Options, topic: Option<&str>, creates: bool, timeout_ms: u64) -> Ask {
-        Ask {
+    pub fn new(
+        tool: &Tool<'_, '_>,
+        options: &Options,
+        topic: Option<&str>,
+        creates: bool,
+        timeout_ms: u64,
+    ) -> MetadataLookup {
+        MetadataLookup {
             servers: options.servers.all.iter().map(|server| (server.clone(), 0)).collect(),
             topic: topic.map(str::to_owned),
             creates,
@@ -65,7 +71,7 @@ impl Ask {
             connection: None,
             retry_at: None,
             deadline: tool.cx.now().plus_millis(timeout_ms),
-            troubles: Vec::new(),
+            errors: Vec::new(),
             quiet: options.quiet,
         }
     }
@@ -127,7 +133,7 @@ impl Ask {
 
     fn failed(&mut self, tool: &mut Tool<'_, '_>, error: ConnectError) {
         let Some((server, _)) = self.servers.get(self.current) else { return };
-        let (kind, why) = trouble(server, error);
+        let (kind, why) = connect_failure(server, error);
         self.report_failure(tool, 3, kind, &why, "CONNECT");
     }
 
@@ -151,14 +157,14 @@ impl Ask {
             log(tool, level, "FAIL", self.role, &line);
         }
         if again.is_empty() {
-            self.troubles.push(format!("Local: {kind}: {text}"));
+            self.errors.push(format!("Local: {kind}: {text}"));
         }
         self.later(tool);
     }
 
     /// Why servers could not be reached, since the last call.
-    pub fn take_troubles(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.troubles)
+    pub fn take_errors(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.errors)
     }
 
     /// Whether no server is left that was not tried in vain.
@@ -168,7 +174,7 @@ impl Ask {
 }
 
 /// The kind of a failed connection, and librdkafka's words for it.
-fn trouble(server: &Server, error: ConnectError) -> (&'static str, String) {
+fn connect_failure(server: &Server, error: ConnectError) -> (&'static str, String) {
     let Server { host, port } = server;
     let connect =
         |ip: &str, why: &str| ("Broker transport failure", format!("Connect to ipv4#{ip}:{port} failed: {why}"));

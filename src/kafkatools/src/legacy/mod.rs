@@ -5,18 +5,18 @@ mod clients;
 mod configs;
 mod elections;
 mod options;
+mod output;
 mod preferred;
 mod reassign;
 mod renamed;
 mod topics;
-mod words;
 mod znodes;
 mod zookeeper_shell;
 
 pub(crate) use clients::{client_settings, producer};
 pub(crate) use options::forget_later;
+pub(crate) use output::{logs, release, said, warning};
 pub(crate) use renamed::{parse, table};
-pub(crate) use words::{logs, release, said, warning};
 
 use crate::tools::{self, AdminMain, JavaProcess, STARTUP_US, version_of};
 use ottla_command::program::{Invocation, Program};

@@ -39,7 +39,7 @@ pub(super) struct ZnodeMain<C> {
     session: Option<Session>,
     asked: Vec<RequestId>,
     answers: Answers,
-    patience: Option<Time>,
+    connect_deadline: Option<Time>,
 }
 
 impl<C: ZnodeCommand> ZnodeMain<C> {
@@ -62,7 +62,7 @@ impl<C: ZnodeCommand> ZnodeMain<C> {
     fn take(&mut self, tool: &mut Tool<'_, '_>, events: Vec<SessionEvent>) {
         for event in events {
             match event {
-                SessionEvent::Connected => self.patience = None,
+                SessionEvent::Connected => self.connect_deadline = None,
                 SessionEvent::Answered(id, answer) if self.asked.contains(&id) => {
                     self.answers.push(answer);
                     if self.answers.len() == self.asked.len() {
@@ -84,7 +84,7 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
                 Ok(servers) => {
                     let connect = ConnectString::parse(&servers).unwrap_or_default();
                     self.session = Some(Session::from_connect_string(connect, TIMEOUT_MS));
-                    self.patience = Some(tool.cx.now().plus_millis(u64::from(TIMEOUT_MS)));
+                    self.connect_deadline = Some(tool.cx.now().plus_millis(u64::from(TIMEOUT_MS)));
                     self.next(tool);
                 }
                 Err(code) => return tool.exit(code),
@@ -102,14 +102,14 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
             }
             self.take(tool, events);
         }
-        if self.patience.is_some_and(|at| at <= tool.cx.now()) && !tool.has_exited() {
+        if self.connect_deadline.is_some_and(|at| at <= tool.cx.now()) && !tool.has_exited() {
             let text = "Timed out waiting for connection while in state: CONNECTING";
             tool.uncaught(&JavaError::new("kafka.zookeeper.ZooKeeperClientTimeoutException", text));
         }
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        self.session.as_ref().and_then(Session::next_wakeup).into_iter().chain(self.patience).min()
+        self.session.as_ref().and_then(Session::next_wakeup).into_iter().chain(self.connect_deadline).min()
     }
 }
 
