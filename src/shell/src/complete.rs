@@ -9,12 +9,15 @@ use ottla_bash::{FIND_TESTS, flags_of, quoted, shell::commands};
 use ottla_kafkatools::commands_of;
 use ottla_wire::config::{group_configs, topic_configs};
 
+#[allow(deprecated)]
+pub use crate::compat::{Known, Offers};
+
 /// Offers for a word, at most.
 const MAX_OFFERS: usize = 200;
 
 /// What there is in the lab to complete from.
 #[derive(Clone, Debug)]
-pub struct Known<'a> {
+pub struct Candidates<'a> {
     /// Files as the shell sees them.
     pub files: Files<'a>,
     /// Its working directory.
@@ -31,7 +34,7 @@ pub struct Known<'a> {
 
 /// What fits the word before the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Offers {
+pub struct Completions {
     /// Where the word begins, in bytes.
     pub from: usize,
     /// What may stand there instead, sorted; what can't go on has a blank at its end.
@@ -155,7 +158,7 @@ fn whole(words: impl IntoIterator<Item = impl Into<String>>) -> Words {
     words.into_iter().map(|word| (word.into(), false)).collect()
 }
 
-impl Known<'_> {
+impl Candidates<'_> {
     fn commands(&self, catalogue: Catalogue, typed: &str) -> Words {
         if typed.contains('/') {
             return self.paths(typed, false);
@@ -237,12 +240,12 @@ impl Known<'_> {
 }
 
 /// What Tab offers for the last word of this text.
-pub fn complete(before: &str, known: &Known<'_>) -> Offers {
+pub fn complete(before: &str, known: &Candidates<'_>) -> Completions {
     complete_in(CATALOGUE, before, known)
 }
 
 /// Like [`complete`], with the commands of another Kafka version.
-pub fn complete_in(catalogue: Catalogue, before: &str, known: &Known<'_>) -> Offers {
+pub fn complete_in(catalogue: Catalogue, before: &str, known: &Candidates<'_>) -> Completions {
     let words = words(before);
     let last = words.last().cloned().unwrap_or_default();
     let fitting = known.offers(catalogue, &words).into_iter().filter(|(offer, _)| offer.starts_with(&last.text));
@@ -254,7 +257,7 @@ pub fn complete_in(catalogue: Catalogue, before: &str, known: &Known<'_>) -> Off
     words.sort();
     words.dedup();
     words.truncate(MAX_OFFERS);
-    Offers { from: last.at, words }
+    Completions { from: last.at, words }
 }
 
 #[cfg(test)]
@@ -273,7 +276,7 @@ mod tests {
         }
         world.disk_mut(other).append("node-1/orders-0/0.log", b"x").unwrap();
         let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
-        let known = Known {
+        let known = Candidates {
             files: Files::seen_from(&world, laptop),
             cwd: "",
             topics: names(&["orders", "orders-dlq"]),

@@ -2,8 +2,9 @@
 //!
 //! Tools reach a cluster only through Kafka's protocol.
 
+mod command_detection;
+mod compat;
 pub mod complete;
-mod meant;
 pub mod program;
 pub mod shell;
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! The shell with all programs at hand. Serves terminals and scripts; invariant: what a shell starts finds the same programs.
 
-pub use crate::meant::is_command;
+pub use crate::command_detection::is_command;
 pub use ottla_bash::shell::{BUILTINS, Shell, ShellOptions, script_process};
 
 use crate::program::{CATALOGUE, CommandInfo, catalogue};

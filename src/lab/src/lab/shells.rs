@@ -7,7 +7,7 @@ use crate::{
 };
 use ottla_shell::{
     Shell, ShellOptions,
-    complete::{Known, complete_in},
+    complete::{Candidates, complete_in},
     files::Files,
     program::catalogue,
     shell_beside,
@@ -103,7 +103,7 @@ impl Lab {
     /// The tab completions for the text `before` in a terminal. Topic, group and server names come from `view`.
     pub fn offers(&self, terminal: u32, before: &str, view: &LabView) -> Completions {
         let shell = self.shells.get(terminal as usize).and_then(|pid| self.world.process::<Shell>(*pid));
-        let known = Known {
+        let known = Candidates {
             files: Files::seen_from(&self.world, self.cluster.laptop()),
             cwd: shell.map_or("", Shell::cwd),
             topics: view.topics.iter().map(|topic| topic.name.clone()).collect(),
@@ -111,7 +111,7 @@ impl Lab {
             servers: view.brokers.iter().map(|broker| format!("localhost:{}", broker.port)).collect(),
             faults: ACTIONS.split(", ").map(str::to_owned).collect(),
         };
-        let ottla_shell::complete::Offers { from, words } =
+        let ottla_shell::complete::Completions { from, words } =
             complete_in(catalogue(self.cluster.version()), before, &known);
         Completions { terminal, before: before.to_owned(), from: from as u32, words }
     }
