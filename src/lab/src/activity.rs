@@ -1,60 +1,62 @@
 //! The history of a lab, built from the frames that clients and brokers exchange and from the events that they report.
 //! The diagram, the delivery ledger and lesson predicates read it.
 
+mod bounded_log;
+mod cached;
 mod causes;
+mod client_history;
+mod connection;
 mod coordination;
-mod dealings;
+mod diagnostics;
+mod event_kind;
 mod events;
-mod flights;
 mod groups;
-mod happened;
+mod in_flight;
 mod lags;
 mod members;
 mod partitions;
+mod producers;
+mod record_history;
 mod records;
 mod refused;
-mod remembered;
 mod routes;
-mod said;
 mod samples;
-mod sharing;
-mod shown;
-mod story;
-mod talk;
-mod thrown;
-mod writers;
+mod share_groups;
+mod truncated;
 
 use crate::{
     Cluster, Ledger,
     protocol::{ClientRoute, EventLine, LAPTOP, NodeState, OffsetHistory, ProducerHistory},
 };
+pub use bounded_log::BoundedLog;
 pub(crate) use causes::link;
-pub use dealings::{Creation, Dealings, Refusal, Waited};
+pub use client_history::{ClientHistory, EmptyFetch, Refusal, TopicCreation};
+use connection::ObservedConnection;
+use diagnostics::DiagnosticLog;
+pub use diagnostics::LoggedDiagnostic;
 use events::Events;
-use flights::Flights;
-pub(crate) use flights::FrameOnWay;
 pub(crate) use groups::Coordinated;
 use groups::Groups;
-use lags::{Lags, Readers};
+pub(crate) use in_flight::FrameInFlight;
+use in_flight::FramesInFlight;
+use lags::{GroupPositions, Lags};
 pub(crate) use members::Place;
-pub use members::{Fetching, Generation, Hold, Member, MemberDeed, MemberStep, Members};
+pub use members::{AssignmentSpan, FetchStats, Generation, Member, MemberEvent, MemberStep, Members};
 use ottla_fact::{ControllerFact, Fact, LogFact};
 use ottla_records::Batch;
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
 use partitions::Partitions;
 pub use partitions::{PartitionAt, PartitionStep};
-use records::{Handed, Written};
+use producers::ProducerHistories;
+pub use record_history::{
+    Deletion, ObservedRecord, RecordHistory, SegmentDeletion, SegmentDeletionReason, TimestampLookup,
+};
+use records::{AcknowledgedBatches, DeliveredRecords};
 use refused::Refusals;
-pub use remembered::Remembered;
-pub use said::Complaint;
-use said::Said;
 pub use samples::{Sampled, Samples};
-pub use sharing::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord, Dealt, Sharing};
+pub use share_groups::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord, LastDelivery, ShareHistory};
 use std::collections::{BTreeMap, BTreeSet};
-pub use story::{Deletion, RecordSeen, Retired, RetiredBy, Story, TimeAsked};
-use talk::Talk;
-use thrown::ThrownAway;
-use writers::Writers;
+use truncated::TruncatedTails;
 
 /// A batch that was acknowledged to its producer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -145,12 +147,12 @@ const REMEMBERED: usize = 20_000;
 /// The observed history of a lab.
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
-    talks: BTreeMap<ConnectionId, Talk>,
-    flights: Flights,
+    talks: BTreeMap<ConnectionId, ObservedConnection>,
+    flights: FramesInFlight,
     topic_names: BTreeMap<[u8; 16], String>,
-    acknowledged: Written,
+    acknowledged: AcknowledgedBatches,
     acknowledged_records: u64,
-    reads: Handed,
+    reads: DeliveredRecords,
     read_records: u64,
     fetched_again: u64,
     records_of: BTreeMap<Pid, u64>,
@@ -159,19 +161,19 @@ pub struct Activity {
     groups: BTreeMap<Pid, String>,
     commands: Vec<Command>,
     node_faults: Vec<NodeFault>,
-    dealings: Dealings,
+    client_history: ClientHistory,
     refusals: Refusals,
     routes: routes::Routes,
-    story: Story,
-    sharing: Sharing,
-    diagnostics: Said,
-    complaints: Said,
+    story: RecordHistory,
+    sharing: ShareHistory,
+    diagnostics: DiagnosticLog,
+    complaints: DiagnosticLog,
     partitions: Partitions,
     lags: Lags,
     members: Members,
-    writers: Writers,
+    writers: ProducerHistories,
     truncations: Vec<Truncation>,
-    thrown_away: ThrownAway,
+    thrown_away: TruncatedTails,
     coordinated: Groups,
     /// The node id and epoch of the controller that became active most recently.
     active: Option<(i32, i32)>,
@@ -217,8 +219,8 @@ impl Activity {
     }
 
     /// The clients' rejected requests, topic creations and empty fetches.
-    pub fn dealings(&self) -> &Dealings {
-        &self.dealings
+    pub fn client_history(&self) -> &ClientHistory {
+        &self.client_history
     }
 
     /// The history of consumer group membership.
@@ -227,13 +229,13 @@ impl Activity {
     }
 
     /// The warnings and errors that programs reported, in order.
-    pub fn diagnostics(&self) -> &[Complaint] {
+    pub fn diagnostics(&self) -> &[LoggedDiagnostic] {
         self.diagnostics.lines()
     }
 
     /// Printed lines that read like errors, whatever their origin. Only the predicate `tool_complained` of older lesson
     /// files needs them; use [`Activity::diagnostics`] instead.
-    pub fn complaints(&self) -> &[Complaint] {
+    pub fn complaints(&self) -> &[LoggedDiagnostic] {
         self.complaints.lines()
     }
 
@@ -243,12 +245,12 @@ impl Activity {
     }
 
     /// The history of individual records.
-    pub fn story(&self) -> &Story {
+    pub fn story(&self) -> &RecordHistory {
         &self.story
     }
 
     /// The history of records in share groups.
-    pub fn sharing(&self) -> &Sharing {
+    pub fn sharing(&self) -> &ShareHistory {
         &self.sharing
     }
 
@@ -264,7 +266,7 @@ impl Activity {
 
     /// The nodes that are not responding to a client, or that it lost its connection to, each with the time this began.
     pub(crate) fn unheard(&self, now: Time, pid: Pid) -> Vec<(i32, Time)> {
-        unheard(&self.talks, &self.dealings, now, pid)
+        unheard(&self.talks, &self.client_history, now, pid)
     }
 
     /// The node id and epoch of the controller that became active most recently.
@@ -286,7 +288,7 @@ impl Activity {
         &self.ledger
     }
 
-    pub(crate) fn flights(&self) -> &Flights {
+    pub(crate) fn flights(&self) -> &FramesInFlight {
         &self.flights
     }
 
@@ -312,7 +314,7 @@ impl Activity {
 
     /// A group's offsets over time, by partition.
     pub(crate) fn offsets_past(&self, group: &str) -> Vec<OffsetHistory> {
-        self.lags.of(group)
+        self.lags.for_group(group)
     }
 
     /// A group's committed offset for a partition.
@@ -327,7 +329,7 @@ impl Activity {
 
     /// The batches that a broker recently truncated from a partition's log.
     pub(crate) fn thrown_away(&self, now: Time, node: i32, partition: &str) -> Vec<Batch> {
-        self.thrown_away.of(now, node, partition)
+        self.thrown_away.batches(now, node, partition)
     }
 
     pub(crate) fn group_of(&self, pid: Pid) -> Option<&str> {
@@ -345,7 +347,7 @@ impl Activity {
         if matches!(event, TraceEvent::Exited { pid, .. } if self.positions.contains_key(pid)) {
             self.lags.look_now();
         }
-        self.lags.poll(world, cluster, &Readers { groups: &self.groups, positions: &self.positions });
+        self.lags.poll(world, cluster, &GroupPositions { groups: &self.groups, positions: &self.positions });
         self.coordinated.poll(world, cluster);
         self.writers.poll(world, self.kinds.iter().filter(|(_, kind)| kind.0).map(|(pid, _)| *pid));
     }
@@ -360,8 +362,8 @@ impl Activity {
                     self.noted(*at, cluster, node, fact);
                 }
                 if let Some(diagnostics) = note.fact() {
-                    let (talks, dealings) = (&self.talks, &self.dealings);
-                    self.diagnostics.reported(*at, *pid, diagnostics, || unheard(talks, dealings, *at, *pid));
+                    let (talks, client_history) = (&self.talks, &self.client_history);
+                    self.diagnostics.reported(*at, *pid, diagnostics, || unheard(talks, client_history, *at, *pid));
                 }
             }
             TraceEvent::Opened { connection, client, server, .. } => {
@@ -369,14 +371,15 @@ impl Activity {
                 let node = cluster.kafka_server(*server);
                 // Other servers do not use Kafka's protocol.
                 if let Some(node) = node {
-                    self.dealings.meet(*client, node);
-                    self.talks.insert(*connection, Talk::new((*client, *server), from_laptop, Some(node)));
+                    self.client_history.meet(*client, node);
+                    self.talks
+                        .insert(*connection, ObservedConnection::new((*client, *server), from_laptop, Some(node)));
                 }
             }
             TraceEvent::Closed { at, connection } => {
                 let talk = self.talks.remove(connection);
                 if let Some((client, node)) = talk.and_then(|talk| Some((talk.client, talk.node()?))) {
-                    self.dealings.leave(*at, client, node);
+                    self.client_history.leave(*at, client, node);
                 }
             }
             TraceEvent::Sent { at, arrives, connection, from, to, frame } => {
@@ -404,7 +407,7 @@ impl Activity {
                 self.kinds.remove(pid);
                 self.positions.remove(pid);
                 self.groups.remove(pid);
-                self.dealings.forget(*pid);
+                self.client_history.forget(*pid);
             }
             TraceEvent::Printed { at, pid, data, .. } => self.complaints.printed(*at, *pid, data),
             TraceEvent::Connecting { pid, address, error, .. } if ottla_shell::clients_of(world, *pid).is_some() => {
@@ -454,8 +457,13 @@ impl Activity {
     }
 }
 
-fn unheard(talks: &BTreeMap<ConnectionId, Talk>, dealings: &Dealings, now: Time, pid: Pid) -> Vec<(i32, Time)> {
+fn unheard(
+    talks: &BTreeMap<ConnectionId, ObservedConnection>,
+    client_history: &ClientHistory,
+    now: Time,
+    pid: Pid,
+) -> Vec<(i32, Time)> {
     let mine = || talks.values().filter(|talk| talk.client == pid);
-    let lost = dealings.left(pid).filter(|(node, _)| mine().all(|talk| talk.node() != Some(*node)));
+    let lost = client_history.left(pid).filter(|(node, _)| mine().all(|talk| talk.node() != Some(*node)));
     mine().filter_map(|talk| talk.is_silent(now)).chain(lost).collect()
 }

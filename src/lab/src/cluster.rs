@@ -344,7 +344,7 @@ impl Cluster {
 
     /// Restarts the servers that the user had started before the power cut.
     pub(crate) fn resume(&mut self, world: &mut World) {
-        for plan in ServerPlan::kept((self.config.version, &self.cluster_id), world.disk(self.laptop)) {
+        for plan in ServerPlan::previously_running((self.config.version, &self.cluster_id), world.disk(self.laptop)) {
             self.adopt(world, &plan, None);
             let waits = plan.version.has_zookeeper() && plan.broker.is_some();
             self.start(world, plan.id, if waits { OLD_SESSIONS_US } else { RESTART_US });

@@ -141,7 +141,7 @@ pub enum LabError {
 
 impl LabConfig {
     /// The default configuration for a Kafka version, with its usual number of controllers or ZooKeeper servers.
-    pub fn of(version: KafkaVersion) -> LabConfig {
+    pub fn for_version(version: KafkaVersion) -> LabConfig {
         let usual = LabConfig::default();
         LabConfig { version, controllers: if version.has_zookeeper() { 1 } else { usual.controllers }, ..usual }
     }
@@ -280,6 +280,6 @@ mod tests {
         assert_eq!(elsewhere.zookeepers().last(), Some((22, [19_203, 19_213, 19_223])));
         assert!(serde_json::to_string(&config).unwrap().contains(r#""version":"2.8""#));
         assert!(serde_json::from_str::<LabConfig>(r#"{"version":"2.7"}"#).is_err());
-        assert_eq!(LabConfig::of(KafkaVersion::V4_3), LabConfig::default());
+        assert_eq!(LabConfig::for_version(KafkaVersion::V4_3), LabConfig::default());
     }
 }

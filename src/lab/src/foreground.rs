@@ -5,7 +5,7 @@ use crate::{Lab, protocol::Running};
 use ottla_shell::Shell;
 
 /// The maximum length of a reported command, in characters.
-const MOST_LETTERS: usize = 200;
+const MAX_COMMAND_CHARS: usize = 200;
 
 impl Lab {
     /// The command running in each terminal, or `None` where the shell is waiting for one.
@@ -24,7 +24,7 @@ impl Lab {
             true => self.xray.just_typed(self.world.now(), terminal)?,
             false => shells.first()?.command(),
         };
-        let command = command.lines().next().unwrap_or_default().chars().take(MOST_LETTERS).collect();
+        let command = command.lines().next().unwrap_or_default().chars().take(MAX_COMMAND_CHARS).collect();
         Some(Running { command, reads: !is_free && self.world.is_read(id) })
     }
 }

@@ -7,9 +7,11 @@ mod activity;
 mod blocks;
 mod cluster;
 mod cluster_spec;
+mod compat;
 mod config;
 mod console;
 mod export;
+mod external;
 mod faults;
 mod foreground;
 mod history;
@@ -20,7 +22,6 @@ mod link;
 pub mod load;
 pub mod metrics;
 mod networks;
-mod outside;
 mod programs;
 pub mod protocol;
 mod replay;
@@ -35,21 +36,22 @@ mod messages {
 }
 
 pub use activity::{
-    AcknowledgeType, Acknowledged, AcknowledgedRecord, AcquiredRecord, Activity, Command, Complaint, Creation,
-    Dealings, Dealt, Deletion, Fetching, Generation, Hold, Member, MemberDeed, MemberStep, Members, NodeFault,
-    PartitionAt, PartitionStep, ReadRecord, RecordSeen, Refusal, Remembered, Retired, RetiredBy, Sampled, Samples,
-    Sharing, Story, TimeAsked, Truncation, Waited,
+    AcknowledgeType, Acknowledged, AcknowledgedRecord, AcquiredRecord, Activity, AssignmentSpan, BoundedLog,
+    ClientHistory, Command, Deletion, EmptyFetch, FetchStats, Generation, LastDelivery, LoggedDiagnostic, Member,
+    MemberEvent, MemberStep, Members, NodeFault, ObservedRecord, PartitionAt, PartitionStep, ReadRecord, RecordHistory,
+    Refusal, Sampled, Samples, SegmentDeletion, SegmentDeletionReason, ShareHistory, TimestampLookup, TopicCreation,
+    Truncation,
 };
 /// Aliases of the share group types.
 pub use activity::{AcknowledgeType as Judgement, AcknowledgedRecord as Judged, AcquiredRecord as Lent};
 pub use cluster::{Cluster, NodeKind};
 pub use cluster_spec::{MANAGED_SETTINGS, SpecError, check_spec, config_from_spec};
 pub use config::{LabConfig, LabError, version_text};
-pub use export::{ExportError, ExportedFile, MOST_EXPORTED_BYTES, archive};
-pub use faults::{FaultOrder, Whom};
+pub use export::{ExportError, ExportedFile, MAX_EXPORTED_BYTES, archive};
+pub use faults::{FaultCommand, FaultTarget};
 pub use history::{Action, ActionId, InjectedFault, ProgramRun, TypedLine};
 pub use lab::{DISK_BUDGET_BYTES, DiskContents, DiskFiles, Lab, Spawned, uploaded_bytes};
-pub use ledger::{HandedOver, Ledger};
+pub use ledger::{FailoverBatch, Ledger};
 pub use link::{Link, LinkError};
 pub use networks::ExternalListener;
 pub use ottla_shell::shell::BUILTINS;
@@ -64,3 +66,9 @@ pub use xray::CommandLine;
 
 #[allow(deprecated)]
 pub use ottla_shell::Book;
+
+#[allow(deprecated)]
+pub use crate::compat::{
+    Complaint, Creation, Dealings, Dealt, FaultOrder, Fetching, HandedOver, Hold, MOST_EXPORTED_BYTES, MemberDeed,
+    RecordSeen, Remembered, Retired, RetiredBy, Sharing, Story, TimeAsked, Waited, Whom,
+};

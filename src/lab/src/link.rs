@@ -13,13 +13,13 @@ use thiserror::Error;
 /// The version prefix of a link.
 const FORM: &str = "1.";
 /// The maximum length of a link, in characters. Mail and chat programs truncate longer URLs.
-const MOST_LETTERS: usize = 16_000;
+const MAX_LINK_CHARS: usize = 16_000;
 /// The maximum decompressed size, in bytes.
-const MOST_BYTES: u64 = 1 << 20;
+const MAX_BYTES: u64 = 1 << 20;
 /// The maximum duration of a run, in milliseconds. A longer one would be slow to open and has to be shared as a file.
-const MOST_MS: u64 = 2 * 3_600_000;
+const MAX_DURATION_MS: u64 = 2 * 3_600_000;
 /// The maximum length of the sender's message, in characters.
-const MOST_SAID: usize = 500;
+const MAX_NOTE_CHARS: usize = 500;
 
 /// A shared run and the point in time to show.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ pub enum LinkError {
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-struct About {
+struct LinkMetadata {
     at: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     lesson: Option<String>,
@@ -65,7 +65,7 @@ struct About {
 }
 
 fn is_too_long(journal: &LabJournal) -> bool {
-    journal.entries.last().is_some_and(|last| last.at.as_millis() > MOST_MS)
+    journal.entries.last().is_some_and(|last| last.at.as_millis() > MAX_DURATION_MS)
 }
 
 impl Link {
@@ -81,17 +81,21 @@ impl Link {
         if is_too_long(&self.journal) || compared.is_some_and(is_too_long) {
             return Err(LinkError::TooLong);
         }
-        let says = self.says.chars().take(MOST_SAID).collect();
-        let about =
-            About { at: self.at_us, lesson: self.lesson.clone(), says, compared: compared.map(LabJournal::to_text) };
+        let says = self.says.chars().take(MAX_NOTE_CHARS).collect();
+        let about = LinkMetadata {
+            at: self.at_us,
+            lesson: self.lesson.clone(),
+            says,
+            compared: compared.map(LabJournal::to_text),
+        };
         let about = serde_json::to_string(&about).map_err(|error| LinkError::Damaged(error.to_string()))?;
         let text = format!("{about}\n{}", self.journal.to_text());
-        if text.len() as u64 > MOST_BYTES {
+        if text.len() as u64 > MAX_BYTES {
             return Err(LinkError::TooLong);
         }
         let packed = Compression::Gzip.codec().compress(text.as_bytes(), Some(9));
         let link = format!("{FORM}{}", URL_SAFE_NO_PAD.encode(packed));
-        if link.len() > MOST_LETTERS { Err(LinkError::TooLong) } else { Ok(link) }
+        if link.len() > MAX_LINK_CHARS { Err(LinkError::TooLong) } else { Ok(link) }
     }
 
     /// Parses the encoded part of a URL.
@@ -114,21 +118,21 @@ impl Link {
             let is_number = !form.is_empty() && form.bytes().all(|byte| byte.is_ascii_digit());
             return Err(if is_number { LinkError::LaterForm } else { damaged(msg!(error_link_prefix)) });
         }
-        if text.len() > MOST_LETTERS {
+        if text.len() > MAX_LINK_CHARS {
             return Err(LinkError::TooLong);
         }
         let packed = URL_SAFE_NO_PAD.decode(packed).map_err(|_| damaged(msg!(error_link_changed)))?;
-        let bytes = Compression::Gzip.codec().decompress(&packed, MOST_BYTES);
+        let bytes = Compression::Gzip.codec().decompress(&packed, MAX_BYTES);
         let bytes = bytes.map_err(|_| damaged(msg!(error_link_changed)))?;
         let text = String::from_utf8(bytes).map_err(|_| damaged(msg!(error_link_not_text)))?;
         let (about, journal) = text.split_once('\n').ok_or_else(|| damaged(msg!(error_link_no_run)))?;
-        let about: About = serde_json::from_str(about).map_err(|error| LinkError::Damaged(error.to_string()))?;
+        let about: LinkMetadata = serde_json::from_str(about).map_err(|error| LinkError::Damaged(error.to_string()))?;
         let parse = |text: &str| LabJournal::parse(text).map_err(|error| LinkError::Damaged(error.to_string()));
         let (journal, compared) = (parse(journal)?, about.compared.as_deref().map(parse).transpose()?);
         if is_too_long(&journal) || compared.as_ref().is_some_and(is_too_long) {
             return Err(LinkError::TooLong);
         }
-        let says = about.says.chars().take(MOST_SAID).collect();
+        let says = about.says.chars().take(MAX_NOTE_CHARS).collect();
         Ok((Link { journal, at_us: about.at, lesson: about.lesson, says }, compared))
     }
 }
@@ -198,6 +202,6 @@ mod tests {
             let error = Link::parse(text).unwrap_err().to_string();
             assert!(error.contains(reason), "{text}: {error}");
         }
-        assert_eq!(Link::parse(&format!("1.{}", "A".repeat(MOST_LETTERS))), Err(LinkError::TooLong));
+        assert_eq!(Link::parse(&format!("1.{}", "A".repeat(MAX_LINK_CHARS))), Err(LinkError::TooLong));
     }
 }

@@ -9,7 +9,7 @@ use ottla_world::{Pid, ProcessInfo, TraceEvent, World};
 use std::{collections::BTreeMap, sync::Arc};
 
 /// The maximum number of exited programs to store.
-const MOST: usize = 40;
+const MAX_ENDED_PROGRAMS: usize = 40;
 
 /// The programs that have a Kafka client. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
@@ -38,7 +38,7 @@ impl Programs {
             TraceEvent::Started { pid, .. } | TraceEvent::Exited { pid, .. } if self.running.contains_key(pid) => {
                 let ended = Arc::make_mut(&mut self.ended);
                 ended.extend(Arc::make_mut(&mut self.running).remove(pid));
-                let surplus = ended.len().saturating_sub(MOST);
+                let surplus = ended.len().saturating_sub(MAX_ENDED_PROGRAMS);
                 ended.drain(..surplus);
             }
             _ => {}

@@ -13,7 +13,7 @@ pub use ottla_world::ENGINE_VERSION;
 pub type LabJournal = Journal<LabInput>;
 
 /// The maximum size of the disks embedded in a journal, in bytes. A larger file would be too big to open again.
-const MOST_DISK_BYTES: u64 = 24 << 20;
+const MAX_DISK_BYTES: u64 = 24 << 20;
 
 const TOO_LARGE: &str = msg!(error_disks_too_large);
 
@@ -47,7 +47,7 @@ impl Origin {
     pub(crate) fn new(config: LabConfig, start: Time, disks: DiskContents) -> Origin {
         let bytes: u64 = disks.values().flat_map(BTreeMap::values).map(Content::len).sum();
         let digest = digest(&disks);
-        Origin { config, start, disks: (bytes <= MOST_DISK_BYTES).then_some(disks), digest }
+        Origin { config, start, disks: (bytes <= MAX_DISK_BYTES).then_some(disks), digest }
     }
 
     /// Whether the run starts with non-empty disks.

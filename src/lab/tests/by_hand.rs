@@ -124,7 +124,7 @@ fn a_machine_that_lost_power_starts_its_servers_again() {
 }
 
 fn bare_beside_zookeeper() -> Lab {
-    Lab::new(LabConfig { brokers: 0, controllers: 0, ..LabConfig::of(KafkaVersion::V2_8) }).unwrap()
+    Lab::new(LabConfig { brokers: 0, controllers: 0, ..LabConfig::for_version(KafkaVersion::V2_8) }).unwrap()
 }
 
 const ONE: &str = "sed 's/broker.id=0/broker.id=1/; s/#listeners/listeners/; s/:9092/:9093/; s/kafka-logs/kafka-logs-1/' \
@@ -238,7 +238,7 @@ const SECOND: &str = "config/server.properties --override broker.id=1 --override
 
 #[test]
 fn hosts_and_ports_of_old_files_make_listeners() {
-    for (settings, told) in [
+    for (settings, printed) in [
         ("port=9093", "localhost:9093"),
         ("host.name=localhost --override port=9094", "localhost:9094"),
         ("port=9093 --override advertised.host.name=localhost --override advertised.port=9099", "localhost:9099"),
@@ -247,7 +247,7 @@ fn hosts_and_ports_of_old_files_make_listeners() {
         let mut lab = with_one_broker();
         start(&mut lab, &format!("{SECOND} --override {settings}"));
         let (_, node, _) = run(&mut lab, "zookeeper-shell.sh localhost:2181 get /brokers/ids/1");
-        assert!(node.contains(&format!("PLAINTEXT://{told}")), "{settings}: {node}");
+        assert!(node.contains(&format!("PLAINTEXT://{printed}")), "{settings}: {node}");
     }
 }
 
@@ -263,10 +263,10 @@ fn an_old_broker_waits_as_long_as_its_file_says() {
     // The controller is paused, so the broker uses up all its controlled shutdown retries.
     let stop = |retries: u32, backoff_ms: u32| {
         let mut lab = with_one_broker();
-        let patience = format!(
+        let timeout = format!(
             "--override controlled.shutdown.max.retries={retries} --override controlled.shutdown.retry.backoff.ms={backoff_ms}"
         );
-        start(&mut lab, &format!("{SECOND} --override port=9093 {patience}"));
+        start(&mut lab, &format!("{SECOND} --override port=9093 {timeout}"));
         for (node, action) in [(0, NodeAction::Pause), (1, NodeAction::Stop)] {
             lab.apply(&LabInput::Node { node, action });
         }
@@ -296,7 +296,7 @@ fn old_brokers_refuse_records_of_another_time_only_if_told_to() {
 
 #[test]
 fn one_old_broker_is_enough_for_the_tools() {
-    let mut lab = Lab::new(LabConfig { brokers: 1, ..LabConfig::of(KafkaVersion::V2_8) }).unwrap();
+    let mut lab = Lab::new(LabConfig { brokers: 1, ..LabConfig::for_version(KafkaVersion::V2_8) }).unwrap();
     lab.settle();
     let create = "kafka-topics.sh --zookeeper localhost:2181 --create --topic t --partitions 1 --replication-factor 1";
     let (code, out, _) = run(&mut lab, &format!("{create} --config message.format.version=0.10.0"));

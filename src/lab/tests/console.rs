@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 const SERVER: &str = "--bootstrap-server localhost:9092";
 
 fn start(version: KafkaVersion, brokers: u32) -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers, controllers: 1, ..LabConfig::of(version) }).unwrap();
+    let mut lab = Lab::new(LabConfig { brokers, controllers: 1, ..LabConfig::for_version(version) }).unwrap();
     assert!(lab.settle());
     run(
         &mut lab,

@@ -129,7 +129,7 @@ fn settings_that_kafka_4_refuses_are_adapted_and_listed() {
     for (version, format) in [(KafkaVersion::V2_8, "2.8-IV1"), (KafkaVersion::V3_9, "3.0-IV1")] {
         let settings = [("log.segment.bytes", "2000"), ("reserved.broker.max.id", "2000"), ("num.partitions", "2")];
         let settings = settings.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
-        let mut lab = Lab::new(LabConfig { brokers: 2, settings, ..LabConfig::of(version) }).unwrap();
+        let mut lab = Lab::new(LabConfig { brokers: 2, settings, ..LabConfig::for_version(version) }).unwrap();
         assert!(lab.settle());
         let script = format!(
             "kafka-topics.sh {B} --create --topic t --config segment.bytes=1000 --config message.format.version={format} \

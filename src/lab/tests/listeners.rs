@@ -32,7 +32,7 @@ fn docker(brokers: u32, settings: &[(&str, &str)]) -> Lab {
 fn clients_stay_on_the_listener_that_they_bootstrapped_from() {
     for version in KafkaVersion::ALL {
         let external_listener = Some("127.0.0.1:29092".parse().unwrap());
-        let mut lab = started(LabConfig { brokers: 2, external_listener, ..LabConfig::of(version) });
+        let mut lab = started(LabConfig { brokers: 2, external_listener, ..LabConfig::for_version(version) });
         let server = "--bootstrap-server localhost:29092";
         run(&mut lab, &format!("kafka-topics.sh {server} --create --topic t --partitions 1 --replication-factor 2"));
         run(&mut lab, &format!("seq 2 | kafka-console-producer.sh {server} --topic t"));
@@ -120,7 +120,7 @@ fn localhost_in_a_container_is_that_container() {
 #[test]
 fn brokers_in_containers_replicate_over_the_inter_broker_listener() {
     for version in KafkaVersion::ALL {
-        let mut lab = started(LabConfig { brokers: 2, docker: true, ..LabConfig::of(version) });
+        let mut lab = started(LabConfig { brokers: 2, docker: true, ..LabConfig::for_version(version) });
         for (id, port) in [(1, 9092), (2, 9093)] {
             let lines = format!(
                 "listeners=HOST://:{port},DOCKER://:19092 inter.broker.listener.name=DOCKER \

@@ -9,7 +9,7 @@ use ottla_lab::{
 const SERVER: &str = "--bootstrap-server localhost:9092";
 
 fn lab(version: KafkaVersion, topic_options: &str) -> Lab {
-    let mut lab = Lab::new(LabConfig::of(version)).unwrap();
+    let mut lab = Lab::new(LabConfig::for_version(version)).unwrap();
     assert!(lab.settle());
     run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t {topic_options}"));
     lab

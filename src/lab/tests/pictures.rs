@@ -34,7 +34,7 @@ fn replica(lab: &Lab, broker: i32, partition: i32) -> Option<ReplicaStrip> {
 }
 
 /// Each record's value and whether it was acknowledged.
-fn told(cells: &[RecordCell]) -> Vec<(&str, bool)> {
+fn acknowledgements(cells: &[RecordCell]) -> Vec<(&str, bool)> {
     cells.iter().map(|cell| (cell.value.as_deref().unwrap_or_default(), cell.confirmed)).collect()
 }
 
@@ -90,7 +90,7 @@ fn records_tell_who_wrote_them_and_who_was_told() {
     let waits = start(&mut lab, &write("waits", "all"));
     lab.run_for_ms(2000);
     let cells = replica(&lab, 2, 0).unwrap().cells;
-    assert_eq!(told(&cells), [("kept", true), ("lost", true), ("waits", false)]);
+    assert_eq!(acknowledgements(&cells), [("kept", true), ("lost", true), ("waits", false)]);
     assert_eq!(cells[2].writer, Some(client(&lab, "acks all").pid), "{cells:?}");
     assert!(cells[0].writer.is_some() && cells[0].writer != cells[1].writer);
     lab.kill(&waits);
@@ -98,8 +98,11 @@ fn records_tell_who_wrote_them_and_who_was_told() {
     lab.run_for_ms(15_000);
     run(&mut lab, &write("new", "all"));
     // The earlier acknowledgement was for another record at the same offset.
-    assert_eq!(told(&replica(&lab, 3, 0).unwrap().cells), [("kept", true), ("new", true)]);
-    assert_eq!(told(&replica(&lab, 2, 0).unwrap().cells), [("kept", true), ("lost", true), ("waits", false)]);
+    assert_eq!(acknowledgements(&replica(&lab, 3, 0).unwrap().cells), [("kept", true), ("new", true)]);
+    assert_eq!(
+        acknowledgements(&replica(&lab, 2, 0).unwrap().cells),
+        [("kept", true), ("lost", true), ("waits", false)]
+    );
 
     run(&mut lab, "fault heal");
     let mut thrown = Vec::new();
@@ -109,8 +112,8 @@ fn records_tell_who_wrote_them_and_who_was_told() {
     }
     let shown: Vec<_> = thrown.iter().filter(|cells| !cells.is_empty()).collect();
     assert!(shown.len().abs_diff(30) <= 1, "for three seconds: {}", shown.len());
-    assert!(shown.iter().all(|cells| told(cells) == [("lost", true), ("waits", false)]), "{shown:?}");
-    assert_eq!(told(&replica(&lab, 2, 0).unwrap().cells), [("kept", true), ("new", true)]);
+    assert!(shown.iter().all(|cells| acknowledgements(cells) == [("lost", true), ("waits", false)]), "{shown:?}");
+    assert_eq!(acknowledgements(&replica(&lab, 2, 0).unwrap().cells), [("kept", true), ("new", true)]);
 }
 
 #[test]
@@ -119,13 +122,13 @@ fn an_answer_is_for_what_the_broker_made_of_the_batch() {
     let mut lab = lab(&format!("--replica-assignment 2:3:1 {config}"));
     run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
     let cells = replica(&lab, 2, 0).unwrap().cells;
-    assert_eq!(told(&cells), [("1", true), ("2", true), ("3", true)]);
+    assert_eq!(acknowledgements(&cells), [("1", true), ("2", true), ("3", true)]);
     assert!(cells.iter().all(|cell| cell.writer.is_some()));
     // The next leader's copy is recognized as the same batch.
     lab.run_for_ms(2000);
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(15_000);
-    assert_eq!(told(&replica(&lab, 3, 0).unwrap().cells), [("1", true), ("2", true), ("3", true)]);
+    assert_eq!(acknowledgements(&replica(&lab, 3, 0).unwrap().cells), [("1", true), ("2", true), ("3", true)]);
     assert_eq!(lab.view().ledger.lost, 0);
 }
 

@@ -10,7 +10,7 @@ const B: &str = "--bootstrap-server localhost:9092,localhost:9093";
 
 /// Two brokers, with one record in each one's partition of the topic `t`.
 fn lab(version: KafkaVersion) -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers: 2, controllers: 1, ..LabConfig::of(version) }).unwrap();
+    let mut lab = Lab::new(LabConfig { brokers: 2, controllers: 1, ..LabConfig::for_version(version) }).unwrap();
     assert!(lab.settle());
     ok(&mut lab, &format!("kafka-topics.sh {B} --create --topic t --replica-assignment 1,2"));
     ok(&mut lab, "for p in 0 1; do echo record-$p | kcat -b localhost:9092 -P -t t -p $p; done");
@@ -197,7 +197,8 @@ fn controllers_and_zookeeper_have_files_too() {
     assert!(ok(&mut lab, &create).contains("PartitionCount: 5"));
 
     for controllers in [1, 3] {
-        let mut lab = Lab::new(LabConfig { brokers: 1, controllers, ..LabConfig::of(KafkaVersion::V3_9) }).unwrap();
+        let mut lab =
+            Lab::new(LabConfig { brokers: 1, controllers, ..LabConfig::for_version(KafkaVersion::V3_9) }).unwrap();
         assert!(lab.settle());
         ok(&mut lab, "zookeeper-server-stop.sh; sleep 1; ! jps | grep QuorumPeerMain");
         ok(&mut lab, "for f in config/zookeeper*; do zookeeper-server-start.sh -daemon $f; done; sleep 15");

@@ -117,13 +117,13 @@ fn what_happens_takes_its_time() {
         row("start after a stop", &[], &[Stop], Start, Until::Back, (0, 600)),
     ];
     for row in rows {
-        let (least, most) = row.takes_ms;
+        let (min, max) = row.takes_ms;
         let start_ms = if row.then == Start { JVM_MS } else { 0 };
         for phase_ms in [0, 1300] {
             let found = takes(&row, phase_ms);
             let of_it = found.checked_sub(start_ms);
-            let fits = of_it.is_some_and(|ms| (least - least / 10..=most + most / 10).contains(&ms));
-            assert!(fits, "{}: {found} ms, {start_ms} of them the start; should be {least} to {most}", row.what);
+            let fits = of_it.is_some_and(|ms| (min - min / 10..=max + max / 10).contains(&ms));
+            assert!(fits, "{}: {found} ms, {start_ms} of them the start; should be {min} to {max}", row.what);
         }
     }
 }

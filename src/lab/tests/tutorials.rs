@@ -21,7 +21,7 @@ impl Terminal {
 
     /// One broker with the topic `t`.
     fn small(version: KafkaVersion) -> Terminal {
-        let mut terminal = Terminal::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::of(version) });
+        let mut terminal = Terminal::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::for_version(version) });
         terminal.enter("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t");
         terminal
     }

@@ -429,9 +429,9 @@ fn what_is_well_has_no_cause() {
         & (echo one; sleep 60) | kafka-console-producer --topic orders
         ~ 8",
     );
-    assert_eq!(lab.troubles(), []);
+    assert_eq!(lab.symptoms(), []);
     let reader = lab.view().clients.iter().find(|client| client.group.is_some()).unwrap().pid;
-    for trouble in [
+    for symptom in [
         Symptom::Records(LedgerEntryKind::Lost, "orders-0".into(), 0),
         Symptom::Records(LedgerEntryKind::Lost, "no name".into(), 0),
         Symptom::Complaint("ERROR nobody said that".into()),
@@ -447,6 +447,6 @@ fn what_is_well_has_no_cause() {
         Symptom::Down(2),
         Symptom::Undecided,
     ] {
-        assert_eq!(lab.why(&trouble), None, "{trouble:?}");
+        assert_eq!(lab.why(&symptom), None, "{symptom:?}");
     }
 }

@@ -7,7 +7,7 @@ use crate::{
     task::{Arguments, Requirement, Task},
     walk::{Blocked, Walker},
 };
-use ottla_lab::{Action, FaultOrder, Lab, ProgramRun, Whom, protocol::LabInput};
+use ottla_lab::{Action, FaultCommand, FaultTarget, Lab, ProgramRun, protocol::LabInput};
 use ottla_prose::Outcome;
 use ottla_view::LessonStatus;
 use ottla_world::Signal;
@@ -150,7 +150,7 @@ fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
         }
         Requirement::Faults(orders) => {
             let is_meant = |id: &i32| {
-                orders.iter().any(|order| matches!(order, FaultOrder::Node(Whom::Node(node), _) if node == id))
+                orders.iter().any(|order| matches!(order, FaultCommand::Node(FaultTarget::Node(node), _) if node == id))
             };
             let other =
                 lab.view().brokers.iter().map(|broker| broker.id).rfind(|id| !is_meant(id) && lab.node_is_alive(*id));

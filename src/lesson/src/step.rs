@@ -1,7 +1,7 @@
 //! The steps of solutions and wrong solutions, in transcript notation. Each step is something that a learner could do.
 
 use ottla_lab::{
-    FaultOrder, Lab,
+    FaultCommand, Lab,
     protocol::{LabInput, LinkAction},
 };
 use thiserror::Error;
@@ -26,7 +26,7 @@ pub enum Step {
     /// Ctrl-D at a terminal.
     EndOfInput(u32),
     /// Injects or heals a fault, as the `fault` command does.
-    Fault(FaultOrder),
+    Fault(FaultCommand),
     /// Waits, in seconds.
     Sleep(u64),
 }
@@ -79,14 +79,14 @@ fn read(text: &str) -> Option<Step> {
 }
 
 /// Parses the short forms for link faults, which apply to both directions and take delays in milliseconds.
-fn read_link(words: &[&str]) -> Option<FaultOrder> {
+fn read_link(words: &[&str]) -> Option<FaultCommand> {
     let (a, b, action) = match words {
         ["cut", a, b] => (a, b, LinkAction::Cut),
         ["heal", a, b] => (a, b, LinkAction::Heal),
         ["slow", a, b, ms] => (a, b, LinkAction::Slow(ms.parse().ok()?)),
         _ => return None,
     };
-    Some(FaultOrder::Link { from: a.parse().ok()?, to: b.parse().ok()?, action, both: true })
+    Some(FaultCommand::Link { from: a.parse().ok()?, to: b.parse().ok()?, action, both: true })
 }
 
 fn read_action(text: &str) -> Option<Step> {
@@ -94,13 +94,13 @@ fn read_action(text: &str) -> Option<Step> {
     if let ["sleep", seconds] = words[..] {
         return Some(Step::Sleep(seconds.parse().ok()?));
     }
-    read_link(&words).or_else(|| FaultOrder::parse(&words).ok()).map(Step::Fault)
+    read_link(&words).or_else(|| FaultCommand::parse(&words).ok()).map(Step::Fault)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ottla_lab::{Whom, protocol::NodeAction};
+    use ottla_lab::{FaultTarget, protocol::NodeAction};
 
     #[test]
     fn notation() {
@@ -110,14 +110,14 @@ mod tests {
             Ok(Step::Fault(order)) => order,
             other => panic!("{text}: {other:?}"),
         };
-        let leader = Whom::LeaderOf("orders".into(), 0);
-        assert_eq!(order("@ kill leader orders 0"), FaultOrder::Node(leader, NodeAction::Kill));
+        let leader = FaultTarget::LeaderOf("orders".into(), 0);
+        assert_eq!(order("@ kill leader orders 0"), FaultCommand::Node(leader, NodeAction::Kill));
         assert_eq!(Step::parse("@ sleep 9"), Ok(Step::Sleep(9)));
-        let link = |from, to, action| FaultOrder::Link { from, to, action, both: true };
+        let link = |from, to, action| FaultCommand::Link { from, to, action, both: true };
         assert_eq!(order("@ slow 1 0 500"), link(1, 0, LinkAction::Slow(500)));
         assert_eq!(order("@ cut 1 2"), link(1, 2, LinkAction::Cut));
         assert_eq!(order("@ link 1 2 lossy 20%"), link(1, 2, LinkAction::Lossy(20)));
-        assert_eq!(order("@ disk 2 full"), FaultOrder::Node(Whom::Node(2), NodeAction::FullDisk));
+        assert_eq!(order("@ disk 2 full"), FaultCommand::Node(FaultTarget::Node(2), NodeAction::FullDisk));
         for bad in ["", "ls", "[0] ls", "[x] ls", "@ kill", "@ fly 1", "@ sleep"] {
             assert!(Step::parse(bad).is_err(), "{bad}");
         }

@@ -45,7 +45,7 @@ pub fn main(options: &Options) -> ExitCode {
 
 fn run(options: &Options) -> Result<(), String> {
     let Options { version, brokers, controllers, seed } = *options;
-    let usual = LabConfig::of(version);
+    let usual = LabConfig::for_version(version);
     let config = LabConfig { brokers, controllers: controllers.unwrap_or(usual.controllers), seed, ..usual };
     let mut lab = Lab::new(config).map_err(|e| e.to_string())?;
     lab.settle();

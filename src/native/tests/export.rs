@@ -113,7 +113,7 @@ fn a_small_lab_has_this_folder() {
 
 #[test]
 fn an_old_lab_becomes_a_cluster_of_today() {
-    let mut lab = Lab::new(LabConfig { brokers: 2, ..LabConfig::of(KafkaVersion::V2_8) }).unwrap();
+    let mut lab = Lab::new(LabConfig { brokers: 2, ..LabConfig::for_version(KafkaVersion::V2_8) }).unwrap();
     assert!(lab.settle());
     let files = lab.export().unwrap();
     let text = |name: &str| {

@@ -18,8 +18,8 @@ pub(super) struct Causes(Arc<VecDeque<EventLine>>);
 
 impl Causes {
     /// Returns the id of the event that caused `line`.
-    pub(super) fn of(&self, line: &EventLine) -> Option<u64> {
-        let since_us = line.at_us.saturating_sub(patience_us(&line.what));
+    pub(super) fn cause_of(&self, line: &EventLine) -> Option<u64> {
+        let since_us = line.at_us.saturating_sub(max_cause_age_us(&line.what));
         let mut recent = self.0.iter().rev().take_while(|before| before.at_us >= since_us);
         recent.find(|before| came_of(line, before)).map(|before| before.id)
     }
@@ -50,7 +50,7 @@ impl Causes {
 }
 
 /// How far back to search for the cause, in microseconds.
-fn patience_us(what: &EventKind) -> u64 {
+fn max_cause_age_us(what: &EventKind) -> u64 {
     match what {
         EventKind::SessionOver { allowed_ms: ms, .. } | EventKind::FollowerLate { behind_ms: ms, .. } => {
             ms * 1000 + SOON_US

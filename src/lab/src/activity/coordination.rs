@@ -3,7 +3,7 @@
 
 use super::{
     Activity,
-    members::{Place, assigned, kept},
+    members::{Place, assigned, owned_partitions},
 };
 use crate::{messages::msg, protocol::EventKind};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
@@ -12,20 +12,21 @@ use std::collections::BTreeSet;
 
 /// The offsets of a commit that is waiting for its response.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Committing {
+pub(super) struct PendingCommit {
     group: String,
     offsets: Vec<(Place, i64)>,
 }
 
 impl Activity {
     /// Records a request. For an offset commit, returns the offsets so that they can be matched with the response.
-    pub(super) fn group_request(&mut self, at: Time, pid: Pid, body: &RequestKind) -> Option<Committing> {
+    pub(super) fn group_request(&mut self, at: Time, pid: Pid, body: &RequestKind) -> Option<PendingCommit> {
         let group = match body {
             RequestKind::JoinGroup(r) => {
-                let kept = r.protocols.first().map(|protocol| kept(&protocol.metadata)).unwrap_or_default();
+                let owned =
+                    r.protocols.first().map(|protocol| owned_partitions(&protocol.metadata)).unwrap_or_default();
                 let instance = r.group_instance_id.as_ref().map(ToString::to_string);
                 let session_timeout_ms = u64::try_from(r.session_timeout_ms).unwrap_or(0);
-                self.members.joins((at, pid), &r.group_id, (instance, session_timeout_ms), kept);
+                self.members.joins((at, pid), &r.group_id, (instance, session_timeout_ms), owned);
                 &r.group_id
             }
             RequestKind::ConsumerGroupHeartbeat(r) => {
@@ -61,14 +62,14 @@ impl Activity {
                     let name = if topic.name.is_empty() { by_id.unwrap_or_default() } else { topic.name.to_string() };
                     topic.partitions.iter().map(move |p| ((name.clone(), p.partition_index), p.committed_offset))
                 });
-                return Some(Committing { group: r.group_id.to_string(), offsets: offsets.collect() });
+                return Some(PendingCommit { group: r.group_id.to_string(), offsets: offsets.collect() });
             }
             RequestKind::TxnOffsetCommit(r) => {
                 let offsets = r.topics.iter().flat_map(|topic| {
                     let name = topic.name.to_string();
                     topic.partitions.iter().map(move |p| ((name.clone(), p.partition_index), p.committed_offset))
                 });
-                return Some(Committing { group: r.group_id.to_string(), offsets: offsets.collect() });
+                return Some(PendingCommit { group: r.group_id.to_string(), offsets: offsets.collect() });
             }
             _ => return None,
         };
@@ -77,7 +78,7 @@ impl Activity {
     }
 
     /// Records the response to a membership request or an offset commit.
-    pub(super) fn group_response(&mut self, who: (Time, Pid), committing: Option<&Committing>, body: &ResponseKind) {
+    pub(super) fn group_response(&mut self, who: (Time, Pid), committing: Option<&PendingCommit>, body: &ResponseKind) {
         let error = match body {
             ResponseKind::JoinGroup(r) => r.error_code,
             ResponseKind::SyncGroup(r) => r.error_code,

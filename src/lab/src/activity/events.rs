@@ -1,6 +1,6 @@
 //! Builds the event log, with one compact line per event, generated from its fact.
 
-use super::{Remembered, causes::Causes, happened};
+use super::{BoundedLog, causes::Causes, event_kind};
 use crate::{
     Cluster,
     messages::msg,
@@ -26,9 +26,9 @@ pub(super) struct Events {
     new: Vec<EventLine>,
     causes: Causes,
     /// When each rate-limited message was last logged.
-    told: BTreeMap<String, Time>,
+    last_logged: BTreeMap<String, Time>,
     /// The most recent events that can be part of an explanation.
-    past: Remembered<Arc<EventLine>>,
+    past: BoundedLog<Arc<EventLine>>,
 }
 
 impl Default for Events {
@@ -37,8 +37,8 @@ impl Default for Events {
             next: 0,
             new: Vec::new(),
             causes: Causes::default(),
-            told: BTreeMap::new(),
-            past: Remembered::newest(REMEMBERED),
+            last_logged: BTreeMap::new(),
+            past: BoundedLog::newest(REMEMBERED),
         }
     }
 }
@@ -54,7 +54,7 @@ impl Events {
         let interesting = what.is_interesting();
         let (id, at_us) = (self.next, at.as_micros());
         let mut line = EventLine { id, at_us, node, text, what, because: None, interesting };
-        line.because = self.causes.of(&line);
+        line.because = self.causes.cause_of(&line);
         self.causes.remember(&line);
         if !matches!(
             line.what,
@@ -68,13 +68,13 @@ impl Events {
 
     /// Logs an event that clients may cause many times a second. Identical messages are logged at most once a second.
     pub(super) fn tell_seldom(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
-        if self.told.get(&text).is_some_and(|last| at < last.plus_millis(AGAIN_MS)) {
+        if self.last_logged.get(&text).is_some_and(|last| at < last.plus_millis(AGAIN_MS)) {
             return;
         }
-        if self.told.len() >= APART {
-            self.told.clear();
+        if self.last_logged.len() >= APART {
+            self.last_logged.clear();
         }
-        self.told.insert(text.clone(), at);
+        self.last_logged.insert(text.clone(), at);
         self.tell(at, node, what, text);
     }
 
@@ -82,7 +82,7 @@ impl Events {
     pub(super) fn watch(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         match event {
             TraceEvent::Note { at, pid, note } if !crate::severity::describes_output(note) => {
-                let what = note.fact::<Fact>().map(happened::of).unwrap_or_default();
+                let what = note.fact::<Fact>().map(event_kind::from_fact).unwrap_or_default();
                 let node = world.process_info(*pid).map(|info| cluster.node_of(info));
                 self.tell(*at, node, what, note.to_string());
             }
@@ -91,7 +91,7 @@ impl Events {
                     Fault::Signal { pid, .. } => node_running(cluster, *pid),
                     _ => None,
                 };
-                let what = happened::of_fault(fault, hit, |host| cluster.node_on(host));
+                let what = event_kind::of_fault(fault, hit, |host| cluster.node_on(host));
                 self.tell(*at, None, EventKind::Fault(what), describe(world, cluster, fault));
             }
             TraceEvent::Started { at, host, command, .. } if *host != cluster.laptop() => {

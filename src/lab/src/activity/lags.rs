@@ -3,7 +3,7 @@
 
 use super::{
     samples::{Sampled, Samples},
-    sharing::GroupPartition,
+    share_groups::GroupPartition,
 };
 use crate::{
     Cluster, NodeKind,
@@ -17,7 +17,7 @@ use std::{collections::BTreeMap, sync::Arc};
 /// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 200;
 /// The maximum number of (group, partition) pairs to track.
-const MOST: usize = 100;
+const MAX_PARTITIONS: usize = 100;
 
 impl Sampled for OffsetsAt {
     fn height(&self) -> i64 {
@@ -26,7 +26,7 @@ impl Sampled for OffsetsAt {
 }
 
 /// Each consumer's group and fetch positions.
-pub(super) struct Readers<'a> {
+pub(super) struct GroupPositions<'a> {
     pub(super) groups: &'a BTreeMap<Pid, String>,
     pub(super) positions: &'a BTreeMap<Pid, BTreeMap<(String, i32), i64>>,
 }
@@ -45,7 +45,7 @@ impl Lags {
     }
 
     /// Samples the groups if the interval has elapsed.
-    pub(super) fn poll(&mut self, world: &World, cluster: &Cluster, readers: &Readers<'_>) {
+    pub(super) fn poll(&mut self, world: &World, cluster: &Cluster, readers: &GroupPositions<'_>) {
         let now = world.now();
         if now < self.look_at {
             return;
@@ -67,7 +67,7 @@ impl Lags {
             let offsets = OffsetsAt { end, position, committed };
             let known = self.past.get(&place);
             let is_old = known.is_some_and(|past| past.last() == Some(&offsets));
-            if !is_old && (known.is_some() || self.past.len() < MOST) {
+            if !is_old && (known.is_some() || self.past.len() < MAX_PARTITIONS) {
                 Arc::make_mut(&mut self.past).entry(place).or_default().push(now, offsets);
             }
         }
@@ -79,7 +79,7 @@ impl Lags {
     }
 
     /// A group's offsets over time, by partition.
-    pub(super) fn of(&self, group: &str) -> Vec<OffsetHistory> {
+    pub(super) fn for_group(&self, group: &str) -> Vec<OffsetHistory> {
         let mine = self.past.iter().filter(|((id, ..), _)| id == group);
         let row = |((_, topic, partition), samples): (&GroupPartition, &Samples<OffsetsAt>)| OffsetHistory {
             topic: topic.clone(),

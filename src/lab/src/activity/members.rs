@@ -3,7 +3,7 @@
 //!
 //! A member owns a partition from the response that assigns it until the member revokes it or evidently loses it.
 
-use super::remembered::Remembered;
+use super::bounded_log::BoundedLog;
 use bytes::Bytes;
 use ottla_world::{Pid, Time};
 use std::{
@@ -24,12 +24,12 @@ pub struct MemberStep {
     /// The group.
     pub group: String,
     /// The event.
-    pub what: MemberDeed,
+    pub what: MemberEvent,
 }
 
 /// An event in the life of a group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MemberDeed {
+pub enum MemberEvent {
     /// The member joined in this generation (or member epoch).
     Joined {
         /// The generation.
@@ -60,7 +60,7 @@ pub enum MemberDeed {
 
 /// A period during which one member owned a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hold {
+pub struct AssignmentSpan {
     /// The group.
     pub group: String,
     /// The topic.
@@ -111,7 +111,7 @@ pub struct Member {
 
 /// Statistics of a consumer's fetch requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fetching {
+pub struct FetchStats {
     /// The time of the first fetch.
     pub first: Time,
     /// The time of the last fetch.
@@ -128,17 +128,17 @@ const HOLDS: usize = 2000;
 /// The membership history of all groups. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug)]
 pub struct Members {
-    steps: Remembered<MemberStep>,
-    holds: Arc<Vec<Hold>>,
+    steps: BoundedLog<MemberStep>,
+    holds: Arc<Vec<AssignmentSpan>>,
     generations: Arc<Vec<Generation>>,
     members: Arc<BTreeMap<Pid, Member>>,
-    fetching: Arc<BTreeMap<Pid, Fetching>>,
+    fetching: Arc<BTreeMap<Pid, FetchStats>>,
 }
 
 impl Default for Members {
     fn default() -> Members {
         Members {
-            steps: Remembered::up_to(STEPS),
+            steps: BoundedLog::up_to(STEPS),
             holds: Arc::default(),
             generations: Arc::default(),
             members: Arc::default(),
@@ -149,12 +149,12 @@ impl Default for Members {
 
 impl Members {
     /// The member events, in order.
-    pub fn steps(&self) -> &Remembered<MemberStep> {
+    pub fn steps(&self) -> &BoundedLog<MemberStep> {
         &self.steps
     }
 
     /// The ownership periods, ordered by start time.
-    pub fn holds(&self) -> &[Hold] {
+    pub fn holds(&self) -> &[AssignmentSpan] {
         &self.holds
     }
 
@@ -164,12 +164,12 @@ impl Members {
     }
 
     /// A member's current state, or its last state if its process has exited.
-    pub fn of(&self, pid: Pid) -> Option<&Member> {
+    pub fn get(&self, pid: Pid) -> Option<&Member> {
         self.members.get(&pid)
     }
 
     /// The fetch statistics of each consumer, whether or not it is in a group.
-    pub fn fetching(&self) -> &BTreeMap<Pid, Fetching> {
+    pub fn fetching(&self) -> &BTreeMap<Pid, FetchStats> {
         &self.fetching
     }
 
@@ -181,25 +181,25 @@ impl Members {
         member
     }
 
-    fn step(&mut self, at: Time, pid: Pid, what: MemberDeed) {
+    fn step(&mut self, at: Time, pid: Pid, what: MemberEvent) {
         if let Some(member) = self.members.get(&pid) {
             let group = member.group.clone();
             self.steps.push(MemberStep { at, pid, group, what });
         }
     }
 
-    /// Records a join request. `kept` are the partitions that the member still owns meanwhile: none in an eager
+    /// Records a join request. `owned` are the partitions that the member still owns meanwhile: none in an eager
     /// rebalance, its current ones in a cooperative rebalance.
     pub(super) fn joins(
         &mut self,
         (at, pid): (Time, Pid),
         group: &str,
         (instance, session_timeout_ms): (Option<String>, u64),
-        kept: BTreeSet<Place>,
+        owned: BTreeSet<Place>,
     ) {
         let member = self.member(pid, group);
         (member.instance, member.session_timeout_ms) = (instance, session_timeout_ms);
-        self.has(at, pid, kept);
+        self.has(at, pid, owned);
     }
 
     /// Records the member id that the coordinator assigned.
@@ -234,7 +234,7 @@ impl Members {
             let surplus = generations.len().saturating_sub(HOLDS);
             generations.drain(..surplus);
         }
-        self.step(at, pid, MemberDeed::Joined { generation: number, instance });
+        self.step(at, pid, MemberEvent::Joined { generation: number, instance });
         is_new.then_some(group)
     }
 
@@ -256,7 +256,7 @@ impl Members {
                 robbed.insert(hold.pid);
             }
         }
-        let begun = new.iter().map(|(topic, partition)| Hold {
+        let begun = new.iter().map(|(topic, partition)| AssignmentSpan {
             group: group.clone(),
             topic: topic.clone(),
             partition: *partition,
@@ -285,7 +285,7 @@ impl Members {
 
     /// Records an error response. An error that ends the membership also clears the member's partitions.
     pub(super) fn refused(&mut self, (at, pid): (Time, Pid), error: &str) {
-        self.step(at, pid, MemberDeed::Refused(error.to_owned()));
+        self.step(at, pid, MemberEvent::Refused(error.to_owned()));
         if matches!(error, "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "ILLEGAL_GENERATION" | "FENCED_MEMBER_EPOCH") {
             self.has(at, pid, BTreeSet::new());
         }
@@ -293,37 +293,38 @@ impl Members {
 
     /// Records that a member left its group.
     pub(super) fn leaves(&mut self, at: Time, pid: Pid) {
-        self.step(at, pid, MemberDeed::Left);
+        self.step(at, pid, MemberEvent::Left);
         self.has(at, pid, BTreeSet::new());
     }
 
     /// Records that a member's process exited.
     pub(super) fn ended(&mut self, at: Time, pid: Pid, code: u8) {
-        self.step(at, pid, MemberDeed::Ended(code));
+        self.step(at, pid, MemberEvent::Ended(code));
         self.has(at, pid, BTreeSet::new());
     }
 
     /// Records an offset reset.
     pub(super) fn resets(&mut self, (at, pid): (Time, Pid), place: &Place, timestamp_ms: i64) {
-        self.step(at, pid, MemberDeed::Reset { topic: place.0.clone(), partition: place.1, timestamp_ms });
+        self.step(at, pid, MemberEvent::Reset { topic: place.0.clone(), partition: place.1, timestamp_ms });
     }
 
     /// Records an `OFFSET_OUT_OF_RANGE` error.
     pub(super) fn out_of_range(&mut self, (at, pid): (Time, Pid), place: &Place) {
-        self.step(at, pid, MemberDeed::OutOfRange(place.0.clone(), place.1));
+        self.step(at, pid, MemberEvent::OutOfRange(place.0.clone(), place.1));
     }
 
     /// Records that a fetch request reached a broker.
     pub(super) fn fetches(&mut self, at: Time, pid: Pid) {
         let fetching =
-            Arc::make_mut(&mut self.fetching).entry(pid).or_insert(Fetching { first: at, last: at, requests: 0 });
+            Arc::make_mut(&mut self.fetching).entry(pid).or_insert(FetchStats { first: at, last: at, requests: 0 });
         (fetching.last, fetching.requests) = (at, fetching.requests + 1);
     }
 
     /// Records the offset of a member's first fetch from a partition that it owns.
     pub(super) fn reads_from(&mut self, pid: Pid, place: (&str, i32), offset: i64) {
-        let is_it =
-            |hold: &Hold| hold.pid == pid && hold.to.is_none() && (hold.topic.as_str(), hold.partition) == place;
+        let is_it = |hold: &AssignmentSpan| {
+            hold.pid == pid && hold.to.is_none() && (hold.topic.as_str(), hold.partition) == place
+        };
         if let Some(at) = self.holds.iter().rposition(is_it).filter(|at| self.holds[*at].began.is_none()) {
             Arc::make_mut(&mut self.holds)[at].began = Some(offset);
         }
@@ -335,7 +336,7 @@ impl Members {
             at,
             pid,
             group: group.to_owned(),
-            what: MemberDeed::Committed(place.0, place.1, offset),
+            what: MemberEvent::Committed(place.0, place.1, offset),
         });
     }
 }
@@ -347,7 +348,7 @@ pub(super) fn assigned(assignment: &Bytes) -> BTreeSet<Place> {
 }
 
 /// The owned partitions in a member's subscription.
-pub(super) fn kept(subscription: &Bytes) -> BTreeSet<Place> {
+pub(super) fn owned_partitions(subscription: &Bytes) -> BTreeSet<Place> {
     let partitions = ottla_client::owned_partitions(subscription).unwrap_or_default();
     partitions.into_iter().map(|p| (p.topic, p.partition)).collect()
 }
@@ -380,8 +381,8 @@ mod tests {
         let expected = [(a, 0, at(2), None), (a, 1, at(2), Some(at(6))), (b, 1, at(9), Some(at(12)))];
         assert_eq!(found, expected);
         let numbers: Vec<i32> = members.generations().iter().map(|g| g.number).collect();
-        assert_eq!((numbers, members.of(a).unwrap().generation), (vec![1, 2], 2));
-        assert_eq!(members.steps().iter().filter(|s| s.what == MemberDeed::Ended(137)).count(), 1);
+        assert_eq!((numbers, members.get(a).unwrap().generation), (vec![1, 2], 2));
+        assert_eq!(members.steps().iter().filter(|s| s.what == MemberEvent::Ended(137)).count(), 1);
     }
 
     #[test]
@@ -392,6 +393,6 @@ mod tests {
             members.has(Time::from_micros(u64::from(pid.0)), pid, places(&[0]));
         }
         assert_eq!(members.holds()[0].to, Some(Time::from_micros(2)));
-        assert!(members.of(Pid(1)).unwrap().held.is_empty() && !members.of(Pid(2)).unwrap().held.is_empty());
+        assert!(members.get(Pid(1)).unwrap().held.is_empty() && !members.get(Pid(2)).unwrap().held.is_empty());
     }
 }

@@ -100,7 +100,7 @@ impl Partitions {
                     continue;
                 }
                 if self.steps.len() < REMEMBERED {
-                    let (before, after) = (before.map(PartitionAt::of), PartitionAt::of(state));
+                    let (before, after) = (before.map(PartitionAt::from_state), PartitionAt::from_state(state));
                     let (topic, fenced) = (topic.name.clone(), fenced.clone());
                     Arc::make_mut(&mut self.steps).push(PartitionStep {
                         at: now,
@@ -118,7 +118,7 @@ impl Partitions {
 }
 
 impl PartitionAt {
-    fn of(state: &PartitionState) -> PartitionAt {
+    fn from_state(state: &PartitionState) -> PartitionAt {
         PartitionAt {
             leader: state.has_leader().then_some(state.leader),
             leader_epoch: state.leader_epoch,

@@ -2,7 +2,7 @@
 //!
 //! Checkpoints are clones, so the data is either shared or compact. The full collections are built on demand.
 
-use super::{Acknowledged, REMEMBERED, ReadRecord, remembered::Remembered, shown::Shown};
+use super::{Acknowledged, REMEMBERED, ReadRecord, bounded_log::BoundedLog, cached::Cached};
 use ottla_world::Pid;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,23 +11,23 @@ const BATCHES: usize = 5 * REMEMBERED;
 
 /// Batches that were acknowledged to their producers.
 #[derive(Clone, Debug)]
-pub(super) struct Written {
-    batches: Remembered<((String, i32), Acknowledged)>,
-    by_place: Shown<BTreeMap<(String, i32), Vec<Acknowledged>>>,
+pub(super) struct AcknowledgedBatches {
+    batches: BoundedLog<((String, i32), Acknowledged)>,
+    by_place: Cached<BTreeMap<(String, i32), Vec<Acknowledged>>>,
 }
 
-impl Default for Written {
-    fn default() -> Written {
-        Written { batches: Remembered::up_to(BATCHES), by_place: Shown::default() }
+impl Default for AcknowledgedBatches {
+    fn default() -> AcknowledgedBatches {
+        AcknowledgedBatches { batches: BoundedLog::up_to(BATCHES), by_place: Cached::default() }
     }
 }
 
-impl Written {
+impl AcknowledgedBatches {
     pub(super) fn push(&mut self, place: (&str, i32), batch: Acknowledged) {
         if self.batches.is_full() {
             return;
         }
-        self.by_place = Shown::default();
+        self.by_place = Cached::default();
         self.batches.push(((place.0.to_owned(), place.1), batch));
     }
 
@@ -45,13 +45,13 @@ impl Written {
 
 /// The records delivered to consumers, as ranges of consecutive offsets per consumer and partition.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Handed {
+pub(super) struct DeliveredRecords {
     runs: BTreeMap<(Pid, String, i32), BTreeMap<i64, i64>>,
     len: usize,
-    all: Shown<BTreeSet<ReadRecord>>,
+    all: Cached<BTreeSet<ReadRecord>>,
 }
 
-impl Handed {
+impl DeliveredRecords {
     /// Adds a record. Returns `false` if it is already present or the limit is reached.
     pub(super) fn insert(&mut self, pid: Pid, (topic, partition): &(String, i32), offset: i64) -> bool {
         if self.len >= REMEMBERED {
@@ -66,7 +66,7 @@ impl Handed {
         let first = before.filter(|(_, last)| last + 1 == offset).map_or(offset, |(first, _)| first);
         runs.insert(first, last);
         self.len += 1;
-        self.all = Shown::default();
+        self.all = Cached::default();
         true
     }
 
@@ -90,7 +90,7 @@ mod tests {
 
     #[test]
     fn each_record_counts_once_in_whatever_order_it_comes() {
-        let (mut handed, place) = (Handed::default(), ("t".to_owned(), 0));
+        let (mut handed, place) = (DeliveredRecords::default(), ("t".to_owned(), 0));
         let new: Vec<bool> = [3, 5, 4, 4, 0, 3, 1, 2].map(|offset| handed.insert(Pid(7), &place, offset)).into();
         assert_eq!(new, [true, true, true, false, true, false, true, true]);
         assert_eq!(handed.runs.values().next().unwrap(), &BTreeMap::from([(0, 5)]));

@@ -51,7 +51,7 @@ impl Refusals {
         }
     }
 
-    pub(super) fn of(&self, now: Time, pid: Pid) -> Option<&Refused> {
+    pub(super) fn latest(&self, now: Time, pid: Pid) -> Option<&Refused> {
         self.0.get(&pid).filter(|refused| !refused.is_past || now < refused.at.plus_millis(SEEN_MS))
     }
 }
@@ -108,6 +108,6 @@ impl Activity {
 
     /// Returns a producer's current rejection, or the one in effect when it exited.
     pub(crate) fn refused_to(&self, now: Time, pid: Pid) -> Option<&Refused> {
-        self.refusals.of(now, pid)
+        self.refusals.latest(now, pid)
     }
 }

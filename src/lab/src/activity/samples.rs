@@ -6,7 +6,7 @@ use ottla_world::Time;
 use std::sync::Arc;
 
 /// The maximum number of samples. Above it, the two that are closest relative to their age are merged.
-const MOST: usize = 160;
+const MAX_SAMPLES: usize = 160;
 /// The finest resolution, in milliseconds. Faster changes overwrite the last sample.
 const FINEST_MS: u64 = 50;
 
@@ -49,7 +49,7 @@ impl<T: Sampled> Samples<T> {
             Some((since, last)) if at < since.plus_millis(FINEST_MS) => *last = value,
             _ => all.push((at, value)),
         }
-        if all.len() > MOST {
+        if all.len() > MAX_SAMPLES {
             thin_out(all, at);
         }
     }
@@ -108,7 +108,7 @@ mod tests {
         let peak = |n: u64| if n == 700 { 1_000_000 } else { i64::try_from(n % 7).unwrap() };
         let samples = filled((0..10_000).map(|n| (n * 100, peak(n))));
         let points: Vec<_> = samples.iter().copied().collect();
-        assert!(points.len() <= MOST && points.is_sorted_by_key(|(at, _)| *at));
+        assert!(points.len() <= MAX_SAMPLES && points.is_sorted_by_key(|(at, _)| *at));
         assert!(points.iter().any(|(_, value)| *value == 1_000_000));
         // Older data is coarser, and no gap is large relative to its age.
         let (now, times) = (999_900, points.iter().map(|(at, _)| at.as_millis()).collect::<Vec<_>>());

@@ -21,7 +21,7 @@ use thiserror::Error;
 
 /// The maximum size of the exported records, in bytes: enough for anything a learner types, and small enough to open in
 /// an editor.
-pub const MOST_EXPORTED_BYTES: usize = 64 << 20;
+pub const MAX_EXPORTED_BYTES: usize = 64 << 20;
 
 /// A file of an export.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,12 +42,12 @@ pub enum ExportError {
 
 impl Lab {
     /// Exports the brokers, configuration, topics, records and committed offsets for a real Kafka cluster. If the
-    /// records exceed [`MOST_EXPORTED_BYTES`], only the newest of each partition are included.
+    /// records exceed [`MAX_EXPORTED_BYTES`], only the newest of each partition are included.
     ///
     /// # Errors
     /// [`ExportError::NothingRuns`].
     pub fn export(&self) -> Result<Vec<ExportedFile>, ExportError> {
-        self.export_within(MOST_EXPORTED_BYTES)
+        self.export_within(MAX_EXPORTED_BYTES)
     }
 
     /// Exports the lab with at most `bytes` bytes of records.

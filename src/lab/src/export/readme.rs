@@ -2,7 +2,7 @@
 
 use super::{
     brokers::{Node, broker_ids},
-    records::Taken,
+    records::ExportedPartition,
     topics::Topic,
 };
 use crate::messages::msg;
@@ -37,7 +37,7 @@ impl Differences {
         self.unreadable.push(format!("{topic}-{partition}"));
     }
 
-    pub(super) fn partition(&mut self, topic: &str, partition: i32, taken: &Taken) {
+    pub(super) fn partition(&mut self, topic: &str, partition: i32, taken: &ExportedPartition) {
         let name = format!("{topic}-{partition}");
         if !taken.has_same_offsets() {
             self.other_offsets.push(name.clone());

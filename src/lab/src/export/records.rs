@@ -19,7 +19,7 @@ const LIMITS: Limits = Limits { max_decompressed_bytes: 16 << 20, max_records: 1
 
 /// The exported records of one partition.
 #[derive(Debug, Default)]
-pub(super) struct Taken {
+pub(super) struct ExportedPartition {
     /// The lines for `records.tsv`.
     pub(super) lines: Vec<u8>,
     /// The number of records.
@@ -32,10 +32,10 @@ pub(super) struct Taken {
     pub(super) undecided: u64,
     /// The largest timestamp, and the time at which retention would first delete a record.
     pub(super) newest: Option<i64>,
-    pub(super) kept_until: Option<i64>,
+    pub(super) retained_until: Option<i64>,
 }
 
-impl Taken {
+impl ExportedPartition {
     /// Maps an offset in the lab to the exported offset of that record, or of the next exported record.
     pub(super) fn place_of(&self, offset: i64) -> i64 {
         let run = self.runs.iter().rev().find(|(first, ..)| *first <= offset);
@@ -95,9 +95,9 @@ impl<'w> Replica<'w> {
     }
 
     /// Exports the newest records whose lines fit in `room` bytes.
-    pub(super) fn take(&self, topic: &str, partition: i32, room: usize, now_ms: i64) -> Taken {
+    pub(super) fn take(&self, topic: &str, partition: i32, room: usize, now_ms: i64) -> ExportedPartition {
         let aborted = self.log.aborted_transactions(self.log.log_start_offset(), self.end);
-        let mut taken = Taken::default();
+        let mut taken = ExportedPartition::default();
         let mut batches = Vec::new();
         let mut used = 0;
         let mut headers = self.headers(room, &mut taken.left_out);
@@ -161,19 +161,26 @@ impl<'w> Replica<'w> {
     }
 
     /// Converts a batch to lines. Returns `None` if it cannot be decoded.
-    fn lines(&self, topic: &str, partition: i32, batch: &Batch, now_ms: i64, taken: &mut Taken) -> Option<Lines> {
+    fn lines(
+        &self,
+        topic: &str,
+        partition: i32,
+        batch: &Batch,
+        now_ms: i64,
+        taken: &mut ExportedPartition,
+    ) -> Option<Lines> {
         let mut lines = Lines { text: Vec::new(), offsets: Vec::new() };
         let config = self.log.config();
-        let kept_ms = config.retention_ms;
-        let is_kept_for_a_time = config.cleanup_policy.delete && kept_ms >= 0;
+        let retention_ms = config.retention_ms;
+        let is_kept_for_a_time = config.cleanup_policy.delete && retention_ms >= 0;
         for record in batch.records(&LIMITS).ok()? {
             if record.offset < self.log.log_start_offset() {
                 continue;
             }
             taken.newest = taken.newest.max(Some(record.timestamp));
-            let until = record.timestamp.saturating_add(kept_ms);
+            let until = record.timestamp.saturating_add(retention_ms);
             if is_kept_for_a_time && until >= now_ms {
-                taken.kept_until = Some(taken.kept_until.map_or(until, |other| other.min(until)));
+                taken.retained_until = Some(taken.retained_until.map_or(until, |other| other.min(until)));
             }
             lines.text.extend_from_slice(format!("{topic}\t{partition}\t{}", record.timestamp).as_bytes());
             let headers = record.headers.iter().flat_map(|header| [Some(&header.key), header.value.as_ref()]);

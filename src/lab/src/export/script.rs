@@ -92,9 +92,9 @@ fn records(out: &mut String, lab: &Lab, topics: &[Topic]) {
     let taken = || topics.iter().flat_map(|topic| &topic.partitions).map(|partition| &partition.taken);
     if taken().any(|taken| taken.count > 0) {
         let now = lab.world.wall_ms(lab.cluster.laptop());
-        let kept_until = taken().filter_map(|taken| taken.kept_until).min().unwrap_or(i64::MAX);
+        let retained_until = taken().filter_map(|taken| taken.retained_until).min().unwrap_or(i64::MAX);
         let newest = taken().filter_map(|taken| taken.newest).max().unwrap_or(now);
-        _ = writeln!(out, "records {now} {kept_until} {newest}");
+        _ = writeln!(out, "records {now} {retained_until} {newest}");
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::{
     readme::Differences,
-    records::{Replica, Taken},
+    records::{ExportedPartition, Replica},
     upgrade::{Scope, upgrade},
 };
 use crate::Lab;
@@ -21,7 +21,7 @@ pub(super) struct Topic {
 
 pub(super) struct Partition {
     pub(super) replicas: Vec<i32>,
-    pub(super) taken: Taken,
+    pub(super) taken: ExportedPartition,
 }
 
 /// Collects all topics in name order, with at most `room` bytes of records.
@@ -50,7 +50,7 @@ fn records(
     image: &MetadataImage,
     mut room: usize,
     differences: &mut Differences,
-) -> BTreeMap<(String, i32), Taken> {
+) -> BTreeMap<(String, i32), ExportedPartition> {
     let mut replicas = Vec::new();
     for topic in image.topics_by_name().filter(|topic| !INTERNAL.contains(&topic.name.as_str())) {
         for (partition, state) in &topic.partitions {

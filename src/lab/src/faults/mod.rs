@@ -1,11 +1,11 @@
 //! Injects and heals faults, for lab inputs and the `fault` command. Active faults are always read from the world, so
 //! there is no second copy that could disagree with it.
 
-mod obey;
-mod order;
+mod command;
+mod execute;
 
-pub(crate) use order::ACTIONS;
-pub use order::{FaultOrder, Whom};
+pub(crate) use command::ACTIONS;
+pub use command::{FaultCommand, FaultTarget};
 
 use crate::{
     Lab,

@@ -2,8 +2,8 @@
 //! and the counts are updated incrementally.
 
 use super::{
-    Talked,
-    entry::{Cause, Entry, Kind, Known, Moment},
+    ProduceExchange,
+    entry::{Cause, Entry, EntryDetails, EntryEvent, Kind},
 };
 use crate::{
     blocks::Blocks,
@@ -47,7 +47,7 @@ pub(super) struct Counts {
 
 /// An acknowledged batch.
 #[derive(Clone, Debug)]
-pub(super) struct Promise {
+pub(super) struct AcknowledgedBatch {
     /// The producer.
     pub(super) pid: Pid,
     /// The offset after its last record.
@@ -64,11 +64,11 @@ pub(super) struct Promise {
     pub(super) epoch: Option<i32>,
     /// When the first attempt arrived, if that was observed.
     pub(super) asked: Option<Time>,
-    pub(super) told: Time,
+    pub(super) acked: Time,
     pub(super) lost: bool,
 }
 
-impl Promise {
+impl AcknowledgedBatch {
     /// Whether this acknowledgement is for the batch found at its offset in a log. If no producer sent that checksum,
     /// the broker has rewritten the batch through recompression, timestamping or compaction.
     pub(super) fn is_of(&self, header: &BatchHeader, sent: &AllSent) -> bool {
@@ -78,16 +78,16 @@ impl Promise {
 
     /// When the first attempt arrived, or the time of the acknowledgement if that is unknown.
     pub(super) fn asked_at(&self) -> Time {
-        self.asked.unwrap_or(self.told)
+        self.asked.unwrap_or(self.acked)
     }
 
     /// Describes the send and the acknowledgement. The text is built on demand because few batches ever need it.
-    pub(super) fn moments(&self, base_offset: i64) -> Vec<Moment> {
+    pub(super) fn moments(&self, base_offset: i64) -> Vec<EntryEvent> {
         let acks = if self.acks == 1 { "acks=1" } else { "acks=all" };
         let text = msg!(event_acknowledged_at, base_offset, acks);
-        let told = Moment { at: self.told, node: self.node, text, line: None };
+        let acked = EntryEvent { at: self.acked, node: self.node, text, line: None };
         let asked = self.asked.map(|at| arrival((at, self.first_asked), self.pid, self.records, false));
-        vec![asked.unwrap_or_else(|| told.clone()), told]
+        vec![asked.unwrap_or_else(|| acked.clone()), acked]
     }
 }
 
@@ -126,21 +126,21 @@ pub(super) struct Sent {
 
 impl Sent {
     /// Describes each attempt.
-    pub(super) fn moments(&self) -> Vec<Moment> {
+    pub(super) fn moments(&self) -> Vec<EntryEvent> {
         let mut all = vec![arrival((self.asked, self.first_node), self.pid, self.records, false)];
         all.extend(self.again.iter().map(|again| arrival(*again, self.pid, self.records, true)));
         all
     }
 }
 
-fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bool) -> Moment {
+fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bool) -> EntryEvent {
     let whom = node.map_or_else(|| msg!(event_unknown_broker).to_owned(), |node| msg!(event_broker, node));
     let text = if is_retry {
         msg!(event_resent, pid = pid.0, count = records, broker = whom)
     } else {
         msg!(event_sent, pid = pid.0, count = records, broker = whom)
     };
-    Moment { at, node: Some(LAPTOP), text, line: None }
+    EntryEvent { at, node: Some(LAPTOP), text, line: None }
 }
 
 /// The batches sent to one partition and their acknowledgements. Checkpoints share the batches that have not changed.
@@ -148,7 +148,7 @@ fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bo
 pub(super) struct Account {
     pub(super) counts: Counts,
     /// Keyed by base offset and a counter, because a lost batch and its replacement have the same offset.
-    pub(super) promises: Blocks<(i64, u64), Arc<Promise>>,
+    pub(super) promises: Blocks<(i64, u64), Arc<AcknowledgedBatch>>,
     /// Older acknowledged batches that are only counted: the number of records and their end offset.
     pub(super) folded: (u64, i64),
     pub(super) sent: AllSent,
@@ -164,7 +164,7 @@ pub(super) struct Account {
 
 impl Account {
     /// Records that a batch, or a retry of it, reached a broker.
-    pub(super) fn asked(&mut self, by: Talked, header: &BatchHeader) {
+    pub(super) fn asked(&mut self, by: ProduceExchange, header: &BatchHeader) {
         let records = records_of(header);
         if by.acks == 0 {
             self.counts.unconfirmed += records;
@@ -217,7 +217,7 @@ impl Account {
     }
 
     /// Records that a batch was acknowledged at `base_offset`.
-    pub(super) fn acknowledged(&mut self, by: Talked, base_offset: i64, header: &BatchHeader) {
+    pub(super) fn acknowledged(&mut self, by: ProduceExchange, base_offset: i64, header: &BatchHeader) {
         if base_offset < 0 {
             return;
         }
@@ -227,7 +227,7 @@ impl Account {
             _ => self.counts.by_all += records,
         }
         let sent = self.sent_mut(header.crc);
-        let promise = Promise {
+        let promise = AcknowledgedBatch {
             pid: by.pid,
             end: base_offset + i64::from(header.last_offset_delta) + 1,
             records,
@@ -238,7 +238,7 @@ impl Account {
             first_asked: sent.as_ref().map_or(by.node, |sent| sent.first_node),
             epoch: None,
             asked: sent.as_ref().map(|sent| sent.asked),
-            told: by.at,
+            acked: by.at,
             lost: false,
         };
         if let Some(sent) = sent {
@@ -267,7 +267,7 @@ impl Account {
         (promise.map(|promise| promise.pid).or_else(sender), promise.is_some())
     }
 
-    fn check_order(&mut self, order: u64, base_offset: i64, promise: &Promise) {
+    fn check_order(&mut self, order: u64, base_offset: i64, promise: &AcknowledgedBatch) {
         let (pid, records) = (promise.pid, promise.records);
         if self.recent.len() >= PRODUCERS && !self.recent.contains_key(&pid) {
             self.recent.pop_first();
@@ -282,13 +282,13 @@ impl Account {
         self.counts.out_of_order += records;
         let mut events = promise.moments(base_offset);
         let text = msg!(event_overtaken, other);
-        events.push(Moment { at: promise.told, node: promise.node, text, line: None });
-        let known = Known {
+        events.push(EntryEvent { at: promise.acked, node: promise.node, text, line: None });
+        let known = EntryDetails {
             pid: Some(pid),
             node: promise.first_asked,
             acks: promise.acks,
             asked: promise.asked_at(),
-            then: promise.told,
+            then: promise.acked,
             leader: None,
         };
         self.describe(Entry::new(Kind::OutOfOrder, base_offset, records, Cause::SentAgainLater, events).with(known));
@@ -305,11 +305,11 @@ impl Account {
     /// Adds a log truncation to the losses that it overlaps.
     pub(super) fn truncated(&mut self, line: &EventLine, from: i64, to: i64) {
         let hit = |entry: &&mut Entry| entry.kind == Kind::Lost && entry.first_offset < from && entry.end_offset > to;
-        self.entries.iter_mut().filter(hit).for_each(|entry| entry.add(Moment::of(line)));
+        self.entries.iter_mut().filter(hit).for_each(|entry| entry.add(EntryEvent::from_event(line)));
     }
 
     /// The number of acknowledged records below `offset` that are not lost.
-    pub(super) fn kept_below(&self, offset: i64) -> u64 {
+    pub(super) fn surviving_below(&self, offset: i64) -> u64 {
         let kept = self.counts.by_leader + self.counts.by_all - self.counts.lost;
         // Scan from the end: the high watermark trails the log end closely, so few batches are above it.
         let newest =
@@ -328,10 +328,10 @@ pub(super) fn records_of(header: &BatchHeader) -> u64 {
     u64::from(header.records_count.max(0).unsigned_abs())
 }
 
-impl Moment {
+impl EntryEvent {
     /// Converts an event log line.
-    pub(super) fn of(line: &EventLine) -> Moment {
+    pub(super) fn from_event(line: &EventLine) -> EntryEvent {
         let (at, node, text) = (Time::from_micros(line.at_us), line.node, line.text.clone());
-        Moment { at, node, text, line: Some(line.id) }
+        EntryEvent { at, node, text, line: Some(line.id) }
     }
 }

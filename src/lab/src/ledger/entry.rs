@@ -47,7 +47,7 @@ pub(super) enum Cause {
 
 /// An event in the history of an entry's records.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Moment {
+pub(super) struct EntryEvent {
     pub(super) at: Time,
     pub(super) node: Option<i32>,
     pub(super) text: String,
@@ -57,7 +57,7 @@ pub(super) struct Moment {
 
 /// The details of an entry's records that an explanation needs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Known {
+pub(crate) struct EntryDetails {
     /// Their producer.
     pub(crate) pid: Option<Pid>,
     /// The broker that acknowledged them. For retried records, the broker that received the first attempt.
@@ -75,7 +75,7 @@ pub(crate) struct Known {
 /// A range of records that were lost, duplicated or reordered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
-    pub(super) known: Known,
+    pub(super) known: EntryDetails,
     pub(super) kind: Kind,
     pub(super) first_offset: i64,
     pub(super) end_offset: i64,
@@ -83,22 +83,22 @@ pub(super) struct Entry {
     pub(super) cause: Cause,
     /// Whether a later leader has the records again.
     pub(super) found_again: bool,
-    pub(super) events: Vec<Moment>,
+    pub(super) events: Vec<EntryEvent>,
 }
 
 impl Entry {
-    pub(super) fn new(kind: Kind, first_offset: i64, records: u64, cause: Cause, events: Vec<Moment>) -> Entry {
+    pub(super) fn new(kind: Kind, first_offset: i64, records: u64, cause: Cause, events: Vec<EntryEvent>) -> Entry {
         let end_offset = first_offset.saturating_add_unsigned(records);
-        let known = Known::default();
+        let known = EntryDetails::default();
         Entry { known, kind, first_offset, end_offset, records, cause, found_again: false, events }
     }
 
     /// Attaches the details for explanations.
-    pub(super) fn with(self, known: Known) -> Entry {
+    pub(super) fn with(self, known: EntryDetails) -> Entry {
         Entry { known, ..self }
     }
 
-    pub(super) fn add(&mut self, moment: Moment) {
+    pub(super) fn add(&mut self, moment: EntryEvent) {
         if self.events.len() < MOMENTS && !self.events.contains(&moment) {
             self.events.push(moment);
         }

@@ -29,7 +29,7 @@ use crate::{
     protocol::{Change, EventKind, EventLine, LedgerEntryKind},
 };
 use account::Account;
-pub(crate) use entry::Known;
+pub(crate) use entry::EntryDetails;
 use ottla_records::BatchHeader;
 use ottla_world::{Pid, Time, World};
 use std::{
@@ -63,7 +63,7 @@ pub struct Ledger {
 
 /// A batch that was first sent to one broker and acknowledged by another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HandedOver {
+pub struct FailoverBatch {
     /// The number of records.
     pub records: u64,
     /// The request's `acks`: 1, or -1 for all.
@@ -86,7 +86,7 @@ struct Election {
 
 /// The context of a `Produce` request or its response.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Talked {
+pub(crate) struct ProduceExchange {
     /// When it arrived.
     pub(crate) at: Time,
     /// The producer.
@@ -133,21 +133,21 @@ impl Ledger {
     }
 
     /// A topic's batches that were first sent to one broker, were acknowledged by another, and are not lost.
-    pub fn handed_over(&self, topic: &str) -> impl Iterator<Item = HandedOver> {
+    pub fn handed_over(&self, topic: &str) -> impl Iterator<Item = FailoverBatch> {
         let promises = self.accounts_of(topic).flat_map(|account| account.promises.values());
         promises.filter(|promise| !promise.lost && promise.first_asked != promise.node).filter_map(|promise| {
-            Some(HandedOver {
+            Some(FailoverBatch {
                 records: promise.records,
                 acks: promise.acks,
                 first_asked: promise.first_asked?,
                 asked_at: promise.asked_at(),
-                told_at: promise.told,
+                told_at: promise.acked,
             })
         })
     }
 
     /// The details of the newest entry of this kind that starts at `first_offset`.
-    pub(crate) fn known(&self, kind: LedgerEntryKind, place: &Place, first_offset: i64) -> Option<Known> {
+    pub(crate) fn known(&self, kind: LedgerEntryKind, place: &Place, first_offset: i64) -> Option<EntryDetails> {
         let mut entries = self.accounts.get(place)?.entries.iter().rev();
         entries.find(|entry| entry.kind.row() == kind && entry.first_offset == first_offset).map(|entry| entry.known)
     }
@@ -168,14 +168,20 @@ impl Ledger {
     }
 
     /// Records that a batch reached a broker.
-    pub(crate) fn asked(&mut self, by: Talked, place: (&str, i32), header: &BatchHeader) {
+    pub(crate) fn asked(&mut self, by: ProduceExchange, place: (&str, i32), header: &BatchHeader) {
         let place = (place.0.to_owned(), place.1);
         Arc::make_mut(self.accounts.entry(place.clone()).or_default()).asked(by, header);
         self.grown.insert(place);
     }
 
     /// Records that a batch was acknowledged at `base_offset`.
-    pub(crate) fn acknowledged(&mut self, by: Talked, place: (&str, i32), base_offset: i64, header: &BatchHeader) {
+    pub(crate) fn acknowledged(
+        &mut self,
+        by: ProduceExchange,
+        place: (&str, i32),
+        base_offset: i64,
+        header: &BatchHeader,
+    ) {
         let place = (place.0.to_owned(), place.1);
         Arc::make_mut(self.accounts.entry(place.clone()).or_default()).acknowledged(by, base_offset, header);
         self.grown.insert(place);

@@ -4,7 +4,7 @@
 use super::{
     Ledger, Place,
     account::Account,
-    entry::{Entry, Kind, Moment},
+    entry::{Entry, EntryEvent, Kind},
 };
 use crate::protocol::{LedgerEntryKind, LedgerEntryRow, LedgerEventRow, LedgerPartitionRow, LedgerRow};
 use ottla_broker::PartitionView;
@@ -43,7 +43,7 @@ impl Ledger {
 fn partition_row(place: &Place, account: &Account, leader: Option<(&PartitionView, i32)>) -> LedgerPartitionRow {
     let counts = account.counts;
     let (durable, readable) = leader.map_or((0, 0), |(view, min_isr)| {
-        let below = |offset| account.kept_below(offset);
+        let below = |offset| account.surviving_below(offset);
         (durable_end(view, min_isr).map_or(0, below), below(view.high_watermark))
     });
     LedgerPartitionRow {
@@ -71,7 +71,7 @@ fn durable_end(view: &PartitionView, min_isr: i32) -> Option<i64> {
 }
 
 fn entry_row(place: &Place, entry: &Entry) -> LedgerEntryRow {
-    let event = |moment: &Moment| LedgerEventRow {
+    let event = |moment: &EntryEvent| LedgerEventRow {
         at_us: moment.at.as_micros(),
         node: moment.node,
         text: moment.text.clone(),

@@ -3,8 +3,8 @@
 
 use super::{
     Election, Ledger, Place,
-    account::{Account, Promise, Sent, records_of},
-    entry::{Cause, Entry, Kind, Known, Moment},
+    account::{Account, AcknowledgedBatch, Sent, records_of},
+    entry::{Cause, Entry, EntryDetails, EntryEvent, Kind},
 };
 use crate::{
     Cluster,
@@ -46,7 +46,7 @@ impl Ledger {
             batches.insert(header.base_offset, *header);
         });
         let sent = &account.sent;
-        let gone = |base: i64, promise: &Promise| {
+        let gone = |base: i64, promise: &AcknowledgedBatch| {
             if base < start {
                 return false;
             }
@@ -67,17 +67,23 @@ impl Ledger {
             let is_gone = gone(base, promise);
             if is_gone && !promise.lost {
                 account.counts.lost += promise.records;
-                lost.push((base, Promise::clone(promise)));
+                lost.push((base, AcknowledgedBatch::clone(promise)));
             } else if promise.lost && !is_gone {
                 account.counts.lost = account.counts.lost.saturating_sub(promise.records);
                 found_again(&mut account.entries, base, election);
             }
-            (promise.lost != is_gone).then(|| Arc::new(Promise { lost: is_gone, ..Promise::clone(promise) }))
+            (promise.lost != is_gone)
+                .then(|| Arc::new(AcknowledgedBatch { lost: is_gone, ..AcknowledgedBatch::clone(promise) }))
         });
         let first_lost = lost.first().map_or(i64::MAX, |(base, _)| *base);
         account.fold_lost(end, election);
         if !lost.is_empty() {
-            let before = self.lines.iter().filter(|line| tells_of(&line.what, place, &lost)).map(Moment::of).collect();
+            let before = self
+                .lines
+                .iter()
+                .filter(|line| tells_of(&line.what, place, &lost))
+                .map(EntryEvent::from_event)
+                .collect();
             account.describe_losses(lost, election, end, before);
             self.unexplained.insert(place.clone());
         }
@@ -92,7 +98,7 @@ impl Account {
         let epoch = Some(header.partition_leader_epoch);
         self.promises.change((header.base_offset, 0)..=(header.base_offset, u64::MAX), |_, promise| {
             let is_seen_first = promise.crc == header.crc && promise.epoch.is_none();
-            is_seen_first.then(|| Arc::new(Promise { epoch, ..Promise::clone(promise) }))
+            is_seen_first.then(|| Arc::new(AcknowledgedBatch { epoch, ..AcknowledgedBatch::clone(promise) }))
         });
         let Some(sent) = self.sent_mut(header.crc).filter(|sent| !sent.seen_at.contains(&header.base_offset)) else {
             return;
@@ -105,17 +111,17 @@ impl Account {
         }
         let records = records_of(header);
         let (first, mut events) = (sent.seen_at[0], sent.moments());
-        let at = |moment: Option<&Moment>| moment.map_or(Time::ZERO, |moment| moment.at);
-        let known = Known {
+        let at = |moment: Option<&EntryEvent>| moment.map_or(Time::ZERO, |moment| moment.at);
+        let known = EntryDetails {
             pid: Some(sent.pid),
             node: sent.first_node,
             asked: at(events.first()),
             then: at(events.last()),
-            ..Known::default()
+            ..EntryDetails::default()
         };
         if let Some(last) = events.last().cloned() {
             let text = msg!(event_duplicated, first, second = header.base_offset);
-            events.push(Moment { text, node: None, ..last });
+            events.push(EntryEvent { text, node: None, ..last });
         }
         self.counts.duplicated += records;
         self.describe(Entry::new(Kind::Duplicated, header.base_offset, records, Cause::SentAgain, events).with(known));
@@ -143,8 +149,8 @@ impl Account {
             self.folded = (records - missing, log_end_offset);
             self.counts.lost += missing;
             let cause = Cause::Known(msg!(event_cause_short_log, leader = election.node, log_end_offset));
-            let events = vec![Moment::of(&election.line)];
-            let known = Known { leader: Some((election.node, election.epoch)), ..Known::default() };
+            let events = vec![EntryEvent::from_event(&election.line)];
+            let known = EntryDetails { leader: Some((election.node, election.epoch)), ..EntryDetails::default() };
             self.describe(Entry::new(Kind::Lost, log_end_offset, missing, cause, events).with(known));
         }
     }
@@ -152,10 +158,10 @@ impl Account {
     /// Creates entries for lost batches, merging adjacent ones.
     fn describe_losses(
         &mut self,
-        lost: Vec<(i64, Promise)>,
+        lost: Vec<(i64, AcknowledgedBatch)>,
         election: &Election,
         log_end_offset: i64,
-        before: Vec<Moment>,
+        before: Vec<EntryEvent>,
     ) {
         let (leader, epoch) = (election.node, election.epoch);
         let mut open: Option<Entry> = None;
@@ -169,19 +175,19 @@ impl Account {
                 }
                 self.describe(entry.clone());
             }
-            let known = Known {
+            let known = EntryDetails {
                 pid: Some(promise.pid),
                 node: acknowledged_by,
                 acks,
                 asked: promise.asked_at(),
-                then: promise.told,
+                then: promise.acked,
                 leader: Some((leader, epoch)),
             };
             let moments = promise.moments(base);
             let mut entry = Entry::new(Kind::Lost, base, promise.records, cause, moments).with(known);
             entry.end_offset = promise.end;
-            before.iter().filter(|moment| moment.at >= promise.told).for_each(|moment| entry.add(moment.clone()));
-            let mut leads = Moment::of(&election.line);
+            before.iter().filter(|moment| moment.at >= promise.acked).for_each(|moment| entry.add(moment.clone()));
+            let mut leads = EntryEvent::from_event(&election.line);
             leads.text = msg!(event_leader_log_end, election = leads.text, log_end_offset);
             entry.events.retain(|moment| moment.line != leads.line);
             entry.add(leads);
@@ -196,7 +202,7 @@ fn found_again(entries: &mut std::collections::VecDeque<Entry>, base: i64, elect
         |e: &&mut Entry| e.kind == Kind::Lost && e.first_offset <= base && base < e.end_offset && !e.found_again;
     for entry in entries.iter_mut().filter(holds) {
         entry.found_again = true;
-        let mut moment = Moment::of(&election.line);
+        let mut moment = EntryEvent::from_event(&election.line);
         moment.text = msg!(event_leader_has_records, election = moment.text);
         entry.add(moment);
     }
@@ -204,7 +210,7 @@ fn found_again(entries: &mut std::collections::VecDeque<Entry>, base: i64, elect
 
 /// Whether an event may help to explain a loss: a change of this partition, or a fault on a broker that acknowledged
 /// the records.
-fn tells_of(what: &EventKind, place: &Place, lost: &[(i64, Promise)]) -> bool {
+fn tells_of(what: &EventKind, place: &Place, lost: &[(i64, AcknowledgedBatch)]) -> bool {
     match what {
         EventKind::Decided { changes, .. } => changes.iter().any(|change| {
             matches!(change, Change::Partition(change) if (&change.topic, change.partition) == (&place.0, place.1))

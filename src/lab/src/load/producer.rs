@@ -6,7 +6,7 @@ use ottla_world::{Context, Input, Process, Time};
 use std::{any::Any, collections::BTreeMap};
 
 /// The maximum number of pending records. At the limit the program stops sending, as if its buffer were full.
-const MOST_PENDING: u64 = 500;
+const MAX_PENDING: u64 = 500;
 
 /// An acknowledged record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +65,7 @@ impl LoadProducer {
             pace,
             acks,
             idempotent,
-            pipelined: settings.get("max.in.flight.requests.per.connection").is_none_or(|most| most != "1"),
+            pipelined: settings.get("max.in.flight.requests.per.connection").is_none_or(|max| max != "1"),
             next_at: None,
             sent: 0,
             acked: Vec::new(),
@@ -127,7 +127,7 @@ impl LoadProducer {
         let mut next = self.next_at.unwrap_or(cx.now());
         while next <= cx.now() && next < self.pace.until {
             next = next + self.pace.interval_us;
-            if self.producer.pending() < MOST_PENDING {
+            if self.producer.pending() < MAX_PENDING {
                 let n = self.sent;
                 self.sent += 1;
                 let key = (self.keys > 0).then(|| format!("key-{}", n % self.keys).into());

@@ -40,8 +40,8 @@ pub(super) struct Discovery {
 }
 
 impl Discovery {
-    pub(super) fn new(ports: Vec<u16>, now: Time, patience_ms: u64) -> Discovery {
-        Discovery { ports, tries: 0, connection: None, next: Some(now), until: now.plus_millis(patience_ms) }
+    pub(super) fn new(ports: Vec<u16>, now: Time, timeout_ms: u64) -> Discovery {
+        Discovery { ports, tries: 0, connection: None, next: Some(now), until: now.plus_millis(timeout_ms) }
     }
 
     fn port(&self) -> u16 {

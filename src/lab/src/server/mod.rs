@@ -1,18 +1,18 @@
 //! Servers that the user starts on the laptop with `kafka-server-start`. They run the same broker and controller code
 //! as any other lab, configured by their properties file.
 
-mod beside;
 mod cluster_id;
 mod discovery;
 mod listeners;
 mod node;
 mod plan;
 mod restart;
-mod said;
+mod server_log;
 mod start;
+mod zk_mode;
 
-pub(crate) use beside::ZooKeeperServer;
 pub(crate) use node::ServerNode;
 pub(crate) use plan::ServerPlan;
 pub(crate) use restart::from_edited_file;
 pub(crate) use start::unpack;
+pub(crate) use zk_mode::ZooKeeperServer;

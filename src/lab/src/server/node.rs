@@ -7,7 +7,7 @@ use super::{
     ServerPlan,
     cluster_id::ClusterIdLookup,
     discovery::{Discovery, Found},
-    said::{self, Said},
+    server_log::{self, ServerLog},
 };
 use bytes::Bytes;
 use ottla_broker::{BrokerConfig, BrokerNode};
@@ -39,7 +39,7 @@ impl Role {
 #[derive(Clone, Debug)]
 pub(crate) struct ServerNode {
     plan: ServerPlan,
-    said: Said,
+    said: ServerLog,
     broker: Option<Box<BrokerNode>>,
     controller: Option<Box<ControllerNode>>,
     discovery: Option<Discovery>,
@@ -59,7 +59,7 @@ pub(crate) struct ServerNode {
 
 const TIMED_OUT: &str = "ZooKeeperClientTimeoutException";
 /// The timeout for discovering the controllers, in milliseconds (`initial.broker.registration.timeout.ms`).
-const PATIENCE_MS: u64 = 60_000;
+const REGISTRATION_TIMEOUT_MS: u64 = 60_000;
 /// The default timeout for connecting to ZooKeeper, in milliseconds (`zookeeper.session.timeout.ms`).
 const ZOOKEEPER_MS: u64 = 18_000;
 
@@ -67,7 +67,7 @@ impl ServerNode {
     /// A server that has not started yet.
     pub(crate) fn new(plan: ServerPlan) -> ServerNode {
         ServerNode {
-            said: Said::new(plan.id, plan.version),
+            said: ServerLog::new(plan.id, plan.version),
             plan,
             broker: None,
             controller: None,
@@ -107,16 +107,16 @@ impl ServerNode {
         if self.plan.broker.is_some() {
             self.said.starting_broker(cx);
             if self.plan.version.has_zookeeper() {
-                let patience_ms = self.plan.properties.get("zookeeper.connection.timeout.ms");
-                let patience_ms = patience_ms.and_then(|text| text.trim().parse().ok()).unwrap_or(ZOOKEEPER_MS);
-                self.reaches_until = Some(cx.now().plus_millis(patience_ms));
+                let timeout_ms = self.plan.properties.get("zookeeper.connection.timeout.ms");
+                let timeout_ms = timeout_ms.and_then(|text| text.trim().parse().ok()).unwrap_or(ZOOKEEPER_MS);
+                self.reaches_until = Some(cx.now().plus_millis(timeout_ms));
                 self.cluster_id_lookup = ClusterIdLookup::start(cx, &self.plan).map(Box::new);
                 match self.cluster_id_lookup {
                     Some(_) => self.look_up_cluster_id(cx, &Input::Wake),
                     None => self.start_broker(cx, Vec::new()),
                 }
             } else if self.plan.voters.is_empty() {
-                self.discovery = Some(Discovery::new(self.plan.bootstrap.clone(), cx.now(), PATIENCE_MS));
+                self.discovery = Some(Discovery::new(self.plan.bootstrap.clone(), cx.now(), REGISTRATION_TIMEOUT_MS));
             } else {
                 self.start_broker(cx, self.plan.voters.clone());
             }
@@ -164,7 +164,7 @@ impl ServerNode {
             }
             Err(exception) => {
                 self.said.startup_failed(cx, "", &exception);
-                cx.note(Fact::Fatal(said::startup(&exception)));
+                cx.note(Fact::Fatal(server_log::startup(&exception)));
                 self.exit(cx, 1);
             }
         }
@@ -174,7 +174,7 @@ impl ServerNode {
     fn misses_zookeeper(&mut self, cx: &mut Context<'_>, input: &Input) {
         if self.reaches_until.is_some_and(|until| until <= cx.now()) {
             let why = "Timed out waiting for connection while in state: CONNECTING";
-            self.note(cx, Note::new(Fact::Fatal(said::startup(&format!("kafka.zookeeper.{TIMED_OUT}: {why}")))));
+            self.note(cx, Note::new(Fact::Fatal(server_log::startup(&format!("kafka.zookeeper.{TIMED_OUT}: {why}")))));
             self.exit(cx, 1);
         } else if self.reaches_until.is_some() && matches!(input, Input::ConnectFailed { .. }) {
             self.said.no_zookeeper(cx, self.plan.properties.get("zookeeper.connect").map_or("", String::as_str));
@@ -270,7 +270,7 @@ impl ServerNode {
 
     fn signal(&mut self, cx: &mut Context<'_>, signal: Signal) {
         if self.stop.replace(signal).is_none() {
-            self.said.told_to_stop(cx, signal);
+            self.said.shutdown_requested(cx, signal);
             if self.broker.is_some() || self.cluster_id_lookup.is_some() {
                 self.said.stopping_broker(cx);
             } else {
@@ -287,7 +287,7 @@ impl ServerNode {
     fn discover(&mut self, cx: &mut Context<'_>, input: &Input) {
         let Some(discovery) = &mut self.discovery else { return };
         if discovery.until <= cx.now() {
-            self.note(cx, Note::new(Fact::Fatal(said::NOT_REGISTERED.to_owned())));
+            self.note(cx, Note::new(Fact::Fatal(server_log::NOT_REGISTERED.to_owned())));
             return self.exit(cx, 1);
         }
         match discovery.handle(cx, input) {

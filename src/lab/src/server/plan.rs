@@ -2,8 +2,8 @@
 //! same exception, and a valid plan can be started.
 
 use super::{
-    beside,
     listeners::{Listeners, controller_names},
+    zk_mode,
 };
 use crate::messages::msg;
 use ottla_client::JavaError;
@@ -41,7 +41,7 @@ pub(crate) struct ServerPlan {
 }
 
 /// The path prefix of the marker files of running servers.
-const KEPT: &str = "run/kafka-";
+const RUN_FILE_PREFIX: &str = "run/kafka-";
 
 pub(super) type Properties = BTreeMap<String, String>;
 
@@ -58,7 +58,7 @@ impl ServerPlan {
         disk: &Disk,
     ) -> Result<ServerPlan, JavaError> {
         if version.has_zookeeper() {
-            return beside::broker(version, cluster_id, file, properties, disk);
+            return zk_mode::broker(version, cluster_id, file, properties, disk);
         }
         let get = |key: &str| properties.get(key).map_or("", |value| value.trim());
         let roles: Vec<&str> = get("process.roles").split(',').map(str::trim).filter(|r| !r.is_empty()).collect();
@@ -111,7 +111,7 @@ impl ServerPlan {
         properties: Properties,
         disk: &Disk,
     ) -> Result<ServerPlan, String> {
-        beside::zookeeper(version, cluster_id, file, properties, disk)
+        zk_mode::zookeeper(version, cluster_id, file, properties, disk)
     }
 
     /// The bind address for a port, as it appears in the server's log.
@@ -124,7 +124,7 @@ impl ServerPlan {
 
     /// The path of the marker file, which is used to restart the server after a power cut.
     fn mark(&self) -> String {
-        format!("{KEPT}{}.properties", self.id)
+        format!("{RUN_FILE_PREFIX}{}.properties", self.id)
     }
 
     /// Writes the marker file.
@@ -141,7 +141,7 @@ impl ServerPlan {
     }
 
     /// The servers that were running at the time of the power cut.
-    pub(crate) fn kept(of: (KafkaVersion, &str), disk: &Disk) -> Vec<ServerPlan> {
+    pub(crate) fn previously_running(of: (KafkaVersion, &str), disk: &Disk) -> Vec<ServerPlan> {
         let read = |path: &str| {
             let text = String::from_utf8_lossy(&disk.read_all(path)?).into_owned();
             let (file, rest) = text.strip_prefix("# ")?.split_once('\n')?;
@@ -152,7 +152,7 @@ impl ServerPlan {
                 false => ServerPlan::read(of, file, properties, disk).ok(),
             }
         };
-        disk.list(KEPT).filter_map(read).collect()
+        disk.list(RUN_FILE_PREFIX).filter_map(read).collect()
     }
 
     /// The ports it listens on.

@@ -1,7 +1,7 @@
 //! The host side of `kafka-server-start`: the lab validates the configuration, and the calling process becomes the
 //! server. A port or directory that is already in use is rejected before anything runs, with Kafka's error message.
 
-use super::{ServerNode, ServerPlan, ZooKeeperServer, plan::Properties, restart, said};
+use super::{ServerNode, ServerPlan, ZooKeeperServer, plan::Properties, restart, server_log};
 use crate::{Cluster, Lab, NodeKind, cluster::ZOOKEEPER_MAIN};
 use ottla_client::JavaError;
 use ottla_wire::{KafkaVersion, config::server_absences_in};
@@ -91,7 +91,7 @@ impl Launch<'_> {
         let wall_ms = world.wall_ms(host);
         let fatal = |when: &str, error: &JavaError| {
             let text = format!("Exiting Kafka due to fatal exception{when}");
-            let line = said::line(wall_ms, "ERROR", &text, "kafka.Kafka$");
+            let line = server_log::line(wall_ms, "ERROR", &text, "kafka.Kafka$");
             format!("{line}{}", ottla_shell::stack_trace(error))
         };
         let absent = server_absences_in(cluster.version(), &properties).next();
@@ -110,7 +110,7 @@ impl Launch<'_> {
         let of = (cluster.version(), cluster.cluster_id());
         let fatal = |text: &str, logger: &str, trace: &str| {
             let text = format!("{text}, exiting abnormally");
-            format!("{}{trace}\n", said::line(world.wall_ms(host), "ERROR", &text, logger))
+            format!("{}{trace}\n", server_log::line(world.wall_ms(host), "ERROR", &text, logger))
         };
         let plan = ServerPlan::read_zookeeper(of, file, properties, world.disk(host)).map_err(|why| {
             let main = "org.apache.zookeeper.server.quorum.QuorumPeer";

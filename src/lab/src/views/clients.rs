@@ -57,7 +57,7 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         (false, false) => ClientKind::Admin,
     };
     let clients = clients.unwrap_or_default();
-    let member = lab.activity.members().of(pid).filter(|_| lab.activity.group_of(pid).is_some());
+    let member = lab.activity.members().get(pid).filter(|_| lab.activity.group_of(pid).is_some());
     Some(ClientCard {
         pid: pid.0,
         command: info.command.clone(),
@@ -94,9 +94,9 @@ fn group<'a>(clients: &Clients<'a>) -> Option<&'a str> {
 }
 
 /// The sorted topic names: the one that the program was given and those that its client knows.
-fn names(told: Option<&str>, known: Option<BTreeSet<&str>>) -> Vec<String> {
+fn names(configured: Option<&str>, known: Option<BTreeSet<&str>>) -> Vec<String> {
     let mut names = known.unwrap_or_default();
-    names.extend(told);
+    names.extend(configured);
     names.into_iter().map(str::to_owned).collect()
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 /// How many records to include per replica.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Detail<'a> {
-    most: usize,
+    max: usize,
     /// The partitions that get full detail, such as `orders-7`.
     looked_at: Option<&'a BTreeSet<String>>,
 }
@@ -15,19 +15,19 @@ pub(super) struct Detail<'a> {
 impl Detail<'_> {
     /// Full detail for every replica.
     pub(super) fn full() -> Self {
-        Detail { most: MAX_CELLS, looked_at: None }
+        Detail { max: MAX_CELLS, looked_at: None }
     }
 
     /// The detail for the diagram, which is reduced if there are many replicas.
-    pub(super) fn of<'a>(topics: &[TopicRow], looked_at: &'a BTreeSet<String>) -> Detail<'a> {
+    pub(super) fn for_topics<'a>(topics: &[TopicRow], looked_at: &'a BTreeSet<String>) -> Detail<'a> {
         let many = replicas(topics) > MAX_STRIPS;
-        if many { Detail { most: 1, looked_at: Some(looked_at) } } else { Detail::full() }
+        if many { Detail { max: 1, looked_at: Some(looked_at) } } else { Detail::full() }
     }
 
     /// The maximum number of records per replica of this partition.
     pub(super) fn cells(self, topic: &str, partition: i32) -> usize {
         let is_looked_at =
             |names: &BTreeSet<String>| !names.is_empty() && names.contains(&format!("{topic}-{partition}"));
-        if self.looked_at.is_some_and(is_looked_at) { MAX_CELLS } else { self.most }
+        if self.looked_at.is_some_and(is_looked_at) { MAX_CELLS } else { self.max }
     }
 }

@@ -1,13 +1,13 @@
 //! Read-only views of a lab, for the UI, lessons and tests. They show the nodes' state, the contents of their disks and
 //! the frames that were sent.
 
-mod at_rest;
-mod book;
 mod clients;
 mod detail;
 mod groups;
 mod log;
 mod networks;
+mod offline;
+mod order_ledger;
 mod replica;
 mod search;
 mod shares;
@@ -37,7 +37,7 @@ impl Lab {
     /// A view for the diagram. With more than [`crate::protocol::MAX_STRIPS`] replicas, each has only its last record
     /// and divergence is not computed. The partitions in `looked_at`, such as `orders-7`, always have full detail.
     pub fn picture(&self, looked_at: &BTreeSet<String>) -> LabView {
-        self.view_with(|topics| Detail::of(topics, looked_at))
+        self.view_with(|topics| Detail::for_topics(topics, looked_at))
     }
 
     fn view_with<'a>(&self, detail: impl Fn(&[TopicRow]) -> Detail<'a>) -> LabView {
@@ -66,7 +66,7 @@ impl Lab {
             flights: self.flight_rows(),
             links: self.link_rows(),
             ledger: self.ledger_row(&views, image.as_deref()),
-            book: book::card(self),
+            book: order_ledger::card(self),
             search: search::card(self),
             network: networks::view(self),
         }
@@ -101,7 +101,7 @@ impl Lab {
         let mut replicas = view.map(|view| replica::strips(self, image, id, view, detail)).unwrap_or_default();
         if let Some(image) = image {
             // A broker that has just started has not loaded its logs yet.
-            replicas.extend(at_rest::strips(self, image, id, &replicas, detail));
+            replicas.extend(offline::strips(self, image, id, &replicas, detail));
             replicas.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
         }
         BrokerCard {
@@ -134,7 +134,7 @@ impl Lab {
             faults: self.host_faults(id),
             role: view.as_ref().map(|v| format!("{:?}", v.role)).unwrap_or_default(),
             epoch: view.as_ref().map_or(-1, |v| v.epoch),
-            log_end_offset: view.as_ref().map_or_else(|| at_rest::metadata_end(self, id), |v| v.log_end_offset),
+            log_end_offset: view.as_ref().map_or_else(|| offline::metadata_end(self, id), |v| v.log_end_offset),
             high_watermark: view.as_ref().map_or(-1, |v| v.high_watermark),
             voted_for: view.as_ref().and_then(|v| v.voted_for),
             followers: view.as_ref().map(quorum_rows).unwrap_or_default(),
@@ -147,7 +147,7 @@ impl Lab {
     }
 
     fn flight_rows(&self) -> Vec<InFlightFrame> {
-        let row = |f: &crate::activity::FrameOnWay| {
+        let row = |f: &crate::activity::FrameInFlight| {
             let api = if f.api_key < 0 { "?" } else { ottla_wire::api::api_name(f.api_key) };
             Some(InFlightFrame {
                 from: self.node_of(f.from)?,

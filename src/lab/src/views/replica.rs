@@ -108,9 +108,9 @@ pub(super) type Cells = (Vec<RecordCell>, Vec<(i64, bool)>);
 
 /// The last records of a partition that can be read, the markers among them, and how many records precede them.
 pub(super) fn last(lab: &Lab, place: (&str, i32), log: &StoredLog<'_>, start: i64, detail: Detail<'_>) -> (Cells, u64) {
-    let most = detail.cells(place.0, place.1);
-    let (batches, is_whole_log) = log.tail(&lab.world, most);
-    let (mut cells, mut markers) = cells_of(lab, place, &batches, most);
+    let max = detail.cells(place.0, place.1);
+    let (batches, is_whole_log) = log.tail(&lab.world, max);
+    let (mut cells, mut markers) = cells_of(lab, place, &batches, max);
     cells.retain(|cell| cell.offset >= start);
     markers.retain(|(offset, _)| *offset >= start);
     let offsets = cells.first().and_then(|first| u64::try_from(first.offset - start).ok()).unwrap_or(0);
@@ -122,13 +122,13 @@ pub(super) fn last(lab: &Lab, place: (&str, i32), log: &StoredLog<'_>, start: i6
 
 /// Returns the last records of these batches and the markers among them. A record's transaction outcome comes from its
 /// producer's next marker.
-fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], most: usize) -> Cells {
+fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: usize) -> Cells {
     let writer_of = lab.ledger().writers_of(topic, partition);
     let (mut cells, mut markers): Cells = Default::default();
     // The outcome in each producer's next marker.
     let mut fates: BTreeMap<i64, TransactionOutcome> = BTreeMap::new();
     for batch in batches.iter().rev() {
-        if cells.len() >= most {
+        if cells.len() >= max {
             break;
         }
         let Ok(records) = batch.records(&Limits::default()) else { continue };
@@ -145,7 +145,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], most:
         }
         let fate = fates.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
         let (writer, confirmed) = writer_of(header);
-        cells.extend(records.iter().rev().take(most - cells.len()).map(|record| RecordCell {
+        cells.extend(records.iter().rev().take(max - cells.len()).map(|record| RecordCell {
             offset: record.offset,
             leader_epoch: header.partition_leader_epoch,
             key: record.key.as_ref().map(text),

@@ -25,9 +25,9 @@ impl StoredLog<'_> {
         last.map_or((base_offset, None), |b| (b.header.next_offset(), Some(b.header.partition_leader_epoch)))
     }
 
-    /// Returns the last batches, enough for `most` records if there are that many, and whether they are the whole log.
+    /// Returns the last batches, enough for `max` records if there are that many, and whether they are the whole log.
     /// This may span many segments, because a compacted log can have one record in each.
-    pub(super) fn tail(&self, world: &World, most: usize) -> (Vec<Batch>, bool) {
+    pub(super) fn tail(&self, world: &World, max: usize) -> (Vec<Batch>, bool) {
         let (mut parts, mut records, mut whole_segments) = (Vec::new(), 0, 0);
         for (base_offset, _) in self.segments.iter().rev().take(MAX_CELLS) {
             let (batches, is_whole) = self.tail_of(world, *base_offset);
@@ -35,7 +35,7 @@ impl StoredLog<'_> {
             records += with_records.map(|batch| batch.header.records_count.unsigned_abs() as usize).sum::<usize>();
             parts.push(batches);
             whole_segments += usize::from(is_whole);
-            if records >= most || !is_whole {
+            if records >= max || !is_whole {
                 break;
             }
         }

@@ -1,7 +1,7 @@
 //! Builds a chain of causes. Each event appears once, newest first, and a controller decision is reduced to the part
 //! that concerns the partition in question.
 
-use super::past::Past;
+use super::event_log::EventLog;
 use crate::{
     Lab, NodeKind,
     activity::Place,
@@ -12,12 +12,12 @@ use crate::{
 use ottla_world::{Pid, Time};
 
 /// The maximum length of a chain. A longer one retains the newest causes and the root cause.
-const MOST: usize = 10;
+const MAX_CAUSES: usize = 10;
 
 /// A chain of causes under construction.
 pub(super) struct Chain<'a> {
     pub(super) lab: &'a Lab,
-    pub(super) past: Past<'a>,
+    pub(super) past: EventLog<'a>,
     /// The partition in question.
     pub(super) about: Option<Place>,
     /// A setting that would have prevented the problem.
@@ -26,8 +26,8 @@ pub(super) struct Chain<'a> {
 }
 
 impl<'a> Chain<'a> {
-    pub(super) fn of(lab: &'a Lab) -> Chain<'a> {
-        Chain { lab, past: Past(lab.activity.past().collect()), about: None, instead: None, events: Vec::new() }
+    pub(super) fn new(lab: &'a Lab) -> Chain<'a> {
+        Chain { lab, past: EventLog(lab.activity.past().collect()), about: None, instead: None, events: Vec::new() }
     }
 
     pub(super) fn now_us(&self) -> u64 {
@@ -56,14 +56,14 @@ impl<'a> Chain<'a> {
         at: Time,
         node: Option<i32>,
         pid: Pid,
-        deed: ClientEvent,
+        action: ClientEvent,
         (about, number): (&str, i64),
     ) {
-        let what = EventKind::Program(pid.0, deed, about.to_owned(), number);
+        let what = EventKind::Program(pid.0, action, about.to_owned(), number);
         let (at_us, interesting) = (at.as_micros(), true);
         // Use an id that no event log line has.
         let id = u64::MAX - self.events.len() as u64;
-        let text = said(pid, deed, about, number);
+        let text = said(pid, action, about, number);
         self.events.push(EventLine { id, at_us, node, text, what, because: None, interesting });
     }
 
@@ -71,9 +71,9 @@ impl<'a> Chain<'a> {
     pub(super) fn finish(mut self) -> Option<Explanation> {
         // The sort is stable, so among simultaneous events the effect stays before its cause.
         self.events.sort_by_key(|event| std::cmp::Reverse(event.at_us));
-        if self.events.len() > MOST {
+        if self.events.len() > MAX_CAUSES {
             let last = self.events.pop();
-            self.events.truncate(MOST - 1);
+            self.events.truncate(MAX_CAUSES - 1);
             self.events.extend(last);
         }
         let events = std::mem::take(&mut self.events);
@@ -157,9 +157,9 @@ fn is_said_by(line: &EventLine, cause: Option<&EventLine>) -> bool {
 }
 
 /// Describes a client event in the style of the event log.
-fn said(pid: Pid, deed: ClientEvent, about: &str, number: i64) -> String {
+fn said(pid: Pid, action: ClientEvent, about: &str, number: i64) -> String {
     let pid = pid.0;
-    match deed {
+    match action {
         ClientEvent::Started => msg!(event_process_started, pid),
         ClientEvent::Ended => msg!(event_process_exited, pid, code = number),
         ClientEvent::Stopped => msg!(event_process_paused, pid),

@@ -3,7 +3,7 @@
 
 use super::chain::Chain;
 use crate::{
-    activity::{Hold, MemberDeed, Place},
+    activity::{AssignmentSpan, MemberEvent, Place},
     protocol::{Change, ClientEvent, EventKind, EventLine, MissedDeadline, OffsetHistory, OffsetsAt},
     views,
 };
@@ -17,7 +17,7 @@ impl<'a> Chain<'a> {
     /// Explains a member without partitions in a group that has more members than partitions.
     pub(super) fn idle(&mut self, pid: Pid) -> Option<()> {
         let activity = &self.lab.activity;
-        let member = activity.members().of(pid)?;
+        let member = activity.members().get(pid)?;
         let consumer = ottla_shell::clients_of(&self.lab.world, pid)?.consumer?;
         let (image, group) = (views::metadata(self.lab)?, member.group.clone());
         let topics = consumer.topics();
@@ -68,17 +68,17 @@ impl<'a> Chain<'a> {
         let (newest, before) = (rounds.next()?, rounds.next().map_or(Time::ZERO, |one| one.at));
         let steps = || members.steps().iter().filter(|step| step.group == group);
         let is_first = |pid: Pid, at: Time| {
-            steps().all(|step| step.pid != pid || step.at >= at || !matches!(step.what, MemberDeed::Joined { .. }))
+            steps().all(|step| step.pid != pid || step.at >= at || !matches!(step.what, MemberEvent::Joined { .. }))
         };
         let moved =
             steps().rev().filter(|step| step.at > before && step.at <= newest.at).find_map(|step| match step.what {
-                MemberDeed::Left | MemberDeed::Ended(_) => Some((step.pid, false)),
-                MemberDeed::Joined { .. } if is_first(step.pid, step.at) => Some((step.pid, true)),
+                MemberEvent::Left | MemberEvent::Ended(_) => Some((step.pid, false)),
+                MemberEvent::Joined { .. } if is_first(step.pid, step.at) => Some((step.pid, true)),
                 _ => None,
             });
         // The member that triggered the rebalance joined in the same generation as the others.
         let came = steps().filter(|step| step.at >= newest.at).find_map(|step| match step.what {
-            MemberDeed::Joined { generation, .. } if generation == newest.number && is_first(step.pid, step.at) => {
+            MemberEvent::Joined { generation, .. } if generation == newest.number && is_first(step.pid, step.at) => {
                 Some((step.pid, true))
             }
             _ => None,
@@ -151,7 +151,7 @@ impl<'a> Chain<'a> {
             (_, Some(line)) => self.tell(line),
             (Some((at, code)), None) => self.note(at, None, pid, ClientEvent::Ended, ("", code.into())),
             (None, None) if self.is_stopped(pid) => {
-                let heard = self.lab.activity.members().of(pid).and_then(|member| member.heartbeat);
+                let heard = self.lab.activity.members().get(pid).and_then(|member| member.heartbeat);
                 self.note(heard.unwrap_or(self.lab.now()), None, pid, ClientEvent::Stopped, ("", 0));
             }
             (None, None) => {}
@@ -186,7 +186,13 @@ impl<'a> Chain<'a> {
 
     /// Explains lag when records arrive faster than they are consumed, or when the consumer is catching up after a
     /// period without an owner.
-    fn too_slow(&mut self, group: &str, hold: &Hold, past: &[OffsetHistory], before: Option<Hold>) -> Option<()> {
+    fn too_slow(
+        &mut self,
+        group: &str,
+        hold: &AssignmentSpan,
+        past: &[OffsetHistory],
+        before: Option<AssignmentSpan>,
+    ) -> Option<()> {
         let now_us = self.now_us();
         let then_us = hold.from.as_micros().max(now_us.saturating_sub(SPEED_US));
         let passed_us = (now_us - then_us).max(SECOND_US);
@@ -212,16 +218,18 @@ impl<'a> Chain<'a> {
     /// predecessor's position.
     pub(super) fn read_again(&mut self, group: &str) -> Option<()> {
         let activity = &self.lab.activity;
-        let holds: Vec<&Hold> = activity.members().holds().iter().filter(|hold| hold.group == group).collect();
-        let reads = |hold: &Hold| {
+        let holds: Vec<&AssignmentSpan> =
+            activity.members().holds().iter().filter(|hold| hold.group == group).collect();
+        let reads = |hold: &AssignmentSpan| {
             let mine = activity.reads().iter().filter(|read| read.pid == hold.pid);
             mine.filter(|read| (&read.topic, read.partition) == (&hold.topic, hold.partition))
                 .map(|read| read.offset)
                 .max()
         };
         let again = holds.iter().enumerate().rev().find_map(|(n, next)| {
-            let is_before =
-                |hold: &&&Hold| hold.pid != next.pid && (&hold.topic, hold.partition) == (&next.topic, next.partition);
+            let is_before = |hold: &&&AssignmentSpan| {
+                hold.pid != next.pid && (&hold.topic, hold.partition) == (&next.topic, next.partition)
+            };
             let before = holds[..n].iter().rev().find(is_before)?;
             let began = *activity.story().began().get(&(next.pid, next.topic.clone(), next.partition))?;
             (reads(before)? >= began).then_some((*before, *next, began))

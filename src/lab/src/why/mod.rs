@@ -5,12 +5,12 @@
 //! certain.
 
 mod chain;
+mod event_log;
 mod groups;
-mod instead;
 mod nodes;
-mod past;
 mod programs;
 mod records;
+mod suggestions;
 
 use crate::{
     Lab,
@@ -25,9 +25,9 @@ const NEWEST: usize = 3;
 
 impl Lab {
     /// Explains a problem, if its causes are known.
-    pub fn why(&self, trouble: &Symptom) -> Option<Explanation> {
-        let mut chain = Chain::of(self);
-        match trouble {
+    pub fn why(&self, symptom: &Symptom) -> Option<Explanation> {
+        let mut chain = Chain::new(self);
+        match symptom {
             Symptom::Records(kind, lane, offset) => chain.records(*kind, &place_of(lane)?, *offset),
             Symptom::Complaint(line) => chain.complaint(line),
             Symptom::Idle(pid) => chain.idle(Pid(*pid)),
@@ -47,7 +47,7 @@ impl Lab {
 
     /// The current problems, most severe first: lost, duplicated and reordered records, leaderless partitions, and
     /// out-of-sync replicas.
-    pub fn troubles(&self) -> Vec<Symptom> {
+    pub fn symptoms(&self) -> Vec<Symptom> {
         let view = self.view();
         let rank = |kind| match kind {
             LedgerEntryKind::Lost => 0,

@@ -73,7 +73,7 @@ impl Chain<'_> {
                 self.missing(&place);
             }
             "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED" => {
-                let named = self.lab.activity.dealings().named();
+                let named = self.lab.activity.client_history().named();
                 let mine = named.iter().rev().find(|one| one.pid == pid && one.at <= at)?;
                 let other = named.iter().rev().find(|one| one.pid != pid && one.id == mine.id && one.at > mine.at)?;
                 let is_it = |what: &EventKind| matches!(what, EventKind::WriteRefused { pid: of, .. } if *of == pid.0);
@@ -109,7 +109,7 @@ impl Chain<'_> {
             let topic = refused.topics.first().cloned().unwrap_or_default();
             return self.refusal(refused.at, pid, refused.error.name(), &topic);
         }
-        let refusals = self.lab.activity.dealings().refusals().iter().rev();
+        let refusals = self.lab.activity.client_history().refusals().iter().rev();
         if let Some(refusal) = refusals.clone().find(|refusal| refusal.pid == pid && is_now(refusal.at)) {
             return self.refusal(refusal.at, pid, &refusal.error, &refusal.topic);
         }
@@ -126,7 +126,7 @@ impl Chain<'_> {
 
     /// The bootstrap node in a program's command line, if no node has responded to it yet.
     fn asked_first(&self, pid: Pid) -> Option<i32> {
-        if self.lab.activity.dealings().answered(pid).next().is_some() {
+        if self.lab.activity.client_history().answered(pid).next().is_some() {
             return None;
         }
         let command = self.lab.activity.commands().iter().rev().find(|command| command.pid == pid)?;
@@ -139,7 +139,7 @@ impl Chain<'_> {
 
     /// Explains an unknown topic, including its deletion if it once existed.
     fn no_topic(&mut self, at: Time, pid: Pid) -> Option<()> {
-        let topic = self.lab.activity.dealings().unknown().get(&pid)?.first()?.clone();
+        let topic = self.lab.activity.client_history().unknown().get(&pid)?.first()?.clone();
         self.note(at, None, pid, ClientEvent::NoTopic, (&topic, 0));
         let deleted = Change::TopicDeleted(topic);
         let is_it = |what: &EventKind| matches!(what, EventKind::Decided { changes, .. } if changes.contains(&deleted));

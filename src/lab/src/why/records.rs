@@ -3,7 +3,7 @@
 use super::chain::Chain;
 use crate::{
     activity::Place,
-    ledger::Known,
+    ledger::EntryDetails,
     protocol::{ClientEvent, EventKind, LedgerEntryKind},
 };
 
@@ -18,7 +18,7 @@ impl Chain<'_> {
     }
 
     /// Explains a loss: the new leader does not have the records.
-    fn lost(&mut self, place: &Place, known: Known) -> Option<()> {
+    fn lost(&mut self, place: &Place, known: EntryDetails) -> Option<()> {
         let (leader, epoch) = known.leader?;
         let is_election = |what: &EventKind| {
             let EventKind::Leads { topic, partition, epoch: of } = what else { return false };
@@ -49,7 +49,7 @@ impl Chain<'_> {
     }
 
     /// Explains a retry after the producer received no response.
-    fn sent_again(&mut self, place: &Place, known: Known) -> Option<()> {
+    fn sent_again(&mut self, place: &Place, known: EntryDetails) -> Option<()> {
         let (pid, node) = (known.pid?, known.node?);
         self.instead = Some("enable.idempotence=true");
         self.note(known.then, Some(node), pid, ClientEvent::SentAgain, (&name(place), 0));

@@ -30,10 +30,10 @@ impl Variables {
         if UNREAD.iter().any(|sign| text.contains(sign)) {
             return text.to_owned();
         }
-        let (mut out, mut rest, mut around) = (String::new(), text, vec![Around::Nothing]);
+        let (mut out, mut rest, mut around) = (String::new(), text, vec![Quoting::Nothing]);
         while !rest.is_empty() {
-            let inside = around.last().copied().unwrap_or(Around::Nothing);
-            if matches!(inside, Around::Nothing | Around::Double)
+            let inside = around.last().copied().unwrap_or(Quoting::Nothing);
+            if matches!(inside, Quoting::Nothing | Quoting::Double)
                 && is_asked_for(&text[..text.len() - rest.len()])
                 && let Some((address, kind)) = addresses(lab, rest)
             {
@@ -46,8 +46,8 @@ impl Variables {
                 known.get_or_insert_with(|| address.to_owned());
                 let goes_on = rest.starts_with(|next: char| next.is_alphanumeric() || next == '_');
                 out.push_str(&match inside {
-                    Around::Double if goes_on => format!("${{{name}}}"),
-                    Around::Double => format!("${name}"),
+                    Quoting::Double if goes_on => format!("${{{name}}}"),
+                    Quoting::Double => format!("${name}"),
                     _ => format!("\"${name}\""),
                 });
                 continue;
@@ -63,7 +63,7 @@ impl Variables {
 
 /// The quoting context of a character.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Around {
+enum Quoting {
     Nothing,
     Single,
     Double,
@@ -71,25 +71,27 @@ enum Around {
 }
 
 /// Updates the quoting context for the start of `rest` and returns the number of characters consumed.
-fn step(around: &mut Vec<Around>, inside: Around, rest: &str, before: Option<char>) -> usize {
+fn step(around: &mut Vec<Quoting>, inside: Quoting, rest: &str, before: Option<char>) -> usize {
     let letter = rest.chars().next();
     match (inside, letter) {
-        (Around::Single, Some('\'')) | (Around::Double, Some('"')) | (Around::Comment, Some('\n')) => _ = around.pop(),
-        (Around::Single | Around::Comment, _) => {}
+        (Quoting::Single, Some('\'')) | (Quoting::Double, Some('"')) | (Quoting::Comment, Some('\n')) => {
+            _ = around.pop()
+        }
+        (Quoting::Single | Quoting::Comment, _) => {}
         (_, Some('\\')) => return 2,
         (_, Some('$')) if rest.starts_with("$(") => {
-            around.push(Around::Nothing);
+            around.push(Quoting::Nothing);
             return 2;
         }
-        (Around::Double, _) => {}
-        (Around::Nothing, Some('\'')) => around.push(Around::Single),
-        (Around::Nothing, Some('"')) => around.push(Around::Double),
-        (Around::Nothing, Some('(')) => around.push(Around::Nothing),
-        (Around::Nothing, Some(')')) if around.len() > 1 => _ = around.pop(),
-        (Around::Nothing, Some('#')) if before.is_none_or(|c| c.is_whitespace() || ";&|()".contains(c)) => {
-            around.push(Around::Comment);
+        (Quoting::Double, _) => {}
+        (Quoting::Nothing, Some('\'')) => around.push(Quoting::Single),
+        (Quoting::Nothing, Some('"')) => around.push(Quoting::Double),
+        (Quoting::Nothing, Some('(')) => around.push(Quoting::Nothing),
+        (Quoting::Nothing, Some(')')) if around.len() > 1 => _ = around.pop(),
+        (Quoting::Nothing, Some('#')) if before.is_none_or(|c| c.is_whitespace() || ";&|()".contains(c)) => {
+            around.push(Quoting::Comment);
         }
-        (Around::Nothing, _) => {}
+        (Quoting::Nothing, _) => {}
     }
     1
 }

@@ -11,7 +11,7 @@ use std::{collections::VecDeque, sync::Arc};
 const FIRST: usize = 200;
 const NEWEST: usize = 100;
 /// The maximum size of the stored frames per command, in bytes.
-const MOST_BYTES: usize = 512 * 1024;
+const MAX_BYTES: usize = 512 * 1024;
 
 /// A frame's size, and its bytes if they fit in the budget.
 #[derive(Clone, Debug)]
@@ -21,7 +21,7 @@ pub(super) struct Frame {
 }
 
 impl Frame {
-    fn kept_bytes(&self) -> usize {
+    fn stored_bytes(&self) -> usize {
         self.bytes.as_ref().map_or(0, Bytes::len)
     }
 }
@@ -44,16 +44,16 @@ pub(super) struct Exchanges {
     first: Arc<Vec<Exchange>>,
     newest: VecDeque<Exchange>,
     count: u32,
-    kept_bytes: usize,
+    stored_bytes: usize,
 }
 
 impl Exchanges {
     /// Stores a frame if it fits. The initial exchanges may use only half of the budget.
     fn frame(&mut self, number: u32, bytes: &Bytes) -> Frame {
-        let room = if (number as usize) < FIRST { MOST_BYTES / 2 } else { MOST_BYTES };
-        let fits = self.kept_bytes + bytes.len() <= room;
+        let room = if (number as usize) < FIRST { MAX_BYTES / 2 } else { MAX_BYTES };
+        let fits = self.stored_bytes + bytes.len() <= room;
         if fits {
-            self.kept_bytes += bytes.len();
+            self.stored_bytes += bytes.len();
         }
         Frame { size: bytes.len() as u32, bytes: fits.then(|| bytes.clone()) }
     }
@@ -65,7 +65,7 @@ impl Exchanges {
         if self.newest.len() == NEWEST
             && let Some(gone) = self.newest.pop_front()
         {
-            self.kept_bytes -= gone.request.kept_bytes() + gone.answer.map_or(0, |(_, frame)| frame.kept_bytes());
+            self.stored_bytes -= gone.request.stored_bytes() + gone.answer.map_or(0, |(_, frame)| frame.stored_bytes());
         }
         let (number, request) = (self.count, self.frame(self.count, frame));
         self.count += 1;
@@ -154,14 +154,14 @@ mod tests {
             let (number, correlation_id) = all.ask(Time::from_micros(n), 1, &request(1000)).unwrap();
             assert_eq!((u64::from(number), correlation_id), (n, 7));
             all.answer(Time::from_micros(n + 1), number, &request(2000));
-            assert!(all.kept_bytes <= MOST_BYTES);
+            assert!(all.stored_bytes <= MAX_BYTES);
         }
         assert_eq!((all.count, all.left_out(), all.rows().len()), (1000, 700, 300));
         assert!(all.get(0).is_some() && all.get(500).is_none() && all.get(999).is_some());
         assert_eq!(all.ask(Time::ZERO, 1, &Bytes::from_static(b"abc")), None);
         all.answer(Time::ZERO, 500, &request(1));
         let kept = all.first.iter().chain(&all.newest);
-        let kept = kept.map(|one| one.request.kept_bytes() + one.answer.as_ref().unwrap().1.kept_bytes());
-        assert_eq!(kept.sum::<usize>(), all.kept_bytes);
+        let kept = kept.map(|one| one.request.stored_bytes() + one.answer.as_ref().unwrap().1.stored_bytes());
+        assert_eq!(kept.sum::<usize>(), all.stored_bytes);
     }
 }

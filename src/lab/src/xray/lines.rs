@@ -23,13 +23,13 @@ impl Xray {
 impl Lab {
     /// The command that starts with the typed line of this number; `None` if no shell took that line.
     pub fn command_line(&self, number: u64) -> Option<CommandLine> {
-        let command = self.xray.deeds.get(&number)?;
+        let command = self.xray.traces.get(&number)?;
         Some(CommandLine { status: command.status, is_interrupted: command.interrupted.is_some() })
     }
 
     /// The number of the command that had the terminal when `line` was typed at `at`, unless a shell took the line.
     pub fn receiver_of(&self, line: &TypedLine, at: Time) -> Option<u64> {
-        let mut earlier = self.xray.deeds.range(..=line.number).rev();
+        let mut earlier = self.xray.traces.range(..=line.number).rev();
         let (number, command) = earlier.find(|(_, command)| command.terminal == line.terminal)?;
         let was_running = command.interrupted.or(command.ended).is_none_or(|end| at < end);
         (*number != line.number && was_running).then_some(*number)

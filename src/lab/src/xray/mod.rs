@@ -4,38 +4,38 @@
 //! data is bounded and shared with checkpoints.
 
 mod addresses;
-mod by_hand;
-mod deed;
+mod command_trace;
+mod equivalent;
 mod exchange;
+mod fault_commands;
 mod lines;
-mod reading;
 mod script;
-mod twin;
+mod snapshot;
 mod view;
 
 use crate::Cluster;
 use crate::protocol::CommandMark;
-pub(crate) use deed::Deed;
+pub(crate) use command_trace::CommandTrace;
+pub(crate) use equivalent::quoted;
 pub use lines::CommandLine;
 use ottla_shell::Shell;
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
-use reading::Reading;
+use snapshot::ClusterSnapshot;
 use std::{
     collections::{BTreeMap, VecDeque},
     sync::Arc,
 };
-pub(crate) use twin::quoted;
 
 /// The maximum number of commands with a full trace.
-const MOST_WHOLE: usize = 50;
+const MAX_FULL_TRACES: usize = 50;
 /// The maximum number of commands to store. Older ones retain only their typed text.
-const MOST_DEEDS: usize = 1_000;
+const MAX_TRACES: usize = 1_000;
 /// The maximum number of typed lines that are not yet matched to a command.
-const MOST_TYPED: usize = 1_000;
+const MAX_TYPED_LINES: usize = 1_000;
 
 /// The tracking state of one terminal.
 #[derive(Clone, Debug, Default)]
-struct Place {
+struct TerminalState {
     /// The number of its shell's commands that have been processed.
     seen: u64,
     /// The number, time and text of each typed line that is not yet matched to a command.
@@ -46,8 +46,8 @@ struct Place {
 
 /// A connection opened by one of a command's programs.
 #[derive(Clone, Copy, Debug)]
-struct Wire {
-    deed: u64,
+struct TracedConnection {
+    traced: u64,
     client: Pid,
     node: i32,
 }
@@ -56,10 +56,10 @@ struct Wire {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Xray {
     /// The traces, keyed by the number of the command's first typed line.
-    deeds: BTreeMap<u64, Arc<Deed>>,
-    places: Vec<Place>,
+    traces: BTreeMap<u64, Arc<CommandTrace>>,
+    places: Vec<TerminalState>,
     programs: BTreeMap<Pid, u64>,
-    wires: BTreeMap<ConnectionId, Wire>,
+    wires: BTreeMap<ConnectionId, TracedConnection>,
     /// The exchange numbers of pending requests, by connection and correlation id.
     waiting: BTreeMap<(ConnectionId, i32), u32>,
     next_line: u64,
@@ -72,7 +72,7 @@ impl Xray {
         let line = self.next_line;
         self.next_line += 1;
         let place = self.place(terminal as usize);
-        if place.typed.len() == MOST_TYPED {
+        if place.typed.len() == MAX_TYPED_LINES {
             place.typed.pop_front();
         }
         place.typed.push_back((line, at, text.to_owned()));
@@ -88,8 +88,8 @@ impl Xray {
     /// Records a Ctrl-C.
     pub(crate) fn interrupted(&mut self, at: Time, terminal: u32) {
         let last = self.place(terminal as usize).last;
-        if let Some(deed) = last.and_then(|line| self.deeds.get_mut(&line)).filter(|deed| deed.ended.is_none()) {
-            Arc::make_mut(deed).interrupted.get_or_insert(at);
+        if let Some(traced) = last.and_then(|line| self.traces.get_mut(&line)).filter(|traced| traced.ended.is_none()) {
+            Arc::make_mut(traced).interrupted.get_or_insert(at);
         }
     }
 
@@ -98,9 +98,9 @@ impl Xray {
         std::mem::take(&mut self.marks)
     }
 
-    fn place(&mut self, terminal: usize) -> &mut Place {
+    fn place(&mut self, terminal: usize) -> &mut TerminalState {
         if self.places.len() <= terminal {
-            self.places.resize_with(terminal + 1, Place::default);
+            self.places.resize_with(terminal + 1, TerminalState::default);
         }
         &mut self.places[terminal]
     }
@@ -122,11 +122,11 @@ impl Xray {
             let new = shell.taken().checked_sub(place.seen).unwrap_or(shell.taken());
             let last = place.last;
             place.seen = shell.taken();
-            let open = last.filter(|line| self.deeds.get(line).is_some_and(|deed| deed.ended.is_none()));
+            let open = last.filter(|line| self.traces.get(line).is_some_and(|traced| traced.ended.is_none()));
             if new == 0 && !(open.is_some() && shell.at_prompt()) {
                 continue;
             }
-            let reading = reading.get_or_insert_with(|| Arc::new(Reading::of(world, cluster)));
+            let reading = reading.get_or_insert_with(|| Arc::new(ClusterSnapshot::capture(world, cluster)));
             self.end(open, world.now(), shell.last_status(), reading);
             let history = shell.history();
             for text in &history[history.len().saturating_sub(new as usize)..] {
@@ -138,16 +138,16 @@ impl Xray {
         }
     }
 
-    fn end(&mut self, line: Option<u64>, at: Time, status: u8, reading: &Arc<Reading>) {
-        if let Some(deed) = line.and_then(|line| self.deeds.get_mut(&line)) {
-            let deed = Arc::make_mut(deed);
-            (deed.ended, deed.status) = (Some(at), Some(status));
-            deed.after = Some(reading.clone());
+    fn end(&mut self, line: Option<u64>, at: Time, status: u8, reading: &Arc<ClusterSnapshot>) {
+        if let Some(traced) = line.and_then(|line| self.traces.get_mut(&line)) {
+            let traced = Arc::make_mut(traced);
+            (traced.ended, traced.status) = (Some(at), Some(status));
+            traced.after = Some(reading.clone());
         }
     }
 
     /// Starts the trace of a command that a shell has read. Lines typed before it were input to the previous command.
-    fn begin(&mut self, terminal: usize, text: &str, at: Time, reading: &Arc<Reading>) -> Option<u64> {
+    fn begin(&mut self, terminal: usize, text: &str, at: Time, reading: &Arc<ClusterSnapshot>) -> Option<u64> {
         let place = self.place(terminal);
         let first = text.lines().next().unwrap_or_default().trim();
         // A single input may contain several lines.
@@ -162,25 +162,25 @@ impl Xray {
             more = more.saturating_sub(typed.lines().count().max(1));
         }
         let before = place.last.replace(line);
-        if let Some(deed) = before.and_then(|before| self.deeds.get_mut(&before)).filter(|_| !others.is_empty()) {
-            let input = while_ran(deed, &others);
-            Arc::make_mut(deed).input.extend(input);
+        if let Some(traced) = before.and_then(|before| self.traces.get_mut(&before)).filter(|_| !others.is_empty()) {
+            let input = while_ran(traced, &others);
+            Arc::make_mut(traced).input.extend(input);
         }
-        self.deeds.insert(line, Arc::new(Deed::new(terminal as u32, text, at, reading.clone())));
-        if self.deeds.len() > MOST_DEEDS {
-            self.deeds.pop_first();
+        self.traces.insert(line, Arc::new(CommandTrace::new(terminal as u32, text, at, reading.clone())));
+        if self.traces.len() > MAX_TRACES {
+            self.traces.pop_first();
         }
-        if let Some(old) = self.deeds.values_mut().rev().nth(MOST_WHOLE).filter(|old| !old.forgotten) {
+        if let Some(old) = self.traces.values_mut().rev().nth(MAX_FULL_TRACES).filter(|old| !old.forgotten) {
             Arc::make_mut(old).forget();
         }
         Some(line)
     }
 
     /// The input lines of a command's programs, including the unmatched lines if it is the terminal's last command.
-    fn input_of(&self, line: u64, deed: &Deed) -> Vec<String> {
-        let place = self.places.get(deed.terminal as usize).filter(|place| place.last == Some(line));
-        let more = place.map(|place| while_ran(deed, &place.typed)).unwrap_or_default();
-        deed.input.iter().cloned().chain(more).collect()
+    fn input_of(&self, line: u64, traced: &CommandTrace) -> Vec<String> {
+        let place = self.places.get(traced.terminal as usize).filter(|place| place.last == Some(line));
+        let more = place.map(|place| while_ran(traced, &place.typed)).unwrap_or_default();
+        traced.input.iter().cloned().chain(more).collect()
     }
 
     /// Records a trace event.
@@ -198,8 +198,8 @@ impl Xray {
             TraceEvent::Exited { pid, .. } => _ = self.programs.remove(pid),
             TraceEvent::Opened { connection, client, server, .. } => {
                 let node = cluster.kafka_server(*server);
-                if let (Some(deed), Some(node)) = (self.programs.get(client).copied(), node) {
-                    self.wires.insert(*connection, Wire { deed, client: *client, node });
+                if let (Some(traced), Some(node)) = (self.programs.get(client).copied(), node) {
+                    self.wires.insert(*connection, TracedConnection { traced, client: *client, node });
                 }
             }
             TraceEvent::Closed { connection, .. } if self.wires.remove(connection).is_some() => {
@@ -207,21 +207,21 @@ impl Xray {
             }
             TraceEvent::Sent { at, connection, from, frame, .. } => {
                 let Some(wire) = self.wires.get(connection).filter(|wire| wire.client == *from) else { return };
-                let Some(deed) = self.deeds.get_mut(&wire.deed).filter(|deed| !deed.forgotten) else { return };
-                let terminal = deed.terminal;
-                let Some((number, id)) = Arc::make_mut(deed).exchanges.ask(*at, wire.node, frame) else { return };
+                let Some(traced) = self.traces.get_mut(&wire.traced).filter(|traced| !traced.forgotten) else { return };
+                let terminal = traced.terminal;
+                let Some((number, id)) = Arc::make_mut(traced).exchanges.ask(*at, wire.node, frame) else { return };
                 self.waiting.insert((*connection, id), number);
                 if number == 0 {
-                    self.marks.push(CommandMark { terminal, line: wire.deed });
+                    self.marks.push(CommandMark { terminal, line: wire.traced });
                 }
             }
             TraceEvent::Delivered { at, connection, from, frame, .. } => {
                 let Some(wire) = self.wires.get(connection).filter(|wire| wire.client != *from) else { return };
                 let id = ottla_wire::peek_correlation_id(frame);
                 let number = id.and_then(|id| self.waiting.remove(&(*connection, id)));
-                let deed = self.deeds.get_mut(&wire.deed).filter(|deed| !deed.forgotten);
-                if let (Some(number), Some(deed)) = (number, deed) {
-                    Arc::make_mut(deed).exchanges.answer(*at, number, frame);
+                let traced = self.traces.get_mut(&wire.traced).filter(|traced| !traced.forgotten);
+                if let (Some(number), Some(traced)) = (number, traced) {
+                    Arc::make_mut(traced).exchanges.answer(*at, number, frame);
                 }
             }
             _ => {}
@@ -230,22 +230,22 @@ impl Xray {
 
     /// Records the text that an editor saved, if any.
     pub(crate) fn edited(&mut self, editor: Pid, text: Option<&str>) {
-        if let Some(deed) = self.programs.get(&editor).and_then(|line| self.deeds.get_mut(line)) {
-            Arc::make_mut(deed).saved = text.map(str::to_owned);
+        if let Some(traced) = self.programs.get(&editor).and_then(|line| self.traces.get_mut(line)) {
+            Arc::make_mut(traced).saved = text.map(str::to_owned);
         }
     }
 
     /// Marks a command whose program sent a request to the lab itself, such as a fault.
     pub(crate) fn asked_lab(&mut self, pid: Pid) {
         let Some(line) = self.programs.get(&pid) else { return };
-        if let Some(deed) = self.deeds.get(line) {
-            self.marks.push(CommandMark { terminal: deed.terminal, line: *line });
+        if let Some(traced) = self.traces.get(line) {
+            self.marks.push(CommandMark { terminal: traced.terminal, line: *line });
         }
     }
 }
 
 /// The lines typed before a command ended or was interrupted. Later ones went to the prompt.
-fn while_ran<'l>(deed: &Deed, typed: impl IntoIterator<Item = &'l (u64, Time, String)>) -> Vec<String> {
-    let typed = typed.into_iter().filter(|(_, at, _)| deed.interrupted.or(deed.ended).is_none_or(|end| *at < end));
+fn while_ran<'l>(traced: &CommandTrace, typed: impl IntoIterator<Item = &'l (u64, Time, String)>) -> Vec<String> {
+    let typed = typed.into_iter().filter(|(_, at, _)| traced.interrupted.or(traced.ended).is_none_or(|end| *at < end));
     typed.map(|(.., text)| text.clone()).collect()
 }

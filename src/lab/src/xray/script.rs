@@ -3,10 +3,10 @@
 //! as commands.
 
 use super::{
-    Deed,
+    CommandTrace,
     addresses::Variables,
-    by_hand,
-    twin::{quoted, words},
+    equivalent::{quoted, words},
+    fault_commands,
 };
 use crate::{Lab, messages::msg, protocol::LabInput};
 use ottla_shell::{
@@ -38,25 +38,27 @@ impl Lab {
     /// through the UI.
     pub fn script(&self, terminal: Option<u32>) -> String {
         let mut script = Script::default();
-        let mut faults = by_hand::pressed(self).filter(|_| terminal.is_none()).peekable();
+        let mut faults = fault_commands::pressed(self).filter(|_| terminal.is_none()).peekable();
         for entry in self.entries() {
             if let LabInput::Upload { path, .. } = &entry.input {
                 script.comment(&msg!(script_upload, path));
             }
         }
         let mut place = None;
-        for (line, deed) in self.xray.deeds.iter().filter(|(_, deed)| terminal.is_none_or(|one| one == deed.terminal)) {
-            while let Some((_, words)) = faults.next_if(|(at, _)| *at <= deed.at) {
+        for (line, traced) in
+            self.xray.traces.iter().filter(|(_, traced)| terminal.is_none_or(|one| one == traced.terminal))
+        {
+            while let Some((_, words)) = faults.next_if(|(at, _)| *at <= traced.at) {
                 script.comment(&words);
             }
-            if terminal.is_none() && place.replace(deed.terminal) != Some(deed.terminal) {
+            if terminal.is_none() && place.replace(traced.terminal) != Some(traced.terminal) {
                 script.body.push('\n');
-                script.comment(&msg!(script_terminal, number = deed.terminal + 1));
+                script.comment(&msg!(script_terminal, number = traced.terminal + 1));
             }
-            let end = deed.ended.unwrap_or(Time::MAX);
-            let others = self.xray.deeds.range(line + 1..).map(|(_, other)| other);
+            let end = traced.ended.unwrap_or(Time::MAX);
+            let others = self.xray.traces.range(line + 1..).map(|(_, other)| other);
             let beside = terminal.is_none() && others.take_while(|other| other.at < end).next().is_some();
-            script.deed(self, deed, &self.xray.input_of(*line, deed), beside);
+            script.add_command(self, traced, &self.xray.input_of(*line, traced), beside);
         }
         faults.for_each(|(_, words)| script.comment(&words));
         script.finish()
@@ -70,11 +72,11 @@ impl Script {
 
     /// Appends one command. `input` are the lines that its programs read, and `beside` is whether other commands were
     /// typed while it ran.
-    fn deed(&mut self, lab: &Lab, deed: &Deed, input: &[String], beside: bool) {
-        let Ok(list) = parse(&deed.text) else {
-            return self.comment(&msg!(script_syntax_error, command = deed.text));
+    fn add_command(&mut self, lab: &Lab, traced: &CommandTrace, input: &[String], beside: bool) {
+        let Ok(list) = parse(&traced.text) else {
+            return self.comment(&msg!(script_syntax_error, command = traced.text));
         };
-        let called = called(&deed.text);
+        let called = called(&traced.text);
         let is_app = |name: &&String| is_kind(name, CommandKind::App);
         if let [name] = called.as_slice()
             && AT_PROMPT.contains(&name.as_str())
@@ -82,26 +84,26 @@ impl Script {
             return;
         }
         if called.iter().any(|name| EDITORS.contains(&name.as_str())) {
-            return self.edited(deed);
+            return self.edited(traced);
         }
         if called.iter().any(|name| name == "fault") {
-            let words =
-                by_hand::typed(lab, &deed.text).unwrap_or_else(|| msg!(script_manual_fault, command = deed.text));
+            let words = fault_commands::typed(lab, &traced.text)
+                .unwrap_or_else(|| msg!(script_manual_fault, command = traced.text));
             return self.comment(&words);
         }
         if let Some(name) = called.iter().find(|name| is_app(name)) {
-            return self.comment(&msg!(script_sample_application, name, command = deed.text));
+            return self.comment(&msg!(script_sample_application, name, command = traced.text));
         }
-        let text = self.variables.put_into(lab, &whole(&deed.text));
+        let text = self.variables.put_into(lab, &whole(&traced.text));
         let is_simple = is_simple(&list) && !text.contains(['\n', '#', '<']);
         if !input.is_empty() {
             let head = if is_simple { text } else { format!("{{\n{text}\n}}") };
             return self.fed(&head, &format!("{}\n", input.join("\n")));
         }
-        let unfinished = deed.interrupted.is_some() || deed.ended.is_none();
+        let unfinished = traced.interrupted.is_some() || traced.ended.is_none();
         let text = if unfinished {
-            let end = deed.ended.unwrap_or_else(|| lab.now());
-            let seconds = (end.as_millis().saturating_sub(deed.at.as_millis()) / 1000).max(SHORTEST_S);
+            let end = traced.ended.unwrap_or_else(|| lab.now());
+            let seconds = (end.as_millis().saturating_sub(traced.at.as_millis()) / 1000).max(SHORTEST_S);
             let is_program = is_simple && !called.iter().any(|name| is_kind(name, CommandKind::Builtin));
             self.exports |= !is_program;
             let command = if is_program { text } else { format!("bash -c {}", quoted(&text)) };
@@ -125,13 +127,13 @@ impl Script {
     }
 
     /// Appends a command that writes the file that an editor saved.
-    fn edited(&mut self, deed: &Deed) {
-        let words = words(&deed.text).unwrap_or_default();
+    fn edited(&mut self, traced: &CommandTrace) {
+        let words = words(&traced.text).unwrap_or_default();
         let file = words.iter().skip(1).find(|word| !word.starts_with(['-', '+']));
-        match (file, &deed.saved) {
+        match (file, &traced.saved) {
             (Some(file), Some(text)) if text.ends_with('\n') => self.fed(&format!("cat > {}", quoted(file)), text),
             (Some(file), Some(text)) => _ = writeln!(self.body, "printf %s {} > {}", quoted(text), quoted(file)),
-            _ => self.comment(&deed.text),
+            _ => self.comment(&traced.text),
         }
     }
 

@@ -50,7 +50,7 @@ impl AddressPredicate {
                 let other = |(port, command): (u16, &Command)| {
                     let broker = |id: &i32| facts.view.brokers.iter().any(|b| b.id == *id && b.port != port);
                     let read = facts.activity.reads().iter().any(|r| r.pid == command.pid && r.topic == *topic);
-                    read && facts.activity.dealings().answered(command.pid).any(|id| broker(&id))
+                    read && facts.activity.client_history().answered(command.pid).any(|id| broker(&id))
                 };
                 done_if(facts.alone().any(other), || msg!(goal_bootstrap_same_broker, topic))
             }
@@ -89,7 +89,7 @@ fn ports(command: &Command) -> Vec<u16> {
 
 impl Facts<'_> {
     fn was_answered(&self, command: &Command) -> bool {
-        self.activity.dealings().answered(command.pid).next().is_some()
+        self.activity.client_history().answered(command.pid).next().is_some()
     }
 
     /// The commands that had a single bootstrap address and got a response.

@@ -3,7 +3,7 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
-use ottla_lab::{Generation, Hold};
+use ottla_lab::{AssignmentSpan, Generation};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -186,7 +186,7 @@ impl Facts<'_> {
     fn assignment_of(&self, group: &str, members: usize) -> Option<(Time, Assignment, Assignment)> {
         let holds = self.holds(group);
         let at = |moment: Time| -> Assignment {
-            let then = |hold: &&&Hold| hold.from <= moment && hold.to.is_none_or(|to| to > moment);
+            let then = |hold: &&&AssignmentSpan| hold.from <= moment && hold.to.is_none_or(|to| to > moment);
             holds.iter().filter(then).map(|hold| ((hold.topic.clone(), hold.partition), hold.pid)).collect()
         };
         let moments: BTreeSet<Time> = holds.iter().map(|hold| hold.from).collect();

@@ -224,7 +224,7 @@ impl Facts<'_> {
     }
 
     fn create_failed_while_flowing(&self) -> Verdict {
-        let failed = self.activity.dealings().creations().iter().filter_map(|creation| {
+        let failed = self.activity.client_history().creations().iter().filter_map(|creation| {
             let command = self.activity.commands().iter().find(|c| c.pid == creation.pid)?;
             let (ended, code) = command.ended?;
             (code != 0 && creation.answered.is_none()).then_some((creation.at, ended))

@@ -3,7 +3,7 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
-use ottla_lab::{RetiredBy, protocol::ReplicaStrip};
+use ottla_lab::{SegmentDeletionReason, protocol::ReplicaStrip};
 use serde::Deserialize;
 
 /// A predicate about logs.
@@ -108,8 +108,8 @@ impl Facts<'_> {
 
     fn start_moved_by_retention(&self, topic: &str, by: Retention) -> Verdict {
         let by = match by {
-            Retention::Time => RetiredBy::Time,
-            Retention::Size => RetiredBy::Size,
+            Retention::Time => SegmentDeletionReason::Time,
+            Retention::Size => SegmentDeletionReason::Size,
         };
         let mut missing = no_topic(topic);
         for log in self.leaders(topic) {

@@ -3,7 +3,7 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
-use ottla_lab::{Hold, MemberDeed, MemberStep};
+use ottla_lab::{AssignmentSpan, MemberEvent, MemberStep};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -97,7 +97,7 @@ impl MembershipPredicate {
             MembershipPredicate::TakenOverAfterSession { group } => facts.taken_over_after_session(group),
             MembershipPredicate::TakenOverAtOnce { group } => facts.taken_over_at_once(group),
             MembershipPredicate::LeftByItself { group } => {
-                let left = facts.member_steps(group).filter(|step| step.what == MemberDeed::Left);
+                let left = facts.member_steps(group).filter(|step| step.what == MemberEvent::Left);
                 let went_on = |step: &MemberStep| {
                     let limit = step.at.plus_millis(ENDING_MS);
                     facts.lab.now() > limit && facts.ended(step.pid).is_none_or(|(at, _)| at > limit)
@@ -106,7 +106,7 @@ impl MembershipPredicate {
             }
             MembershipPredicate::RestartedWithoutRebalance { group } => facts.restarted(group),
             MembershipPredicate::TwinFenced { group } => {
-                let fenced = MemberDeed::Refused("FENCED_INSTANCE_ID".to_owned());
+                let fenced = MemberEvent::Refused("FENCED_INSTANCE_ID".to_owned());
                 done_if(facts.member_steps(group).any(|step| step.what == fenced), || {
                     msg!(goal_no_member_fenced, group)
                 })
@@ -117,8 +117,8 @@ impl MembershipPredicate {
 
 /// The move of a partition from one member to another.
 struct Move<'a> {
-    from: &'a Hold,
-    to: &'a Hold,
+    from: &'a AssignmentSpan,
+    to: &'a AssignmentSpan,
 }
 
 impl<'a> Facts<'a> {
@@ -129,7 +129,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The ownership periods of a group's partitions.
-    pub(super) fn holds(&self, group: &str) -> Vec<&'a Hold> {
+    pub(super) fn holds(&self, group: &str) -> Vec<&'a AssignmentSpan> {
         self.activity.members().holds().iter().filter(|hold| hold.group == group).collect()
     }
 
@@ -138,10 +138,10 @@ impl<'a> Facts<'a> {
         self.activity.commands().iter().rev().find(|command| command.pid == pid)?.ended
     }
 
-    fn handovers(&self, holds: &[&'a Hold]) -> Vec<Move<'a>> {
+    fn handovers(&self, holds: &[&'a AssignmentSpan]) -> Vec<Move<'a>> {
         let mut all = Vec::new();
         for (n, to) in holds.iter().enumerate() {
-            let same = |hold: &&&Hold| (&hold.topic, hold.partition) == (&to.topic, to.partition);
+            let same = |hold: &&&AssignmentSpan| (&hold.topic, hold.partition) == (&to.topic, to.partition);
             if let Some(from) = holds[..n].iter().rev().find(same).filter(|from| from.pid != to.pid) {
                 all.push(Move { from, to });
             }
@@ -173,7 +173,7 @@ impl<'a> Facts<'a> {
             let mut busy_until = spans[0].1;
             for (from, to) in spans.iter().copied() {
                 let left = |step: &MemberStep| {
-                    step.pid == *pid && step.what == MemberDeed::Left && (busy_until..=from).contains(&step.at)
+                    step.pid == *pid && step.what == MemberEvent::Left && (busy_until..=from).contains(&step.at)
                 };
                 if from > busy_until && !self.member_steps(group).any(left) {
                     longest = longest.max(Some(from.as_millis() - busy_until.as_millis()));
@@ -214,9 +214,9 @@ impl<'a> Facts<'a> {
 
     fn taken_over_after_session(&self, group: &str) -> Verdict {
         let mut missing = msg!(goal_no_member_killed, group);
-        for step in self.member_steps(group).filter(|step| step.what == MemberDeed::Ended(KILLED)) {
-            let session_ms = self.activity.members().of(step.pid).map_or(0, |member| member.session_timeout_ms);
-            let had = |hold: &&Hold| hold.pid == step.pid && hold.to == Some(step.at);
+        for step in self.member_steps(group).filter(|step| step.what == MemberEvent::Ended(KILLED)) {
+            let session_ms = self.activity.members().get(step.pid).map_or(0, |member| member.session_timeout_ms);
+            let had = |hold: &&AssignmentSpan| hold.pid == step.pid && hold.to == Some(step.at);
             if session_ms == 0 || !self.holds(group).iter().any(had) {
                 continue;
             }
@@ -235,7 +235,7 @@ impl<'a> Facts<'a> {
 
     fn taken_over_at_once(&self, group: &str) -> Verdict {
         let mut missing = msg!(goal_no_clean_leave, group);
-        for step in self.member_steps(group).filter(|step| step.what == MemberDeed::Left) {
+        for step in self.member_steps(group).filter(|step| step.what == MemberEvent::Left) {
             let ended = self.ended(step.pid).is_some_and(|(at, _)| at <= step.at.plus_millis(ENDING_MS));
             match self.taken_over(group, step.pid, step.at).filter(|_| ended) {
                 Some(taken) if taken <= step.at.plus_millis(HEARTBEAT_MS) => return Verdict::Done,
@@ -251,14 +251,14 @@ impl<'a> Facts<'a> {
         let mut came_back = None;
         for step in self.member_steps(group) {
             match &step.what {
-                MemberDeed::Joined { generation, instance: Some(instance) } => {
+                MemberEvent::Joined { generation, instance: Some(instance) } => {
                     if ended.contains(&(instance.as_str(), *generation)) {
                         return Verdict::Done;
                     }
                     came_back = came_back.or(ended.iter().find(|(name, _)| name == instance).map(|_| instance));
                     last.insert(step.pid, (instance, *generation));
                 }
-                MemberDeed::Ended(_) => ended.extend(last.remove(&step.pid)),
+                MemberEvent::Ended(_) => ended.extend(last.remove(&step.pid)),
                 _ => {}
             }
         }

@@ -71,7 +71,7 @@ impl PlacementPredicate {
         match self {
             PlacementPredicate::Placed { topic, replicas } => facts.placed(topic, replicas),
             PlacementPredicate::CreateRefused { error } => {
-                let mut refusals = facts.activity.dealings().refusals().iter();
+                let mut refusals = facts.activity.client_history().refusals().iter();
                 let refused = refusals.any(|r| r.api == "CreateTopics" && r.error == *error);
                 done_if(refused, || msg!(goal_create_not_rejected, error))
             }

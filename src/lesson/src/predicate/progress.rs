@@ -3,7 +3,7 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
-use ottla_lab::{MemberDeed, protocol::GroupRow};
+use ottla_lab::{MemberEvent, protocol::GroupRow};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -144,7 +144,7 @@ impl ProgressPredicate {
             ProgressPredicate::BeganByPolicy { topic, policy } => {
                 let mut steps = facts.activity.members().steps().iter();
                 let asked = steps.any(|step| match &step.what {
-                    MemberDeed::Reset { topic: of, timestamp_ms, .. } => of == topic && policy.asks_for(*timestamp_ms),
+                    MemberEvent::Reset { topic: of, timestamp_ms, .. } => of == topic && policy.asks_for(*timestamp_ms),
                     _ => false,
                 });
                 done_if(asked, || msg!(goal_reset_policy_unused, topic, policy = policy.name()))
@@ -152,7 +152,7 @@ impl ProgressPredicate {
             ProgressPredicate::RefusedToGuess { topic } => facts.refused_to_guess(topic),
             ProgressPredicate::AskedOutOfRange { topic } => {
                 let mut steps = facts.activity.members().steps().iter();
-                let asked = steps.any(|step| matches!(&step.what, MemberDeed::OutOfRange(of, _) if of == topic));
+                let asked = steps.any(|step| matches!(&step.what, MemberEvent::OutOfRange(of, _) if of == topic));
                 done_if(asked, || msg!(goal_no_out_of_range, topic))
             }
             ProgressPredicate::CaughtUpByMoreMembers { group, from } => facts.caught_up(group, i64::from(*from)),
@@ -183,19 +183,19 @@ impl ProgressPredicate {
 
 impl Facts<'_> {
     fn group_of(&self, pid: Pid) -> Option<&str> {
-        self.activity.members().of(pid).map(|member| member.group.as_str())
+        self.activity.members().get(pid).map(|member| member.group.as_str())
     }
 
     /// When a process first joined a group.
     fn joined_at(&self, pid: Pid) -> Option<Time> {
         let mut steps = self.activity.members().steps().iter();
-        steps.find(|step| step.pid == pid && matches!(step.what, MemberDeed::Joined { .. })).map(|step| step.at)
+        steps.find(|step| step.pid == pid && matches!(step.what, MemberEvent::Joined { .. })).map(|step| step.at)
     }
 
     /// The group's last commit for a partition up to `at`: the committing process and the offset.
     fn committed_before(&self, group: &str, place: (&str, i32), at: Time) -> Option<(Pid, i64)> {
         let commits = self.member_steps(group).filter(|step| step.at <= at).filter_map(|step| match &step.what {
-            MemberDeed::Committed(topic, partition, offset) if (topic.as_str(), *partition) == place => {
+            MemberEvent::Committed(topic, partition, offset) if (topic.as_str(), *partition) == place => {
                 Some((step.pid, *offset))
             }
             _ => None,
@@ -204,7 +204,7 @@ impl Facts<'_> {
     }
 
     fn resumed(&self, group: &str) -> Verdict {
-        let mut missing = match self.member_steps(group).any(|step| matches!(step.what, MemberDeed::Committed(..))) {
+        let mut missing = match self.member_steps(group).any(|step| matches!(step.what, MemberEvent::Committed(..))) {
             true => msg!(goal_not_resumed, group),
             false => msg!(goal_no_commit, group),
         };
@@ -228,8 +228,8 @@ impl Facts<'_> {
             let steps = || self.activity.members().steps().iter().filter(|step| step.pid == command.pid);
             words.contains(&topic)
                 && matches!(command.ended, Some((_, ..128)))
-                && steps().any(|step| matches!(step.what, MemberDeed::Joined { .. }))
-                && !steps().any(|step| matches!(step.what, MemberDeed::Reset { .. }))
+                && steps().any(|step| matches!(step.what, MemberEvent::Joined { .. }))
+                && !steps().any(|step| matches!(step.what, MemberEvent::Reset { .. }))
                 && !self.activity.members().fetching().contains_key(&command.pid)
         });
         done_if(refused, || msg!(goal_no_missing_offset_error, topic))
@@ -275,17 +275,17 @@ impl Facts<'_> {
             let active =
                 self.holds(group).iter().any(|hold| hold.from <= run.at && hold.to.is_none_or(|to| to > run.at));
             let did =
-                |pid| self.member_steps(group).any(|s| s.pid == pid && matches!(s.what, MemberDeed::Committed(..)));
+                |pid| self.member_steps(group).any(|s| s.pid == pid && matches!(s.what, MemberEvent::Committed(..)));
             active && run.ended.is_some() && !did(run.pid)
         });
         done_if(refused, || msg!(goal_reset_not_tried, group))
     }
 
     fn reset_and_read(&self, group: &str, place: (&str, i32), offset: i64) -> Verdict {
-        let resets = self.member_steps(group).filter(|step| self.activity.members().of(step.pid).is_none());
+        let resets = self.member_steps(group).filter(|step| self.activity.members().get(step.pid).is_none());
         let resets: Vec<(Time, i64)> = resets
             .filter_map(|step| match &step.what {
-                MemberDeed::Committed(topic, n, offset) if (topic.as_str(), *n) == place => Some((step.at, *offset)),
+                MemberEvent::Committed(topic, n, offset) if (topic.as_str(), *n) == place => Some((step.at, *offset)),
                 _ => None,
             })
             .collect();

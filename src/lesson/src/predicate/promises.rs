@@ -3,7 +3,7 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
-use ottla_lab::HandedOver;
+use ottla_lab::FailoverBatch;
 use ottla_world::{Fault, Signal};
 use serde::Deserialize;
 
@@ -108,7 +108,7 @@ impl PromisePredicate {
 
 impl Facts<'_> {
     fn kept_through_failover(&self, topic: &str) -> u64 {
-        let died_meanwhile = |batch: &HandedOver| {
+        let died_meanwhile = |batch: &FailoverBatch| {
             self.activity.node_faults().iter().any(|fault| {
                 let ends = matches!(fault.fault, Fault::Signal { signal: Signal::Kill, .. } | Fault::PowerCut { .. });
                 ends && fault.node == batch.first_asked && (batch.asked_at..=batch.told_at).contains(&fault.at)

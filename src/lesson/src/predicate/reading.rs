@@ -3,7 +3,7 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
-use ottla_lab::RecordSeen;
+use ottla_lab::ObservedRecord;
 use ottla_world::Pid;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -137,7 +137,7 @@ impl ReadingPredicate {
 
 impl<'a> Facts<'a> {
     /// The records of a topic that were delivered to consumers, in order.
-    pub(super) fn handed(&self, topic: &str) -> impl Iterator<Item = &'a RecordSeen> {
+    pub(super) fn handed(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
         let topic = topic.to_owned();
         self.activity.story().handed().iter().filter(move |r| r.topic == topic)
     }
@@ -147,7 +147,7 @@ impl<'a> Facts<'a> {
         let began = self.activity.story().began().iter().filter(|((_, t, _), _)| t == topic);
         let mut last = None;
         for ((pid, _, partition), offset) in began {
-            let handed = |r: &RecordSeen| r.pid == *pid && r.partition == *partition && r.offset == *offset;
+            let handed = |r: &ObservedRecord| r.pid == *pid && r.partition == *partition && r.offset == *offset;
             if meant(*partition, *offset) && self.handed(topic).any(handed) {
                 return Verdict::Done;
             }
@@ -162,12 +162,12 @@ impl<'a> Facts<'a> {
     }
 
     fn append_time_read(&self, topic: &str, off_by_ms: i64) -> Verdict {
-        let stamped: Vec<&RecordSeen> = self.handed(topic).filter(|r| r.append_time).collect();
-        let own_time = |r: &RecordSeen| {
+        let stamped: Vec<&ObservedRecord> = self.handed(topic).filter(|r| r.append_time).collect();
+        let own_time = |r: &ObservedRecord| {
             let mut written = self.written_since_created(topic);
             written.find(|w| w.partition == r.partition && w.offset == r.offset).map(|w| w.timestamp_ms)
         };
-        let off = |r: &&RecordSeen| own_time(r).map_or(0, |own| (r.timestamp_ms - own).abs());
+        let off = |r: &&ObservedRecord| own_time(r).map_or(0, |own| (r.timestamp_ms - own).abs());
         let most = stamped.iter().map(off).max();
         done_if(most.is_some_and(|most| most >= off_by_ms), || match most {
             _ if self.handed(topic).next().is_none() => msg!(goal_topic_not_read, topic),
@@ -176,8 +176,8 @@ impl<'a> Facts<'a> {
         })
     }
 
-    fn by_consumer(&self, topic: &str) -> BTreeMap<Pid, Vec<&'a RecordSeen>> {
-        let mut all: BTreeMap<Pid, Vec<&RecordSeen>> = BTreeMap::new();
+    fn by_consumer(&self, topic: &str) -> BTreeMap<Pid, Vec<&'a ObservedRecord>> {
+        let mut all: BTreeMap<Pid, Vec<&ObservedRecord>> = BTreeMap::new();
         for record in self.handed(topic) {
             all.entry(record.pid).or_default().push(record);
         }
@@ -187,7 +187,7 @@ impl<'a> Facts<'a> {
 
     fn read_in_another_order(&self, topic: &str) -> Verdict {
         let consumers = self.by_consumer(topic);
-        let disorder = |records: &Vec<&RecordSeen>| {
+        let disorder = |records: &Vec<&ObservedRecord>| {
             let mut newest = i64::MIN;
             records.iter().any(|r| {
                 let earlier = r.timestamp_ms < newest;

@@ -3,7 +3,7 @@
 
 use super::{Verdict, comma_separated, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
-use ottla_lab::{Acknowledged, Waited};
+use ottla_lab::{Acknowledged, EmptyFetch};
 use ottla_world::{Fault, Signal, Time};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -262,11 +262,11 @@ impl Facts<'_> {
 
     /// The partition, high watermark and consumer of each empty fetch for a record that was already in the leader's
     /// log.
-    fn waits(&self, topic: &str) -> Vec<(i32, i64, &Waited)> {
-        let places = self.activity.dealings().waits().iter().filter(|((t, _), _)| t == topic);
+    fn waits(&self, topic: &str) -> Vec<(i32, i64, &EmptyFetch)> {
+        let places = self.activity.client_history().waits().iter().filter(|((t, _), _)| t == topic);
         let all =
             places.flat_map(|(place, waits)| waits.iter().map(move |(high_watermark, w)| (place, *high_watermark, w)));
-        let was_there = |place: &(String, i32), high_watermark: i64, waited: &Waited| {
+        let was_there = |place: &(String, i32), high_watermark: i64, waited: &EmptyFetch| {
             let batches = self.activity.acknowledged().get(place);
             batches
                 .into_iter()
@@ -279,7 +279,7 @@ impl Facts<'_> {
     fn read_after_waiting(&self, topic: &str) -> Verdict {
         let waits = self.waits(topic);
         // Any read must have come after the wait, because the record was above the high watermark until then.
-        let read = |&(partition, offset, _): &(i32, i64, &Waited)| {
+        let read = |&(partition, offset, _): &(i32, i64, &EmptyFetch)| {
             let mut reads = self.activity.reads().iter();
             reads.any(|r| (r.partition, r.offset) == (partition, offset) && r.topic == topic)
         };
@@ -292,7 +292,7 @@ impl Facts<'_> {
     }
 
     fn refused_at(&self, topic: &str, error: &str) -> Option<Time> {
-        let mut refusals = self.activity.dealings().refusals().iter();
+        let mut refusals = self.activity.client_history().refusals().iter();
         refusals.find(|r| r.api == "Produce" && r.topic == topic && r.error == error).map(|r| r.at)
     }
 

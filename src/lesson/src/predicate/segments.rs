@@ -2,7 +2,7 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
-use ottla_lab::{LogRecord, RecordSeen};
+use ottla_lab::{LogRecord, ObservedRecord};
 use ottla_world::Time;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -86,7 +86,7 @@ impl Log {
     }
 
     /// Whether compaction removed the record, as opposed to the log start offset passing it.
-    fn lacks(&self, record: &RecordSeen) -> bool {
+    fn lacks(&self, record: &ObservedRecord) -> bool {
         record.offset >= self.start && record.offset < self.active && !self.holds(record.offset)
     }
 
@@ -113,7 +113,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The records acknowledged since the newest topic of this name was created.
-    pub(super) fn written_since_created(&self, topic: &str) -> impl Iterator<Item = &'a RecordSeen> {
+    pub(super) fn written_since_created(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
         let (topic, created) = (topic.to_owned(), self.created_at(topic));
         self.activity.story().written().iter().filter(move |r| r.topic == topic && r.at >= created)
     }

@@ -116,7 +116,7 @@ impl Facts<'_> {
 
     fn made_by_writing(&self) -> u64 {
         let asked = |topic: &str| {
-            let mut creations = self.activity.dealings().creations().iter();
+            let mut creations = self.activity.client_history().creations().iter();
             creations.any(|creation| creation.topics.iter().any(|name| name == topic))
         };
         let written = self.activity.acknowledged().keys().map(|(topic, _)| topic.as_str());
@@ -126,7 +126,7 @@ impl Facts<'_> {
 
     fn asked_in_vain(&self) -> bool {
         let ended = |pid| self.activity.commands().iter().any(|command| command.pid == pid && command.ended.is_some());
-        let mut asked = self.activity.dealings().unknown().iter();
+        let mut asked = self.activity.client_history().unknown().iter();
         asked.any(|(pid, topics)| ended(*pid) && topics.iter().any(|topic| self.topic(topic).is_none()))
     }
 

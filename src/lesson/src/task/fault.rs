@@ -2,14 +2,14 @@
 
 use super::{Attempts, Judgement, met, open};
 use ottla_lab::{
-    Action, FaultOrder, InjectedFault, Lab, Whom,
+    Action, FaultCommand, FaultTarget, InjectedFault, Lab,
     protocol::{LabInput, LinkAction, NodeAction},
 };
 use ottla_view::Mistake;
 use std::mem::discriminant;
 
-pub(super) fn judge(orders: &[FaultOrder], attempts: Attempts<'_>) -> Judgement {
-    let wanted: Vec<FaultOrder> = orders.iter().flat_map(each_direction).collect();
+pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgement {
+    let wanted: Vec<FaultCommand> = orders.iter().flat_map(each_direction).collect();
     let faults = attempts.actions().filter_map(|(id, action)| match action {
         Action::Fault(fault) => Some((id, fault)),
         _ => None,
@@ -26,10 +26,10 @@ pub(super) fn judge(orders: &[FaultOrder], attempts: Attempts<'_>) -> Judgement 
     open(last.filter(|(_, fault)| is_wrong(fault)).map(|_| Mistake::WrongFault))
 }
 
-fn each_direction(order: &FaultOrder) -> Vec<FaultOrder> {
+fn each_direction(order: &FaultCommand) -> Vec<FaultCommand> {
     match *order {
-        FaultOrder::Link { from, to, action, both: true } => {
-            [(from, to), (to, from)].map(|(from, to)| FaultOrder::Link { from, to, action, both: false }).into()
+        FaultCommand::Link { from, to, action, both: true } => {
+            [(from, to), (to, from)].map(|(from, to)| FaultCommand::Link { from, to, action, both: false }).into()
         }
         _ => vec![order.clone()],
     }
@@ -45,22 +45,22 @@ fn heals(input: &LabInput) -> bool {
     )
 }
 
-fn fulfils(lab: &Lab, fault: &InjectedFault, order: &FaultOrder) -> bool {
+fn fulfils(lab: &Lab, fault: &InjectedFault, order: &FaultCommand) -> bool {
     match (order, &fault.input) {
-        (FaultOrder::HealAll, input) => *input == LabInput::HealAll || (heals(input) && !lab.has_faults()),
-        (FaultOrder::Link { action: LinkAction::Heal, .. }, LabInput::HealAll) => true,
+        (FaultCommand::HealAll, input) => *input == LabInput::HealAll || (heals(input) && !lab.has_faults()),
+        (FaultCommand::Link { action: LinkAction::Heal, .. }, LabInput::HealAll) => true,
         // A link that was cut in one direction needs healing only in that one.
-        (FaultOrder::Link { from, to, action: LinkAction::Heal, .. }, LabInput::Link { from: a, to: b, .. }) => {
+        (FaultCommand::Link { from, to, action: LinkAction::Heal, .. }, LabInput::Link { from: a, to: b, .. }) => {
             heals(&fault.input) && [(a, b), (b, a)].contains(&(from, to)) && !lab.has_link_fault(*from, *to)
         }
-        (FaultOrder::Link { from, to, action, .. }, LabInput::Link { from: a, to: b, action: done }) => {
+        (FaultCommand::Link { from, to, action, .. }, LabInput::Link { from: a, to: b, action: done }) => {
             (from, to) == (a, b) && discriminant(action) == discriminant(done)
         }
-        (FaultOrder::Node(whom, action), LabInput::Node { node, action: done }) => {
+        (FaultCommand::Node(whom, action), LabInput::Node { node, action: done }) => {
             let is_target = match whom {
-                Whom::Node(id) => id == node,
-                Whom::Controller => fault.was_controller,
-                Whom::LeaderOf(topic, partition) => fault.led.contains(&(topic.clone(), *partition)),
+                FaultTarget::Node(id) => id == node,
+                FaultTarget::Controller => fault.was_controller,
+                FaultTarget::LeaderOf(topic, partition) => fault.led.contains(&(topic.clone(), *partition)),
             };
             let is_action = match (action, done) {
                 (NodeAction::Kill, NodeAction::PowerCut) => true,

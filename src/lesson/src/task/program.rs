@@ -231,7 +231,7 @@ fn has_failed_to_produce(lab: &Lab, run: &ProgramRun) -> bool {
 /// The error with which a run ended by itself.
 pub(super) fn failure(lab: &Lab, run: &ProgramRun) -> Option<Mistake> {
     let (_, status @ 1..128) = run.exit? else { return None };
-    let refusal = lab.activity().dealings().refusals().iter().rev().find(|refusal| refusal.pid == run.pid);
+    let refusal = lab.activity().client_history().refusals().iter().rev().find(|refusal| refusal.pid == run.pid);
     Some(Mistake::Failed { terminal: run.terminal, status, error: refusal.map(|refusal| refusal.error.clone()) })
 }
 

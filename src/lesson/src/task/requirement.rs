@@ -8,7 +8,7 @@ use super::{
     script::{Call, calls},
     signal::SignalRequirement,
 };
-use ottla_lab::{Action, FaultOrder};
+use ottla_lab::{Action, FaultCommand};
 use ottla_prose::TaskCheck;
 use ottla_view::Mistake;
 
@@ -24,7 +24,7 @@ pub(crate) enum Requirement {
     /// A Kafka tool or an application runs with certain arguments.
     Program(Box<ProgramRequirement>),
     /// Faults are injected or healed.
-    Faults(Vec<FaultOrder>),
+    Faults(Vec<FaultCommand>),
     /// A process gets a signal.
     Signal(SignalRequirement),
     /// A running program reads a line.
@@ -42,8 +42,8 @@ pub(super) fn derive(command: &str, shown: Option<&str>, check: &TaskCheck) -> V
     for call in &calls {
         let (program, text) = (call.program(), call.text());
         let words: Vec<&str> = text.split_whitespace().skip(1).collect();
-        if let ("fault", Ok(order)) = (&*program, FaultOrder::parse(&words))
-            && !matches!(order, FaultOrder::List | FaultOrder::Help)
+        if let ("fault", Ok(order)) = (&*program, FaultCommand::parse(&words))
+            && !matches!(order, FaultCommand::List | FaultCommand::Help)
         {
             match requirements.last_mut() {
                 Some(Requirement::Faults(orders)) => orders.push(order),

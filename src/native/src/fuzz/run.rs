@@ -3,7 +3,7 @@
 
 use super::lines::{Case, Key};
 use ottla_lab::{
-    FaultOrder, Lab, LabConfig,
+    FaultCommand, Lab, LabConfig,
     protocol::{LabInput, TerminalStream},
 };
 use ottla_shell::{ShellOptions, shell_process};
@@ -61,7 +61,7 @@ impl Bench {
         // The words of `fault` are read by the lab, which is not there.
         if script.contains("fault") {
             let words: Vec<&str> = script.split_whitespace().skip_while(|word| *word != "fault").skip(1).collect();
-            drop(FaultOrder::parse(&words));
+            drop(FaultCommand::parse(&words));
         }
         let mut world = self.world.clone();
         let [out, err] = [world.new_capture(), world.new_capture()];

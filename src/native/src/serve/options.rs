@@ -47,7 +47,7 @@ impl Options {
     /// # Errors
     /// Out of bounds.
     pub fn fresh(&self, seed: u64, start_ms: i64) -> Result<LabConfig, String> {
-        self.apply(LabConfig { seed, start_ms, ..LabConfig::of(self.version.unwrap_or_default()) })
+        self.apply(LabConfig { seed, start_ms, ..LabConfig::for_version(self.version.unwrap_or_default()) })
     }
 
     /// An earlier run's lab, with what is asked for now.

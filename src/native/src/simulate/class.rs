@@ -45,7 +45,7 @@ pub(super) fn config(class: u64) -> LabConfig {
         // The shortest that ZooKeeper grants.
         settings.insert("zookeeper.session.timeout.ms".to_owned(), "6000".to_owned());
     }
-    LabConfig { brokers, controllers, seed: class, settings, ..LabConfig::of(version()) }
+    LabConfig { brokers, controllers, seed: class, settings, ..LabConfig::for_version(version()) }
 }
 
 /// Time-outs short enough for elections and fencing within seconds.

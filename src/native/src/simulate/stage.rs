@@ -75,7 +75,7 @@ impl<'a> Stage<'a> {
     pub(super) fn explain(&self) {
         let Some(tail) = self.tail else { return };
         let mut told = Vec::new();
-        for trouble in self.lab.troubles() {
+        for trouble in self.lab.symptoms() {
             let Some(why) = self.lab.why(&trouble) else { continue };
             // Partitions whose copies stand on the same brokers have the same troubles.
             let root = why.chain.last().map(|cause| cause.event.id);

@@ -28,7 +28,7 @@ pub(super) fn startup(why: &str) -> String {
 
 /// The log of one server.
 #[derive(Clone, Debug)]
-pub(super) struct Said {
+pub(super) struct ServerLog {
     id: i32,
     version: KafkaVersion,
     started: bool,
@@ -43,9 +43,9 @@ pub(super) fn line(wall_ms: i64, level: &str, text: &str, logger: &str) -> Strin
     format!("[{}] {level} {text} ({logger})\n", DateTime::from_millis(wall_ms).log4j())
 }
 
-impl Said {
-    pub(super) fn new(id: i32, version: KafkaVersion) -> Said {
-        Said { id, version, started: false, failed: false, rejected_fetches: 0 }
+impl ServerLog {
+    pub(super) fn new(id: i32, version: KafkaVersion) -> ServerLog {
+        ServerLog { id, version, started: false, failed: false, rejected_fetches: 0 }
     }
 
     /// Prints these lines in ZooKeeper mode, and returns whether that mode applies.
@@ -184,7 +184,7 @@ impl Said {
         self.started(cx);
     }
 
-    pub(super) fn told_to_stop(&self, cx: &mut Context<'_>, signal: Signal) {
+    pub(super) fn shutdown_requested(&self, cx: &mut Context<'_>, signal: Signal) {
         let name = match signal {
             Signal::Interrupt => "SIGINT",
             Signal::HangUp => "SIGHUP",

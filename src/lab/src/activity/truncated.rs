@@ -8,11 +8,11 @@ use std::{collections::VecDeque, sync::Arc};
 /// How long truncated batches are shown, in milliseconds.
 const SHOWN_MS: u64 = 3000;
 /// The maximum number of truncations to store.
-const MOST: usize = 200;
+const MAX_TAILS: usize = 200;
 
 /// The truncated tail of a log.
 #[derive(Clone, Debug)]
-struct Thrown {
+struct TruncatedTail {
     at: Time,
     node: i32,
     /// The partition's name, such as `orders-0`.
@@ -22,13 +22,13 @@ struct Thrown {
 
 /// The recent truncations. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ThrownAway {
+pub(super) struct TruncatedTails {
     /// The bytes removed from log files at this instant. The broker's next note gives the reason.
     cuts: (Time, Vec<(HostId, Arc<str>, Bytes)>),
-    all: Arc<VecDeque<Thrown>>,
+    all: Arc<VecDeque<TruncatedTail>>,
 }
 
-impl ThrownAway {
+impl TruncatedTails {
     /// Records that a file was truncated.
     pub(super) fn cut(&mut self, at: Time, host: HostId, path: &Arc<str>, data: &Bytes) {
         if self.cuts.0 != at {
@@ -51,13 +51,13 @@ impl ThrownAway {
         batches.sort_by_key(|batch| batch.header.base_offset);
         let all = Arc::make_mut(&mut self.all);
         all.retain(|thrown| thrown.at.plus_millis(SHOWN_MS) >= at);
-        all.truncate(MOST - 1);
-        all.push_front(Thrown { at, node, partition: partition.to_owned(), batches });
+        all.truncate(MAX_TAILS - 1);
+        all.push_front(TruncatedTail { at, node, partition: partition.to_owned(), batches });
     }
 
     /// The batches that a broker recently truncated from a partition, in log order.
-    pub(super) fn of(&self, now: Time, node: i32, partition: &str) -> Vec<Batch> {
-        let is_shown = |thrown: &&Thrown| {
+    pub(super) fn batches(&self, now: Time, node: i32, partition: &str) -> Vec<Batch> {
+        let is_shown = |thrown: &&TruncatedTail| {
             thrown.node == node && thrown.partition == partition && thrown.at.plus_millis(SHOWN_MS) >= now
         };
         // A later truncation removes lower offsets, so newest first is log order.

@@ -1,7 +1,7 @@
 //! A bounded history of individual records: produced, delivered, looked up by timestamp and deleted. It is taken from
 //! the clients' own frames, except for segment deletions, which the brokers report.
 
-use super::remembered::Remembered;
+use super::bounded_log::BoundedLog;
 use ottla_fact::{DeletedSegment, DeletionCause, PartitionName};
 use ottla_records::{Batch, Limits, Record, TimestampType};
 use ottla_world::{Pid, Time};
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 /// A record that was produced, or delivered to a consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RecordSeen {
+pub struct ObservedRecord {
     /// When the producer or consumer received the response.
     pub at: Time,
     /// The producer or consumer.
@@ -34,7 +34,7 @@ pub struct RecordSeen {
 
 /// A `ListOffsets` lookup by timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TimeAsked {
+pub struct TimestampLookup {
     /// When the response arrived.
     pub at: Time,
     /// The topic.
@@ -62,7 +62,7 @@ pub struct Deletion {
 
 /// The reason that a segment was deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RetiredBy {
+pub enum SegmentDeletionReason {
     /// `retention.ms`.
     Time,
     /// `retention.bytes`.
@@ -73,7 +73,7 @@ pub enum RetiredBy {
 
 /// A segment that a broker deleted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Retired {
+pub struct SegmentDeletion {
     /// When it was deleted.
     pub at: Time,
     /// The topic.
@@ -83,7 +83,7 @@ pub struct Retired {
     /// The segment's base offset.
     pub base_offset: i64,
     /// The reason.
-    pub by: RetiredBy,
+    pub by: SegmentDeletionReason,
 }
 
 /// The maximum number of entries in each list.
@@ -97,36 +97,36 @@ const TEXT: usize = 40;
 
 /// The history of individual records.
 #[derive(Clone, Debug)]
-pub struct Story {
-    written: Remembered<RecordSeen>,
-    handed: Remembered<RecordSeen>,
+pub struct RecordHistory {
+    written: BoundedLog<ObservedRecord>,
+    handed: BoundedLog<ObservedRecord>,
     began: BTreeMap<(Pid, String, i32), i64>,
-    times: Remembered<TimeAsked>,
-    deletions: Remembered<Deletion>,
-    retired: Remembered<Retired>,
+    times: BoundedLog<TimestampLookup>,
+    deletions: BoundedLog<Deletion>,
+    retired: BoundedLog<SegmentDeletion>,
 }
 
-impl Default for Story {
+impl Default for RecordHistory {
     fn default() -> Self {
-        Story {
-            written: Remembered::up_to(REMEMBERED),
-            handed: Remembered::up_to(REMEMBERED),
+        RecordHistory {
+            written: BoundedLog::up_to(REMEMBERED),
+            handed: BoundedLog::up_to(REMEMBERED),
             began: BTreeMap::new(),
-            times: Remembered::up_to(REMEMBERED),
-            deletions: Remembered::up_to(REMEMBERED),
-            retired: Remembered::up_to(REMEMBERED),
+            times: BoundedLog::up_to(REMEMBERED),
+            deletions: BoundedLog::up_to(REMEMBERED),
+            retired: BoundedLog::up_to(REMEMBERED),
         }
     }
 }
 
-impl Story {
+impl RecordHistory {
     /// The acknowledged records of small batches, in acknowledgement order.
-    pub fn written(&self) -> &Remembered<RecordSeen> {
+    pub fn written(&self) -> &BoundedLog<ObservedRecord> {
         &self.written
     }
 
     /// The records delivered to consumers, once per consumer, in order.
-    pub fn handed(&self) -> &Remembered<RecordSeen> {
+    pub fn handed(&self) -> &BoundedLog<ObservedRecord> {
         &self.handed
     }
 
@@ -136,17 +136,17 @@ impl Story {
     }
 
     /// The lookups by timestamp, in order.
-    pub fn times(&self) -> &Remembered<TimeAsked> {
+    pub fn times(&self) -> &BoundedLog<TimestampLookup> {
         &self.times
     }
 
     /// The successful `DeleteRecords` requests, in order.
-    pub fn deletions(&self) -> &Remembered<Deletion> {
+    pub fn deletions(&self) -> &BoundedLog<Deletion> {
         &self.deletions
     }
 
     /// The deleted segments. Each replica deletes its own, so a segment appears once per replica.
-    pub fn retired(&self) -> &Remembered<Retired> {
+    pub fn retired(&self) -> &BoundedLog<SegmentDeletion> {
         &self.retired
     }
 
@@ -181,7 +181,7 @@ impl Story {
         if timestamp_ms >= 0 {
             let (topic, partition) = (place.0.to_owned(), place.1);
             let offset = (offset >= 0).then_some(offset);
-            self.times.push(TimeAsked { at, topic, partition, timestamp_ms, offset });
+            self.times.push(TimestampLookup { at, topic, partition, timestamp_ms, offset });
         }
     }
 
@@ -194,19 +194,19 @@ impl Story {
     pub(super) fn retire(&mut self, at: Time, name: &PartitionName, segments: &[DeletedSegment]) {
         for segment in segments {
             let by = match segment.because {
-                DeletionCause::Time(_) => RetiredBy::Time,
-                DeletionCause::Size(_) => RetiredBy::Size,
-                DeletionCause::LogStart => RetiredBy::LogStart,
+                DeletionCause::Time(_) => SegmentDeletionReason::Time,
+                DeletionCause::Size(_) => SegmentDeletionReason::Size,
+                DeletionCause::LogStart => SegmentDeletionReason::LogStart,
             };
             let (topic, partition) = (name.topic.clone(), name.partition);
-            self.retired.push(Retired { at, topic, partition, base_offset: segment.base_offset, by });
+            self.retired.push(SegmentDeletion { at, topic, partition, base_offset: segment.base_offset, by });
         }
     }
 }
 
-fn seen((at, pid): (Time, Pid), (topic, partition): (&str, i32), batch: &Batch, record: &Record) -> RecordSeen {
+fn seen((at, pid): (Time, Pid), (topic, partition): (&str, i32), batch: &Batch, record: &Record) -> ObservedRecord {
     let text = |bytes: &bytes::Bytes| -> String { String::from_utf8_lossy(bytes).chars().take(TEXT).collect() };
-    RecordSeen {
+    ObservedRecord {
         at,
         pid,
         topic: topic.to_owned(),

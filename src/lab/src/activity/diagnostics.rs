@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 /// A warning or an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Complaint {
+pub struct LoggedDiagnostic {
     /// When it was printed.
     pub at: Time,
     /// The process that printed it.
@@ -35,13 +35,13 @@ type Kinds = BTreeMap<String, u64>;
 
 /// The warnings and errors of all programs. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Said {
-    lines: Arc<Vec<Complaint>>,
+pub(super) struct DiagnosticLog {
+    lines: Arc<Vec<LoggedDiagnostic>>,
     kinds: Arc<BTreeMap<Pid, Kinds>>,
 }
 
-impl Said {
-    pub(super) fn lines(&self) -> &[Complaint] {
+impl DiagnosticLog {
+    pub(super) fn lines(&self) -> &[LoggedDiagnostic] {
         &self.lines
     }
 
@@ -51,7 +51,7 @@ impl Said {
             let (line, cause): (String, _) = (diagnostic.line.chars().take(TEXT).collect(), &diagnostic.cause);
             // A log line can be the same for different exceptions, which follow on the next line.
             if self.count(pid, &format!("{line}{cause:?}")) <= OF_A_KIND {
-                self.remember(Complaint { at, pid, line, cause: cause.clone(), unheard: unheard() });
+                self.remember(LoggedDiagnostic { at, pid, line, cause: cause.clone(), unheard: unheard() });
             }
         }
     }
@@ -63,7 +63,7 @@ impl Said {
         for line in text.lines().filter(complains) {
             let line: String = line.chars().take(TEXT).collect();
             if self.count(pid, &line) <= OF_A_KIND {
-                self.remember(Complaint { at, pid, line, cause: Cause::default(), unheard: Vec::new() });
+                self.remember(LoggedDiagnostic { at, pid, line, cause: Cause::default(), unheard: Vec::new() });
             }
         }
     }
@@ -80,7 +80,7 @@ impl Said {
         *times
     }
 
-    fn remember(&mut self, complaint: Complaint) {
+    fn remember(&mut self, complaint: LoggedDiagnostic) {
         let lines = Arc::make_mut(&mut self.lines);
         if lines.len() >= REMEMBERED {
             let first = lines.iter().map(|line| line.pid).min();
@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn a_flood_hides_nothing() {
-        let mut said = Said::default();
+        let mut said = DiagnosticLog::default();
         let mut print = |pid: u32, line: &str| said.printed(Time::ZERO, Pid(pid), &Bytes::from(line.to_owned()));
         for number in 0..20_000 {
             print(1, &format!("[12:00:{number}] WARN Expiring {number} record(s) for t-0\nno complaint"));
@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn there_is_room_for_the_newest() {
-        let mut said = Said::default();
+        let mut said = DiagnosticLog::default();
         for pid in 1..=300 {
             for kind in 0..50 {
                 let word = char::from_u32(0x4e00 + kind).unwrap();

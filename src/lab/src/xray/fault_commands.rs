@@ -2,7 +2,7 @@
 //! executed.
 
 use crate::{
-    FaultOrder, Lab, Whom,
+    FaultCommand, FaultTarget, Lab,
     messages::msg,
     protocol::{LabInput, LinkAction, NodeAction},
 };
@@ -28,18 +28,18 @@ const MEND: &str = msg!(script_heal_all);
 /// nothing.
 pub(super) fn typed(lab: &Lab, text: &str) -> Option<String> {
     let words: Vec<&str> = text.trim().strip_prefix("fault ")?.split_whitespace().collect();
-    Some(match FaultOrder::parse(&words).ok()? {
-        FaultOrder::Node(whom, action) => {
+    Some(match FaultCommand::parse(&words).ok()? {
+        FaultCommand::Node(whom, action) => {
             let whom = match whom {
-                Whom::Node(id) => lab.name(id),
-                Whom::LeaderOf(topic, partition) => msg!(script_leader, topic, partition),
-                Whom::Controller => msg!(script_controller).to_owned(),
+                FaultTarget::Node(id) => lab.name(id),
+                FaultTarget::LeaderOf(topic, partition) => msg!(script_leader, topic, partition),
+                FaultTarget::Controller => msg!(script_controller).to_owned(),
             };
             of_node(&whom, action)
         }
-        FaultOrder::Link { from, to, action, both } => of_link((&lab.name(from), &lab.name(to)), both, action),
-        FaultOrder::HealAll => MEND.to_owned(),
-        FaultOrder::List | FaultOrder::Help => return None,
+        FaultCommand::Link { from, to, action, both } => of_link((&lab.name(from), &lab.name(to)), both, action),
+        FaultCommand::HealAll => MEND.to_owned(),
+        FaultCommand::List | FaultCommand::Help => return None,
     })
 }
 

@@ -1,12 +1,12 @@
 //! The trace of one typed command, for the X-ray and session scripts. The typed text is retained longer than the rest.
 
-use super::{exchange::Exchanges, reading::Reading};
+use super::{exchange::Exchanges, snapshot::ClusterSnapshot};
 use ottla_world::Time;
 use std::sync::Arc;
 
 /// The trace of a command.
 #[derive(Clone, Debug)]
-pub(crate) struct Deed {
+pub(crate) struct CommandTrace {
     pub(super) terminal: u32,
     /// The command as the shell received it. It may span several lines.
     pub(super) text: String,
@@ -23,15 +23,15 @@ pub(crate) struct Deed {
     pub(super) interrupted: Option<Time>,
     pub(super) exchanges: Exchanges,
     /// Snapshots of the cluster when the command started and when the prompt returned.
-    pub(super) before: Arc<Reading>,
-    pub(super) after: Option<Arc<Reading>>,
+    pub(super) before: Arc<ClusterSnapshot>,
+    pub(super) after: Option<Arc<ClusterSnapshot>>,
     /// Whether its frames and snapshots have been discarded.
     pub(super) forgotten: bool,
 }
 
-impl Deed {
-    pub(super) fn new(terminal: u32, text: &str, at: Time, before: Arc<Reading>) -> Deed {
-        Deed {
+impl CommandTrace {
+    pub(super) fn new(terminal: u32, text: &str, at: Time, before: Arc<ClusterSnapshot>) -> CommandTrace {
+        CommandTrace {
             terminal,
             text: text.to_owned(),
             at,

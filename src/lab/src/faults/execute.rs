@@ -1,7 +1,7 @@
 //! The host side of the `fault` command, which applies a request or rejects it with a reason. A request has the same
 //! effect as the equivalent [`LabInput`]. Only the typed line is written to the journal.
 
-use super::order::{FaultOrder, HELP, Whom};
+use super::command::{FaultCommand, FaultTarget, HELP};
 use crate::{
     Lab, NodeKind,
     installation::config_path,
@@ -26,7 +26,7 @@ impl Lab {
             _ => {}
         }
         let answer = match words.split_first() {
-            Some((&"fault", rest)) => FaultOrder::parse(rest).and_then(|order| self.obey(&order)),
+            Some((&"fault", rest)) => FaultCommand::parse(rest).and_then(|order| self.obey(&order)),
             _ => Err(msg!(fault_unknown_request).to_owned()),
         };
         Some(match answer {
@@ -36,7 +36,7 @@ impl Lab {
     }
 
     /// Applies a parsed `fault` command and returns its output.
-    pub(crate) fn obey(&mut self, order: &FaultOrder) -> Result<String, String> {
+    pub(crate) fn obey(&mut self, order: &FaultCommand) -> Result<String, String> {
         let inputs = self.inputs_of(order)?;
         let nothing = inputs.contains(&LabInput::HealAll) && self.list_faults() == NOTHING;
         // A lesson's setup runs before there are terminals, and its faults stay hidden.
@@ -53,9 +53,9 @@ impl Lab {
             return Err(format!("{failed}\n{}", log.trim_end()));
         }
         Ok(match (order, inputs.first()) {
-            (FaultOrder::Help, _) => HELP.to_owned(),
-            (FaultOrder::List, _) => self.list_faults(),
-            (FaultOrder::Link { from, to, action, both }, _) => {
+            (FaultCommand::Help, _) => HELP.to_owned(),
+            (FaultCommand::List, _) => self.list_faults(),
+            (FaultCommand::Link { from, to, action, both }, _) => {
                 let arrow = if *both { "<->" } else { "->" };
                 msg!(
                     fault_link_changed,
@@ -89,12 +89,12 @@ impl Lab {
     ///
     /// # Errors
     /// Fails if the target does not exist or the command would have no effect. The message describes the current state.
-    pub fn inputs_of(&self, order: &FaultOrder) -> Result<Vec<LabInput>, String> {
+    pub fn inputs_of(&self, order: &FaultCommand) -> Result<Vec<LabInput>, String> {
         match order {
-            FaultOrder::Help | FaultOrder::List => Ok(Vec::new()),
-            FaultOrder::HealAll => Ok(vec![LabInput::HealAll]),
-            FaultOrder::Link { from, to, .. } if from == to => Err(msg!(fault_same_node).to_owned()),
-            FaultOrder::Link { from, to, action, both } => {
+            FaultCommand::Help | FaultCommand::List => Ok(Vec::new()),
+            FaultCommand::HealAll => Ok(vec![LabInput::HealAll]),
+            FaultCommand::Link { from, to, .. } if from == to => Err(msg!(fault_same_node).to_owned()),
+            FaultCommand::Link { from, to, action, both } => {
                 for end in [*from, *to] {
                     self.cluster.host(end).ok_or_else(|| self.no_node(end))?;
                 }
@@ -104,7 +104,7 @@ impl Lab {
                 let ways = [(*from, *to), (*to, *from)].into_iter().take(if *both { 2 } else { 1 });
                 Ok(ways.map(|(from, to)| LabInput::Link { from, to, action: *action }).collect())
             }
-            FaultOrder::Node(whom, action) => {
+            FaultCommand::Node(whom, action) => {
                 let node = self.find(whom)?;
                 self.check_sense(node, *action)?;
                 Ok(vec![LabInput::Node { node, action: *action }])
@@ -116,15 +116,15 @@ impl Lab {
     ///
     /// # Errors
     /// Fails if there is no such node. The message lists those that exist.
-    pub fn find(&self, whom: &Whom) -> Result<i32, String> {
+    pub fn find(&self, whom: &FaultTarget) -> Result<i32, String> {
         match whom {
-            Whom::Node(id) if self.cluster.nodes.contains_key(id) => Ok(*id),
-            Whom::Node(id) => Err(self.no_node(*id)),
-            Whom::Controller => {
+            FaultTarget::Node(id) if self.cluster.nodes.contains_key(id) => Ok(*id),
+            FaultTarget::Node(id) => Err(self.no_node(*id)),
+            FaultTarget::Controller => {
                 let active = self.view().controllers.into_iter().find(|c| c.role == "Leader");
                 active.map(|c| c.id).ok_or_else(|| msg!(fault_no_controller).to_owned())
             }
-            Whom::LeaderOf(topic, partition) => {
+            FaultTarget::LeaderOf(topic, partition) => {
                 let image = crate::views::metadata(self).ok_or(msg!(fault_no_metadata))?;
                 let found = image.topic(topic).ok_or_else(|| {
                     let names: Vec<&str> = image.topics_by_name().map(|topic| topic.name.as_str()).collect();

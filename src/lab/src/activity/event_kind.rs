@@ -11,7 +11,7 @@ use ottla_world::{Fault, HostId, Signal};
 const CHANGES: usize = 100;
 
 /// Converts a fact that a broker or controller reported.
-pub(super) fn of(fact: &Fact) -> EventKind {
+pub(super) fn from_fact(fact: &Fact) -> EventKind {
     match fact {
         Fact::Log(name, what) => of_log(name.topic.clone(), name.partition, what),
         Fact::Broker(BrokerFact::Registered { .. }) => EventKind::Registered,

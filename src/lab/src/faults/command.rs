@@ -20,7 +20,7 @@ const MAX_SKEW_MS: u64 = 365 * MAX_MS;
 
 /// The target of a fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Whom {
+pub enum FaultTarget {
     /// A node, by id.
     Node(i32),
     /// The leader of a partition.
@@ -31,9 +31,9 @@ pub enum Whom {
 
 /// A parsed `fault` command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FaultOrder {
+pub enum FaultCommand {
     /// An action on a node, its disk or its clock.
-    Node(Whom, NodeAction),
+    Node(FaultTarget, NodeAction),
     /// An action on the link from one node to another, where 0 is the laptop.
     Link {
         /// The source node.
@@ -53,19 +53,19 @@ pub enum FaultOrder {
     Help,
 }
 
-impl FaultOrder {
+impl FaultCommand {
     /// Parses the arguments of `fault`.
     ///
     /// # Errors
     /// Returns a message that says what is wrong and what is allowed there.
-    pub fn parse(words: &[&str]) -> Result<FaultOrder, String> {
+    pub fn parse(words: &[&str]) -> Result<FaultCommand, String> {
         let Some((action, rest)) = words.split_first() else {
             return Err(msg!(fault_missing_action, actions = ACTIONS));
         };
         let alone = |order| nothing_more(rest).map(|()| order);
         let node = |action| {
             let (whom, rest) = whom(rest)?;
-            nothing_more(rest).map(|()| FaultOrder::Node(whom, action))
+            nothing_more(rest).map(|()| FaultCommand::Node(whom, action))
         };
         match *action {
             "kill" => node(NodeAction::Kill),
@@ -77,9 +77,9 @@ impl FaultOrder {
             "link" => link(rest),
             "disk" => disk(rest),
             "clock" => clock(rest),
-            "list" => alone(FaultOrder::List),
-            "heal" => alone(FaultOrder::HealAll),
-            "help" | "-h" | "--help" => Ok(FaultOrder::Help),
+            "list" => alone(FaultCommand::List),
+            "heal" => alone(FaultCommand::HealAll),
+            "help" | "-h" | "--help" => Ok(FaultCommand::Help),
             other => Err(msg!(fault_unknown_action, action = other, actions = ACTIONS)),
         }
     }
@@ -89,17 +89,17 @@ fn nothing_more(rest: &[&str]) -> Result<(), String> {
     rest.first().map_or(Ok(()), |word| Err(msg!(fault_unexpected_argument, word)))
 }
 
-fn whom<'w, 's>(words: &'w [&'s str]) -> Result<(Whom, &'w [&'s str]), String> {
+fn whom<'w, 's>(words: &'w [&'s str]) -> Result<(FaultTarget, &'w [&'s str]), String> {
     match words {
         [] => Err(msg!(fault_missing_node).to_owned()),
-        ["controller", rest @ ..] => Ok((Whom::Controller, rest)),
+        ["controller", rest @ ..] => Ok((FaultTarget::Controller, rest)),
         ["leader", topic, partition, rest @ ..] => match partition.parse() {
-            Ok(partition) if partition >= 0 => Ok((Whom::LeaderOf((*topic).to_owned(), partition), rest)),
+            Ok(partition) if partition >= 0 => Ok((FaultTarget::LeaderOf((*topic).to_owned(), partition), rest)),
             _ => Err(msg!(fault_bad_partition, partition)),
         },
         ["leader", ..] => Err(msg!(fault_missing_partition).to_owned()),
         [id, rest @ ..] => match id.parse() {
-            Ok(id) => Ok((Whom::Node(id), rest)),
+            Ok(id) => Ok((FaultTarget::Node(id), rest)),
             Err(_) => Err(msg!(fault_bad_node, id)),
         },
     }
@@ -112,12 +112,12 @@ fn link_end(word: &str) -> Result<i32, String> {
     }
 }
 
-fn link(words: &[&str]) -> Result<FaultOrder, String> {
+fn link(words: &[&str]) -> Result<FaultCommand, String> {
     let [a, b, action @ ..] = words else {
         return Err(msg!(fault_missing_link_ends).to_owned());
     };
     let (from, to) = (link_end(a)?, link_end(b)?);
-    let order = |action, both| Ok(FaultOrder::Link { from, to, action, both });
+    let order = |action, both| Ok(FaultCommand::Link { from, to, action, both });
     match action {
         ["cut"] => order(LinkAction::Cut, true),
         ["one-way"] => order(LinkAction::Cut, false),
@@ -136,7 +136,7 @@ fn link(words: &[&str]) -> Result<FaultOrder, String> {
     }
 }
 
-fn disk(words: &[&str]) -> Result<FaultOrder, String> {
+fn disk(words: &[&str]) -> Result<FaultCommand, String> {
     let (whom, rest) = whom(words)?;
     let action = match rest {
         ["slow", duration] => NodeAction::SlowDisk(millis(duration, MAX_MS)?),
@@ -146,10 +146,10 @@ fn disk(words: &[&str]) -> Result<FaultOrder, String> {
         [] => return Err(msg!(fault_missing_disk_action, actions = DISK_ACTIONS)),
         words => return Err(msg!(fault_unknown_disk_action, action = words.join(" "), actions = DISK_ACTIONS)),
     };
-    Ok(FaultOrder::Node(whom, action))
+    Ok(FaultCommand::Node(whom, action))
 }
 
-fn clock(words: &[&str]) -> Result<FaultOrder, String> {
+fn clock(words: &[&str]) -> Result<FaultCommand, String> {
     let (whom, rest) = whom(words)?;
     let [amount] = rest else { return Err(msg!(fault_missing_skew).to_owned()) };
     let skew_ms = match (*amount, amount.strip_prefix('+'), amount.strip_prefix('-')) {
@@ -158,11 +158,11 @@ fn clock(words: &[&str]) -> Result<FaultOrder, String> {
         (_, _, Some(behind)) => -(millis(behind, MAX_SKEW_MS)? as i64),
         _ => return Err(msg!(fault_unsigned_skew, amount)),
     };
-    Ok(FaultOrder::Node(whom, NodeAction::SkewClock(skew_ms)))
+    Ok(FaultCommand::Node(whom, NodeAction::SkewClock(skew_ms)))
 }
 
 /// Parses a duration such as `5s` into milliseconds. Zero needs no unit.
-fn millis(text: &str, most_ms: u64) -> Result<u64, String> {
+fn millis(text: &str, max_ms: u64) -> Result<u64, String> {
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
     let number: u64 = number.parse().map_err(|_| msg!(fault_bad_duration, text))?;
@@ -175,38 +175,41 @@ fn millis(text: &str, most_ms: u64) -> Result<u64, String> {
         _ => return Err(msg!(fault_bad_duration, text)),
     };
     let ms = number.saturating_mul(unit_ms);
-    if ms > most_ms { Err(msg!(fault_duration_too_long, text, hours = most_ms / 3_600_000)) } else { Ok(ms) }
+    if ms > max_ms { Err(msg!(fault_duration_too_long, text, hours = max_ms / 3_600_000)) } else { Ok(ms) }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn parse(text: &str) -> Result<FaultOrder, String> {
-        FaultOrder::parse(&text.split_whitespace().collect::<Vec<_>>())
+    fn parse(text: &str) -> Result<FaultCommand, String> {
+        FaultCommand::parse(&text.split_whitespace().collect::<Vec<_>>())
     }
 
     #[test]
     fn orders() {
-        let two = || Whom::Node(2);
-        let link = |action, both| FaultOrder::Link { from: 1, to: 2, action, both };
+        let two = || FaultTarget::Node(2);
+        let link = |action, both| FaultCommand::Link { from: 1, to: 2, action, both };
         let cases = [
-            ("kill 2", FaultOrder::Node(two(), NodeAction::Kill)),
-            ("power-cut controller", FaultOrder::Node(Whom::Controller, NodeAction::PowerCut)),
-            ("stop leader payments 0", FaultOrder::Node(Whom::LeaderOf("payments".into(), 0), NodeAction::Stop)),
+            ("kill 2", FaultCommand::Node(two(), NodeAction::Kill)),
+            ("power-cut controller", FaultCommand::Node(FaultTarget::Controller, NodeAction::PowerCut)),
+            (
+                "stop leader payments 0",
+                FaultCommand::Node(FaultTarget::LeaderOf("payments".into(), 0), NodeAction::Stop),
+            ),
             ("link 1 2 cut", link(LinkAction::Cut, true)),
             ("link 1 2 one-way", link(LinkAction::Cut, false)),
             ("link 1 2 slow 300ms", link(LinkAction::Slow(300), true)),
             ("link 1 2 lossy 20%", link(LinkAction::Lossy(20), true)),
             ("link 1 2 lose 3", link(LinkAction::LoseNext(3), true)),
-            ("disk 2 slow 2s", FaultOrder::Node(two(), NodeAction::SlowDisk(2000))),
-            ("disk leader t 1 full", FaultOrder::Node(Whom::LeaderOf("t".into(), 1), NodeAction::FullDisk)),
-            ("clock 2 +5s", FaultOrder::Node(two(), NodeAction::SkewClock(5000))),
-            ("clock 2 -1h", FaultOrder::Node(two(), NodeAction::SkewClock(-3_600_000))),
-            ("clock 2 right", FaultOrder::Node(two(), NodeAction::SkewClock(0))),
-            ("list", FaultOrder::List),
-            ("heal", FaultOrder::HealAll),
-            ("--help", FaultOrder::Help),
+            ("disk 2 slow 2s", FaultCommand::Node(two(), NodeAction::SlowDisk(2000))),
+            ("disk leader t 1 full", FaultCommand::Node(FaultTarget::LeaderOf("t".into(), 1), NodeAction::FullDisk)),
+            ("clock 2 +5s", FaultCommand::Node(two(), NodeAction::SkewClock(5000))),
+            ("clock 2 -1h", FaultCommand::Node(two(), NodeAction::SkewClock(-3_600_000))),
+            ("clock 2 right", FaultCommand::Node(two(), NodeAction::SkewClock(0))),
+            ("list", FaultCommand::List),
+            ("heal", FaultCommand::HealAll),
+            ("--help", FaultCommand::Help),
         ];
         for (text, order) in cases {
             assert_eq!(parse(text), Ok(order), "{text}");
@@ -245,7 +248,7 @@ mod tests {
             let text = line.split("  ").next().unwrap_or_default().replace("DURATION", "5s").replace("NUMBER", "2");
             let text = text.replace("PERCENT", "20%").replace("NODE", "2").replace('A', "1").replace('B', "2");
             let words: Vec<&str> = text.split_whitespace().collect();
-            let known = (1..=words.len()).any(|n| FaultOrder::parse(&words[..n]).is_ok());
+            let known = (1..=words.len()).any(|n| FaultCommand::parse(&words[..n]).is_ok());
             assert!(known, "{line}");
         }
     }

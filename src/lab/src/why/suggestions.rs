@@ -5,7 +5,7 @@ use super::chain::Chain;
 use crate::{
     NodeKind,
     activity::Place,
-    ledger::Known,
+    ledger::EntryDetails,
     protocol::{Change, EventKind, PartitionChange},
     views,
 };
@@ -20,7 +20,7 @@ impl Chain<'_> {
     pub(super) fn keeps_records(
         &self,
         place: &Place,
-        known: Known,
+        known: EntryDetails,
         leader: i32,
         since_us: u64,
     ) -> Option<&'static str> {

@@ -7,23 +7,23 @@ const CHUNK: usize = 256;
 
 /// An append-only list with a maximum length.
 #[derive(Clone, Debug)]
-pub struct Remembered<T> {
+pub struct BoundedLog<T> {
     full: Vec<Arc<[T]>>,
     last: Vec<T>,
-    most: usize,
+    capacity: usize,
     /// Whether a full list evicts its oldest elements. Otherwise it ignores new ones.
     forgets: bool,
 }
 
-impl<T> Remembered<T> {
-    /// Creates an empty list that accepts at most `most` elements.
-    pub(super) fn up_to(most: usize) -> Remembered<T> {
-        Remembered { full: Vec::new(), last: Vec::new(), most, forgets: false }
+impl<T> BoundedLog<T> {
+    /// Creates an empty list that accepts at most `capacity` elements.
+    pub(super) fn up_to(capacity: usize) -> BoundedLog<T> {
+        BoundedLog { full: Vec::new(), last: Vec::new(), capacity, forgets: false }
     }
 
-    /// Creates an empty list that retains roughly the `most` newest elements.
-    pub(super) fn newest(most: usize) -> Remembered<T> {
-        Remembered { forgets: true, ..Remembered::up_to(most) }
+    /// Creates an empty list that retains roughly the `capacity` newest elements.
+    pub(super) fn newest(capacity: usize) -> BoundedLog<T> {
+        BoundedLog { forgets: true, ..BoundedLog::up_to(capacity) }
     }
 
     /// Returns the number of elements.
@@ -43,7 +43,7 @@ impl<T> Remembered<T> {
 
     /// Whether the list has reached its maximum length.
     pub(super) fn is_full(&self) -> bool {
-        self.len() >= self.most
+        self.len() >= self.capacity
     }
 
     /// Appends an element, unless the list is full and does not evict.
@@ -67,7 +67,7 @@ mod tests {
 
     #[test]
     fn order_and_bound() {
-        let mut list = Remembered::up_to(1000);
+        let mut list = BoundedLog::up_to(1000);
         assert!(list.is_empty());
         (0..2000).for_each(|n| list.push(n));
         assert_eq!((list.len(), list.is_full()), (1000, true));
@@ -76,7 +76,7 @@ mod tests {
 
     #[test]
     fn the_newest_stay() {
-        let mut list = Remembered::newest(1000);
+        let mut list = BoundedLog::newest(1000);
         (0..5000).for_each(|n| list.push(n));
         let kept: Vec<i32> = list.iter().copied().collect();
         assert!((1000 - CHUNK..=1000).contains(&kept.len()) && kept.iter().copied().eq(5000 - kept.len() as i32..5000));

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 /// A frame that has been sent and has not arrived yet.
 #[derive(Clone, Debug)]
-pub(crate) struct FrameOnWay {
+pub(crate) struct FrameInFlight {
     pub(crate) sent: Time,
     pub(crate) arrives: Time,
     pub(crate) from: Pid,
@@ -16,20 +16,20 @@ pub(crate) struct FrameOnWay {
 
 /// The frames in flight. Above a limit, the oldest are dropped.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Flights(VecDeque<FrameOnWay>);
+pub(crate) struct FramesInFlight(VecDeque<FrameInFlight>);
 
-const MOST: usize = 400;
+const MAX_FRAMES: usize = 400;
 
-impl Flights {
+impl FramesInFlight {
     pub(crate) fn push(&mut self, sent: Time, arrives: Time, from: Pid, to: Pid, api_key: i16, is_response: bool) {
         self.0.retain(|f| f.arrives > sent);
-        if self.0.len() == MOST {
+        if self.0.len() == MAX_FRAMES {
             self.0.pop_front();
         }
-        self.0.push_back(FrameOnWay { sent, arrives, from, to, api_key, is_response });
+        self.0.push_back(FrameInFlight { sent, arrives, from, to, api_key, is_response });
     }
 
-    pub(crate) fn under_way(&self, now: Time) -> impl Iterator<Item = &FrameOnWay> {
+    pub(crate) fn under_way(&self, now: Time) -> impl Iterator<Item = &FrameInFlight> {
         self.0.iter().filter(move |f| f.arrives > now)
     }
 }

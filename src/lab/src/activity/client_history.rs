@@ -1,7 +1,7 @@
 //! The clients' rejected requests, topic creations and empty fetches, taken from their own frames. Lesson predicates
 //! read them.
 
-use super::{members::Place, shown::Shown};
+use super::{cached::Cached, members::Place};
 use crate::blocks::Blocks;
 use ottla_world::{Pid, Time};
 use std::{
@@ -26,7 +26,7 @@ pub struct Refusal {
 
 /// A `CreateTopics` request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Creation {
+pub struct TopicCreation {
     /// When the broker received the request.
     pub at: Time,
     /// The client.
@@ -39,7 +39,7 @@ pub struct Creation {
 
 /// A fetch at the high watermark that returned no records.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waited {
+pub struct EmptyFetch {
     /// When the last empty response arrived.
     pub at: Time,
     /// The consumer that waited.
@@ -48,7 +48,7 @@ pub struct Waited {
 
 /// A producer that initialized with a `transactional.id`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Named {
+pub(crate) struct TransactionalProducer {
     /// When the broker received `InitProducerId`.
     pub(crate) at: Time,
     /// Its process.
@@ -62,30 +62,30 @@ const REMEMBERED: usize = 2000;
 
 /// The history of client requests. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
-pub struct Dealings {
+pub struct ClientHistory {
     refusals: Arc<Vec<Refusal>>,
-    creations: Arc<Vec<Creation>>,
-    waits: BTreeMap<Place, Blocks<i64, Waited>>,
-    all_waits: Shown<BTreeMap<Place, BTreeMap<i64, Waited>>>,
+    creations: Arc<Vec<TopicCreation>>,
+    waits: BTreeMap<Place, Blocks<i64, EmptyFetch>>,
+    all_waits: Cached<BTreeMap<Place, BTreeMap<i64, EmptyFetch>>>,
     answered: Arc<BTreeMap<Pid, BTreeSet<i32>>>,
     unknown: Arc<BTreeMap<Pid, BTreeSet<String>>>,
-    named: Arc<Vec<Named>>,
+    named: Arc<Vec<TransactionalProducer>>,
     left: Arc<BTreeMap<Pid, BTreeMap<i32, Time>>>,
 }
 
-impl Dealings {
+impl ClientHistory {
     /// The rejected requests, in order.
     pub fn refusals(&self) -> &[Refusal] {
         &self.refusals
     }
 
     /// The `CreateTopics` requests, in order.
-    pub fn creations(&self) -> &[Creation] {
+    pub fn creations(&self) -> &[TopicCreation] {
         &self.creations
     }
 
     /// The last empty fetch for each partition and high watermark.
-    pub fn waits(&self) -> &BTreeMap<Place, BTreeMap<i64, Waited>> {
+    pub fn waits(&self) -> &BTreeMap<Place, BTreeMap<i64, EmptyFetch>> {
         self.all_waits.get(|| {
             let mut all = BTreeMap::<_, BTreeMap<_, _>>::new();
             for (place, waits) in &self.waits {
@@ -109,14 +109,14 @@ impl Dealings {
     }
 
     /// The producers that initialized with a `transactional.id`, in order.
-    pub(crate) fn named(&self) -> &[Named] {
+    pub(crate) fn named(&self) -> &[TransactionalProducer] {
         &self.named
     }
 
     /// Records that a producer initialized with a `transactional.id`.
     pub(super) fn name(&mut self, at: Time, pid: Pid, id: String) {
         if self.named.len() < REMEMBERED {
-            Arc::make_mut(&mut self.named).push(Named { at, pid, id });
+            Arc::make_mut(&mut self.named).push(TransactionalProducer { at, pid, id });
         }
     }
 
@@ -168,7 +168,7 @@ impl Dealings {
 
     pub(super) fn create(&mut self, at: Time, pid: Pid, topics: Vec<String>) {
         if self.creations.len() < REMEMBERED {
-            Arc::make_mut(&mut self.creations).push(Creation { at, pid, topics, answered: None });
+            Arc::make_mut(&mut self.creations).push(TopicCreation { at, pid, topics, answered: None });
         }
     }
 
@@ -185,12 +185,12 @@ impl Dealings {
         }
         let Some(waits) = self.waits.get_mut(place) else { return };
         if let Some(waited) = waits.get_mut(&high_watermark) {
-            *waited = Waited { at, pid };
+            *waited = EmptyFetch { at, pid };
         } else if waits.len() < REMEMBERED {
-            waits.insert(high_watermark, Waited { at, pid });
+            waits.insert(high_watermark, EmptyFetch { at, pid });
         } else {
             return;
         }
-        self.all_waits = Shown::default();
+        self.all_waits = Cached::default();
     }
 }

@@ -1,8 +1,8 @@
 //! Tracks the requests and responses on one connection. A response is decoded using its request's API key and version.
 //! Frames that cannot be decoded are skipped.
 
-use super::{Acknowledged, Activity, Refusal, coordination::Committing, refused::is_refusal};
-use crate::{ledger::Talked, messages::msg, protocol::EventKind};
+use super::{Acknowledged, Activity, Refusal, coordination::PendingCommit, refused::is_refusal};
+use crate::{ledger::ProduceExchange, messages::msg, protocol::EventKind};
 use bytes::Bytes;
 use ottla_records::{Batch, Batches, Limits};
 use ottla_wire::{
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A connection from `client` to `server`.
 #[derive(Clone, Debug)]
-pub(super) struct Talk {
+pub(super) struct ObservedConnection {
     pub(super) client: Pid,
     pub(super) server: Pid,
     from_laptop: bool,
@@ -23,14 +23,14 @@ pub(super) struct Talk {
     /// The server's node id, until its first response.
     unheard: Option<i32>,
     /// The pending requests with their correlation ids, in the order sent. Responses arrive in the same order.
-    waiting: VecDeque<(i32, Asked)>,
+    waiting: VecDeque<(i32, PendingRequest)>,
     /// The partitions being fetched. Within a fetch session, requests and responses list only what changed (KIP-227).
-    readings: BTreeMap<(String, i32), Reading>,
+    readings: BTreeMap<(String, i32), PartitionFetch>,
 }
 
 /// The fetch state of one partition.
 #[derive(Clone, Copy, Debug)]
-struct Reading {
+struct PartitionFetch {
     /// The fetch offset.
     offset: i64,
     /// The high watermark in the last response, or -1 before the first.
@@ -39,7 +39,7 @@ struct Reading {
 
 /// A request that is waiting for its response.
 #[derive(Clone, Debug)]
-struct Asked {
+struct PendingRequest {
     api_key: i16,
     version: i16,
     /// When it was sent.
@@ -52,10 +52,10 @@ struct Asked {
     /// For `ListOffsets`: the requested timestamp of each partition.
     times: BTreeMap<(String, i32), i64>,
     /// For an offset commit: the group and offsets.
-    committing: Option<Committing>,
+    committing: Option<PendingCommit>,
 }
 
-impl Asked {
+impl PendingRequest {
     /// The batches that the request contains for a partition.
     fn batches(&self, place: (&str, i32)) -> impl Iterator<Item = Batch> {
         let written = self.written.iter().filter(move |(topic, partition, _)| (topic.as_str(), *partition) == place);
@@ -64,14 +64,14 @@ impl Asked {
 }
 
 /// The maximum number of pending requests per connection. The oldest are dropped.
-const MOST_WAITING: usize = 1000;
+const MAX_PENDING_REQUESTS: usize = 1000;
 
 /// The time within which a healthy broker responds, even to an empty fetch, in milliseconds.
 const ANSWER_MS: u64 = 1000;
 
-impl Talk {
-    pub(super) fn new((client, server): (Pid, Pid), from_laptop: bool, node: Option<i32>) -> Talk {
-        Talk {
+impl ObservedConnection {
+    pub(super) fn new((client, server): (Pid, Pid), from_laptop: bool, node: Option<i32>) -> ObservedConnection {
+        ObservedConnection {
             client,
             server,
             from_laptop,
@@ -82,11 +82,11 @@ impl Talk {
         }
     }
 
-    fn asked(&mut self, correlation_id: i32) -> Option<&mut Asked> {
+    fn asked(&mut self, correlation_id: i32) -> Option<&mut PendingRequest> {
         self.waiting.iter_mut().find(|(id, _)| *id == correlation_id).map(|(_, asked)| asked)
     }
 
-    fn take(&mut self, correlation_id: i32) -> Option<Asked> {
+    fn take(&mut self, correlation_id: i32) -> Option<PendingRequest> {
         let at = self.waiting.iter().position(|(id, _)| *id == correlation_id)?;
         self.waiting.remove(at).map(|(_, asked)| asked)
     }
@@ -94,7 +94,7 @@ impl Talk {
     /// If a client on the laptop has an overdue request on this connection, returns the node and the time the request
     /// was sent.
     pub(super) fn is_silent(&self, now: Time) -> Option<(i32, Time)> {
-        let takes_long = |asked: &Asked| {
+        let takes_long = |asked: &PendingRequest| {
             [ApiKey::JoinGroup as i16, ApiKey::SyncGroup as i16].contains(&asked.api_key)
                 || now < asked.sent.plus_millis(ANSWER_MS)
         };
@@ -108,7 +108,7 @@ impl Talk {
     }
 
     /// Removes and returns the pending request that a response frame belongs to.
-    fn answered(&mut self, frame: &Bytes) -> Option<Asked> {
+    fn answered(&mut self, frame: &Bytes) -> Option<PendingRequest> {
         ottla_wire::peek_correlation_id(frame).and_then(|id| self.take(id))
     }
 
@@ -116,7 +116,7 @@ impl Talk {
     pub(super) fn api_of(&mut self, at: Time, from: Pid, frame: &Bytes) -> (i16, bool) {
         if from == self.client {
             let Some((api_key, version, correlation_id)) = ottla_wire::peek_api(frame) else { return (-1, false) };
-            let asked = Asked {
+            let asked = PendingRequest {
                 api_key,
                 version,
                 sent: at,
@@ -126,7 +126,7 @@ impl Talk {
                 times: BTreeMap::new(),
                 committing: None,
             };
-            if self.waiting.len() >= MOST_WAITING {
+            if self.waiting.len() >= MAX_PENDING_REQUESTS {
                 self.waiting.pop_front();
             }
             self.waiting.push_back((correlation_id, asked));
@@ -152,14 +152,14 @@ impl Activity {
             self.request(at, &mut talk, frame);
         } else if let Some(asked) = talk.answered(frame) {
             if let Some(node) = talk.unheard.take() {
-                self.dealings.answer(talk.client, node);
+                self.client_history.answer(talk.client, node);
             }
             self.response(at, &mut talk, asked, frame);
         }
         self.talks.insert(connection, talk);
     }
 
-    fn request(&mut self, at: Time, talk: &mut Talk, frame: &Bytes) {
+    fn request(&mut self, at: Time, talk: &mut ObservedConnection, frame: &Bytes) {
         let Ok(request) = ottla_wire::decode_request(frame) else { return };
         let kind = self.kinds.entry(talk.client).or_default();
         match &request.body {
@@ -175,7 +175,7 @@ impl Activity {
         match request.body {
             RequestKind::Produce(produce) => {
                 asked.acks = produce.acks;
-                let by = Talked { at, pid, node, acks: produce.acks };
+                let by = ProduceExchange { at, pid, node, acks: produce.acks };
                 for topic in produce.topic_data {
                     let name = self.topic_names.get(topic.topic_id.as_bytes()).cloned();
                     let name = if topic.name.0.is_empty() { name.unwrap_or_default() } else { topic.name.to_string() };
@@ -204,18 +204,18 @@ impl Activity {
             }
             RequestKind::InitProducerId(init) => {
                 if let Some(id) = init.transactional_id {
-                    self.dealings.name(at, pid, id.to_string());
+                    self.client_history.name(at, pid, id.to_string());
                 }
             }
             RequestKind::CreateTopics(create) => {
                 let topics = create.topics.iter().map(|topic| topic.name.to_string()).collect();
-                self.dealings.create(at, talk.client, topics);
+                self.client_history.create(at, talk.client, topics);
             }
             _ => {}
         }
     }
 
-    fn fetches(&mut self, talk: &mut Talk, fetch: FetchRequest) {
+    fn fetches(&mut self, talk: &mut ObservedConnection, fetch: FetchRequest) {
         if fetch.session_epoch <= 0 {
             talk.readings.clear();
         }
@@ -231,14 +231,14 @@ impl Activity {
             for p in topic.partitions {
                 let before = talk.readings.get(&(name.clone(), p.partition));
                 let high_watermark = before.map_or(-1, |reading| reading.high_watermark);
-                let reading = Reading { offset: p.fetch_offset, high_watermark };
+                let reading = PartitionFetch { offset: p.fetch_offset, high_watermark };
                 self.members.reads_from(talk.client, (&name, p.partition), p.fetch_offset);
                 talk.readings.insert((name.clone(), p.partition), reading);
             }
         }
     }
 
-    fn response(&mut self, at: Time, talk: &mut Talk, asked: Asked, frame: &Bytes) {
+    fn response(&mut self, at: Time, talk: &mut ObservedConnection, asked: PendingRequest, frame: &Bytes) {
         let client = talk.client;
         let Ok(api_key) = ApiKey::try_from(asked.api_key) else { return };
         let Ok((_, response)) = ottla_wire::decode_response(api_key, asked.version, frame) else { return };
@@ -250,7 +250,7 @@ impl Activity {
                 for topic in metadata.topics {
                     if let Some(name) = topic.name {
                         if topic.error_code == ErrorCode::UnknownTopicOrPartition.code() {
-                            self.dealings.is_unknown(client, &name);
+                            self.client_history.is_unknown(client, &name);
                         }
                         self.topic_names.insert(*topic.topic_id.as_bytes(), name.to_string());
                     }
@@ -266,7 +266,7 @@ impl Activity {
                         self.write_refused((at, client), talk.node, &name, partition.error_code);
                         self.write_answered((at, client), &name, partition.error_code);
                         if partition.error_code == 0 {
-                            let by = Talked { at, pid: client, node: talk.node, acks: asked.acks };
+                            let by = ProduceExchange { at, pid: client, node: talk.node, acks: asked.acks };
                             self.acknowledge(by, &asked, (&name, partition.index), partition.base_offset);
                         } else if is_refusal(ErrorCode::from_code(partition.error_code)) {
                             let place = (name.as_str(), partition.index);
@@ -296,7 +296,7 @@ impl Activity {
                 }
             }
             ResponseKind::CreateTopics(create) => {
-                self.dealings.created(at, client);
+                self.client_history.created(at, client);
                 for topic in create.topics {
                     self.refused(at, client, ("CreateTopics", &topic.name), topic.error_code);
                 }
@@ -305,7 +305,7 @@ impl Activity {
         }
     }
 
-    fn fetched(&mut self, at: Time, talk: &mut Talk, fetch: FetchResponse) {
+    fn fetched(&mut self, at: Time, talk: &mut ObservedConnection, fetch: FetchResponse) {
         let mut got: BTreeSet<(String, i32)> = BTreeSet::new();
         for topic in fetch.responses {
             let name = self.topic_names.get(topic.topic_id.as_bytes()).cloned();
@@ -328,13 +328,13 @@ impl Activity {
         }
         // Partitions where the consumer is at the high watermark and received no records.
         let waits = talk.readings.iter().filter(|(place, r)| r.offset == r.high_watermark && !got.contains(*place));
-        waits.for_each(|(place, reading)| self.dealings.wait(at, talk.client, place, reading.high_watermark));
+        waits.for_each(|(place, reading)| self.client_history.wait(at, talk.client, place, reading.high_watermark));
     }
 
     fn refused(&mut self, at: Time, pid: Pid, (api, topic): (&'static str, &str), code: i16) {
         if code != 0 {
             let (topic, error) = (topic.to_owned(), ErrorCode::from_code(code).name().to_owned());
-            self.dealings.refuse(Refusal { at, pid, api, topic, error });
+            self.client_history.refuse(Refusal { at, pid, api, topic, error });
         }
     }
 
@@ -355,8 +355,8 @@ impl Activity {
         }
     }
 
-    fn acknowledge(&mut self, by: Talked, asked: &Asked, place: (&str, i32), base_offset: i64) {
-        let Talked { at, pid, .. } = by;
+    fn acknowledge(&mut self, by: ProduceExchange, asked: &PendingRequest, place: (&str, i32), base_offset: i64) {
+        let ProduceExchange { at, pid, .. } = by;
         let mut base_offset = base_offset;
         for batch in asked.batches(place) {
             self.story.wrote((at, pid), place, base_offset, &batch);
@@ -366,8 +366,8 @@ impl Activity {
             *self.records_of.entry(pid).or_default() += u64::from(records);
             let (acks, crc, asked_at) = (asked.acks, batch.header.crc, asked.at);
             let (bytes, codec) = (batch.header.size_in_bytes(), batch.header.compression().name());
-            let told = Acknowledged { asked_at, at, pid, base_offset, records, crc, acks, bytes, codec };
-            self.acknowledged.push(place, told);
+            let acknowledged = Acknowledged { asked_at, at, pid, base_offset, records, crc, acks, bytes, codec };
+            self.acknowledged.push(place, acknowledged);
             base_offset += i64::from(batch.header.last_offset_delta) + 1;
         }
     }

@@ -5,7 +5,7 @@ use super::{
     ServerPlan,
     listeners::Listeners,
     plan::{Properties, number, required, thrown},
-    said::line,
+    server_log::line,
 };
 use crate::messages::msg;
 use ottla_client::JavaError;

@@ -20,7 +20,7 @@ const SAME: &[(&str, &str)] = &[
 ];
 
 /// Returns the other tool's name and the equivalent command, or `None` if there is none.
-pub(super) fn of(text: &str, partitions: Partitions<'_>) -> Option<(String, String)> {
+pub(super) fn for_command(text: &str, partitions: Partitions<'_>) -> Option<(String, String)> {
     let words = words(text)?;
     let (name, args) = words.split_first()?;
     let name = name.rsplit('/').next().unwrap_or(name);
@@ -237,8 +237,8 @@ fn from_kcat(options: Options<'_>) -> Option<Vec<String>> {
 mod tests {
     use super::*;
 
-    fn twin(text: &str) -> Option<String> {
-        of(text, &|topic| (topic == "orders").then_some(2)).map(|(_, command)| command)
+    fn equivalent(text: &str) -> Option<String> {
+        for_command(text, &|topic| (topic == "orders").then_some(2)).map(|(_, command)| command)
     }
 
     #[test]
@@ -283,7 +283,7 @@ mod tests {
             ),
         ];
         for (text, expected) in cases {
-            assert_eq!(twin(&text).as_deref(), Some(expected), "{text}");
+            assert_eq!(equivalent(&text).as_deref(), Some(expected), "{text}");
         }
     }
 
@@ -301,7 +301,7 @@ mod tests {
             "echo 'open",
         ];
         for text in cases {
-            assert_eq!(twin(text), None, "{text}");
+            assert_eq!(equivalent(text), None, "{text}");
         }
         assert_eq!(quoted("it's"), r"'it'\''s'");
     }

@@ -6,9 +6,9 @@ use crate::{
 };
 
 /// The most recent event log lines, oldest first.
-pub(super) struct Past<'a>(pub(super) Vec<&'a EventLine>);
+pub(super) struct EventLog<'a>(pub(super) Vec<&'a EventLine>);
 
-impl<'a> Past<'a> {
+impl<'a> EventLog<'a> {
     /// Looks up a line by id.
     pub(super) fn line(&self, id: u64) -> Option<&'a EventLine> {
         self.0.binary_search_by_key(&id, |line| line.id).ok().map(|at| self.0[at])

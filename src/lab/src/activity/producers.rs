@@ -10,11 +10,11 @@ use std::{collections::BTreeMap, sync::Arc};
 /// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 1000;
 /// The maximum number of producers to track.
-const MOST: usize = 8;
+const MAX_PRODUCERS: usize = 8;
 
 /// The metrics of one producer.
 #[derive(Clone, Debug, Default)]
-struct Writer {
+struct ProducerSamples {
     name: String,
     counted: ProducerMetrics,
     requests: Samples<Option<i64>>,
@@ -24,13 +24,13 @@ struct Writer {
 
 /// The metrics of all producers, by process. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Writers {
+pub(super) struct ProducerHistories {
     look_at: Time,
     looked_at: Time,
-    all: Arc<BTreeMap<Pid, Writer>>,
+    all: Arc<BTreeMap<Pid, ProducerSamples>>,
 }
 
-impl Writers {
+impl ProducerHistories {
     /// Samples these producers if the interval has elapsed.
     pub(super) fn poll(&mut self, world: &World, producers: impl Iterator<Item = Pid>) {
         let now = world.now();
@@ -43,9 +43,11 @@ impl Writers {
             let clients = ottla_shell::clients_of(world, pid);
             let Some(producer) = clients.and_then(|clients| clients.producer) else { continue };
             let all = Arc::make_mut(&mut self.all);
-            let writer = all.entry(pid).or_insert_with(|| Writer { name: name(world, pid), ..Writer::default() });
+            let writer = all
+                .entry(pid)
+                .or_insert_with(|| ProducerSamples { name: name(world, pid), ..ProducerSamples::default() });
             writer.look(now, passed_ms, producer.metrics());
-            while all.len() > MOST {
+            while all.len() > MAX_PRODUCERS {
                 all.pop_first();
             }
         }
@@ -64,7 +66,7 @@ impl Writers {
     /// All producers, in start order.
     pub(super) fn rows(&self) -> Vec<ProducerHistory> {
         let points = |line: &Samples<Option<i64>>| line.iter().map(|(at, value)| (at.as_micros(), *value)).collect();
-        let row = |(pid, writer): (&Pid, &Writer)| ProducerHistory {
+        let row = |(pid, writer): (&Pid, &ProducerSamples)| ProducerHistory {
             pid: pid.0,
             name: writer.name.clone(),
             requests: points(&writer.requests),
@@ -75,7 +77,7 @@ impl Writers {
     }
 }
 
-impl Writer {
+impl ProducerSamples {
     fn look(&mut self, now: Time, passed_ms: u64, counted: ProducerMetrics) {
         let before = std::mem::replace(&mut self.counted, counted);
         let a_second = |more: u64| i64::try_from(more.saturating_mul(1000) / passed_ms).ok();

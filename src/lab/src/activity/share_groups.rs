@@ -1,7 +1,7 @@
 //! A bounded history of the records that share group members acquired and acknowledged (KIP-932), taken from the
 //! members' own frames.
 
-use super::{Activity, remembered::Remembered};
+use super::{Activity, bounded_log::BoundedLog};
 use ottla_wire::{RequestKind, Uuid, messages::ShareFetchResponse};
 use ottla_world::{Pid, Time};
 use std::{collections::BTreeMap, sync::Arc};
@@ -57,7 +57,7 @@ pub struct AcknowledgedRecord {
 
 /// The last delivery of a record in a share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Dealt {
+pub struct LastDelivery {
     /// The member.
     pub pid: Pid,
     /// How the member acknowledged the record, if it has.
@@ -75,50 +75,50 @@ const DEALT: usize = 64;
 
 /// The history of all share groups.
 #[derive(Clone, Debug)]
-pub struct Sharing {
-    acquired: Remembered<AcquiredRecord>,
-    acknowledged: Remembered<AcknowledgedRecord>,
-    dealt: Arc<BTreeMap<GroupPartition, BTreeMap<i64, Dealt>>>,
+pub struct ShareHistory {
+    acquired: BoundedLog<AcquiredRecord>,
+    acknowledged: BoundedLog<AcknowledgedRecord>,
+    dealt: Arc<BTreeMap<GroupPartition, BTreeMap<i64, LastDelivery>>>,
 }
 
-impl Default for Sharing {
+impl Default for ShareHistory {
     fn default() -> Self {
-        Sharing {
-            acquired: Remembered::up_to(REMEMBERED),
-            acknowledged: Remembered::up_to(REMEMBERED),
+        ShareHistory {
+            acquired: BoundedLog::up_to(REMEMBERED),
+            acknowledged: BoundedLog::up_to(REMEMBERED),
             dealt: Arc::default(),
         }
     }
 }
 
-impl Sharing {
+impl ShareHistory {
     /// Records that members acquired, in order.
-    pub fn acquired(&self) -> &Remembered<AcquiredRecord> {
+    pub fn acquired(&self) -> &BoundedLog<AcquiredRecord> {
         &self.acquired
     }
 
     /// Records that members acknowledged, in order.
-    pub fn acknowledged(&self) -> &Remembered<AcknowledgedRecord> {
+    pub fn acknowledged(&self) -> &BoundedLog<AcknowledgedRecord> {
         &self.acknowledged
     }
 
-    /// An alias of [`Sharing::acquired`].
-    pub fn lent(&self) -> &Remembered<AcquiredRecord> {
+    /// An alias of [`ShareHistory::acquired`].
+    pub fn lent(&self) -> &BoundedLog<AcquiredRecord> {
         self.acquired()
     }
 
-    /// An alias of [`Sharing::acknowledged`].
-    pub fn judged(&self) -> &Remembered<AcknowledgedRecord> {
+    /// An alias of [`ShareHistory::acknowledged`].
+    pub fn judged(&self) -> &BoundedLog<AcknowledgedRecord> {
         self.acknowledged()
     }
 
     /// The last delivery of each of a partition's newest records, by offset.
-    pub fn dealt(&self, group: &str, topic: &str, partition: i32) -> impl Iterator<Item = (i64, Dealt)> {
+    pub fn dealt(&self, group: &str, topic: &str, partition: i32) -> impl Iterator<Item = (i64, LastDelivery)> {
         let place = (group.to_owned(), topic.to_owned(), partition);
         self.dealt.get(&place).into_iter().flatten().map(|(offset, dealt)| (*offset, *dealt))
     }
 
-    fn deal(&mut self, place: GroupPartition, offset: i64, dealt: Dealt) {
+    fn deal(&mut self, place: GroupPartition, offset: i64, dealt: LastDelivery) {
         let all = Arc::make_mut(&mut self.dealt);
         if all.len() >= PLACES && !all.contains_key(&place) {
             return;
@@ -132,7 +132,7 @@ impl Sharing {
 
     pub(super) fn acquire(&mut self, acquired: AcquiredRecord) {
         let place = (acquired.group.clone(), acquired.topic.clone(), acquired.partition);
-        self.deal(place, acquired.offset, Dealt { pid: acquired.pid, acknowledge_type: None });
+        self.deal(place, acquired.offset, LastDelivery { pid: acquired.pid, acknowledge_type: None });
         if !self.acquired.is_full() {
             self.acquired.push(acquired);
         }
@@ -148,7 +148,7 @@ impl Sharing {
                 _ => continue,
             };
             let place = (first.group.clone(), first.topic.clone(), first.partition);
-            self.deal(place, offset, Dealt { pid: first.pid, acknowledge_type: Some(acknowledge_type) });
+            self.deal(place, offset, LastDelivery { pid: first.pid, acknowledge_type: Some(acknowledge_type) });
             if self.acknowledged.is_full() {
                 continue;
             }

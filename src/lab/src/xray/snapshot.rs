@@ -11,11 +11,11 @@ use ottla_world::World;
 use std::{collections::BTreeMap, fmt::Display, sync::Arc};
 
 /// The maximum number of differences to list.
-const MOST_CHANGES: usize = 300;
+const MAX_CHANGES: usize = 300;
 
 /// A snapshot of the cluster's state.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Reading {
+pub(super) struct ClusterSnapshot {
     image: Option<Arc<MetadataImage>>,
     /// Each group's state, by Kafka's name for it, and its number of members.
     groups: BTreeMap<String, String>,
@@ -24,9 +24,10 @@ pub(super) struct Reading {
     logs: BTreeMap<(String, i32), (i64, i64)>,
 }
 
-impl Reading {
-    pub(super) fn of(world: &World, cluster: &Cluster) -> Reading {
-        let mut reading = Reading { image: crate::views::metadata_of(world, cluster), ..Reading::default() };
+impl ClusterSnapshot {
+    pub(super) fn capture(world: &World, cluster: &Cluster) -> ClusterSnapshot {
+        let mut reading =
+            ClusterSnapshot { image: crate::views::metadata_of(world, cluster), ..ClusterSnapshot::default() };
         for id in cluster.ids(NodeKind::Broker) {
             let Some(view) = cluster.broker(world, id).map(|broker| broker.view()) else { continue };
             for p in view.partitions.into_iter().filter(|p| p.role == ReplicaRole::Leader) {
@@ -44,7 +45,7 @@ impl Reading {
     }
 
     /// Lists the differences from a later snapshot, with internal topics last.
-    pub(super) fn changes(&self, later: &Reading) -> Vec<ChangeRow> {
+    pub(super) fn changes(&self, later: &ClusterSnapshot) -> Vec<ChangeRow> {
         let mut rows = Vec::new();
         if let (Some(old), Some(new)) = (&self.image, &later.image)
             && old.offset() != new.offset()
@@ -53,7 +54,7 @@ impl Reading {
         }
         differences(ChangeKind::Group, &self.groups, &later.groups, &mut rows);
         differences(ChangeKind::Committed, &self.committed, &later.committed, &mut rows);
-        let marks = |reading: &Reading, pick: fn(&(i64, i64)) -> i64| -> BTreeMap<String, i64> {
+        let marks = |reading: &ClusterSnapshot, pick: fn(&(i64, i64)) -> i64| -> BTreeMap<String, i64> {
             let marks = reading.logs.iter().map(|((topic, p), log)| (format!("{topic}-{p}"), pick(log)));
             marks.filter(|(_, offset)| *offset > 0).collect()
         };
@@ -64,7 +65,7 @@ impl Reading {
         differences(ChangeKind::LogEnd, &marks(self, |log| log.1), &marks(later, |log| log.1), &mut logs);
         rows.extend(logs.into_iter().filter(known));
         rows.sort_by_key(|row| row.name.starts_with("__"));
-        rows.truncate(MOST_CHANGES);
+        rows.truncate(MAX_CHANGES);
         rows
     }
 }
