@@ -4,7 +4,7 @@
 //! lose, and each task must pass the generated attempts.
 
 use crate::{
-    Block, ErrorIndex, Lesson, Patience, PauseReason, Session, Step, Term, attempts::check_attempts, glossary,
+    AutoPause, Block, ErrorIndex, Lesson, PauseReason, Session, Step, Term, attempts::check_attempts, glossary,
     lint::lint, walk::Walker,
 };
 use ottla_lab::{Lab, protocol::LabInput};
@@ -18,7 +18,7 @@ pub struct Finding(pub String);
 /// The virtual time after each step, during which a learner looks at the result, in milliseconds.
 pub(crate) const LOOK_MS: u64 = 4000;
 /// How long a solution may take to take effect after its last step, in milliseconds.
-const PATIENCE_MS: u64 = 30_000;
+const SOLUTION_TIMEOUT_MS: u64 = 30_000;
 /// The time that a slow learner spends reading before each step, in milliseconds.
 pub(crate) const READING_MS: u64 = 60_000;
 
@@ -153,7 +153,7 @@ fn play(lesson: &Lesson, mut lab: Lab, steps: &[Step]) -> Result<(), String> {
 
 /// Advances one second at a time until the lesson is won. On timeout, returns what is missing.
 fn win(session: &mut Session, lab: &mut Lab, mut second: impl FnMut(&mut Lab)) -> Result<(), String> {
-    for _ in 0..PATIENCE_MS / 1000 {
+    for _ in 0..SOLUTION_TIMEOUT_MS / 1000 {
         session.look(lab);
         if session.is_won() {
             return Ok(());
@@ -169,32 +169,32 @@ fn win(session: &mut Session, lab: &mut Lab, mut second: impl FnMut(&mut Lab)) -
 /// before each step. Time runs during that minute unless the lesson pauses it.
 fn read_slowly(lesson: &Lesson, mut lab: Lab) -> Result<(), String> {
     let mut session = Session::new(lesson.clone(), BTreeSet::new());
-    let mut patience = Patience::new(lesson, lab.now());
+    let mut auto_pause = AutoPause::new(lesson, lab.now());
     for step in &lesson.solution {
         let ms = if let Step::Sleep(seconds) = step { seconds.saturating_mul(1000) + LOOK_MS } else { READING_MS };
         for _ in 0..ms / 1000 {
-            second(&mut patience, &mut lab);
+            second(&mut auto_pause, &mut lab);
         }
         session.look(&lab);
         session.status(&lab, false);
-        patience.follow(&session);
+        auto_pause.follow(&session);
         for input in step.inputs(&lab) {
-            patience.stepped(&input, lab.now());
+            auto_pause.stepped(&input, lab.now());
             lab.apply(&input);
         }
     }
-    win(&mut session, &mut lab, |lab| second(&mut patience, lab))
+    win(&mut session, &mut lab, |lab| second(&mut auto_pause, lab))
 }
 
 /// Passes one second of the learner's time. Virtual time advances too, unless it is paused.
-fn second(patience: &mut Patience, lab: &mut Lab) {
-    if let Some(PauseReason::Answer(question)) = patience.holds() {
-        patience.answered(question);
+fn second(auto_pause: &mut AutoPause, lab: &mut Lab) {
+    if let Some(PauseReason::Answer(question)) = auto_pause.holds() {
+        auto_pause.answered(question);
     }
     let until = lab.now().plus_millis(1000);
-    patience.pass(lab, until, |lab, until| lab.run_until(until));
-    if patience.holds().is_none() {
-        patience.look(lab);
+    auto_pause.pass(lab, until, |lab, until| lab.run_until(until));
+    if auto_pause.holds().is_none() {
+        auto_pause.look(lab);
     }
 }
 

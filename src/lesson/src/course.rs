@@ -33,7 +33,10 @@ impl Lesson {
             .find(|(name, ..)| *name == id)
             .ok_or_else(|| LessonError::Missing(format!("there is no lesson {id}")))?;
         let unreadable = |error: serde_json::Error| LessonError::Missing(format!("lesson {id}: {error}"));
-        Lesson::of(serde_json::from_str(head).map_err(unreadable)?, serde_json::from_str(steps).map_err(unreadable)?)
+        Lesson::from_parts(
+            serde_json::from_str(head).map_err(unreadable)?,
+            serde_json::from_str(steps).map_err(unreadable)?,
+        )
     }
 }
 

@@ -18,7 +18,7 @@ pub struct Facts<'a> {
 
 impl<'a> Facts<'a> {
     /// Collects the current facts of a lab.
-    pub fn of(lab: &'a Lab) -> Facts<'a> {
+    pub fn from_lab(lab: &'a Lab) -> Facts<'a> {
         Facts { lab, view: lab.view(), activity: lab.activity(), ledger: lab.ledger() }
     }
 }

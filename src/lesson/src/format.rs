@@ -78,7 +78,7 @@ pub struct Goal {
 /// A wrong solution, which must not win the lesson.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Wrong {
+pub struct WrongSolution {
     /// A description of the mistake.
     pub name: String,
     /// Its steps.
@@ -135,7 +135,7 @@ pub(crate) struct Head {
     solution: Vec<String>,
     goal: Vec<Goal>,
     #[serde(default)]
-    wrong: Vec<Wrong>,
+    wrong: Vec<WrongSolution>,
     #[serde(default)]
     answer: Vec<Answer>,
     #[serde(default)]
@@ -186,13 +186,13 @@ impl Lesson {
         let text = plain(text);
         let (head, body) = halves(&text).ok_or(LessonError::NoHead)?;
         let head: Head = toml::from_str(head).map_err(Box::new)?;
-        let lesson = Self::of(head, blocks(body).map_err(LessonError::Body)?)?;
+        let lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
         lesson.complete()?;
         Ok(lesson)
     }
 
     /// Builds a lesson from its front matter and blocks.
-    pub(crate) fn of(head: Head, blocks: Vec<Block>) -> Result<Lesson, LessonError> {
+    pub(crate) fn from_parts(head: Head, blocks: Vec<Block>) -> Result<Lesson, LessonError> {
         let steps = |all: &[String]| all.iter().map(|s| Step::parse(s)).collect::<Result<Vec<_>, _>>();
         let solution = if head.solution.is_empty() { asked(&blocks) } else { steps(&head.solution)? };
         let wrong = head.wrong.iter().map(|w| Ok((w.name.clone(), steps(&w.run)?)));

@@ -5,6 +5,7 @@
 
 mod attempts;
 mod check;
+mod compat;
 mod course;
 mod error_index;
 mod facts;
@@ -14,7 +15,7 @@ mod lint;
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
-mod patience;
+mod auto_pause;
 mod predicate;
 mod progress;
 mod session;
@@ -22,15 +23,15 @@ mod step;
 mod task;
 mod walk;
 
+pub use auto_pause::AutoPause;
 pub use check::{Finding, check, check_with_errors, check_with_glossary};
 pub use course::lesson_text;
 pub use error_index::ErrorIndex;
 pub use facts::Facts;
-pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, Wrong};
+pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, WrongSolution};
 pub use glossary::{Term, glossary, parse_glossary};
 pub use ottla_prose::{Block, Chapter, CommandHint, StepHead, blocks, course};
 pub use ottla_view::messages::PauseReason;
-pub use patience::Patience;
 pub use predicate::{
     AddressPredicate, ClusterPredicate, ElectionPredicate, LogPredicate, PlacementPredicate, Predicate,
     PresentPredicate, ReadingPredicate, RecordPredicate, ReplicationPredicate, Retention, SegmentPredicate,
@@ -41,6 +42,9 @@ pub use step::{Step, StepError};
 
 #[allow(deprecated)]
 pub use ottla_prose::Given;
+
+#[allow(deprecated)]
+pub use crate::compat::{Patience, Wrong};
 
 #[allow(deprecated)]
 pub use ottla_view::messages::WaitsFor;

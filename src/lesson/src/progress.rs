@@ -21,7 +21,7 @@ struct RunPosition {
 }
 
 impl RunPosition {
-    fn of(lab: &Lab) -> RunPosition {
+    fn from_lab(lab: &Lab) -> RunPosition {
         RunPosition { at_us: lab.now().as_micros(), inputs: lab.entries().len() }
     }
 
@@ -72,19 +72,19 @@ impl Progress {
 
     pub(crate) fn open(&mut self, step: u32, lab: &Lab) {
         if self.is_empty() || step != self.step() {
-            self.0.push((RunPosition::of(lab), Event::Opened { step, cursor: lab.action_cursor() }));
+            self.0.push((RunPosition::from_lab(lab), Event::Opened { step, cursor: lab.action_cursor() }));
         }
     }
 
     /// Marks tasks as done without a verdict.
     pub(crate) fn assume(&mut self, tasks: &[u32], lab: &Lab) {
         let done = |task: &u32| Event::Done { task: *task, met: Met { action: lab.action_cursor(), ..Met::default() } };
-        self.0.extend(tasks.iter().map(|task| (RunPosition::of(lab), done(task))));
+        self.0.extend(tasks.iter().map(|task| (RunPosition::from_lab(lab), done(task))));
     }
 
     /// The progress as it was at the moment of `lab`.
     pub(crate) fn until(&self, lab: &Lab) -> Progress {
-        let now = RunPosition::of(lab);
+        let now = RunPosition::from_lab(lab);
         Progress(self.0.iter().filter(|(at, _)| at.is_reached(now)).cloned().collect())
     }
 
@@ -110,7 +110,7 @@ impl Progress {
                 return None;
             };
             match task.judge(attempts) {
-                Ok(met) => self.0.push((RunPosition::of(lab), Event::Done { task: number, met })),
+                Ok(met) => self.0.push((RunPosition::from_lab(lab), Event::Done { task: number, met })),
                 Err(status) => {
                     if status.mistake.is_some() {
                         self.note_detour(lab, attempts.after.max(attempts.opened));
@@ -130,7 +130,7 @@ impl Progress {
             Action::Fault(_) => true,
         };
         if self.0.iter().all(|(_, event)| *event != detour) && lab.actions_after(after).any(changes) {
-            self.0.push((RunPosition::of(lab), detour));
+            self.0.push((RunPosition::from_lab(lab), detour));
         }
     }
 

@@ -167,7 +167,7 @@ impl Session {
 
     /// Evaluates the goals. Returns their states and the feedback for newly detected mistakes.
     pub fn look(&mut self, lab: &Lab) -> (Vec<GoalState>, Vec<String>) {
-        let facts = Facts::of(lab);
+        let facts = Facts::from_lab(lab);
         let mut said = Vec::new();
         for (n, answer) in self.lesson.answers.iter().enumerate() {
             if !self.said.contains(&n) && answer.when.verdict(&facts).is_done() {

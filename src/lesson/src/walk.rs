@@ -2,7 +2,7 @@
 //! next one, and a step's goals must be reached before the next step.
 
 use crate::{
-    Block, Finding, Lesson, Patience, PauseReason, Session, Step,
+    AutoPause, Block, Finding, Lesson, PauseReason, Session, Step,
     check::{LOOK_MS, READING_MS},
     progress::STUCK_MS,
     task::Task,
@@ -36,7 +36,7 @@ pub(crate) struct Walker<'l> {
     pub(crate) lab: Lab,
     pub(crate) session: Session,
     /// Set for a learner who reads for a minute before each task, while time pauses as it does on the page.
-    patience: Option<Patience>,
+    auto_pause: Option<AutoPause>,
     /// The next block.
     position: usize,
     steps: u32,
@@ -47,11 +47,11 @@ pub(crate) struct Walker<'l> {
 impl<'l> Walker<'l> {
     pub(crate) fn quick(lesson: &'l Lesson, lab: Lab) -> Walker<'l> {
         let session = Session::new(lesson.clone(), BTreeSet::new());
-        Walker { lesson, lab, session, patience: None, position: 0, steps: 0, tasks: 0, questions: 0 }
+        Walker { lesson, lab, session, auto_pause: None, position: 0, steps: 0, tasks: 0, questions: 0 }
     }
 
     pub(crate) fn slow(lesson: &'l Lesson, lab: Lab) -> Walker<'l> {
-        Walker { patience: Some(Patience::new(lesson, lab.now())), ..Walker::quick(lesson, lab) }
+        Walker { auto_pause: Some(AutoPause::new(lesson, lab.now())), ..Walker::quick(lesson, lab) }
     }
 
     /// Does the remaining tasks as they are written.
@@ -80,7 +80,7 @@ impl<'l> Walker<'l> {
                     opened(self);
                 }
                 Block::Predict { .. } => {
-                    self.patience.iter_mut().for_each(|patience| patience.answered(self.questions));
+                    self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.answered(self.questions));
                     self.questions += 1;
                 }
                 Block::Run { .. } | Block::Find { .. } | Block::Type { .. } => {
@@ -104,14 +104,14 @@ impl<'l> Walker<'l> {
             self.blocked(status, &format!("its tasks are done, but not its goals: {}", missing.join("; ")))
         })?;
         self.session.open_step(self.steps, &self.lab);
-        self.patience.iter_mut().for_each(|patience| patience.opened(self.steps, self.lab.now()));
+        self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.opened(self.steps, self.lab.now()));
         self.steps += 1;
         Ok(())
     }
 
     /// Does the current task as its button does, and waits until it is accepted.
     pub(crate) fn complete(&mut self, task: &Task) -> Result<(), Blocked> {
-        if self.patience.is_some() {
+        if self.auto_pause.is_some() {
             self.pass(READING_MS);
         }
         let status = self.status();
@@ -179,29 +179,29 @@ impl<'l> Walker<'l> {
 
     pub(crate) fn status(&mut self) -> LessonStatus {
         self.session.look(&self.lab);
-        let is_held = self.patience.as_ref().is_some_and(|patience| patience.holds() == Some(PauseReason::Step));
+        let is_held = self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.holds() == Some(PauseReason::Step));
         self.session.status(&self.lab, is_held)
     }
 
     pub(crate) fn take(&mut self, step: &Step) {
         for input in step.inputs(&self.lab) {
-            self.patience.iter_mut().for_each(|patience| patience.stepped(&input, self.lab.now()));
+            self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.stepped(&input, self.lab.now()));
             self.lab.apply(&input);
         }
     }
 
     /// Lets this much of the learner's time pass.
     pub(crate) fn pass(&mut self, ms: u64) {
-        let Some(patience) = &mut self.patience else { return self.lab.run_for_ms(ms) };
+        let Some(auto_pause) = &mut self.auto_pause else { return self.lab.run_for_ms(ms) };
         for _ in 0..ms.div_ceil(POLL_MS) {
-            if patience.holds().is_some() {
+            if auto_pause.holds().is_some() {
                 return;
             }
             self.session.status(&self.lab, false);
-            patience.follow(&self.session);
+            auto_pause.follow(&self.session);
             let until = self.lab.now().plus_millis(POLL_MS);
-            patience.pass(&mut self.lab, until, |lab, until| lab.run_until(until));
-            patience.look(&self.lab);
+            auto_pause.pass(&mut self.lab, until, |lab, until| lab.run_until(until));
+            auto_pause.look(&self.lab);
         }
     }
 }

@@ -26,7 +26,7 @@ pub enum AddressPredicate {
 
 impl AddressPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use AddressPredicate as P;
         match self {
             P::AskedEachBroker {} => msg!(goal_holds_asked_each_broker).to_owned(),

@@ -47,7 +47,7 @@ pub enum ClusterPredicate {
 
 impl ClusterPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use ClusterPredicate as P;
         match self {
             P::LeaderKilled { topic } => msg!(goal_holds_leader_killed, topic),

@@ -17,7 +17,7 @@ pub enum CommandPredicate {
 }
 
 impl CommandPredicate {
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         let CommandPredicate::Succeeded { command } = self;
         msg!(goal_holds_succeeded, command)
     }

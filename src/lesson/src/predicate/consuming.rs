@@ -67,7 +67,7 @@ type Assignment = BTreeMap<(String, i32), Pid>;
 
 impl ConsumingPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use ConsumingPredicate as P;
         match self {
             P::SeldomAndSoon { topic, .. } => msg!(goal_holds_seldom_and_soon, topic),

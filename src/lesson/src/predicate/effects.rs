@@ -49,7 +49,7 @@ pub enum EffectPredicate {
 
 impl EffectPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use EffectPredicate as P;
         match self {
             P::AllBooked { topic, .. } => msg!(goal_holds_all_booked, topic),

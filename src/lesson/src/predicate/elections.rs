@@ -70,7 +70,7 @@ pub enum ElectionPredicate {
 
 impl ElectionPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use ElectionPredicate as P;
         match self {
             P::LeaderChanges { topic, exactly } => msg!(goal_holds_leader_changes, topic, count = exactly),
@@ -182,8 +182,8 @@ impl Facts<'_> {
         };
         let since = self.activity.commands().iter().filter(|command| command.at.plus_millis(NOTED_MS) > at);
         let of = |pid| self.activity.reads().iter().filter(|r| r.pid == pid && r.topic == topic).count() as u64;
-        let most = since.map(|command| of(command.pid)).max().unwrap_or(0);
-        done_if(most >= u64::from(at_least), || msg!(goal_read_since_election, count = most, wanted = at_least))
+        let max = since.map(|command| of(command.pid)).max().unwrap_or(0);
+        done_if(max >= u64::from(at_least), || msg!(goal_read_since_election, count = max, wanted = at_least))
     }
 
     fn preferred_back(&self, topic: &str) -> Verdict {

@@ -34,7 +34,7 @@ pub enum KeyPredicate {
 
 impl KeyPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use KeyPredicate as P;
         match self {
             P::KeyInPartitions { topic, at_least } => {

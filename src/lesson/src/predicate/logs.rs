@@ -46,7 +46,7 @@ pub enum Retention {
 
 impl LogPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use LogPredicate as P;
         match self {
             P::LogStartsAt { topic, at_least } => msg!(goal_holds_log_starts_at, topic, offset = at_least),
@@ -95,8 +95,8 @@ impl Facts<'_> {
         for log in self.leaders(topic) {
             let (start, end) = (log.log_start_offset, log.log_end_offset);
             missing = match self.deleted_up_to(topic, log.partition) {
-                told if told >= at_least && start >= at_least && end > start => return Verdict::Done,
-                told if told >= at_least && start >= at_least => {
+                reported if reported >= at_least && start >= at_least && end > start => return Verdict::Done,
+                reported if reported >= at_least && start >= at_least => {
                     msg!(goal_log_emptied, topic, start)
                 }
                 0 => msg!(goal_log_not_deleted, topic, start),

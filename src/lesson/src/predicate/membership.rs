@@ -67,7 +67,7 @@ const KILLED: u8 = 137;
 
 impl MembershipPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use MembershipPredicate as P;
         match self {
             P::IdleMember { group, .. } => msg!(goal_holds_idle_member, group),

@@ -8,9 +8,12 @@
 //! To add a subject, add its file, a `mod` line (so that rustfmt finds it), and a row in `concerns!`.
 
 mod addresses;
+mod batching;
 mod cluster;
 mod commands;
 mod consuming;
+mod current_state;
+mod delivery;
 mod effects;
 mod elections;
 mod keys;
@@ -21,17 +24,14 @@ mod networks;
 mod operations;
 mod pipelines;
 mod placement;
-mod present;
 mod progress;
-mod promises;
 mod reading;
 mod records;
 mod replication;
 mod segments;
-mod sharing;
+mod share_groups;
 #[cfg(test)]
 mod table;
-mod thrift;
 mod tools;
 mod topics;
 mod transactions;
@@ -74,23 +74,23 @@ macro_rules! concerns {
             }
 
             /// Describes the predicate in whole sentences, assuming it holds. For `any`, only the members that hold are described.
-            fn so(&self, facts: &Facts<'_>) -> String {
-                let told = |all: &[Predicate]| all.iter().map(|one| one.so(facts)).collect::<Vec<_>>().join(" ");
+            fn describe(&self, facts: &Facts<'_>) -> String {
+                let joined = |all: &[Predicate]| all.iter().map(|one| one.describe(facts)).collect::<Vec<_>>().join(" ");
                 match self {
-                    $(Predicate::$name(one) => one.so(),)+
-                    Predicate::All(all) => told(all),
+                    $(Predicate::$name(one) => one.describe(),)+
+                    Predicate::All(all) => joined(all),
                     Predicate::Any(any) => {
                         let hold = any.iter().filter(|one| one.verdict(facts).is_done()).cloned();
-                        told(&hold.collect::<Vec<_>>())
+                        joined(&hold.collect::<Vec<_>>())
                     }
-                    Predicate::Not(one) => msg!(goal_holds_not, state = one.so(facts)),
+                    Predicate::Not(one) => msg!(goal_holds_not, state = one.describe(facts)),
                 }
             }
         }
 
         /// Parses a predicate, given as a table with its name, using the enum that has a variant of that name.
         fn of_concern(name: &str, whole: Value) -> Result<Predicate, String> {
-            $(if names::of::<$concern>().contains(&name) {
+            $(if names::variants::<$concern>().contains(&name) {
                 return read(whole).map(Predicate::$name);
             })+
             Err("there is none of that name".to_owned())
@@ -99,7 +99,7 @@ macro_rules! concerns {
         /// The predicate names of each subject.
         #[cfg(test)]
         fn all_names() -> Vec<&'static [&'static str]> {
-            vec![$(names::of::<$concern>(),)+]
+            vec![$(names::variants::<$concern>(),)+]
         }
     };
 }
@@ -136,13 +136,13 @@ concerns! {
     /// Effects outside Kafka.
     Effect: effects::EffectPredicate,
     /// Share groups.
-    Sharing: sharing::SharingPredicate,
+    Sharing: share_groups::SharingPredicate,
     /// Delivery guarantees.
-    Promise: promises::PromisePredicate,
+    Promise: delivery::DeliveryPredicate,
     /// Keys and partitioning.
     Key: keys::KeyPredicate,
     /// Batching and compression.
-    Thrift: thrift::ThriftPredicate,
+    Thrift: batching::BatchingPredicate,
     /// Pipelines.
     Pipeline: pipelines::PipelinePredicate,
     /// Transactions.
@@ -154,7 +154,7 @@ concerns! {
     /// Commands that succeeded.
     Command: commands::CommandPredicate,
     /// Current state.
-    Present: present::PresentPredicate,
+    Present: current_state::PresentPredicate,
 }
 
 /// Whether a predicate holds, and if not, what is missing.
@@ -188,7 +188,7 @@ fn any_of(any: &[Predicate], facts: &Facts<'_>) -> Verdict {
 fn none_of(one: &Predicate, facts: &Facts<'_>) -> Verdict {
     match one {
         Predicate::Not(one) => one.verdict(facts),
-        one => done_if(!one.verdict(facts).is_done(), || msg!(goal_forbidden, state = one.so(facts))),
+        one => done_if(!one.verdict(facts).is_done(), || msg!(goal_forbidden, state = one.describe(facts))),
     }
 }
 

@@ -7,18 +7,18 @@ use serde::{
 };
 
 /// The variants' names, as serde knows them.
-pub(super) fn of<'de, T: Deserialize<'de>>() -> &'static [&'static str] {
+pub(super) fn variants<'de, T: Deserialize<'de>>() -> &'static [&'static str] {
     let mut names: &'static [&'static str] = &[];
     // This always fails: the deserializer has no data and only captures the names.
-    let _ = T::deserialize(Asked { names: &mut names }).is_err();
+    let _ = T::deserialize(VariantCollector { names: &mut names }).is_err();
     names
 }
 
-struct Asked<'a> {
+struct VariantCollector<'a> {
     names: &'a mut &'static [&'static str],
 }
 
-impl<'de> Deserializer<'de> for Asked<'_> {
+impl<'de> Deserializer<'de> for VariantCollector<'_> {
     type Error = Error;
 
     fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, Error> {
@@ -54,8 +54,8 @@ mod tests {
 
     #[test]
     fn names_of_an_enum() {
-        assert_eq!(of::<Fruit>(), ["red_apple", "pear"]);
-        assert!(of::<String>().is_empty());
+        assert_eq!(variants::<Fruit>(), ["red_apple", "pear"]);
+        assert!(variants::<String>().is_empty());
         assert!(matches!([Fruit::RedApple, Fruit::Pear], [Fruit::RedApple, Fruit::Pear]));
     }
 }

@@ -32,7 +32,7 @@ pub enum NetworkPredicate {
 
 impl NetworkPredicate {
     /// Describes the state in which it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         match self {
             Self::AdvertisedUnreachable { container } => {
                 msg!(goal_holds_advertised_unreachable, place = place(container.as_deref()))

@@ -43,7 +43,7 @@ fn metric_name<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::
 }
 
 impl OperationPredicate {
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         match self {
             OperationPredicate::MetricAtLeast { name, value, .. } => msg!(goal_holds_metric, name, value),
             OperationPredicate::BrokerRestarted { broker } => msg!(goal_holds_broker_restarted, broker),

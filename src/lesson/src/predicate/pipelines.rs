@@ -72,7 +72,7 @@ const KILLED: u8 = 137;
 
 impl PipelinePredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use PipelinePredicate as P;
         match self {
             P::Indexed { topic, index, .. } => msg!(goal_holds_indexed, topic, index),
@@ -98,7 +98,9 @@ impl PipelinePredicate {
                 done_if(twice > 0, || msg!(goal_index_no_duplicate, index))
             }
             PipelinePredicate::CountsRight { from, to, at_least } => facts.counts_right(from, to, *at_least),
-            PipelinePredicate::BookedOrKept { topic, dead_letters } => facts.booked_or_kept(topic, dead_letters),
+            PipelinePredicate::BookedOrKept { topic, dead_letters } => {
+                facts.booked_or_dead_lettered(topic, dead_letters)
+            }
             PipelinePredicate::ReadWhole { topic, at_least, readers } => facts.read_whole(topic, *at_least, *readers),
             PipelinePredicate::RestartedAfterKill { program, with } => {
                 let mut runs = facts.runs(program, with).skip_while(|run| !matches!(run.ended, Some((_, KILLED))));
@@ -183,17 +185,17 @@ impl Facts<'_> {
         done_if(whole >= u64::from(readers), || msg!(goal_read_whole, count = whole, wanted = readers, written))
     }
 
-    fn booked_or_kept(&self, topic: &str, dead_letters: &str) -> Verdict {
+    fn booked_or_dead_lettered(&self, topic: &str, dead_letters: &str) -> Verdict {
         let Some(records) = self.records_of(topic) else { return Verdict::Missing(no_topic(topic)) };
         let Some(book) = self.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
-        let kept = self.records_of(dead_letters).unwrap_or_default();
+        let dead = self.records_of(dead_letters).unwrap_or_default();
         let is_booked = |place: &str| book.entries().iter().any(|entry| entry.record == place);
-        let is_kept = |record: &LogRecord| kept.iter().any(|(_, letter)| letter.value == record.value);
+        let is_dead_letter = |record: &LogRecord| dead.iter().any(|(_, letter)| letter.value == record.value);
         let open = records.iter().filter(|(partition, record)| {
-            !is_booked(&format!("{topic}-{partition}@{}", record.offset)) && !is_kept(record)
+            !is_booked(&format!("{topic}-{partition}@{}", record.offset)) && !is_dead_letter(record)
         });
         let open = open.count();
-        if kept.is_empty() {
+        if dead.is_empty() {
             return Verdict::Missing(msg!(goal_dead_letters_empty, dead_letters));
         }
         done_if(open == 0, || msg!(goal_records_unhandled, count = open, dead_letters))

@@ -53,7 +53,7 @@ pub enum PlacementPredicate {
 
 impl PlacementPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use PlacementPredicate as P;
         match self {
             P::Placed { topic, replicas } => msg!(goal_holds_placed, topic, assignment = assignment(replicas)),

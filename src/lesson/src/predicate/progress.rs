@@ -112,7 +112,7 @@ impl ResetPolicy {
 
 impl ProgressPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use ProgressPredicate as P;
         match self {
             P::ResumedWhereCommitted { group } => {
@@ -251,7 +251,7 @@ impl Facts<'_> {
         };
         let moments: BTreeSet<u64> = group.past.iter().flat_map(|past| past.points.iter().map(|(at, _)| *at)).collect();
         let worst = moments.into_iter().map(|at| (Self::lag(group, at), at)).max_by_key(|(lag, at)| (*lag, *at));
-        let (most, at_us) = worst.unwrap_or((0, 0));
+        let (max, at_us) = worst.unwrap_or((0, 0));
         let now = Self::lag(group, self.view.now_us);
         let members = |at_us: u64| {
             let holds = self.holds(id);
@@ -261,10 +261,10 @@ impl Facts<'_> {
         };
         let (then, today) = (members(at_us), members(self.view.now_us));
         let is_small = now <= today as i64;
-        done_if(most >= from && is_small && today > then, || match () {
-            () if most < from => msg!(goal_lag_too_small, group = id, lag = now, wanted = from),
+        done_if(max >= from && is_small && today > then, || match () {
+            () if max < from => msg!(goal_lag_too_small, group = id, lag = now, wanted = from),
             () if !is_small => msg!(goal_lag_remains, group = id, lag = now, count = today),
-            () => msg!(goal_caught_up_without_members, group = id, most),
+            () => msg!(goal_caught_up_without_members, group = id, most = max),
         })
     }
 

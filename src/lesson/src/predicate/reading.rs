@@ -75,7 +75,7 @@ pub enum ReadingPredicate {
 
 impl ReadingPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use ReadingPredicate as P;
         match self {
             P::ReadFromOffset { topic, partition, offset } => {
@@ -168,11 +168,11 @@ impl<'a> Facts<'a> {
             written.find(|w| w.partition == r.partition && w.offset == r.offset).map(|w| w.timestamp_ms)
         };
         let off = |r: &&ObservedRecord| own_time(r).map_or(0, |own| (r.timestamp_ms - own).abs());
-        let most = stamped.iter().map(off).max();
-        done_if(most.is_some_and(|most| most >= off_by_ms), || match most {
+        let max = stamped.iter().map(off).max();
+        done_if(max.is_some_and(|max| max >= off_by_ms), || match max {
             _ if self.handed(topic).next().is_none() => msg!(goal_topic_not_read, topic),
             None => msg!(goal_only_create_time, topic),
-            Some(most) => msg!(goal_append_time_close, most),
+            Some(max) => msg!(goal_append_time_close, most = max),
         })
     }
 
@@ -203,7 +203,7 @@ impl<'a> Facts<'a> {
 
     fn key_read_in_order(&self, topic: &str, at_least: u32) -> Verdict {
         let consumers = self.by_consumer(topic);
-        let mut most = 0;
+        let mut max = 0;
         for records in consumers.values() {
             let mut of_key: BTreeMap<&str, (u64, i64)> = BTreeMap::new();
             for record in records {
@@ -212,11 +212,11 @@ impl<'a> Facts<'a> {
                 *count = if record.timestamp_ms >= *newest { *count + 1 } else { 0 };
                 *newest = record.timestamp_ms;
             }
-            most = most.max(of_key.values().map(|(count, _)| *count).max().unwrap_or(0));
+            max = max.max(of_key.values().map(|(count, _)| *count).max().unwrap_or(0));
         }
-        done_if(most >= u64::from(at_least), || match consumers.is_empty() {
+        done_if(max >= u64::from(at_least), || match consumers.is_empty() {
             true => msg!(goal_one_partition_read, topic),
-            false => msg!(goal_key_read_in_order, count = most, wanted = at_least),
+            false => msg!(goal_key_read_in_order, count = max, wanted = at_least),
         })
     }
 

@@ -52,7 +52,7 @@ pub enum RecordPredicate {
 
 impl RecordPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use RecordPredicate as P;
         match self {
             P::RecordsWritten { topic, at_least } => {
@@ -83,7 +83,7 @@ impl RecordPredicate {
                 done_if(written >= u64::from(*at_least), missing)
             }
             RecordPredicate::RecordsRead { topic, at_least } => {
-                let read = facts.most_read(topic);
+                let read = facts.max_read(topic);
                 let missing = || msg!(goal_records_read, count = read, wanted = at_least);
                 done_if(read >= u64::from(*at_least), missing)
             }
@@ -102,7 +102,7 @@ impl Facts<'_> {
         batches.filter(|b| b.at >= after).map(|b| u64::from(b.records)).sum()
     }
 
-    fn most_read(&self, topic: &str) -> u64 {
+    fn max_read(&self, topic: &str) -> u64 {
         let mut by_consumer: BTreeMap<u32, u64> = BTreeMap::new();
         for read in self.activity.reads().iter().filter(|r| r.topic == topic) {
             *by_consumer.entry(read.pid.0).or_default() += 1;

@@ -84,7 +84,7 @@ pub enum ReplicationPredicate {
 
 impl ReplicationPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use ReplicationPredicate as P;
         match self {
             P::FollowerLeftIsr { topic, .. } => msg!(goal_holds_follower_left_isr, topic),
@@ -242,7 +242,7 @@ impl Facts<'_> {
 
     fn copied_everywhere(&self, topic: &str, at_least: u32) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let mut most = 0;
+        let mut max = 0;
         for p in &row.partitions {
             let strips = self.view.brokers.iter().flat_map(|b| b.replicas.iter().map(move |r| (b.id, r)));
             let ends: BTreeMap<i32, i64> = strips
@@ -254,10 +254,10 @@ impl Facts<'_> {
             if let Some(id) = behind.or_else(|| p.replicas.iter().find(|id| !p.isr.contains(id))) {
                 return Verdict::Missing(msg!(goal_replica_behind, topic, partition = p.partition, broker = id));
             }
-            most = most.max(end.unwrap_or(0));
+            max = max.max(end.unwrap_or(0));
         }
-        let most = u64::try_from(most).unwrap_or(0);
-        done_if(most >= u64::from(at_least), || msg!(goal_records_replicated, count = most, wanted = at_least))
+        let max = u64::try_from(max).unwrap_or(0);
+        done_if(max >= u64::from(at_least), || msg!(goal_records_replicated, count = max, wanted = at_least))
     }
 
     /// The partition, high watermark and consumer of each empty fetch for a record that was already in the leader's

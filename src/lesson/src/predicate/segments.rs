@@ -41,7 +41,7 @@ pub enum SegmentPredicate {
 
 impl SegmentPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use SegmentPredicate as P;
         match self {
             P::SegmentsOnDisk { topic, at_least } => {
@@ -59,9 +59,9 @@ impl SegmentPredicate {
         match self {
             SegmentPredicate::SegmentsOnDisk { topic, at_least } => {
                 let logs = facts.leaders(topic).map(|r| facts.lab.leader_segments(topic, r.partition).len() as u64);
-                let Some(most) = logs.max() else { return Verdict::Missing(no_topic(topic)) };
-                let missing = || msg!(goal_segments, count = most, wanted = at_least, topic);
-                done_if(most >= u64::from(*at_least), missing)
+                let Some(max) = logs.max() else { return Verdict::Missing(no_topic(topic)) };
+                let missing = || msg!(goal_segments, count = max, wanted = at_least, topic);
+                done_if(max >= u64::from(*at_least), missing)
             }
             SegmentPredicate::SegmentDumped { topic, file } => {
                 done_if(facts.segment_dumped(topic, file), || msg!(goal_segment_not_dumped, file, topic))

@@ -48,8 +48,13 @@ pub(super) fn check(steps: &[&str], rows: &[Row]) {
         compare(&lab, row.when, row.after);
         let opposite = verdict(&lab, &format!("{{ not = {} }}", row.when));
         if row.after == "done" {
-            let so = opposite.strip_prefix("The goal does not allow this: ").and_then(|rest| rest.strip_suffix('.'));
-            assert!(so.is_some_and(|so| !so.is_empty() && !so.ends_with('.')), "{}: {opposite}", row.when);
+            let describe =
+                opposite.strip_prefix("The goal does not allow this: ").and_then(|rest| rest.strip_suffix('.'));
+            assert!(
+                describe.is_some_and(|describe| !describe.is_empty() && !describe.ends_with('.')),
+                "{}: {opposite}",
+                row.when
+            );
         } else {
             assert_eq!(opposite, "done", "not: {}", row.when);
         }
@@ -59,7 +64,7 @@ pub(super) fn check(steps: &[&str], rows: &[Row]) {
 
 fn verdict(lab: &Lab, when: &str) -> String {
     let when: When = toml::from_str(&format!("when = {when}")).unwrap();
-    match when.when.verdict(&Facts::of(lab)) {
+    match when.when.verdict(&Facts::from_lab(lab)) {
         Verdict::Done => "done".to_owned(),
         Verdict::Missing(text) => text,
     }

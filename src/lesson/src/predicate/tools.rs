@@ -49,7 +49,7 @@ pub enum ToolPredicate {
 
 impl ToolPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use ToolPredicate as P;
         match self {
             P::ToolRan { tool, with } => msg!(goal_holds_tool_ran, command = command_line(tool, with)),

@@ -49,7 +49,7 @@ pub enum TopicPredicate {
 
 impl TopicPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use TopicPredicate as P;
         match self {
             P::TopicExists { topic } => msg!(goal_holds_topic_exists, topic),

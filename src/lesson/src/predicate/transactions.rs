@@ -59,7 +59,7 @@ pub enum TransactionPredicate {
 
 impl TransactionPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use TransactionPredicate as P;
         match self {
             P::OpenTransactionHides { topic } => msg!(goal_holds_open_transaction_hides, topic),

@@ -34,7 +34,7 @@ use ottla_lab::{
     Lab,
     protocol::{LabView, LessonStatus, Running},
 };
-use ottla_lesson::{GoalState, Patience, PauseReason, Session};
+use ottla_lesson::{AutoPause, GoalState, PauseReason, Session};
 use ottla_view::messages::Update;
 use playback::Playback;
 use run::RunWriter;
@@ -63,7 +63,7 @@ pub struct Engine {
     session: Option<Session>,
     clock: Clock,
     /// Pauses time while the learner is reading the lesson.
-    patience: Patience,
+    patience: AutoPause,
     /// The auto-pause reason last sent to the page.
     waits: Option<PauseReason>,
     /// `None` if the lab is not saved. Disk changes are then not tracked.

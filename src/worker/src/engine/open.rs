@@ -9,7 +9,7 @@ use ottla_lab::{
     Lab, LabConfig, LabError,
     protocol::{LabInput, LabView},
 };
-use ottla_lesson::{Lesson, Patience, Session};
+use ottla_lesson::{AutoPause, Lesson, Session};
 use ottla_view::messages::{Notice, SessionUpdate, Update};
 use ottla_world::Time;
 use std::collections::BTreeSet;
@@ -46,7 +46,7 @@ impl Engine {
         for _ in 0..terminals {
             lab.apply(&LabInput::OpenTerminal);
         }
-        let patience = lesson.as_ref().map(|lesson| Patience::new(lesson, lab.now())).unwrap_or_default();
+        let patience = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::new(lesson, done));
         Ok(Engine { restored: kept.is_some(), ..Engine::over(lab, session, patience, terminals) })
     }
@@ -62,10 +62,10 @@ impl Engine {
     pub(super) fn playing(lab: Lab, playback: Playback, terminals: u32) -> Engine {
         let mut clock = Clock::default();
         clock.set(false, clock.speed());
-        Engine { playback, clock, ..Engine::over(lab, None, Patience::default(), terminals) }
+        Engine { playback, clock, ..Engine::over(lab, None, AutoPause::default(), terminals) }
     }
 
-    pub(super) fn over(lab: Lab, session: Option<Session>, patience: Patience, terminals: u32) -> Engine {
+    pub(super) fn over(lab: Lab, session: Option<Session>, patience: AutoPause, terminals: u32) -> Engine {
         Engine {
             keeper: None,
             run_writer: RunWriter::default(),

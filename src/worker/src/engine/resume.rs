@@ -9,7 +9,7 @@ use super::{
 };
 use crate::store::{Kept, Place, StoreOp};
 use ottla_lab::{DiskContents, Lab, LabJournal, protocol::LabInput};
-use ottla_lesson::{Lesson, Patience, Session};
+use ottla_lesson::{AutoPause, Lesson, Session};
 use ottla_view::messages::{Notice, RecoveryReason, SessionUpdate, Update};
 use ottla_world::{Content, JournalEntry, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
@@ -101,7 +101,7 @@ impl StoredRun<'_> {
         }
         let (lab, recovery) = self.origin(&journal)?;
         let is_untouched = !journal.entries.iter().skip(lab.entries().len()).any(|entry| is_deed(&entry.input));
-        let patience = lesson.as_ref().map(|lesson| Patience::new(lesson, lab.now())).unwrap_or_default();
+        let patience = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::new(lesson, Default::default()));
         let mut engine = Engine::over(lab, session, patience, 0);
         let screen = recovery.as_ref().map(|recovery| recovery.screen.clone()).unwrap_or_default();

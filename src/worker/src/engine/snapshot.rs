@@ -6,7 +6,7 @@ use ottla_lab::{
     Lab,
     protocol::{LabInput, LabView},
 };
-use ottla_lesson::{Patience, Session};
+use ottla_lesson::{AutoPause, Session};
 use ottla_world::{JournalEntry, Time};
 
 /// The state of a lab and its page at one point in time.
@@ -14,7 +14,7 @@ use ottla_world::{JournalEntry, Time};
 pub(super) struct Snapshot {
     pub(super) lab: Lab,
     pub(super) session: Option<Session>,
-    pub(super) patience: Patience,
+    pub(super) patience: AutoPause,
     pub(super) screen: Screen,
     pub(super) terminals: u32,
     pub(super) playback: Playback,

@@ -10,7 +10,7 @@ use serde::Deserialize;
 /// A predicate about delivery guarantees.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub enum PromisePredicate {
+pub enum DeliveryPredicate {
     /// At least `at_least` records that were acknowledged with these `acks` (1, or -1 for all) are lost.
     LostWithAcks {
         /// The topic's name.
@@ -52,10 +52,10 @@ pub enum PromisePredicate {
     },
 }
 
-impl PromisePredicate {
+impl DeliveryPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
-        use PromisePredicate as P;
+    pub(super) fn describe(&self) -> String {
+        use DeliveryPredicate as P;
         match self {
             P::LostWithAcks { topic, acks, at_least } => {
                 msg!(goal_holds_lost_with_acks, topic, count = at_least, acks)
@@ -74,7 +74,7 @@ impl PromisePredicate {
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
-        use PromisePredicate as P;
+        use DeliveryPredicate as P;
         let enough = |count: u64, wanted: u32, missing: &dyn Fn(u64) -> String| {
             done_if(count >= u64::from(wanted), || missing(count))
         };
@@ -85,7 +85,7 @@ impl PromisePredicate {
                 enough(lost, *at_least, &|count| msg!(goal_lost_with_acks, count, wanted = at_least, acks = asked))
             }
             P::KeptThroughFailover { topic, at_least } => match facts.ledger.lost_in(topic) {
-                0 => enough(facts.kept_through_failover(topic), *at_least, &|count| {
+                0 => enough(facts.survived_failover(topic), *at_least, &|count| {
                     msg!(goal_survived_failover, count, wanted = at_least)
                 }),
                 lost => Verdict::Missing(msg!(goal_records_lost, count = lost, topic)),
@@ -107,7 +107,7 @@ impl PromisePredicate {
 }
 
 impl Facts<'_> {
-    fn kept_through_failover(&self, topic: &str) -> u64 {
+    fn survived_failover(&self, topic: &str) -> u64 {
         let died_meanwhile = |batch: &FailoverBatch| {
             self.activity.node_faults().iter().any(|fault| {
                 let ends = matches!(fault.fault, Fault::Signal { signal: Signal::Kill, .. } | Fault::PowerCut { .. });

@@ -12,7 +12,7 @@ const READ_MS: u64 = 1000;
 
 /// Decides when to pause virtual time for the learner.
 #[derive(Clone, Debug, Default)]
-pub struct Patience {
+pub struct AutoPause {
     questions: Vec<Question>,
     stretches: Vec<Wait>,
     /// The time of the learner's last action.
@@ -34,9 +34,9 @@ struct Question {
     after_ms: u64,
 }
 
-impl Patience {
+impl AutoPause {
     /// Creates the state for a lesson that is opened at `now`.
-    pub fn new(lesson: &Lesson, now: Time) -> Patience {
+    pub fn new(lesson: &Lesson, now: Time) -> AutoPause {
         let (mut questions, mut tasks_before, mut follows_task, mut steps) = (Vec::new(), 0, false, 0_u32);
         for block in &lesson.blocks {
             match block {
@@ -52,7 +52,7 @@ impl Patience {
                 _ => {}
             }
         }
-        Patience { questions, stretches: lesson.waits.clone(), stepped: now, holds: None }
+        AutoPause { questions, stretches: lesson.waits.clone(), stepped: now, holds: None }
     }
 
     /// The reason that time is paused, if it is.
@@ -97,8 +97,8 @@ impl Patience {
     pub fn let_go(&mut self, lab: &Lab) {
         while let Some(holds) = self.found(lab) {
             match holds {
-                Found::Question(number) => self.answered(number),
-                Found::Stretch(at) => drop(self.stretches.remove(at)),
+                PauseCause::Question(number) => self.answered(number),
+                PauseCause::Stretch(at) => drop(self.stretches.remove(at)),
             }
         }
         self.holds = None;
@@ -107,8 +107,8 @@ impl Patience {
     /// Re-evaluates whether time is paused.
     pub fn look(&mut self, lab: &Lab) {
         self.holds = self.found(lab).map(|found| match found {
-            Found::Question(number) => PauseReason::Answer(number),
-            Found::Stretch(_) => PauseReason::Step,
+            PauseCause::Question(number) => PauseReason::Answer(number),
+            PauseCause::Stretch(_) => PauseReason::Step,
         });
     }
 
@@ -131,23 +131,23 @@ impl Patience {
         after.map(|after_ms| self.stepped.plus_millis(after_ms)).filter(|at| *at > now).min()
     }
 
-    fn found(&self, lab: &Lab) -> Option<Found> {
+    fn found(&self, lab: &Lab) -> Option<PauseCause> {
         let due = |after_ms: u64| lab.now() >= self.stepped.plus_millis(after_ms);
         let question = self.questions.iter().find(|question| question.is_reached && due(question.after_ms));
         if let Some(question) = question {
-            return Some(Found::Question(question.number));
+            return Some(PauseCause::Question(question.number));
         }
         let due: Vec<usize> = (0..self.stretches.len()).filter(|at| due(after_ms(&self.stretches[*at]))).collect();
         if due.is_empty() {
             return None;
         }
-        let facts = Facts::of(lab);
-        due.into_iter().find(|at| self.stretches[*at].lasts.verdict(&facts).is_done()).map(Found::Stretch)
+        let facts = Facts::from_lab(lab);
+        due.into_iter().find(|at| self.stretches[*at].lasts.verdict(&facts).is_done()).map(PauseCause::Stretch)
     }
 }
 
 /// The cause of a pause.
-enum Found {
+enum PauseCause {
     /// A question, by its number.
     Question(u32),
     /// A `[[wait]]` condition, by its index.

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A predicate about batching and compression.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub enum ThriftPredicate {
+pub enum BatchingPredicate {
     /// Two producers sent the same number of records, at least `records`, and one needed `times` times fewer requests.
     FewerRequests {
         /// The topic's name.
@@ -44,15 +44,15 @@ pub enum ThriftPredicate {
 
 /// The records and requests that one producer sent to a topic.
 #[derive(Clone, Debug, Default)]
-struct Spent {
+struct ProduceCost {
     records: u64,
     requests: BTreeSet<(u64, i32)>,
 }
 
-impl ThriftPredicate {
+impl BatchingPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
-        use ThriftPredicate as P;
+    pub(super) fn describe(&self) -> String {
+        use BatchingPredicate as P;
         match self {
             P::FewerRequests { topic, times, .. } => {
                 msg!(goal_holds_fewer_requests, topic, times)
@@ -64,11 +64,11 @@ impl ThriftPredicate {
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
-            ThriftPredicate::FewerRequests { topic, times, records } => facts.fewer_requests(topic, *times, *records),
-            ThriftPredicate::CodecsMeasured { measured, codecs, records } => {
+            BatchingPredicate::FewerRequests { topic, times, records } => facts.fewer_requests(topic, *times, *records),
+            BatchingPredicate::CodecsMeasured { measured, codecs, records } => {
                 facts.sizes(measured, codecs, *records).map_or_else(Verdict::Missing, |_| Verdict::Done)
             }
-            ThriftPredicate::BestCodecChosen { topic, measured, codecs, records } => {
+            BatchingPredicate::BestCodecChosen { topic, measured, codecs, records } => {
                 facts.sizes(measured, codecs, *records).map_or_else(Verdict::Missing, |best| facts.chose(topic, best))
             }
         }
@@ -77,7 +77,7 @@ impl ThriftPredicate {
 
 impl Facts<'_> {
     fn fewer_requests(&self, topic: &str, times: u32, records: u32) -> Verdict {
-        let mut spent: BTreeMap<Pid, Spent> = BTreeMap::new();
+        let mut spent: BTreeMap<Pid, ProduceCost> = BTreeMap::new();
         for ((_, partition), batches) in self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic) {
             for batch in batches {
                 let spent = spent.entry(batch.pid).or_default();
@@ -92,14 +92,10 @@ impl Facts<'_> {
         // Find the pair with the largest ratio, cross-multiplying to avoid fractions.
         let best = pairs.max_by(|(a, b), (c, d)| (a.1 * d.1).cmp(&(c.1 * b.1)));
         match best {
-            Some((most, fewest)) if most.1 >= fewest.1 * u64::from(times) => Verdict::Done,
-            Some((most, fewest)) => Verdict::Missing(msg!(
-                goal_requests_compared,
-                records = most.0,
-                most = most.1,
-                fewest = fewest.1,
-                times
-            )),
+            Some((max, fewest)) if max.1 >= fewest.1 * u64::from(times) => Verdict::Done,
+            Some((max, fewest)) => {
+                Verdict::Missing(msg!(goal_requests_compared, records = max.0, most = max.1, fewest = fewest.1, times))
+            }
             None => Verdict::Missing(msg!(goal_too_few_produced, count = records, topic)),
         }
     }

@@ -39,7 +39,7 @@ pub enum SharingPredicate {
 
 impl SharingPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use SharingPredicate as P;
         match self {
             P::PartitionShared { topic, members } => {
@@ -60,9 +60,9 @@ impl SharingPredicate {
                 for acquired in facts.acquired(topic) {
                     readers.entry((&acquired.group, acquired.partition)).or_default().insert(acquired.pid);
                 }
-                let most = readers.values().map(BTreeSet::len).max().unwrap_or(0) as u64;
-                done_if(most >= u64::from(*members), || {
-                    msg!(goal_partition_shared, count = most, wanted = members, topic)
+                let max = readers.values().map(BTreeSet::len).max().unwrap_or(0) as u64;
+                done_if(max >= u64::from(*members), || {
+                    msg!(goal_partition_shared, count = max, wanted = members, topic)
                 })
             }
             SharingPredicate::Redelivered { topic } => {
@@ -106,10 +106,8 @@ impl<'a> Facts<'a> {
         let is_last = |acquired: &AcquiredRecord, ack: &AcknowledgedRecord| acquired.at <= ack.at;
         let returned = self.acknowledged(topic, AcknowledgeType::Released);
         let returned = returned.filter_map(|ack| last_of(ack).filter(|acquired| is_last(acquired, ack)));
-        let most = returned.map(|acquired| u64::from(acquired.deliveries.unsigned_abs())).max().unwrap_or(0);
-        done_if(most >= u64::from(deliveries), || {
-            msg!(goal_delivery_attempts, count = most, wanted = deliveries, topic)
-        })
+        let max = returned.map(|acquired| u64::from(acquired.deliveries.unsigned_abs())).max().unwrap_or(0);
+        done_if(max >= u64::from(deliveries), || msg!(goal_delivery_attempts, count = max, wanted = deliveries, topic))
     }
 }
 

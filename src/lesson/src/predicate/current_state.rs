@@ -63,7 +63,7 @@ fn once() -> u32 {
 
 impl PresentPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
-    pub(super) fn so(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         use PresentPredicate as P;
         match self {
             P::LinkIsCut { from, to } => msg!(goal_holds_link_is_cut, from, to),
