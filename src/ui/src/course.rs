@@ -153,7 +153,7 @@ mod tests {
     fn the_next_lesson_follows_the_learners_path() {
         let next = |id: &str, done: &[&str]| {
             let mut progress = Progress::default();
-            done.iter().for_each(|lesson| progress.of(lesson).done = true);
+            done.iter().for_each(|lesson| progress.lesson_mut(lesson).done = true);
             next_on_path(id, &progress).map(|next| (next.lesson.id, next.path.map(|path| path.id)))
         };
         assert_eq!(next("acks", &[]), Some(("groups", Some("basics"))));

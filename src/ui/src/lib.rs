@@ -17,7 +17,7 @@ mod state;
 mod text;
 mod view;
 
-pub use dom::{keep::storage_name, offer_file};
+pub use dom::{offer_file, storage::storage_name};
 use host::{WindowEvent, WindowRequest};
 use state::action::Action;
 use web_sys::Element;

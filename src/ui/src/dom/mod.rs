@@ -1,10 +1,10 @@
 //! Wrappers around browser APIs. An unavailable API disables only the feature that needs it.
 
-pub mod keep;
 pub mod listen;
 pub mod resize;
-pub mod sight;
+pub mod storage;
 pub mod upload;
+pub mod visibility;
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::{JsCast, JsValue};

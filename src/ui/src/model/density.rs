@@ -3,7 +3,7 @@
 use ottla_view::{BrokerCard, MAX_STRIPS, ReplicaStrip};
 
 /// The maximum number of replicas drawn as individual rows.
-pub const MOST_ROWS: usize = 400;
+pub const MAX_ROWS: usize = 400;
 
 /// The level of detail at which replicas are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,10 +18,10 @@ pub enum Density {
 
 impl Density {
     /// The density for this number of replicas.
-    pub fn of(replicas: usize) -> Self {
+    pub fn for_replicas(replicas: usize) -> Self {
         if replicas <= MAX_STRIPS {
             Self::Strips
-        } else if replicas <= MOST_ROWS {
+        } else if replicas <= MAX_ROWS {
             Self::Rows
         } else {
             Self::Topics
@@ -94,7 +94,7 @@ mod tests {
     fn many_replicas_are_drawn_coarser() {
         let table = [(0, Density::Strips), (40, Density::Strips), (41, Density::Rows), (401, Density::Topics)];
         for (count, density) in table {
-            assert_eq!(Density::of(count), density);
+            assert_eq!(Density::for_replicas(count), density);
         }
     }
 

@@ -4,12 +4,12 @@
 
 use super::key_color;
 use crate::model::order::distinct;
-use crate::state::picture::Picture;
+use crate::state::cluster::ClusterSnapshot;
 use ottla_view::{ClientCard, ClientKind};
 use std::collections::BTreeMap;
 
 /// The number of keys coloured in order of appearance. Later keys are coloured by hash.
-const MOST_KEYS: usize = 500;
+const MAX_KEYS: usize = 500;
 /// Consumers are labelled A to Z, after which the letters repeat.
 const LETTERS: usize = 26;
 
@@ -27,10 +27,10 @@ pub fn is_reader(client: &ClientCard) -> bool {
 
 impl Marks {
     /// Returns a copy that includes the view's new keys and consumers, or `None` if there are none.
-    pub fn meet(&self, picture: &Picture) -> Option<Marks> {
+    pub fn meet(&self, picture: &ClusterSnapshot) -> Option<Marks> {
         let strips = picture.brokers.iter().flat_map(|broker| &broker.replicas).filter(|strip| strip.is_leader);
         let keys = strips.flat_map(|strip| &strip.cells).filter_map(|cell| cell.key.as_ref());
-        let room = MOST_KEYS.saturating_sub(self.keys.len());
+        let room = MAX_KEYS.saturating_sub(self.keys.len());
         let keys: Vec<&String> = keys.filter(|key| room > 0 && !self.keys.contains_key(*key)).collect();
         let clients = picture.clients.iter().filter(|client| is_reader(client)).map(|client| client.pid);
         let holds = picture.groups.iter().flat_map(|group| &group.holds).map(|hold| hold.pid);
@@ -76,7 +76,7 @@ mod tests {
             view.brokers[0].replicas[0].cells.push(cell);
         }
         view.brokers[0].replicas[0].is_leader = true;
-        let mut picture = Picture::default();
+        let mut picture = ClusterSnapshot::default();
         picture.renew(view);
         let colours: Vec<String> =
             ["ada", "bob", "cleo", "dan", "eli"].iter().map(|key| picture.marks.key(Some(key))).collect();

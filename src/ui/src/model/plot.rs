@@ -6,7 +6,7 @@ use crate::model::{decimal::Decimal, order::in_order};
 use ottla_view::{OffsetHistory, Series};
 
 /// The maximum number of lines in a plot. Further series appear only in its table.
-pub const MOST_LINES: usize = 8;
+pub const MAX_LINES: usize = 8;
 /// The minimum distance between the labels at the ends of lines, in percent of the height.
 const MARK_GAP: f64 = 13.0;
 /// The number of time columns in the table.
@@ -25,7 +25,7 @@ pub struct Frame {
 impl Frame {
     /// The frame for the last `span_us`, or all time if `None`. The value axis starts at 0 unless all values are far
     /// from it.
-    pub fn of(series: &[Series], now_us: u64, span_us: Option<u64>) -> Self {
+    pub fn fit(series: &[Series], now_us: u64, span_us: Option<u64>) -> Self {
         let first = series.iter().filter_map(|line| line.points.first()).map(|(at, _)| *at).min();
         let from_us = begin(first.unwrap_or(0), now_us, span_us);
         let mut seen: Vec<i64> = Vec::new();
@@ -33,11 +33,11 @@ impl Frame {
             seen.extend(value_at(line, from_us));
             seen.extend(line.points.iter().filter(|(at, _)| *at > from_us).filter_map(|(_, value)| *value));
         }
-        let (least, most) = (seen.iter().min().copied().unwrap_or(0), seen.iter().max().copied().unwrap_or(0));
-        let least = if least > 0 && least < most.saturating_sub(least).saturating_mul(2) { 0 } else { least };
-        let step = step_for(most.saturating_sub(least));
-        let low = least.div_euclid(step) * step;
-        let high = (most.saturating_add(step - 1).div_euclid(step) * step).max(low.saturating_add(step));
+        let (min, max) = (seen.iter().min().copied().unwrap_or(0), seen.iter().max().copied().unwrap_or(0));
+        let min = if min > 0 && min < max.saturating_sub(min).saturating_mul(2) { 0 } else { min };
+        let step = step_for(max.saturating_sub(min));
+        let low = min.div_euclid(step) * step;
+        let high = (max.saturating_add(step - 1).div_euclid(step) * step).max(low.saturating_add(step));
         Self { from_us, to_us: now_us.max(from_us + 1), low, high, step }
     }
 
@@ -126,16 +126,16 @@ pub fn marks(series: &[Series], frame: &Frame) -> Vec<Option<f64>> {
         ends.extend(value_at(line, frame.to_us).map(|value| (index, frame.y(value))));
     }
     let mut ends = in_order(ends, |a, b| a.1 > b.1);
-    let mut least = f64::MIN;
+    let mut min = f64::MIN;
     for end in &mut ends {
-        end.1 = end.1.max(least);
-        least = end.1 + MARK_GAP;
+        end.1 = end.1.max(min);
+        min = end.1 + MARK_GAP;
     }
     // Move labels that were pushed past the bottom back up.
-    let mut most = 100.0_f64;
+    let mut max = 100.0_f64;
     for end in ends.iter_mut().rev() {
-        end.1 = end.1.min(most);
-        most = end.1 - MARK_GAP;
+        end.1 = end.1.min(max);
+        max = end.1 - MARK_GAP;
     }
     let mut marks = vec![None; series.len()];
     ends.into_iter().for_each(|(index, y)| marks[index] = Some(y));
@@ -179,17 +179,17 @@ mod tests {
         ];
         for (values, ticks) in cases {
             let points: Vec<_> = (1..).zip(values).map(|(at, value)| (at, Some(*value))).collect();
-            assert_eq!(Frame::of(&[line(&points)], 100, None).ticks(), ticks, "{values:?}");
+            assert_eq!(Frame::fit(&[line(&points)], 100, None).ticks(), ticks, "{values:?}");
         }
     }
 
     #[test]
     fn lines_go_in_steps_and_have_gaps() {
         let series = line(&[(0, Some(4)), (50, None), (75, Some(0))]);
-        let frame = Frame::of(std::slice::from_ref(&series), 100, Some(100));
+        let frame = Frame::fit(std::slice::from_ref(&series), 100, Some(100));
         assert_eq!(path(&series, &frame), "M0.00 0.00H50.00M75.00 100.00H100");
         // A value from before the frame still applies inside it.
-        let later = Frame::of(std::slice::from_ref(&series), 1000, Some(100));
+        let later = Frame::fit(std::slice::from_ref(&series), 1000, Some(100));
         assert_eq!(path(&series, &later), "M0.00 100.00H100");
         assert_eq!((value_at(&series, 60), value_at(&series, 80)), (None, Some(0)));
         assert_eq!(moments(&frame), [16, 33, 50, 66, 83, 100]);
@@ -198,7 +198,7 @@ mod tests {
     #[test]
     fn marks_do_not_cover_each_other() {
         let lines = [line(&[(0, Some(0))]), line(&[(0, Some(0))]), line(&[(0, None)]), line(&[(0, Some(10))])];
-        let frame = Frame::of(&lines, 100, None);
+        let frame = Frame::fit(&lines, 100, None);
         let found = marks(&lines, &frame);
         let near = |at: Option<f64>, y: f64| at.is_some_and(|at| (at - y).abs() < 0.01);
         assert!(near(found[0], 100.0 - MARK_GAP) && near(found[1], 100.0) && found[2].is_none(), "{found:?}");

@@ -39,8 +39,8 @@ pub fn key(key: &str) -> String {
     cut(key, KEY_LETTERS)
 }
 
-fn cut(text: &str, most: usize) -> String {
-    if text.chars().count() <= most { text.to_owned() } else { text.chars().take(most - 1).chain(['…']).collect() }
+fn cut(text: &str, max: usize) -> String {
+    if text.chars().count() <= max { text.to_owned() } else { text.chars().take(max - 1).chain(['…']).collect() }
 }
 
 /// Abbreviates a number: 12,400 becomes "12.4k".
@@ -87,7 +87,7 @@ pub fn visible(columns: &[(f64, bool)], room: f64) -> Vec<bool> {
 
 /// A replica's role and sync status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum ReplicaStatus {
     /// It is the leader.
     Leads,
     /// It is in the ISR.
@@ -101,17 +101,17 @@ pub enum Standing {
 }
 
 /// The status of the replica on broker `id`.
-pub fn standing(row: &PartitionRow, id: i32, state: NodeState, behind: i64) -> Standing {
+pub fn standing(row: &PartitionRow, id: i32, state: NodeState, behind: i64) -> ReplicaStatus {
     if row.leader == Some(id) {
-        Standing::Leads
+        ReplicaStatus::Leads
     } else if row.isr.contains(&id) {
-        Standing::InSync
+        ReplicaStatus::InSync
     } else if matches!(state, NodeState::Down | NodeState::NoPower) {
-        Standing::Down
+        ReplicaStatus::Down
     } else if behind == 0 && row.leader.is_some() && state == NodeState::Running {
-        Standing::ComesBack
+        ReplicaStatus::ComesBack
     } else {
-        Standing::OutOfSync
+        ReplicaStatus::OutOfSync
     }
 }
 
@@ -174,9 +174,12 @@ mod tests {
             elr: Vec::new(),
         };
         let of = |id, state, behind| standing(&row, id, state, behind);
-        assert_eq!(of(1, NodeState::Running, 0), Standing::Leads);
-        assert_eq!(of(2, NodeState::Down, 9), Standing::InSync);
-        assert_eq!(of(3, NodeState::Running, 0), Standing::ComesBack);
-        assert_eq!((of(3, NodeState::Running, 2), of(3, NodeState::Down, 2)), (Standing::OutOfSync, Standing::Down));
+        assert_eq!(of(1, NodeState::Running, 0), ReplicaStatus::Leads);
+        assert_eq!(of(2, NodeState::Down, 9), ReplicaStatus::InSync);
+        assert_eq!(of(3, NodeState::Running, 0), ReplicaStatus::ComesBack);
+        assert_eq!(
+            (of(3, NodeState::Running, 2), of(3, NodeState::Down, 2)),
+            (ReplicaStatus::OutOfSync, ReplicaStatus::Down)
+        );
     }
 }

@@ -34,7 +34,7 @@ pub struct Piece {
 
 impl Piece {
     /// Whether it is a task.
-    pub fn is_deed(&self) -> bool {
+    pub fn is_task(&self) -> bool {
         matches!(self.block, Block::Run { .. } | Block::Type { .. } | Block::Find { .. })
     }
 
@@ -46,18 +46,18 @@ impl Piece {
 
 /// The learner's progress, as needed to evaluate a step.
 #[derive(Clone, Copy, Debug)]
-pub struct Stand<'a> {
+pub struct StepProgress<'a> {
     /// The completed tasks and the answers given, if any.
     pub progress: Option<&'a LessonProgress>,
     /// The current state of the goals.
     pub goals: &'a [GoalRow],
 }
 
-impl Stand<'_> {
+impl StepProgress<'_> {
     /// Whether a task is completed or a question is answered. Other blocks always count as done.
     fn is_done(self, piece: &Piece) -> bool {
         let has = |test: &dyn Fn(&LessonProgress) -> bool| self.progress.is_some_and(test);
-        (!piece.is_deed() || has(&|progress| progress.deeds.contains(&piece.number)))
+        (!piece.is_task() || has(&|progress| progress.tasks.contains(&piece.number)))
             && (!piece.is_question() || has(&|progress| progress.answers.contains_key(&piece.number)))
     }
 
@@ -68,9 +68,9 @@ impl Stand<'_> {
 
 impl StepRow {
     /// Splits a lesson's blocks into steps.
-    pub fn of(blocks: &[Block]) -> StepRow {
+    pub fn from_blocks(blocks: &[Block]) -> StepRow {
         let mut row = StepRow::default();
-        let (mut deeds, mut questions) = (0, 0);
+        let (mut tasks, mut questions) = (0, 0);
         for block in blocks {
             match block {
                 Block::Step(head) => row.steps.push(Step { head: head.clone(), pieces: Vec::new() }),
@@ -81,8 +81,8 @@ impl StepRow {
                 _ => {
                     let Some(step) = row.steps.last_mut() else { continue };
                     let mut piece = Piece { number: 0, block: block.clone() };
-                    if piece.is_deed() {
-                        (piece.number, deeds) = (deeds, deeds + 1);
+                    if piece.is_task() {
+                        (piece.number, tasks) = (tasks, tasks + 1);
                     } else if piece.is_question() {
                         (piece.number, questions) = (questions, questions + 1);
                     }
@@ -106,16 +106,16 @@ impl StepRow {
     }
 
     /// Whether a question comes next, with no open task or description of the result before it.
-    pub fn asks_next(&self, at: usize, stand: Stand<'_>) -> bool {
+    pub fn asks_next(&self, at: usize, stand: StepProgress<'_>) -> bool {
         let Some(open) = self.steps.get(at) else { return false };
         if let Some(next) = open.pieces.iter().find(|piece| !stand.is_done(piece)) {
             return next.is_question();
         }
         let behind =
-            open.pieces.iter().rposition(|piece| piece.is_deed() || piece.is_question()).map_or(0, |last| last + 1);
+            open.pieces.iter().rposition(|piece| piece.is_task() || piece.is_question()).map_or(0, |last| last + 1);
         let later = self.steps[at + 1..].iter().flat_map(|step| &step.pieces);
         let tells =
-            |piece: &&Piece| piece.is_deed() || piece.is_question() || matches!(piece.block, Block::Look { .. });
+            |piece: &&Piece| piece.is_task() || piece.is_question() || matches!(piece.block, Block::Look { .. });
         open.pieces[behind..].iter().chain(later).find(tells).is_some_and(Piece::is_question)
     }
 }
@@ -124,13 +124,13 @@ impl Step {
     /// The visible pieces: everything up to the first open task or question. After the last task, a sentence about the
     /// diagram describes the step's result, so it and what follows wait for the step's goals. Marks such as `mark:waiting`
     /// describe a passing state and are shown while they are drawn.
-    pub fn seen(&self, stand: Stand<'_>) -> &[Piece] {
+    pub fn seen(&self, stand: StepProgress<'_>) -> &[Piece] {
         if let Some(open) = self.pieces.iter().position(|piece| !stand.is_done(piece)) {
             return &self.pieces[..=open];
         }
         let has_goals = self.head.goals.iter().all(|goal| stand.is_reached(goal));
         let after =
-            self.pieces.iter().rposition(|piece| piece.is_deed() || piece.is_question()).map_or(0, |last| last + 1);
+            self.pieces.iter().rposition(|piece| piece.is_task() || piece.is_question()).map_or(0, |last| last + 1);
         let is_result =
             |piece: &Piece| matches!(&piece.block, Block::Look { place, .. } if !place.as_str().starts_with("mark:"));
         let result = self.pieces[after..].iter().position(is_result).filter(|_| !has_goals && after > 0);
@@ -138,24 +138,24 @@ impl Step {
     }
 
     /// Whether all its tasks and questions are done and its goals are met.
-    pub fn is_done(&self, stand: Stand<'_>) -> bool {
+    pub fn is_done(&self, stand: StepProgress<'_>) -> bool {
         self.pieces.iter().all(|piece| stand.is_done(piece))
             && self.head.goals.iter().all(|goal| stand.is_reached(goal))
     }
 
     /// Whether the learner may continue because the goals are met, even if not by the tasks described.
-    pub fn can_be_left(&self, stand: Stand<'_>) -> bool {
+    pub fn can_be_left(&self, stand: StepProgress<'_>) -> bool {
         let goals = &self.head.goals;
         !goals.is_empty() && goals.iter().all(|goal| stand.is_reached(goal)) && !self.asks(stand)
     }
 
     /// The diagram elements that are hidden while a question they would answer is open.
-    pub fn hidden(&self, stand: Stand<'_>) -> &[Place] {
+    pub fn hidden(&self, stand: StepProgress<'_>) -> &[Place] {
         if self.asks(stand) { &self.head.hides } else { &[] }
     }
 
     /// Whether it has an unanswered question.
-    fn asks(&self, stand: Stand<'_>) -> bool {
+    fn asks(&self, stand: StepProgress<'_>) -> bool {
         self.pieces.iter().any(|piece| piece.is_question() && !stand.is_done(piece))
     }
 }
@@ -166,7 +166,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     fn row() -> StepRow {
-        let deed = |line: &str| Block::Run { terminal: 0, command: line.into() };
+        let task = |line: &str| Block::Run { terminal: 0, command: line.into() };
         let ask = Block::Predict {
             question: "Q".into(),
             answers: vec!["a".into()],
@@ -181,16 +181,16 @@ mod tests {
                 ..StepHead::default()
             })
         };
-        StepRow::of(&[
+        StepRow::from_blocks(&[
             head("one", &["made"]),
             Block::Prose("a".into()),
-            deed("kafka-topics.sh --create --topic a"),
+            task("kafka-topics.sh --create --topic a"),
             Block::Prose("b".into()),
             Block::Type { terminal: 0, line: "hello".into() },
             head("two", &[]),
             ask,
             Block::Prose("c".into()),
-            deed("fault kill 1"),
+            task("fault kill 1"),
             Block::Remember("r".into()),
         ])
     }
@@ -199,8 +199,8 @@ mod tests {
     fn nothing_is_told_ahead() {
         let row = row();
         assert_eq!((row.steps.len(), row.end.len()), (2, 1));
-        let progress = |deeds: &BTreeSet<u32>, answered: bool| LessonProgress {
-            deeds: deeds.clone(),
+        let progress = |tasks: &BTreeSet<u32>, answered: bool| LessonProgress {
+            tasks: tasks.clone(),
             answers: answered.then_some((0, 0)).into_iter().collect(),
             ..LessonProgress::default()
         };
@@ -208,9 +208,9 @@ mod tests {
             let (id, text, missing) = ("made".to_owned(), String::new(), String::new());
             [GoalRow { id, text, done, missing, hints: Vec::new(), more_hints: 0 }]
         };
-        let stand = |deeds: &BTreeSet<u32>, answered: bool, reached: bool| {
-            let (progress, goals) = (progress(deeds, answered), goals(reached));
-            let stand = Stand { progress: Some(&progress), goals: &goals };
+        let stand = |tasks: &BTreeSet<u32>, answered: bool, reached: bool| {
+            let (progress, goals) = (progress(tasks, answered), goals(reached));
+            let stand = StepProgress { progress: Some(&progress), goals: &goals };
             let seen = row.steps.iter().map(|step| step.seen(stand).len());
             (seen.collect::<Vec<_>>(), row.steps.iter().map(|step| step.is_done(stand)).collect::<Vec<_>>())
         };
@@ -219,7 +219,7 @@ mod tests {
         assert_eq!(stand(&BTreeSet::from([0, 1, 2]), true, true), (vec![4, 3], vec![true, true]));
         assert_eq!(stand(&BTreeSet::from([0, 1, 2]), false, true).1, [true, false], "a question wants its answer");
         let (progress, goals) = (progress(&BTreeSet::new(), true), goals(true));
-        let own_way = Stand { progress: Some(&progress), goals: &goals };
+        let own_way = StepProgress { progress: Some(&progress), goals: &goals };
         assert!(
             row.steps[0].can_be_left(own_way) && !row.steps[0].is_done(own_way) && !row.steps[1].can_be_left(own_way)
         );
@@ -230,19 +230,20 @@ mod tests {
         let look = |place: &str| Block::Look { place: Place::parse(place).unwrap(), text: String::new() };
         let head = Block::Step(StepHead { goals: vec!["made".into()], ..StepHead::default() });
         let task = Block::Run { terminal: 0, command: "ls".into() };
-        let row = StepRow::of(&[head, task, look("mark:waiting"), look("topic:a"), Block::Prose(String::new())]);
-        let progress = LessonProgress { deeds: BTreeSet::from([0]), ..LessonProgress::default() };
+        let row =
+            StepRow::from_blocks(&[head, task, look("mark:waiting"), look("topic:a"), Block::Prose(String::new())]);
+        let progress = LessonProgress { tasks: BTreeSet::from([0]), ..LessonProgress::default() };
         let seen = |done| {
             let (id, text, missing) = ("made".to_owned(), String::new(), String::new());
             let goals = [GoalRow { id, text, done, missing, hints: Vec::new(), more_hints: 0 }];
-            row.steps[0].seen(Stand { progress: Some(&progress), goals: &goals }).len()
+            row.steps[0].seen(StepProgress { progress: Some(&progress), goals: &goals }).len()
         };
         assert_eq!((seen(false), seen(true)), (2, 4));
     }
 
     #[test]
     fn a_question_is_next_as_soon_as_nothing_else_is_told() {
-        let deed = |line: &str| Block::Run { terminal: 0, command: line.into() };
+        let task = |line: &str| Block::Run { terminal: 0, command: line.into() };
         let ask = || Block::Predict {
             question: "Q".into(),
             answers: vec!["a".into()],
@@ -253,25 +254,25 @@ mod tests {
         let look = Block::Look { place: Place::parse("mark:down").unwrap(), text: "l".into() };
         let step = || Block::Step(StepHead::default());
         let prose = || Block::Prose("p".into());
-        let done = |deeds: &[u32], answers: &[u32]| LessonProgress {
-            deeds: deeds.iter().copied().collect(),
+        let done = |tasks: &[u32], answers: &[u32]| LessonProgress {
+            tasks: tasks.iter().copied().collect(),
             answers: answers.iter().map(|question| (*question, 0)).collect(),
             ..LessonProgress::default()
         };
-        let silent = [step(), deed("ls"), prose(), step(), ask(), deed("ls"), step(), prose()];
-        let told = [step(), deed("ls"), look, step(), prose(), ask()];
+        let silent = [step(), task("ls"), prose(), step(), ask(), task("ls"), step(), prose()];
+        let explained = [step(), task("ls"), look, step(), prose(), ask()];
         let cases: [(&str, &[Block], usize, LessonProgress, bool); 7] = [
             ("something is to be done", &silent, 0, done(&[], &[]), false),
             ("it is done, and the next step asks", &silent, 0, done(&[0], &[]), true),
             ("the question is open", &silent, 1, done(&[0], &[]), true),
             ("it has its answer", &silent, 1, done(&[0], &[0]), false),
             ("the lesson is over", &silent, 3, done(&[0, 1], &[0]), false),
-            ("the text tells what came of it", &told, 0, done(&[0], &[]), false),
-            ("and asks for something else", &told, 1, done(&[0], &[]), true),
+            ("the text tells what came of it", &explained, 0, done(&[0], &[]), false),
+            ("and asks for something else", &explained, 1, done(&[0], &[]), true),
         ];
         for (when, blocks, at, progress, expected) in cases {
-            let stand = Stand { progress: Some(&progress), goals: &[] };
-            assert_eq!(StepRow::of(blocks).asks_next(at, stand), expected, "{when}");
+            let stand = StepProgress { progress: Some(&progress), goals: &[] };
+            assert_eq!(StepRow::from_blocks(blocks).asks_next(at, stand), expected, "{when}");
         }
     }
 
@@ -279,7 +280,7 @@ mod tests {
     fn who_looks_for_a_fault_is_not_offered_to_mend_it() {
         let said = [None, Some(false), None];
         let steps = said.map(|mend_everything| Block::Step(StepHead { mend_everything, ..StepHead::default() }));
-        let row = StepRow::of(&steps);
+        let row = StepRow::from_blocks(&steps);
         let offered: Vec<bool> = (0..4).map(|step| row.mends_everything(step)).collect();
         assert_eq!(offered, [true, false, false, true]);
         assert!(StepRow::default().mends_everything(0));

@@ -8,7 +8,7 @@ use crate::text::{cluster as text, units::list};
 use ottla_view::{RecordCell, ReplicaStrip, TransactionOutcome};
 
 /// The maximum number of records drawn.
-pub const MOST_CELLS: usize = 8;
+pub const MAX_CELLS: usize = 8;
 /// The maximum number of characters in a cell.
 const LETTERS: usize = 3;
 
@@ -60,7 +60,7 @@ pub struct Cell {
 
 /// The elements of a replica's strip, from left to right.
 pub fn pieces(replica: &ReplicaStrip) -> Vec<Piece> {
-    let from = replica.cells.len().saturating_sub(MOST_CELLS);
+    let from = replica.cells.len().saturating_sub(MAX_CELLS);
     let drawn = &replica.cells[from..];
     let first = drawn.first().map_or(replica.log_end_offset, |cell| cell.offset);
     let mut pieces = Vec::new();

@@ -4,9 +4,9 @@
 use super::{density, time};
 use crate::text::cluster::assigned;
 use crate::{
-    state::picture::Picture,
+    state::cluster::ClusterSnapshot,
     text::{
-        host_name, ledger as ledger_words, node_name, node_state, outside as outside_words, shares as share_words,
+        external as outside_words, host_name, ledger as ledger_words, node_name, node_state, shares as share_words,
         table as words,
     },
 };
@@ -24,7 +24,7 @@ pub struct Table {
 }
 
 /// All tables for a view.
-pub fn tables(picture: &Picture, internal: bool) -> Vec<Table> {
+pub fn tables(picture: &ClusterSnapshot, internal: bool) -> Vec<Table> {
     vec![
         partitions(picture, internal),
         brokers(picture),
@@ -42,7 +42,7 @@ pub fn tables(picture: &Picture, internal: bool) -> Vec<Table> {
     ]
 }
 
-fn partitions(picture: &Picture, internal: bool) -> Table {
+fn partitions(picture: &ClusterSnapshot, internal: bool) -> Table {
     let shown = picture.topics.iter().filter(|topic| internal || !topic.internal);
     let row = |topic: &TopicRow, row: &PartitionRow| {
         let leader_log = row.leader.and_then(|leader| {
@@ -66,7 +66,7 @@ fn partitions(picture: &Picture, internal: bool) -> Table {
     Table { caption: words::PARTITIONS, head: words::PARTITION_HEAD, rows: rows.collect() }
 }
 
-fn brokers(picture: &Picture) -> Table {
+fn brokers(picture: &ClusterSnapshot) -> Table {
     let rows = picture.brokers.iter().map(|broker| {
         vec![
             node_name(broker.id),
@@ -82,7 +82,7 @@ fn brokers(picture: &Picture) -> Table {
     Table { caption: words::BROKERS, head: words::BROKER_HEAD, rows: rows.collect() }
 }
 
-fn replicas(picture: &Picture, internal: bool) -> Table {
+fn replicas(picture: &ClusterSnapshot, internal: bool) -> Table {
     let of = |broker: &ottla_view::BrokerCard| {
         let name = node_name(broker.id);
         let row = |replica: &ottla_view::ReplicaStrip| {
@@ -107,7 +107,7 @@ fn host(faults: HostFaults) -> String {
     if notes.is_empty() { words::WELL.to_owned() } else { notes.join(", ") }
 }
 
-fn controllers(picture: &Picture) -> Table {
+fn controllers(picture: &ClusterSnapshot) -> Table {
     let rows = picture.controllers.iter().map(|controller| {
         vec![
             node_name(controller.id),
@@ -122,7 +122,7 @@ fn controllers(picture: &Picture) -> Table {
     Table { caption: words::CONTROLLERS, head: words::CONTROLLER_HEAD, rows: rows.collect() }
 }
 
-fn clients(picture: &Picture) -> Table {
+fn clients(picture: &ClusterSnapshot) -> Table {
     let rows = picture.clients.iter().map(|client| {
         let offset =
             |offset: Option<i64>| offset.map_or_else(|| words::UNKNOWN.to_owned(), |offset| offset.to_string());
@@ -142,7 +142,7 @@ fn clients(picture: &Picture) -> Table {
     Table { caption: words::CLIENTS, head: words::CLIENT_HEAD, rows: rows.collect() }
 }
 
-fn groups(picture: &Picture) -> Table {
+fn groups(picture: &ClusterSnapshot) -> Table {
     let rows = picture.groups.iter().map(|group| {
         let members = group.members.iter().map(|member| format!("{} ({})", member.client, assigned(member)));
         let committed =
@@ -159,13 +159,13 @@ fn groups(picture: &Picture) -> Table {
     Table { caption: words::GROUPS, head: words::GROUP_HEAD, rows: rows.collect() }
 }
 
-fn book(picture: &Picture) -> Table {
+fn book(picture: &ClusterSnapshot) -> Table {
     let entries = picture.book.iter().flat_map(|book| &book.entries);
     let rows = entries.map(|row| outside_words::cells(row).into_iter().chain([outside_words::note(row)]).collect());
     Table { caption: outside_words::CAPTION, head: outside_words::HEAD, rows: rows.collect() }
 }
 
-fn documents(picture: &Picture) -> Table {
+fn documents(picture: &ClusterSnapshot) -> Table {
     let indices = picture.search.iter().flat_map(|search| &search.indices);
     let rows = indices.flat_map(|index| {
         index.newest.iter().map(|row| {
@@ -175,7 +175,7 @@ fn documents(picture: &Picture) -> Table {
     Table { caption: outside_words::SEARCH_CAPTION, head: outside_words::SEARCH_HEAD, rows: rows.collect() }
 }
 
-fn shares(picture: &Picture) -> Table {
+fn shares(picture: &ClusterSnapshot) -> Table {
     let mut rows = Vec::new();
     for group in picture.groups.iter() {
         for partition in &group.shared {
@@ -195,13 +195,13 @@ fn shares(picture: &Picture) -> Table {
     Table { caption: share_words::CAPTION, head: share_words::HEAD, rows }
 }
 
-fn links(picture: &Picture) -> Table {
+fn links(picture: &ClusterSnapshot) -> Table {
     let rows =
         picture.links.iter().map(|link| vec![host_name(link.from), host_name(link.to), crate::text::link_words(link)]);
     Table { caption: words::LINKS, head: words::LINK_HEAD, rows: rows.collect() }
 }
 
-fn ledger(picture: &Picture) -> Table {
+fn ledger(picture: &ClusterSnapshot) -> Table {
     let rows = picture.ledger.partitions.iter().map(|row| {
         let mut cells = vec![ledger_words::partition(row)];
         cells.extend(ledger_words::cells(row));
@@ -210,7 +210,7 @@ fn ledger(picture: &Picture) -> Table {
     Table { caption: ledger_words::LEDGER, head: ledger_words::HEAD, rows: rows.collect() }
 }
 
-fn ledger_entries(picture: &Picture) -> Table {
+fn ledger_entries(picture: &ClusterSnapshot) -> Table {
     let rows = picture.ledger.entries.iter().map(|entry| {
         let events: Vec<String> = entry.events.iter().map(ledger_words::event).collect();
         let what = ledger_words::kind(entry).to_owned();
@@ -219,7 +219,7 @@ fn ledger_entries(picture: &Picture) -> Table {
     Table { caption: ledger_words::ENTRIES, head: ledger_words::ENTRY_HEAD, rows: rows.collect() }
 }
 
-fn flights(picture: &Picture) -> Table {
+fn flights(picture: &ClusterSnapshot) -> Table {
     let rows = picture.flights.iter().map(|flight| {
         vec![
             crate::text::frame_name(flight),

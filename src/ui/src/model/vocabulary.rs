@@ -60,7 +60,7 @@ pub struct Vocabulary {
 
 impl Vocabulary {
     /// Collects the names in a view.
-    pub fn of(view: &LabView) -> Self {
+    pub fn from_view(view: &LabView) -> Self {
         Self {
             topics: view.topics.iter().map(|topic| topic.name.clone()).collect(),
             groups: view.groups.iter().map(|group| group.id.clone()).collect(),

@@ -3,13 +3,13 @@
 use super::{
     Dialog, Inspected,
     files::FileAction,
-    guess::Guessing,
     layout::{Pane, Separator},
-    line::Way,
-    notices::Told,
+    notices::PageNotice,
+    prediction::PredictionAction,
     progress::Progress,
     settings::Theme,
-    twin::Differ,
+    timeline::TimelineAction,
+    what_if::WhatIfAction,
 };
 use crate::{
     host::WindowEvent,
@@ -123,11 +123,11 @@ pub enum Action {
     /// Expands or collapses the timeline.
     Runs,
     /// Navigates the timeline.
-    Travel(Way),
+    Travel(TimelineAction),
     /// Acts on a what-if run or comparison.
-    Differ(Differ),
+    Differ(WhatIfAction),
     /// Acts on a prediction about what happens next.
-    Guess(Guessing),
+    Guess(PredictionAction),
     /// Opens or closes a dialog.
     Dialog(Option<Dialog>),
     /// Opens the trace of the command that starts at this typed line.
@@ -141,7 +141,7 @@ pub enum Action {
     /// Enables or disables single-key shortcuts.
     Keys(bool),
     /// Dismisses a notice.
-    Dismiss(Told),
+    Dismiss(PageNotice),
     /// Takes over the saved lab from another tab.
     TakeOver,
     /// Restarts the engine.

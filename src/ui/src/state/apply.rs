@@ -1,14 +1,14 @@
 //! The reducer: applies actions to [`State`]. It has no side effects, and nothing else changes the state.
 
 use super::{
-    Clock, Crash, Dialog, Effect, Engine, MOST_EVENTS, State,
+    Clock, Crash, Dialog, Effect, Engine, MAX_EVENTS, State,
     action::Action,
     layout::Pane,
-    notices::Told,
+    notices::PageNotice,
     progress::Progress,
     runs,
     typing::lab,
-    xray::{Looked, Script},
+    xray::{OpenXray, Script},
 };
 use crate::{
     course,
@@ -165,8 +165,8 @@ impl State {
         match action {
             Action::Theme(theme) => self.settings.theme = *theme,
             Action::Keys(keys) => self.settings.keys = *keys,
-            Action::Dismiss(told) => {
-                self.notices.dismiss(told);
+            Action::Dismiss(page_notice) => {
+                self.notices.dismiss(page_notice);
                 return Vec::new();
             }
             _ => return Vec::new(),
@@ -179,18 +179,21 @@ impl State {
             WindowEvent::Engine(message) => return self.heard(*message),
             WindowEvent::Died { words, restarting, run } => self.died(words, restarting, run),
             WindowEvent::Text { lesson, text } => return self.text(&lesson, text.as_deref()),
-            WindowEvent::ForgetsSoon if !self.settings.told_of_seven_days => {
-                self.settings.told_of_seven_days = true;
-                self.notices.tell(Told::ForgetsSoon);
+            WindowEvent::ForgetsSoon if !self.settings.warned_of_eviction => {
+                self.settings.warned_of_eviction = true;
+                self.notices.tell(PageNotice::ForgetsSoon);
                 return vec![Effect::KeepSettings];
             }
             WindowEvent::ForgetsSoon => {}
-            WindowEvent::Newer => self.notices.tell(Told::Newer),
+            WindowEvent::Newer => self.notices.tell(PageNotice::Newer),
             WindowEvent::Storage { owned: true } => self.notices.owned_now(),
             WindowEvent::Storage { owned: false } => {
-                let told =
-                    if self.engine == Engine::Starting { Told::Engine(Notice::SecondTab) } else { Told::TakenAway };
-                self.notices.tell(told);
+                let page_notice = if self.engine == Engine::Starting {
+                    PageNotice::Engine(Notice::SecondTab)
+                } else {
+                    PageNotice::TakenAway
+                };
+                self.notices.tell(page_notice);
             }
         }
         Vec::new()
@@ -204,16 +207,16 @@ impl State {
         self.close_files();
         self.new_cluster.checking = None;
         let run = run.or_else(|| self.crash.run.clone());
-        let told = Told::Died { words: words.clone(), has_run: run.is_some() };
+        let page_notice = PageNotice::Died { words: words.clone(), has_run: run.is_some() };
         self.crash = Shared::new(Crash { words, run });
         if restarting {
             self.engine = Engine::Starting;
-            self.notices.tell(told);
+            self.notices.tell(page_notice);
         } else {
             // The cluster pane explains the crash, so no notice is needed.
             self.engine = Engine::Stopped;
             self.linked.give_up();
-            self.notices.dismiss_like(&told);
+            self.notices.dismiss_like(&page_notice);
             self.layout.current = Pane::Cluster;
             self.layout.full = None;
         }
@@ -290,7 +293,7 @@ impl State {
                 let watch = self.watch(&lines);
                 let events = self.events.make_mut();
                 events.extend(lines);
-                events.drain(..events.len().saturating_sub(MOST_EVENTS));
+                events.drain(..events.len().saturating_sub(MAX_EVENTS));
                 return watch;
             }
         }
@@ -332,13 +335,13 @@ impl State {
         match notice {
             Notice::KeepsAgain => self.notices.keeps_again(),
             Notice::Recovered { reason, can_restart_step: false } if self.lesson.is_some() => {
-                self.notices.tell(Told::RecoveredLesson(reason));
+                self.notices.tell(PageNotice::RecoveredLesson(reason));
             }
             Notice::DamagedRun(_) => {
                 self.linked.give_up();
-                self.notices.tell(Told::Engine(notice));
+                self.notices.tell(PageNotice::Engine(notice));
             }
-            _ => self.notices.tell(Told::Engine(notice)),
+            _ => self.notices.tell(PageNotice::Engine(notice)),
         }
     }
 
@@ -364,7 +367,7 @@ impl State {
     fn look_back(&mut self, action: &Action) -> Vec<Effect> {
         let message = match *action {
             Action::Xray(line) => {
-                self.looked = Shared::new(Looked::at(line));
+                self.looked = Shared::new(OpenXray::at(line));
                 self.dialog = Some(Dialog::Xray);
                 InspectRequest::Xray { line }
             }
@@ -418,7 +421,8 @@ impl State {
     }
 
     fn see(&mut self, view: LabView) -> Vec<Effect> {
-        self.vocabulary.renew(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::of(&view) });
+        self.vocabulary
+            .renew(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::from_view(&view) });
         self.picture.renew(view);
         self.see_what_came();
         if self.line.visit.is_some() {
@@ -450,7 +454,7 @@ impl State {
         self.console.forget_choice();
         let (lesson, unknown) = course::lesson_of(route, self.progress.last.as_deref());
         if let Some(id) = unknown {
-            self.notices.tell(Told::NoLesson(id));
+            self.notices.tell(PageNotice::NoLesson(id));
         }
         // The browser's Back button leaves a shared run too, even for the lesson that is shown beside it.
         let leaves_link = self.leave_link();
@@ -506,7 +510,7 @@ impl State {
         match action {
             Action::Predict { question, answer, words } => {
                 let Some(lesson) = self.lesson.clone() else { return Vec::new() };
-                self.course_mut().of(&lesson).answers.entry(question).or_insert(answer);
+                self.course_mut().lesson_mut(&lesson).answers.entry(question).or_insert(answer);
                 if self.line.visit.is_some() {
                     return Vec::new();
                 }
@@ -514,7 +518,7 @@ impl State {
             }
             Action::Hint(goal) => {
                 let Some(lesson) = self.lesson.clone() else { return Vec::new() };
-                self.course_mut().of(&lesson).hints += 1;
+                self.course_mut().lesson_mut(&lesson).hints += 1;
                 vec![Effect::KeepProgress, engine(LessonRequest::Hint { goal })]
             }
             Action::ExportProgress => {
@@ -524,7 +528,7 @@ impl State {
             }
             Action::ImportProgress(text) => {
                 let Some(progress) = Progress::import(&text) else {
-                    self.notices.tell(Told::NotImported);
+                    self.notices.tell(PageNotice::NotImported);
                     return Vec::new();
                 };
                 self.progress.make_mut().merge(&progress);

@@ -7,7 +7,7 @@ use crate::{
         ClockRequest, ClusterUpdate, GoalRow, InputRequest, LessonRequest, LessonUpdate, Request, SessionRequest,
         SessionUpdate, TerminalUpdate, Update,
     },
-    state::{Kept, sample, terminal::Turn},
+    state::{SavedState, sample, terminal::Turn},
 };
 use ottla_view::{EventLine, ManualPage, Running, TerminalChunk, TerminalStream};
 
@@ -19,7 +19,7 @@ fn state() -> State {
 
 /// The state with the first lesson open and its text loaded.
 fn reading() -> State {
-    let mut state = State::new(Some("first-records".into()), Kept::default());
+    let mut state = State::new(Some("first-records".into()), SavedState::default());
     assert_eq!(state.apply(text("first-records")), []);
     state
 }
@@ -81,7 +81,7 @@ fn shown(state: &State, terminal: usize) -> Vec<String> {
 
 #[test]
 fn what_is_typed_before_the_cluster_is_there_runs_then() {
-    let mut state = State::new(None, Kept::default());
+    let mut state = State::new(None, SavedState::default());
     let line = |terminal, text: &str| Action::Line { terminal, text: text.into() };
     assert_eq!(state.apply(line(0, "ls")), [Effect::KeepHistory]);
     assert_eq!(state.apply(Action::Run { terminal: 2, command: "cat".into() }), [Effect::FocusTerminal(2)]);
@@ -117,15 +117,15 @@ fn nothing_typed_for_one_lab_runs_in_another() {
         assert_eq!(inputs(state.apply(opened(lesson.as_deref()))), [typed(0, "new")], "{what}");
         assert_eq!(state.terminals.all[1].queue.turn(), Turn::Nothing, "{what}");
         // Dropped commands are reported.
-        let told = ["seq 3", "ls", "later"]
+        let page_notice = ["seq 3", "ls", "later"]
             .map(|line| format!("[ottla] This command did not run because the lab was replaced: {line}"));
-        assert_eq!(shown(&state, 1), told, "{what}");
+        assert_eq!(shown(&state, 1), page_notice, "{what}");
     }
 }
 
 #[test]
 fn a_line_waits_for_the_lesson_that_was_asked_for_last() {
-    let mut state = State::new(Some("first-records".into()), Kept::default());
+    let mut state = State::new(Some("first-records".into()), SavedState::default());
     state.apply(Action::Route(Route::Lesson("acks".into())));
     state.apply(Action::Line { terminal: 0, text: "ls".into() });
     assert_eq!(state.apply(opened(Some("first-records"))), []);
@@ -205,7 +205,7 @@ fn an_engine_that_is_given_up_leaves_what_led_to_it() {
         Action::Host(WindowEvent::Died { words: words.into(), restarting, run: run.map(str::to_owned) })
     };
     state.apply(died("a", true, Some("run")));
-    assert_eq!(state.notices.all(), [Told::Died { words: "a".into(), has_run: true }]);
+    assert_eq!(state.notices.all(), [PageNotice::Died { words: "a".into(), has_run: true }]);
     // The next engine crashes before it opens the lab.
     state.apply(died("b", false, None));
     assert_eq!((state.engine, state.layout.current), (Engine::Stopped, Pane::Cluster));
@@ -229,7 +229,7 @@ fn events_are_bounded() {
         interesting: false,
     };
     state.apply(heard(ClusterUpdate::Events((0..2_000).map(line).collect()).into()));
-    assert_eq!((state.events.len(), state.events.last().unwrap().at_us), (MOST_EVENTS, 1_999));
+    assert_eq!((state.events.len(), state.events.last().unwrap().at_us), (MAX_EVENTS, 1_999));
 }
 
 #[test]
@@ -240,7 +240,7 @@ fn the_address_opens_a_lesson_once() {
     assert_eq!(effects, [engine(SessionRequest::OpenLesson { lesson: None }), Effect::KeepProgress]);
     assert_eq!(state.apply(Action::Route(Route::Sandbox)), []);
     state.apply(Action::Route(Route::Lesson("no-such-lesson".into())));
-    assert_eq!(state.notices.all(), [Told::NoLesson("no-such-lesson".into())]);
+    assert_eq!(state.notices.all(), [PageNotice::NoLesson("no-such-lesson".into())]);
 }
 
 #[test]
@@ -269,14 +269,14 @@ fn a_reference_lies_over_the_lesson() {
 
 #[test]
 fn storage_is_told_as_it_is() {
-    let mut state = State::new(None, Kept::default());
+    let mut state = State::new(None, SavedState::default());
     state.apply(Action::Host(WindowEvent::Storage { owned: false }));
-    assert_eq!(state.notices.all(), [Told::Engine(Notice::SecondTab)]);
+    assert_eq!(state.notices.all(), [PageNotice::Engine(Notice::SecondTab)]);
     state.apply(Action::Host(WindowEvent::Storage { owned: true }));
     assert_eq!(state.notices.all(), []);
     state.engine = Engine::Running;
     state.apply(Action::Host(WindowEvent::Storage { owned: false }));
-    assert_eq!(state.notices.all(), [Told::TakenAway]);
+    assert_eq!(state.notices.all(), [PageNotice::TakenAway]);
 }
 
 #[test]
@@ -295,16 +295,16 @@ fn progress_travels_as_a_file() {
     state.apply(Action::Predict { question: 0, answer: 1, words: "b".into() });
     let effects = state.apply(Action::ExportProgress);
     let [Effect::Download { text, .. }] = effects.as_slice() else { panic!("a file") };
-    let mut other = State::new(None, Kept::default());
+    let mut other = State::new(None, SavedState::default());
     assert_eq!(other.apply(Action::ImportProgress(text.clone())), [Effect::KeepProgress]);
     assert_eq!(*other.progress, *state.progress);
     assert_eq!(other.apply(Action::ImportProgress("x".into())), []);
-    assert_eq!(other.notices.all(), [Told::NotImported]);
+    assert_eq!(other.notices.all(), [PageNotice::NotImported]);
 }
 
 #[test]
 fn a_lesson_begins_when_its_lab_is_there() {
-    let mut state = State::new(Some("first-records".into()), Kept::default());
+    let mut state = State::new(Some("first-records".into()), SavedState::default());
     let asked = state.apply(Action::Route(Route::Lesson("acks".into())));
     assert!(asked.contains(&Effect::Host(WindowRequest::Text { lesson: "acks".into() })), "{asked:?}");
     let begins = |effects: Vec<Effect>| {
@@ -345,8 +345,8 @@ fn seen(now_us: u64) -> Action {
 }
 
 /// The times of the events that the timeline shows.
-fn told(state: &State) -> Vec<u64> {
-    state.told().iter().map(|event| event.at_us).collect()
+fn visible_times(state: &State) -> Vec<u64> {
+    state.visible_events().iter().map(|event| event.at_us).collect()
 }
 
 /// A progress message: the open step, the completed tasks, and the task being attempted.
@@ -370,25 +370,25 @@ fn the_line_of_time_answers_no_open_question() {
         happened(at_us, EventKind::Decided { reason: Reason::Client, changes: vec![Change::TopicCreated("x".into())] })
     };
     let broken = |at_us| happened(at_us, EventKind::Fault(Fault { node: 3, pid: None, what: FaultKind::DiskFails }));
-    let mut state = State::new(Some("auto-create".into()), Kept::default());
+    let mut state = State::new(Some("auto-create".into()), SavedState::default());
     state.apply(text("auto-create"));
     state.apply(opened(Some("auto-create")));
     state.apply(heard(ClusterUpdate::Events(vec![made(1), broken(2)]).into()));
     state.apply(seen(10));
-    assert_eq!(told(&state), [1], "what the lesson broke before the learner came is to be found");
+    assert_eq!(visible_times(&state), [1], "what the lesson broke before the learner came is to be found");
     state.apply(heard(ClusterUpdate::Events(vec![made(20), broken(21)]).into()));
     state.apply(seen(30));
-    assert_eq!(told(&state), [1, 20, 21]);
+    assert_eq!(visible_times(&state), [1, 20, 21]);
     // The first step's tasks create the topic, and the second step asks a question about it.
     state.apply(verdict(0, &[0], None));
     state.apply(verdict(0, &[0, 1], None));
     state.apply(heard(ClusterUpdate::Events(vec![made(40), broken(41)]).into()));
     state.apply(seen(50));
-    assert_eq!(told(&state), [1, 20, 21, 41], "what people do is no answer");
+    assert_eq!(visible_times(&state), [1, 20, 21, 41], "what people do is no answer");
     state.apply(Action::Step(1));
-    assert_eq!(told(&state), [1, 20, 21, 41]);
+    assert_eq!(visible_times(&state), [1, 20, 21, 41]);
     state.apply(Action::Predict { question: 0, answer: 2, words: String::new() });
-    assert_eq!(told(&state), [1, 20, 21, 40, 41]);
+    assert_eq!(visible_times(&state), [1, 20, 21, 40, 41]);
 }
 
 #[test]
@@ -399,7 +399,7 @@ fn time_slows_for_what_the_step_is_about() {
         heard(ClusterUpdate::Events(vec![happened(at_us, what)]).into())
     };
     let clock = |speed| heard(ClusterUpdate::Clock { playing: true, speed, waits: None }.into());
-    let mut state = State::new(Some("fencing".into()), Kept::default());
+    let mut state = State::new(Some("fencing".into()), SavedState::default());
     state.apply(text("fencing"));
     state.apply(opened(Some("fencing")));
     state.apply(seen(10));

@@ -204,7 +204,7 @@ mod tests {
     use crate::{
         host::WindowEvent,
         protocol::{SessionUpdate, Update},
-        state::{Kept, action::Action},
+        state::{SavedState, action::Action},
     };
 
     fn receive(state: &mut State, update: impl Into<Update>) -> Vec<Effect> {
@@ -225,7 +225,7 @@ mod tests {
 
     /// Drops files before the lab has started, then starts it.
     fn uploading(names: &[&str]) -> State {
-        let mut state = State::new(None, Kept::default());
+        let mut state = State::new(None, SavedState::default());
         let files = names.iter().map(|name| Ok(((*name).to_owned(), FileContent::from(&b"x"[..]))));
         assert_eq!(state.apply(Action::Files(FileAction::Upload(files.collect()))), []);
         assert!(open_lab(&mut state).contains(&engine(FilesRequest::ListWorkingDirectory(0))));

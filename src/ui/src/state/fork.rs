@@ -1,6 +1,6 @@
 //! The notice that offers to return from a new branch, and warns when returning would undo steps.
 
-use super::{State, notices::Told};
+use super::{State, notices::PageNotice};
 
 /// The learner's step in the open run and in the run that it branched from.
 #[derive(Clone, Copy, Debug, Default)]
@@ -12,7 +12,7 @@ pub(super) struct Fork {
 
 impl State {
     /// Shows `notice`, which offers to return from the new branch.
-    pub(super) fn announce_fork(&mut self, notice: Told) {
+    pub(super) fn announce_fork(&mut self, notice: PageNotice) {
         self.fork.left_step = self.fork.step;
         self.notices.tell(notice);
     }
@@ -23,9 +23,13 @@ impl State {
             return;
         }
         self.fork.step = self.step();
-        let offers_way_back = self.notices.all().iter().any(|told| matches!(told, Told::Shown | Told::SecondRun));
+        let offers_way_back = self
+            .notices
+            .all()
+            .iter()
+            .any(|page_notice| matches!(page_notice, PageNotice::Shown | PageNotice::SecondRun));
         if offers_way_back && self.fork.step > self.fork.left_step {
-            self.notices.tell(Told::AheadOfLeftRun { left_step: self.fork.left_step });
+            self.notices.tell(PageNotice::AheadOfLeftRun { left_step: self.fork.left_step });
         }
     }
 }

@@ -102,18 +102,18 @@ impl Default for Layout {
 impl Layout {
     /// The size of a pane, in percent.
     pub fn percent(&self, separator: Separator) -> u32 {
-        let (least, most) = separator.bounds();
+        let (min, max) = separator.bounds();
         match separator {
             Separator::Lesson => self.lesson,
             Separator::Terminals => self.terminals,
         }
-        .clamp(least, most)
+        .clamp(min, max)
     }
 
     /// Resizes a pane, in percent.
     pub fn resize(&mut self, separator: Separator, percent: u32) {
-        let (least, most) = separator.bounds();
-        let percent = percent.clamp(least, most);
+        let (min, max) = separator.bounds();
+        let percent = percent.clamp(min, max);
         match separator {
             Separator::Lesson => self.lesson = percent,
             Separator::Terminals => self.terminals = percent,

@@ -2,15 +2,14 @@
 
 pub mod action;
 mod apply;
+pub mod cluster;
 pub mod console;
 pub mod files;
 mod fork;
-pub mod guess;
 pub mod layout;
-pub mod line;
 pub mod new_cluster;
 pub mod notices;
-pub mod picture;
+pub mod prediction;
 pub mod progress;
 #[cfg(test)]
 pub mod sample;
@@ -18,12 +17,13 @@ mod scope;
 pub mod settings;
 pub mod share;
 mod steps;
+mod temporary_progress;
 pub mod terminal;
 mod time;
-mod trail;
-pub mod twin;
+pub mod timeline;
 mod typing;
 mod watch;
+pub mod what_if;
 mod why;
 pub mod xray;
 
@@ -34,13 +34,13 @@ pub use self::{
     why::Answer,
 };
 use self::{
+    cluster::ClusterSnapshot,
     layout::Layout,
     notices::Notices,
-    picture::Picture,
     progress::Progress,
     settings::Settings,
     terminal::Terminals,
-    xray::{Looked, Script},
+    xray::{OpenXray, Script},
 };
 use crate::{
     host::WindowRequest,
@@ -52,7 +52,7 @@ use ottla_prose::Block;
 use ottla_view::{EditRequest, EventLine, ManualPage, Symptom, is_command};
 
 /// The maximum number of entries in the event log.
-pub const MOST_EVENTS: usize = 500;
+pub const MAX_EVENTS: usize = 500;
 
 /// The engine's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -148,7 +148,7 @@ pub struct State {
     /// Whether resetting the lab would lose work.
     pub touched: bool,
     /// The latest view of the lab.
-    pub picture: Picture,
+    pub picture: ClusterSnapshot,
     /// The lab's names, for word suggestions.
     pub vocabulary: Shared<Vocabulary>,
     /// The terminals.
@@ -188,7 +188,7 @@ pub struct State {
     /// The open dialog.
     pub dialog: Option<Dialog>,
     /// The open command trace.
-    pub looked: Shared<Looked>,
+    pub looked: Shared<OpenXray>,
     /// The typed commands as a script.
     pub script: Shared<Script>,
     /// The open manual page.
@@ -212,19 +212,19 @@ pub struct State {
     /// When the lab started, and when the learner last acted.
     moments: watch::Moments,
     /// The timeline and the displayed position on it.
-    pub line: line::Line,
+    pub line: timeline::Timeline,
     /// The step in the run that the open one branched from.
     fork: fork::Fork,
     /// The what-if run shown beside this one.
-    pub twin: twin::Twin,
+    pub what_if: what_if::WhatIf,
     /// The progress shown for the history or for a shared run.
-    trail: trail::Trail,
+    trail: temporary_progress::TemporaryProgress,
     /// The open prediction about what happens next.
-    pub asked: Option<guess::Asked>,
+    pub asked: Option<prediction::OpenPrediction>,
     /// The link being created.
-    pub sharing: Shared<share::Sharing>,
+    pub sharing: Shared<share::LinkDraft>,
     /// The shared run opened from a link.
-    pub linked: share::Linked,
+    pub linked: share::SharedRunState,
     /// The Files dialog.
     pub files: Shared<files::FilesState>,
     /// The New cluster form.
@@ -233,16 +233,16 @@ pub struct State {
 
 impl State {
     /// The initial state, before any message from the engine.
-    pub fn new(lesson: Option<String>, kept: Kept) -> Self {
+    pub fn new(lesson: Option<String>, saved: SavedState) -> Self {
         Self {
             lesson,
             engine: Engine::Starting,
             crash: Shared::default(),
             clock: Clock { playing: true, speed: 1_000, waits: None, watches: false },
             touched: false,
-            picture: Picture::default(),
+            picture: ClusterSnapshot::default(),
             vocabulary: Shared::default(),
-            terminals: Terminals::new(kept.history),
+            terminals: Terminals::new(saved.history),
             events: Shared::default(),
             blocks: Shared::default(),
             has_no_text: false,
@@ -254,9 +254,9 @@ impl State {
             notices: Notices::default(),
             labs: Shared::default(),
             console: console::ConsoleState::default(),
-            layout: kept.layout,
-            settings: kept.settings,
-            progress: Shared::new(kept.progress),
+            layout: saved.layout,
+            settings: saved.settings,
+            progress: Shared::new(saved.progress),
             inspected: None,
             open_lane: None,
             dialog: None,
@@ -272,13 +272,13 @@ impl State {
             is_leaving: false,
             awaits_manual: false,
             moments: watch::Moments::default(),
-            line: line::Line::default(),
+            line: timeline::Timeline::default(),
             fork: fork::Fork::default(),
-            twin: twin::Twin::default(),
-            trail: trail::Trail::default(),
+            what_if: what_if::WhatIf::default(),
+            trail: temporary_progress::TemporaryProgress::default(),
             asked: None,
             sharing: Shared::default(),
-            linked: share::Linked::default(),
+            linked: share::SharedRunState::default(),
             files: Shared::default(),
             new_cluster: new_cluster::NewCluster::default(),
         }
@@ -292,7 +292,7 @@ fn runs(commands: &[CommandName], line: &str) -> bool {
 
 /// The state saved by an earlier visit.
 #[derive(Clone, Debug, Default)]
-pub struct Kept {
+pub struct SavedState {
     /// The pane layout.
     pub layout: Layout,
     /// The user's settings.

@@ -50,11 +50,11 @@ impl State {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::Kept;
+    use crate::state::SavedState;
 
     #[test]
     fn the_lab_is_replaced_only_after_the_check() {
-        let mut state = State::new(None, Kept::default());
+        let mut state = State::new(None, SavedState::default());
         drop(state.terminals.open(2));
         let spec = ClusterSpec { settings: "num.partitions=2".into(), ..ClusterSpec::default() };
         assert_eq!(state.submit_cluster(spec.clone()), [engine(SessionRequest::CheckCluster(spec.clone()))]);

@@ -6,7 +6,7 @@ use crate::protocol::{Notice, RecoveryReason};
 
 /// A notice shown on the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum PageNotice {
     /// A notice from the engine.
     Engine(Notice),
     /// Another tab took over the saved lab.
@@ -52,7 +52,7 @@ pub enum Scope {
     Page,
 }
 
-impl Told {
+impl PageNotice {
     fn scope(&self) -> Scope {
         match self {
             Self::SecondRun
@@ -83,8 +83,9 @@ impl Told {
 
     /// Whether two notices are of the same kind, so that one replaces the other.
     fn is_like(&self, other: &Self) -> bool {
-        let storage = |told: &Self| matches!(told, Self::Engine(Notice::SecondTab) | Self::TakenAway);
-        let fork = |told: &Self| matches!(told, Self::SecondRun | Self::Shown | Self::AheadOfLeftRun { .. });
+        let storage = |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenAway);
+        let fork =
+            |page_notice: &Self| matches!(page_notice, Self::SecondRun | Self::Shown | Self::AheadOfLeftRun { .. });
         std::mem::discriminant(self) == std::mem::discriminant(other)
             && match (self, other) {
                 (Self::Engine(one), Self::Engine(two)) => std::mem::discriminant(one) == std::mem::discriminant(two),
@@ -97,43 +98,45 @@ impl Told {
 
 /// The notices, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Notices(Vec<Told>);
+pub struct Notices(Vec<PageNotice>);
 
 impl Notices {
     /// Adds a notice, replacing any of the same kind.
-    pub fn tell(&mut self, told: Told) {
-        self.0.retain(|other| !other.is_like(&told));
-        self.0.push(told);
+    pub fn tell(&mut self, page_notice: PageNotice) {
+        self.0.retain(|other| !other.is_like(&page_notice));
+        self.0.push(page_notice);
     }
 
     /// Removes a notice.
-    pub fn dismiss(&mut self, told: &Told) {
-        self.0.retain(|other| other != told);
+    pub fn dismiss(&mut self, page_notice: &PageNotice) {
+        self.0.retain(|other| other != page_notice);
     }
 
     /// Removes any notice of the same kind.
-    pub fn dismiss_like(&mut self, told: &Told) {
-        self.0.retain(|other| !other.is_like(told));
+    pub fn dismiss_like(&mut self, page_notice: &PageNotice) {
+        self.0.retain(|other| !other.is_like(page_notice));
     }
 
     /// Removes the notices about a run or a lab that has ended.
     pub fn end(&mut self, scope: Scope) {
-        self.0.retain(|told| told.scope() != scope);
+        self.0.retain(|page_notice| page_notice.scope() != scope);
     }
 
     /// Removes the notices about another tab owning the storage.
     pub fn owned_now(&mut self) {
-        self.0.retain(|told| !told.is_like(&Told::TakenAway));
+        self.0.retain(|page_notice| !page_notice.is_like(&PageNotice::TakenAway));
     }
 
     /// Removes the notices about storage being full or unavailable.
     pub fn keeps_again(&mut self) {
-        let refused = |told: &Told| matches!(told, Told::Engine(Notice::MemoryOnly(_) | Notice::StorageFull));
-        self.0.retain(|told| !refused(told));
+        let refused = |page_notice: &PageNotice| {
+            matches!(page_notice, PageNotice::Engine(Notice::MemoryOnly(_) | Notice::StorageFull))
+        };
+        self.0.retain(|page_notice| !refused(page_notice));
     }
 
     /// The notices.
-    pub fn all(&self) -> &[Told] {
+    pub fn all(&self) -> &[PageNotice] {
         &self.0
     }
 }
@@ -145,16 +148,16 @@ mod tests {
     #[test]
     fn one_of_a_kind() {
         let mut notices = Notices::default();
-        notices.tell(Told::Engine(Notice::SecondTab));
-        notices.tell(Told::Engine(Notice::StorageFull));
-        notices.tell(Told::TakenAway);
-        assert_eq!(notices.all(), [Told::Engine(Notice::StorageFull), Told::TakenAway]);
-        let died = |words: &str, has_run| Told::Died { words: words.into(), has_run };
+        notices.tell(PageNotice::Engine(Notice::SecondTab));
+        notices.tell(PageNotice::Engine(Notice::StorageFull));
+        notices.tell(PageNotice::TakenAway);
+        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), PageNotice::TakenAway]);
+        let died = |words: &str, has_run| PageNotice::Died { words: words.into(), has_run };
         notices.tell(died("a", true));
         notices.tell(died("b", false));
         notices.owned_now();
-        assert_eq!(notices.all(), [Told::Engine(Notice::StorageFull), died("b", false)]);
-        notices.dismiss(&Told::Engine(Notice::StorageFull));
+        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), died("b", false)]);
+        notices.dismiss(&PageNotice::Engine(Notice::StorageFull));
         assert_eq!(notices.all().len(), 1);
     }
 }

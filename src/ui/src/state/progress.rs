@@ -30,12 +30,13 @@ pub struct LessonProgress {
     /// The open step in the saved lab.
     pub step: u32,
     /// The tasks completed in the saved lab.
-    pub deeds: BTreeSet<u32>,
+    #[serde(rename = "deeds")]
+    pub tasks: BTreeSet<u32>,
 }
 
 /// A lesson's status in the picker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum CompletionStatus {
     /// Not started.
     New,
     /// In progress.
@@ -46,18 +47,18 @@ pub enum Standing {
 
 impl Progress {
     /// A lesson's progress, inserting a default if it has none.
-    pub fn of(&mut self, lesson: &str) -> &mut LessonProgress {
+    pub fn lesson_mut(&mut self, lesson: &str) -> &mut LessonProgress {
         self.lessons.entry(lesson.to_owned()).or_default()
     }
 
     /// A lesson's status.
-    pub fn standing(&self, lesson: &str) -> Standing {
+    pub fn standing(&self, lesson: &str) -> CompletionStatus {
         match self.lessons.get(lesson) {
-            Some(progress) if progress.done => Standing::Done,
+            Some(progress) if progress.done => CompletionStatus::Done,
             Some(progress) if progress.reached > 0 || progress.step > 0 || !progress.answers.is_empty() => {
-                Standing::Begun
+                CompletionStatus::Begun
             }
-            _ => Standing::New,
+            _ => CompletionStatus::New,
         }
     }
 
@@ -67,7 +68,7 @@ impl Progress {
         let reached = u32::try_from(reached).unwrap_or(u32::MAX);
         let news = reached > self.lessons.get(lesson).map_or(0, |progress| progress.reached);
         if news {
-            self.of(lesson).reached = reached;
+            self.lesson_mut(lesson).reached = reached;
         }
         news
     }
@@ -75,7 +76,7 @@ impl Progress {
     /// Merges progress from another tab or a file. Existing progress never decreases.
     pub fn merge(&mut self, other: &Progress) {
         for (lesson, there) in &other.lessons {
-            let here = self.of(lesson);
+            let here = self.lesson_mut(lesson);
             here.reached = here.reached.max(there.reached);
             here.done |= there.done;
             here.hints = here.hints.max(there.hints);
@@ -101,7 +102,7 @@ impl Progress {
 
     /// Counts how many of these lessons are completed.
     pub fn done_of<'a>(&self, lessons: impl Iterator<Item = &'a str>) -> usize {
-        lessons.filter(|lesson| self.standing(lesson) == Standing::Done).count()
+        lessons.filter(|lesson| self.standing(lesson) == CompletionStatus::Done).count()
     }
 }
 
@@ -120,12 +121,16 @@ mod tests {
         assert!(!progress.goals("a", &[goal(false)]) && progress.lessons.is_empty());
         assert!(progress.goals("a", &[goal(true), goal(false)]));
         assert!(!progress.goals("a", &[goal(false), goal(true)]));
-        assert_eq!(progress.standing("a"), Standing::Begun);
+        assert_eq!(progress.standing("a"), CompletionStatus::Begun);
         assert!(progress.goals("a", &[goal(true), goal(true)]));
         assert!(!progress.goals("a", &[goal(false), goal(false)]));
-        assert_eq!((progress.lessons["a"].reached, progress.standing("a")), (2, Standing::Begun), "steps remain");
-        progress.of("a").done = true;
-        assert_eq!((progress.standing("a"), progress.standing("b")), (Standing::Done, Standing::New));
+        assert_eq!(
+            (progress.lessons["a"].reached, progress.standing("a")),
+            (2, CompletionStatus::Begun),
+            "steps remain"
+        );
+        progress.lesson_mut("a").done = true;
+        assert_eq!((progress.standing("a"), progress.standing("b")), (CompletionStatus::Done, CompletionStatus::New));
         assert_eq!(progress.done_of(["a", "b"].into_iter()), 1);
     }
 
@@ -133,11 +138,11 @@ mod tests {
     fn two_tabs_lose_nothing() {
         let (mut one, mut other) = (Progress::default(), Progress::default());
         one.goals("a", &[goal(true), goal(true)]);
-        one.of("a").done = true;
-        one.of("b").answers.insert(0, 2);
+        one.lesson_mut("a").done = true;
+        one.lesson_mut("b").answers.insert(0, 2);
         other.goals("a", &[goal(true), goal(false)]);
-        other.of("b").answers.insert(0, 1);
-        other.of("c").hints = 3;
+        other.lesson_mut("b").answers.insert(0, 1);
+        other.lesson_mut("c").hints = 3;
         one.merge(&other);
         assert!(one.lessons["a"].done && one.lessons["a"].reached == 2);
         assert_eq!((one.lessons["b"].answers[&0], one.lessons["c"].hints), (2, 3));
@@ -149,7 +154,7 @@ mod tests {
     #[test]
     fn only_progress_is_imported() {
         let mut progress = Progress::default();
-        progress.of("a").hints = 1;
+        progress.lesson_mut("a").hints = 1;
         let text = serde_json::to_string_pretty(&progress).unwrap();
         for text in [text.clone(), format!("\u{feff}{}\r\n", text.replace('\n', "\r\n"))] {
             assert_eq!(Progress::import(&text).as_ref(), Some(&progress));
@@ -164,9 +169,9 @@ mod tests {
     #[test]
     fn it_survives_being_written() {
         let mut progress = Progress::default();
-        progress.of("a").answers.insert(0, 2);
+        progress.lesson_mut("a").answers.insert(0, 2);
         let text = serde_json::to_string(&progress).unwrap();
         assert_eq!(serde_json::from_str::<Progress>(&text).unwrap(), progress);
-        assert_eq!(progress.standing("a"), Standing::Begun);
+        assert_eq!(progress.standing("a"), CompletionStatus::Begun);
     }
 }

@@ -1,6 +1,6 @@
 //! A view for tests: three brokers, one controller quorum, a topic, a consumer.
 
-use super::picture::Picture;
+use super::cluster::ClusterSnapshot;
 use ottla_view::{
     BrokerCard, ClientCard, ClientKind, ControllerCard, DocumentRow, GroupMemberRow, GroupRow, HostFaults,
     InFlightFrame, IndexRow, LabView, LinkRow, NodeState, OffsetHistory, OffsetsAt, OrderLedgerCard, OrderLedgerRow,
@@ -79,8 +79,8 @@ fn group() -> GroupRow {
 }
 
 /// The sample view, split into its parts.
-pub fn picture() -> Picture {
-    let mut picture = Picture::default();
+pub fn picture() -> ClusterSnapshot {
+    let mut picture = ClusterSnapshot::default();
     picture.renew(view());
     picture
 }

@@ -28,7 +28,7 @@ impl State {
         (self.events, self.goals) = Default::default();
         self.open_lane = None;
         self.close_files();
-        (self.line, self.twin) = Default::default();
+        (self.line, self.what_if) = Default::default();
         // Colours and letters are assigned to the keys and programs of one lab.
         self.picture.marks = Shared::default();
     }

@@ -5,7 +5,7 @@ use crate::{
     host::{WindowEvent, WindowRequest},
     model::route::Route,
     protocol::{HistoryUpdate, LessonUpdate, Notice, RecoveryReason, SessionRequest, SessionUpdate, Update},
-    state::{Dialog, Effect, Inspected, Kept, State, action::Action, notices::Told},
+    state::{Dialog, Effect, Inspected, SavedState, State, action::Action, notices::PageNotice},
 };
 use ottla_view::{LabInput, RewindPosition, Symptom, TerminalChunk, TerminalStream};
 
@@ -20,7 +20,7 @@ fn open(state: &mut State, lesson: Option<&str>, restored: bool) -> Vec<Effect> 
 }
 
 fn lesson() -> State {
-    let mut state = State::new(Some(LESSON.into()), Kept::default());
+    let mut state = State::new(Some(LESSON.into()), SavedState::default());
     let text = Stored::by_id(LESSON).map(Stored::text);
     state.apply(Action::Host(WindowEvent::Text { lesson: LESSON.into(), text }));
     open(&mut state, Some(LESSON), false);
@@ -66,8 +66,8 @@ fn panels_and_notices_end_with_their_run() {
         assert_eq!((state.notices.all().len(), state.dialog), (3, Some(Dialog::Xray)));
         change(&mut state);
         assert_eq!((&state.inspected, state.dialog), (&None, None), "{name}");
-        state.notices.dismiss(&Told::SecondRun);
-        assert_eq!(state.notices.all(), [Told::Engine(Notice::StorageFull)], "{name}");
+        state.notices.dismiss(&PageNotice::SecondRun);
+        assert_eq!(state.notices.all(), [PageNotice::Engine(Notice::StorageFull)], "{name}");
     }
 }
 
@@ -86,11 +86,11 @@ fn the_way_back_from_a_branch_warns_once_it_would_undo_steps() {
     let mut state = lesson();
     state.apply(Action::Step(1));
     show_me(&mut state);
-    assert_eq!(state.notices.all(), [Told::Shown]);
+    assert_eq!(state.notices.all(), [PageNotice::Shown]);
     state.apply(Action::Step(2));
-    assert_eq!(state.notices.all(), [Told::AheadOfLeftRun { left_step: 1 }]);
+    assert_eq!(state.notices.all(), [PageNotice::AheadOfLeftRun { left_step: 1 }]);
     show_me(&mut state);
-    assert_eq!(state.notices.all(), [Told::Shown], "the way back now leads to this step");
+    assert_eq!(state.notices.all(), [PageNotice::Shown], "the way back now leads to this step");
 }
 
 #[test]
@@ -109,14 +109,14 @@ fn a_resumed_run_is_not_presented_as_a_restart() {
     assert_eq!((block.past, block.lines[0].number, state.begun_us()), (false, Some(4), 2));
     assert!(state.notices.all().is_empty());
     hear(&mut state, SessionUpdate::Notice(recovered(false)).into());
-    assert_eq!(state.notices.all(), [Told::RecoveredLesson(RecoveryReason::TooSlow)]);
+    assert_eq!(state.notices.all(), [PageNotice::RecoveredLesson(RecoveryReason::TooSlow)]);
 }
 
 #[test]
 fn a_link_shows_no_other_lab_until_it_opens_or_fails() {
     let linked = HistoryUpdate::Linked { says: String::new(), lesson: None }.into();
     for end in [linked, Update::Session(SessionUpdate::Notice(Notice::DamagedRun("why".into())))] {
-        let mut state = State::new(Some(LESSON.into()), Kept::default());
+        let mut state = State::new(Some(LESSON.into()), SavedState::default());
         state.apply(Action::Route(Route::Run("abc".into())));
         assert!(state.linked.is_loading());
         open(&mut state, Some(LESSON), false);

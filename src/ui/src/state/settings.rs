@@ -25,7 +25,7 @@ impl Theme {
     }
 
     /// Parses a stored theme name.
-    pub fn of(word: Option<&str>) -> Self {
+    pub fn from_name(word: Option<&str>) -> Self {
         match word {
             Some("light") => Self::Light,
             Some("dark") => Self::Dark,
@@ -44,12 +44,13 @@ pub struct Settings {
     /// Whether single-key shortcuts work outside text inputs.
     pub keys: bool,
     /// Whether the user has been warned that this browser deletes site data after seven days without a visit.
-    pub told_of_seven_days: bool,
+    #[serde(rename = "told_of_seven_days")]
+    pub warned_of_eviction: bool,
 }
 
 impl Default for Settings {
     fn default() -> Self {
-        Self { theme: Theme::System, keys: true, told_of_seven_days: false }
+        Self { theme: Theme::System, keys: true, warned_of_eviction: false }
     }
 }
 
@@ -60,7 +61,7 @@ mod tests {
     #[test]
     fn themes_are_kept_as_words() {
         for theme in [Theme::System, Theme::Light, Theme::Dark] {
-            assert_eq!(Theme::of(theme.word()), theme);
+            assert_eq!(Theme::from_name(theme.word()), theme);
         }
         assert!(serde_json::from_str::<Settings>("{}").unwrap().keys);
     }

@@ -1,20 +1,23 @@
 //! Creates and opens links to runs. A shared run never affects the recipient's own lab or progress.
 
-use super::{Dialog, Effect, Engine, State, apply::engine, line::Way, notices::Told, progress::LessonProgress};
+use super::{
+    Dialog, Effect, Engine, State, apply::engine, notices::PageNotice, progress::LessonProgress,
+    timeline::TimelineAction,
+};
 use crate::{
     course::Stored,
     model::{
-        moments::{Kind, last},
         route::Route,
+        timeline::{Kind, last},
     },
     protocol::{HistoryRequest, LinkRefusal, Notice, SessionRequest},
     shared::Shared,
-    text::moments::{BEGINS, sentence},
+    text::timeline::{BEGINS, sentence},
 };
 
 /// A link being created.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sharing {
+pub struct LinkDraft {
     /// The message for the recipient.
     pub says: String,
     /// Whether to show the lesson beside the run.
@@ -25,7 +28,7 @@ pub struct Sharing {
 
 /// The state of a run opened from a link.
 #[derive(Clone, Debug, Default)]
-pub struct Linked {
+pub struct SharedRunState {
     /// A link that is waiting for the engine to be ready.
     waits: Option<String>,
     /// The run has been requested, and its lab has not opened yet.
@@ -40,7 +43,7 @@ pub struct Linked {
     pub says: Option<String>,
 }
 
-impl Linked {
+impl SharedRunState {
     /// Whether a link was opened and its run is not shown yet. Until then the page shows no other lab.
     pub fn is_loading(&self) -> bool {
         self.is_loading
@@ -56,7 +59,7 @@ impl State {
     /// Handles navigation away from a link. Returns whether a shared run was shown or loading.
     pub(super) fn leave_link(&mut self) -> bool {
         let was_linked = self.linked.is_coming || self.linked.is_shown;
-        self.linked = Linked::default();
+        self.linked = SharedRunState::default();
         was_linked
     }
 
@@ -68,7 +71,7 @@ impl State {
             sentence(worst.or(last(past, u64::MAX)).map_or(BEGINS, |mark| &mark.words))
         });
         self.dialog = Some(Dialog::Share);
-        self.sharing = Shared::new(Sharing { says: says.clone(), with_lesson, link: None });
+        self.sharing = Shared::new(LinkDraft { says: says.clone(), with_lesson, link: None });
         vec![engine(HistoryRequest::Share { says, with_lesson })]
     }
 
@@ -101,14 +104,14 @@ impl State {
     fn begin_theirs(&mut self) {
         let mut progress = self.progress.clone();
         if let Some(lesson) = &self.lesson {
-            *progress.make_mut().of(lesson) = LessonProgress::default();
+            *progress.make_mut().lesson_mut(lesson) = LessonProgress::default();
         }
         self.trail.theirs = Some(progress);
     }
 
     /// Handles a shared run opening, with or without its lesson.
     pub(super) fn linked(&mut self, says: String, lesson: Option<String>) -> Vec<Effect> {
-        self.notices.dismiss(&Told::Engine(Notice::RecordedRun));
+        self.notices.dismiss(&PageNotice::Engine(Notice::RecordedRun));
         (self.linked.says, self.linked.is_loading, self.linked.is_shown) = (Some(says), false, true);
         self.lesson = lesson.filter(|id| Stored::by_id(id).is_some());
         let text = self.read_lesson();
@@ -126,7 +129,7 @@ impl State {
     /// Dismisses the sender's message when the recipient continues.
     pub(super) fn go_on(&mut self) {
         if self.linked.says.take().is_some() {
-            self.notices.tell(Told::Theirs);
+            self.notices.tell(PageNotice::Theirs);
         }
     }
 
@@ -137,7 +140,7 @@ impl State {
         self.go_on();
         let past = self.line.marks.partition_point(|mark| mark.at_us <= self.at_us());
         let from_us = past.checked_sub(BEFORE).map_or(self.first_us(), |at| self.line.marks[at].at_us);
-        let mut effects = self.travel(Way::To(from_us));
+        let mut effects = self.travel(TimelineAction::To(from_us));
         effects.push(engine(self.play(true)));
         effects
     }
@@ -159,7 +162,7 @@ mod tests {
     use crate::{
         host::{WindowEvent, WindowRequest},
         protocol::{ClusterUpdate, HistoryRequest, HistoryUpdate, Request, SessionRequest, SessionUpdate, Update},
-        state::{Kept, action::Action, sample},
+        state::{SavedState, action::Action, sample},
     };
     use ottla_view::{LabInput, LabView, RewindPosition};
 
@@ -173,13 +176,13 @@ mod tests {
 
     #[test]
     fn a_run_from_a_link_touches_nothing_of_its_readers() {
-        let mut state = State::new(Some("first-records".into()), Kept::default());
+        let mut state = State::new(Some("first-records".into()), SavedState::default());
         state.apply(Action::Route(Route::Run("abc".into())));
         let effects = state.apply(opened("first-records"));
         let ask = || Effect::Host(WindowRequest::Engine(SessionRequest::OpenLink("abc".into()).into()));
         assert!(effects.contains(&ask()), "the page was opened with it: {effects:?}");
         state.apply(Action::Step(2));
-        let kept = (*state.progress).clone();
+        let saved = (*state.progress).clone();
 
         state.apply(heard(SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into()));
         state.apply(heard(SessionUpdate::Notice(Notice::RecordedRun).into()));
@@ -192,19 +195,19 @@ mod tests {
         assert_eq!(state.linked.says.as_deref(), Some("Look."));
         state.apply(Action::Lab(LabInput::HealAll));
         state.apply(Action::Predict { question: 0, answer: 1, words: String::new() });
-        assert_eq!((state.linked.says.as_deref(), state.notices.all()), (None, &[Told::Theirs][..]));
-        assert_eq!(*state.progress, kept);
+        assert_eq!((state.linked.says.as_deref(), state.notices.all()), (None, &[PageNotice::Theirs][..]));
+        assert_eq!(*state.progress, saved);
 
         let effects = state.apply(Action::Home);
         let open = SessionRequest::OpenLesson { lesson: Some("first-records".into()) }.into();
         assert!(effects.contains(&Effect::Host(WindowRequest::Engine(open))), "{effects:?}");
         state.apply(opened("first-records"));
-        assert_eq!((state.step(), &*state.progress), (0, &kept));
+        assert_eq!((state.step(), &*state.progress), (0, &saved));
     }
 
     #[test]
     fn a_link_says_what_happened() {
-        let mut state = State::new(None, Kept::default());
+        let mut state = State::new(None, SavedState::default());
         let share = |says: &str, with_lesson| {
             [Effect::Host(WindowRequest::Engine(Request::History(HistoryRequest::Share {
                 says: says.into(),

@@ -3,7 +3,7 @@
 use super::{Effect, Engine, State, action::Action, apply::engine, progress::Progress};
 use crate::{
     host::WindowRequest,
-    model::steps::{Stand, StepRow},
+    model::steps::{StepProgress, StepRow},
     protocol::{InputRequest, LessonRequest, Request},
     shared::Shared,
 };
@@ -29,7 +29,7 @@ impl State {
         }
         let blocks: Vec<Block> = text.and_then(|text| decode(text).ok()).unwrap_or_default();
         self.has_no_text = blocks.is_empty();
-        self.steps.renew(StepRow::of(&blocks));
+        self.steps.renew(StepRow::from_blocks(&blocks));
         self.blocks.renew(blocks);
         Vec::new()
     }
@@ -67,10 +67,10 @@ impl State {
         if restored {
             let saved = self.course_now().lessons.get(&lesson).cloned().unwrap_or_default();
             effects
-                .push(engine(LessonRequest::ImportProgress { step: saved.step, tasks: Vec::from_iter(saved.deeds) }));
+                .push(engine(LessonRequest::ImportProgress { step: saved.step, tasks: Vec::from_iter(saved.tasks) }));
         } else if !has_gone_on {
-            let progress = self.course_mut().of(&lesson);
-            (progress.step, progress.deeds) = (0, Default::default());
+            let progress = self.course_mut().lesson_mut(&lesson);
+            (progress.step, progress.tasks) = (0, Default::default());
         }
         if !restored || has_gone_on {
             effects.extend(self.request_step());
@@ -95,12 +95,12 @@ impl State {
         let is_running =
             |status: &LessonStatus| status.task.as_ref().filter(|task| task.is_running).map(|task| task.number);
         let was_running = is_running(&self.status);
-        let progress = self.course_mut().of(&lesson);
+        let progress = self.course_mut().lesson_mut(&lesson);
         let before = progress.clone();
-        (progress.step, progress.deeds) = (status.step, status.done.iter().copied().collect());
+        (progress.step, progress.tasks) = (status.step, status.done.iter().copied().collect());
         progress.done |= status.is_completed;
         let is_changed = *progress != before;
-        let is_done_at_once = status.done.len() == before.deeds.len() + 1 && was_running != status.done.last().copied();
+        let is_done_at_once = status.done.len() == before.tasks.len() + 1 && was_running != status.done.last().copied();
         let has_started = is_running(&status).is_some() && is_running(&status) != was_running;
         if self.line.visit.is_none() && (has_started || is_done_at_once) {
             self.did();
@@ -114,7 +114,7 @@ impl State {
         match action {
             Action::Step(step) => {
                 let step = (*step).min(self.steps.steps.len());
-                self.course_mut().of(&lesson).step = u32::try_from(step).unwrap_or(0);
+                self.course_mut().lesson_mut(&lesson).step = u32::try_from(step).unwrap_or(0);
                 self.all_steps = false;
                 self.has_gone_on = self.engine == Engine::Starting;
                 if self.line.visit.is_some() {
@@ -167,12 +167,12 @@ impl State {
     }
 
     /// The learner's displayed progress in the open lesson.
-    pub fn stand(&self) -> Stand<'_> {
+    pub fn stand(&self) -> StepProgress<'_> {
         self.stand_of(self.course_seen())
     }
 
-    pub(super) fn stand_of<'s>(&'s self, progress: &'s Progress) -> Stand<'s> {
+    pub(super) fn stand_of<'s>(&'s self, progress: &'s Progress) -> StepProgress<'s> {
         let progress = self.lesson.as_ref().and_then(|lesson| progress.lessons.get(lesson));
-        Stand { progress, goals: &self.goals }
+        StepProgress { progress, goals: &self.goals }
     }
 }

@@ -28,14 +28,14 @@ pub(super) struct Moments {
 
 /// A filter for the events that the timeline hides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Untold {
+pub(super) struct HiddenEvents {
     /// While the lesson is unfinished, faults up to this time are hidden for the learner to find.
     begun_us: Option<u64>,
     /// While a question is next, events after this time are hidden.
     did_us: Option<u64>,
 }
 
-impl Untold {
+impl HiddenEvents {
     /// Whether an event at this time is shown. `is_done` marks an injected fault, which never gives away an answer.
     pub(super) fn tells(&self, at_us: u64, is_done: bool) -> bool {
         match self.begun_us {
@@ -47,17 +47,17 @@ impl Untold {
 
 impl State {
     /// The current filter. It depends on the learner's real progress, not on the progress at the displayed time.
-    pub(super) fn untold(&self) -> Untold {
+    pub(super) fn hidden_events(&self) -> HiddenEvents {
         let course = self.course_now();
         let step = self.step_of(course);
         let has_text = self.lesson.is_none() || !self.blocks.is_empty();
         let is_open = !has_text || step < self.steps.steps.len();
         let asks = self.steps.asks_next(step, self.stand_of(course));
         if self.is_theirs() {
-            return Untold { begun_us: None, did_us: None };
+            return HiddenEvents { begun_us: None, did_us: None };
         }
         let Moments { begun_us, did_us, .. } = self.moments;
-        Untold { begun_us: begun_us.filter(|_| is_open), did_us: asks.then_some(did_us) }
+        HiddenEvents { begun_us: begun_us.filter(|_| is_open), did_us: asks.then_some(did_us) }
     }
 
     /// Adjusts the times after branching from an earlier time.
@@ -76,16 +76,16 @@ impl State {
     }
 
     /// The events that are not hidden, oldest first. In the history, only those up to the displayed time.
-    pub fn told(&self) -> Shared<Vec<EventLine>> {
-        let untold = self.untold();
+    pub fn visible_events(&self) -> Shared<Vec<EventLine>> {
+        let hidden = self.hidden_events();
         let until_us = if self.line.visit.is_some() { self.picture.now_us } else { u64::MAX };
-        let is_told = |event: &&EventLine| {
-            event.at_us <= until_us && untold.tells(event.at_us, matches!(event.what, EventKind::Fault(_)))
+        let is_visible = |event: &&EventLine| {
+            event.at_us <= until_us && hidden.tells(event.at_us, matches!(event.what, EventKind::Fault(_)))
         };
-        if self.events.iter().all(|event| is_told(&event)) {
+        if self.events.iter().all(|event| is_visible(&event)) {
             return self.events.clone();
         }
-        Shared::new(self.events.iter().filter(is_told).cloned().collect())
+        Shared::new(self.events.iter().filter(is_visible).cloned().collect())
     }
 
     /// Records that the learner performed a task.

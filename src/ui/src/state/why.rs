@@ -5,7 +5,7 @@
 
 use super::{Effect, Inspected, State, apply::engine, layout::Pane};
 use crate::{
-    model::otherwise::{self, Offer},
+    model::what_if::{self, WhatIfOption},
     protocol::InspectRequest,
     shared::Shared,
     text::why::YOURS,
@@ -18,31 +18,31 @@ pub struct Answer {
     /// The causes, newest first.
     pub causes: Vec<Cause>,
     /// A what-if change that avoids the problem.
-    pub instead: Option<Offer>,
+    pub instead: Option<WhatIfOption>,
 }
 
 impl State {
     /// If `what` is an unanswered question, reveals the details panel and returns the request for the engine.
     pub(super) fn ask(&mut self, what: Option<&Inspected>) -> Option<Effect> {
-        let Some(Inspected::Why(trouble, None)) = what else { return None };
+        let Some(Inspected::Why(symptom, None)) = what else { return None };
         let layout = &mut self.layout;
         (layout.tables, layout.everything, layout.full, layout.current) = (false, false, None, Pane::Cluster);
-        Some(engine(InspectRequest::Why(trouble.clone())))
+        Some(engine(InspectRequest::Why(symptom.clone())))
     }
 
     /// Handles the engine's answer.
     pub(super) fn answer(&mut self, why: Option<Box<Explanation>>) {
-        let untold = self.untold();
-        let Some(Inspected::Why(trouble, answer)) = &mut self.inspected else { return };
+        let hidden = self.hidden_events();
+        let Some(Inspected::Why(symptom, answer)) = &mut self.inspected else { return };
         let Explanation { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
-        let is_told = |event: &EventLine| untold.tells(event.at_us, matches!(event.what, EventKind::Fault(_)));
+        let is_visible = |event: &EventLine| hidden.tells(event.at_us, matches!(event.what, EventKind::Fault(_)));
         // The suggested fix would give away a hidden cause.
-        let instead = instead.filter(|_| chain.iter().all(|cause| is_told(&cause.event)));
+        let instead = instead.filter(|_| chain.iter().all(|cause| is_visible(&cause.event)));
         let until_us = until(&chain);
-        let done = self.line.deeds().filter(|(at_us, _)| *at_us <= until_us);
+        let done = self.line.user_inputs().filter(|(at_us, _)| *at_us <= until_us);
         let instead = instead
-            .and_then(|setting| otherwise::with(done, topic(trouble, &chain), &setting, self.picture.znodes.is_some()));
-        for cause in chain.iter_mut().filter(|cause| !is_told(&cause.event)) {
+            .and_then(|setting| what_if::with(done, topic(symptom, &chain), &setting, self.picture.znodes.is_some()));
+        for cause in chain.iter_mut().filter(|cause| !is_visible(&cause.event)) {
             (cause.place, cause.event.node) = (None, None);
             (cause.event.what, cause.event.text) = (EventKind::Other, YOURS.to_owned());
         }
@@ -57,8 +57,8 @@ fn until(chain: &[Cause]) -> u64 {
 }
 
 /// The topic that a problem concerns: that of its partition, or else one created in the chain of causes.
-fn topic<'t>(trouble: &'t Symptom, chain: &'t [Cause]) -> &'t str {
-    if let Symptom::Records(_, lane, _) | Symptom::Leaderless(lane) = trouble {
+fn topic<'t>(symptom: &'t Symptom, chain: &'t [Cause]) -> &'t str {
+    if let Symptom::Records(_, lane, _) | Symptom::Leaderless(lane) = symptom {
         return lane.rsplit_once('-').map_or("", |(topic, _)| topic);
     }
     let changes = chain.iter().filter_map(|cause| match &cause.event.what {
@@ -77,13 +77,13 @@ mod tests {
     use super::*;
     use crate::{
         protocol::InspectRequest,
-        state::{Kept, action::Action},
+        state::{SavedState, action::Action},
     };
     use ottla_view::{Fault, FaultKind};
 
     #[test]
     fn an_answer_goes_where_it_was_asked_for() {
-        let mut state = State::new(None, Kept::default());
+        let mut state = State::new(None, SavedState::default());
         state.layout.tables = true;
         let asks = |state: &mut State| state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
         assert_eq!(asks(&mut state), [engine(InspectRequest::Why(Symptom::Down(1)))]);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// The open command trace.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Looked {
+pub struct OpenXray {
     /// The number of the command's typed line.
     pub line: u64,
     /// The trace; `None` until the engine responds.
@@ -16,7 +16,7 @@ pub struct Looked {
     pub opened: BTreeMap<u32, OpenedExchange>,
 }
 
-impl Looked {
+impl OpenXray {
     /// The initial state for the command at this line.
     pub fn at(line: u64) -> Self {
         Self { line, ..Self::default() }
@@ -52,10 +52,10 @@ mod tests {
 
     #[test]
     fn old_answers_are_passed_over() {
-        let mut looked = Looked::at(5);
+        let mut looked = OpenXray::at(5);
         looked.hear(4, Some(XrayView::default()));
         looked.hear_exchange(OpenedExchange { line: 4, ..OpenedExchange::default() });
-        assert_eq!(looked, Looked::at(5));
+        assert_eq!(looked, OpenXray::at(5));
         looked.hear(5, None);
         looked.hear_exchange(OpenedExchange { line: 5, ..OpenedExchange::default() });
         assert!(looked.gone && looked.opened.len() == 1);

@@ -1,22 +1,21 @@
 //! The page's text. The wording lives in `messages/en/ui`; these modules choose a message and supply its arguments.
 
+pub mod assignments;
 pub mod cluster;
 pub mod events;
+pub mod external;
 pub mod faults;
 pub mod files;
-pub mod guess;
 pub mod help;
-pub mod holds;
 pub mod labs;
 pub mod ledger;
 pub mod lesson;
-pub mod moments;
 mod names;
 pub mod notice;
-pub mod outside;
 mod page;
 pub mod pause;
 pub mod plot;
+pub mod prediction;
 pub mod producer;
 pub mod refusal;
 pub mod replica;
@@ -28,9 +27,10 @@ pub mod stage;
 pub mod steps;
 pub mod table;
 pub mod terminal;
+pub mod timeline;
 pub mod tool;
-pub mod twin;
 pub mod units;
+pub mod what_if;
 pub mod why;
 pub mod xray;
 

@@ -28,7 +28,7 @@ pub const FIRST_RUN: &str = msg!(notice_first_run);
 pub const SHOWN: &str = msg!(notice_solution_shown);
 pub const OWN_RUN: &str = msg!(notice_own_run);
 pub const KEEPS_AGAIN: &str = msg!(notice_storage_restored);
-pub const KEPT_LABS: &str = msg!(notice_show_saved_labs);
+pub const SAVED_LABS: &str = msg!(notice_show_saved_labs);
 
 pub fn memory_only(reason: &str) -> String {
     msg!(notice_memory_only, reason = clause(reason))

@@ -2,7 +2,7 @@
 
 use crate::{
     messages::msg,
-    state::{layout::Pane, progress::Standing},
+    state::{layout::Pane, progress::CompletionStatus},
 };
 
 pub const NAME: &str = "Ottla";
@@ -62,7 +62,7 @@ pub fn unfill(_: Pane) -> &'static str {
 }
 
 /// Progress as a fraction, such as `3/9`.
-pub fn of(done: usize, total: usize) -> String {
+pub fn fraction(done: usize, total: usize) -> String {
     msg!(page_fraction, done, total)
 }
 
@@ -71,11 +71,11 @@ pub fn minutes(minutes: u32) -> String {
 }
 
 /// Screen-reader text after a lesson's title.
-pub fn standing(standing: Standing) -> &'static str {
+pub fn standing(standing: CompletionStatus) -> &'static str {
     match standing {
-        Standing::New => "",
-        Standing::Begun => msg!(page_lesson_started),
-        Standing::Done => msg!(page_lesson_completed),
+        CompletionStatus::New => "",
+        CompletionStatus::Begun => msg!(page_lesson_started),
+        CompletionStatus::Done => msg!(page_lesson_completed),
     }
 }
 

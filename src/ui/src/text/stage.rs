@@ -2,7 +2,7 @@
 
 use crate::{
     messages::msg,
-    model::{job::Job, order::distinct},
+    model::{order::distinct, share_record::ShareRecordStatus},
     state::Inspected,
 };
 use ottla_view::{HostFaults, ZnodeRow};
@@ -96,15 +96,15 @@ pub fn boundary(offset: i64, is_last_stable: bool) -> String {
 }
 
 /// The state of a record in a share group; empty while it has never been delivered.
-pub fn job(job: Job) -> String {
+pub fn job(job: ShareRecordStatus) -> String {
     match job {
-        Job::Waits => String::new(),
-        Job::InWork => msg!(diagram_share_acquired).to_owned(),
-        Job::Done => msg!(diagram_share_acknowledged).to_owned(),
-        Job::Back(deliveries) => msg!(diagram_share_released, deliveries = deliveries.max(1)),
-        Job::Late(deliveries) => msg!(diagram_share_expired, deliveries = deliveries.max(1)),
-        Job::Rejected => msg!(diagram_share_rejected).to_owned(),
-        Job::GivenUp => msg!(diagram_share_archived).to_owned(),
+        ShareRecordStatus::Waits => String::new(),
+        ShareRecordStatus::InWork => msg!(diagram_share_acquired).to_owned(),
+        ShareRecordStatus::Done => msg!(diagram_share_acknowledged).to_owned(),
+        ShareRecordStatus::Back(deliveries) => msg!(diagram_share_released, deliveries = deliveries.max(1)),
+        ShareRecordStatus::Late(deliveries) => msg!(diagram_share_expired, deliveries = deliveries.max(1)),
+        ShareRecordStatus::Rejected => msg!(diagram_share_rejected).to_owned(),
+        ShareRecordStatus::GivenUp => msg!(diagram_share_archived).to_owned(),
     }
 }
 

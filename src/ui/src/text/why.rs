@@ -26,8 +26,8 @@ pub fn see_it(setting: &str) -> String {
 }
 
 /// The question about a problem. `name` gives a client's name from its process id.
-pub fn question(trouble: &Symptom, name: impl Fn(u32) -> String) -> String {
-    match trouble {
+pub fn question(symptom: &Symptom, name: impl Fn(u32) -> String) -> String {
+    match symptom {
         Symptom::Records(Lost, partition, offset) => msg!(why_lost, offset, partition),
         Symptom::Records(Duplicated, partition, offset) => msg!(why_duplicated, offset, partition),
         Symptom::Records(OutOfOrder, partition, offset) => msg!(why_out_of_order, offset, partition),
@@ -47,8 +47,8 @@ pub fn question(trouble: &Symptom, name: impl Fn(u32) -> String) -> String {
 }
 
 /// The general explanation of a problem, and advice. Either may be empty.
-pub fn answer(trouble: &Symptom) -> [&'static str; 2] {
-    match trouble {
+pub fn answer(symptom: &Symptom) -> [&'static str; 2] {
+    match symptom {
         Symptom::Records(Lost, ..) => [msg!(why_lost_answer), msg!(why_lost_advice)],
         Symptom::Records(Duplicated, ..) => [msg!(why_duplicated_answer), msg!(why_duplicated_advice)],
         Symptom::Records(OutOfOrder, ..) => [msg!(why_out_of_order_answer), msg!(why_out_of_order_advice)],
@@ -69,11 +69,11 @@ pub fn answer(trouble: &Symptom) -> [&'static str; 2] {
 
 /// Describes one cause, or returns `None` if another event already covers it.
 pub fn cause(event: &EventLine, name: impl Fn(u32) -> String) -> Option<String> {
-    let EventKind::Program(pid, deed, subject, number) = &event.what else {
+    let EventKind::Program(pid, client_event, subject, number) = &event.what else {
         return super::events::in_words(event, &[], true);
     };
     let (client, number) = (name(*pid), *number);
-    Some(match deed {
+    Some(match client_event {
         ClientEvent::Started => msg!(why_cause_started, client),
         ClientEvent::Ended if number == KILLED => msg!(why_cause_killed, client),
         ClientEvent::Ended => msg!(why_cause_exited, client),
@@ -103,21 +103,21 @@ mod tests {
     #[test]
     fn questions_name_their_subject() {
         let name = |pid: u32| format!("Terminal {pid}");
-        for (trouble, expected) in [
+        for (symptom, expected) in [
             (Symptom::Records(Lost, "tips-0".into(), 1), "Why was the record at offset 1 of tips-0 lost?"),
             (Symptom::Idle(2), "Why is Terminal 2 idle?"),
             (Symptom::OutOfSync("tips-0".into(), 3), "Why is broker 3 not in the ISR?"),
             (Symptom::Leaderless("tips-0".into()), "Why does tips-0 have no leader?"),
             (Symptom::Down(11), "Why is controller 11 not responding?"),
         ] {
-            assert_eq!(question(&trouble, name), expected);
+            assert_eq!(question(&symptom, name), expected);
         }
     }
 
     #[test]
     fn causes_name_the_client() {
-        let line = |deed, number| {
-            let what = EventKind::Program(2, deed, "tips-0".into(), number);
+        let line = |client_event, number| {
+            let what = EventKind::Program(2, client_event, "tips-0".into(), number);
             let event = EventLine {
                 id: 0,
                 at_us: 0,

@@ -26,7 +26,7 @@ pub const NO_ANSWER: &str = msg!(xray_no_answer);
 pub const REQUEST: &str = msg!(xray_request);
 pub const RESPONSE: &str = msg!(xray_response);
 pub const FIELD_HEAD: &[&str] = &[msg!(xray_column_field), msg!(xray_column_value), msg!(xray_column_bytes)];
-pub const NOT_KEPT: &str = msg!(xray_not_stored);
+pub const NOT_STORED: &str = msg!(xray_not_stored);
 
 /// The accessible name of the button beside a command.
 pub fn look_through(command: &str) -> String {

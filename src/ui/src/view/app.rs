@@ -3,23 +3,23 @@
 use super::{
     bar::dialogs::dialogs,
     bar::top_bar,
-    guess::guess,
     keys::{ESCAPE, KeyPlan, page_keys},
     notices::notice_list,
     panes::panes,
-    past::past,
+    prediction::guess,
+    rewind_banner::past,
     terminal::Editor,
     timeline::timeline,
-    twin::twin,
+    what_if::twin,
 };
 use crate::{
     course,
-    dom::{self, keep, listen::Listener},
+    dom::{self, listen::Listener, storage},
     host::WindowRequest,
     model::route::Route,
     state::{
-        Dialog, Effect, State, action::Action, files::FileAction, guess::Guessing, layout::Pane, line::Way,
-        twin::Differ,
+        Dialog, Effect, State, action::Action, files::FileAction, layout::Pane, prediction::PredictionAction,
+        timeline::TimelineAction, what_if::WhatIfAction,
     },
     text,
 };
@@ -41,7 +41,7 @@ pub struct App {
     act: Callback<Action>,
     _hash: Option<Listener<Event>>,
     _keys: Option<Listener<KeyboardEvent>>,
-    _kept: Option<Listener<Event>>,
+    _storage_listener: Option<Listener<Event>>,
     _drops: Vec<Listener<DragEvent>>,
     keys: Rc<KeyPlan>,
     _print: Option<Listener<Event>>,
@@ -58,10 +58,10 @@ impl Component for App {
 
     fn create(cx: &Context<Self>) -> Self {
         let act = cx.link().callback(|action: Action| action);
-        let kept = keep::kept();
+        let saved = storage::load_saved();
         let route = Route::parse(&dom::hash());
-        let (lesson, unknown) = course::lesson_of(&route, kept.progress.last.as_deref());
-        let mut state = State::new(lesson.clone(), kept);
+        let (lesson, unknown) = course::lesson_of(&route, saved.progress.last.as_deref());
+        let mut state = State::new(lesson.clone(), saved);
         if let Some(lesson) = lesson.clone() {
             cx.props().host.emit(WindowRequest::Text { lesson });
         }
@@ -77,7 +77,7 @@ impl Component for App {
             }
         }
         let hash = act.reform(|_: Event| Action::Route(Route::parse(&dom::hash())));
-        let kept = act.reform(|_: Event| Action::ReachedElsewhere(keep::progress()));
+        let saved = act.reform(|_: Event| Action::ReachedElsewhere(storage::progress()));
         let plan = Rc::new(KeyPlan::default());
         let keys = {
             let (act, plan) = (act.clone(), plan.clone());
@@ -88,7 +88,7 @@ impl Component for App {
         Self {
             state,
             _hash: window().map(|window| Listener::new(window, "hashchange", move |event| hash.emit(event))),
-            _kept: window().map(|window| Listener::new(window, "storage", move |event| kept.emit(event))),
+            _storage_listener: window().map(|window| Listener::new(window, "storage", move |event| saved.emit(event))),
             _keys: window().map(|window| Listener::new(window, "keydown", keys)),
             _drops: dom::upload::listen_for_drops(act.reform(|files| Action::Files(FileAction::Upload(files)))),
             keys: plan,
@@ -139,13 +139,13 @@ impl Component for App {
         }
         html! {
             <ContextProvider<Callback<Action>> context={self.act.clone()}>
-                if !state.twin.is_open() { <a class="skip" href="#terminals-pane" onclick={self.act.reform(|event: MouseEvent| {
+                if !state.what_if.is_open() { <a class="skip" href="#terminals-pane" onclick={self.act.reform(|event: MouseEvent| {
                     event.prevent_default();
                     Action::Go(Pane::Terminals)
                 })}>{ text::SKIP }</a> }
                 { top_bar(state, &self.act) }
                 { notice_list(&state.notices, &self.act) }
-                if state.twin.is_open() { { twin(state, &self.act) } } else { { past(state, &self.act) }{ guess(state, &self.act) }{ panes(state, &self.act) } }
+                if state.what_if.is_open() { { twin(state, &self.act) } } else { { past(state, &self.act) }{ guess(state, &self.act) }{ panes(state, &self.act) } }
                 { timeline(state, &self.act) }
                 { dialogs(state, &self.act) }
                 if state.page_keys { { page_keys() } }
@@ -169,14 +169,14 @@ impl App {
         let state = &self.state;
         if state.inspected.is_some() {
             Some(Action::Inspect(None))
-        } else if state.twin.is_open() {
-            Some(Action::Differ(Differ::Leave))
+        } else if state.what_if.is_open() {
+            Some(Action::Differ(WhatIfAction::Leave))
         } else if state.asked.is_some() {
-            Some(Action::Guess(Guessing::Leave))
+            Some(Action::Guess(PredictionAction::Leave))
         } else if state.layout.runs {
             Some(Action::Runs)
         } else if state.line.visit.is_some() && state.dialog.is_none() {
-            Some(Action::Travel(Way::Now))
+            Some(Action::Travel(TimelineAction::Now))
         } else {
             state.layout.full.map(|_| Action::Full(None))
         }
@@ -198,7 +198,7 @@ impl App {
             "?" => Some(Action::Dialog(Some(Dialog::Help))),
             "t" => Some(Action::Tables),
             "h" => Some(Action::Runs),
-            "d" => Some(Action::Differ(Differ::Choose)),
+            "d" => Some(Action::Differ(WhatIfAction::Choose)),
             "w" => {
                 dom::press(super::why::ASK);
                 None
@@ -219,17 +219,17 @@ impl App {
         match effect {
             Effect::Focus(_) | Effect::FocusTerminal(_) | Effect::FocusBack => self.focus = Some(effect),
             Effect::Host(request) => cx.props().host.emit(request),
-            Effect::KeepLayout => keep::write(keep::LAYOUT, &state.layout),
+            Effect::KeepLayout => storage::write(storage::LAYOUT, &state.layout),
             Effect::KeepProgress => {
                 // Another tab may have saved more progress in the meantime.
                 let mut progress = (*state.progress).clone();
-                progress.merge(&keep::progress());
-                keep::write(keep::PROGRESS, &progress);
+                progress.merge(&storage::progress());
+                storage::write(storage::PROGRESS, &progress);
             }
-            Effect::KeepHistory => keep::write(keep::HISTORY, &state.terminals.history.all()),
+            Effect::KeepHistory => storage::write(storage::HISTORY, &state.terminals.history.all()),
             Effect::KeepSettings => {
-                keep::write(keep::SETTINGS, &state.settings);
-                keep::write_theme(state.settings.theme);
+                storage::write(storage::SETTINGS, &state.settings);
+                storage::write_theme(state.settings.theme);
                 dom::mark_root("data-theme", state.settings.theme.word());
             }
             Effect::Download { name, text } => dom::download(&name, &text),

@@ -7,8 +7,8 @@ use crate::{
     state::{
         Dialog,
         action::Action,
-        line::Way,
-        notices::{Notices, Told},
+        notices::{Notices, PageNotice},
+        timeline::TimelineAction,
     },
     text::{notice as words, share},
 };
@@ -18,11 +18,11 @@ use yew::prelude::*;
 pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
     html! {
         <div class="notices" role="status">
-            { for notices.all().iter().map(|told| {
-                let (sentence, help) = parts(told);
-                let away = told.clone();
+            { for notices.all().iter().map(|page_notice| {
+                let (sentence, help) = parts(page_notice);
+                let away = page_notice.clone();
                 html! {
-                    <div class={classes!("notice", is_quiet(told).then_some("is-quiet"))}>
+                    <div class={classes!("notice", is_quiet(page_notice).then_some("is-quiet"))}>
                         { Glyph::Warn }
                         <p>{ sentence }</p>
                         if let Some((label, action)) = help {
@@ -38,15 +38,15 @@ pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
 }
 
 /// Whether a notice is informational rather than a warning.
-fn is_quiet(told: &Told) -> bool {
+fn is_quiet(page_notice: &PageNotice) -> bool {
     matches!(
-        told,
-        Told::SecondRun
-            | Told::Shown
-            | Told::Theirs
-            | Told::ForgetsSoon
-            | Told::Newer
-            | Told::Engine(Notice::RecordedRun)
+        page_notice,
+        PageNotice::SecondRun
+            | PageNotice::Shown
+            | PageNotice::Theirs
+            | PageNotice::ForgetsSoon
+            | PageNotice::Newer
+            | PageNotice::Engine(Notice::RecordedRun)
     )
 }
 
@@ -64,39 +64,48 @@ fn recovered(reason: RecoveryReason) -> String {
 type Help = (&'static str, fn() -> Action);
 
 /// A notice's text and its action button.
-fn parts(told: &Told) -> (String, Option<Help>) {
+fn parts(page_notice: &PageNotice) -> (String, Option<Help>) {
     let download: fn() -> Action = || Action::Engine(InspectRequest::DownloadJournal.into());
     let labs: fn() -> Action = || Action::Dialog(Some(Dialog::Settings));
-    match told {
-        Told::Engine(Notice::MemoryOnly(why)) => (words::memory_only(why), Some((words::DOWNLOAD, download))),
-        Told::Engine(Notice::StorageFull) => (words::STORAGE_FULL.into(), Some((words::DOWNLOAD, download))),
-        Told::Engine(Notice::KeepsAgain) => (words::KEEPS_AGAIN.into(), None),
-        Told::Engine(Notice::DamagedLab(why)) => (words::damaged(why), Some((words::KEPT_LABS, labs))),
-        Told::Engine(Notice::DamagedFile(why)) => (words::damaged_file(why), None),
-        Told::Engine(Notice::RecordedRun) => (words::RECORDED_RUN.into(), Some((words::BACK, || Action::Restart))),
-        Told::Engine(Notice::OtherVersion(version)) => (words::other_version(version), None),
-        Told::Engine(Notice::Astray) => (words::ASTRAY.into(), None),
-        Told::Engine(Notice::DamagedRun(why)) => (words::damaged_run(why), None),
-        Told::Engine(Notice::NotExported(why)) => (words::not_exported(why), None),
-        Told::Engine(Notice::SecondTab) => (words::SECOND_TAB.into(), Some((words::TAKE_OVER, || Action::TakeOver))),
-        Told::TakenAway => (words::TAKEN_AWAY.into(), Some((words::TAKE_OVER, || Action::TakeOver))),
-        Told::Died { words: last, has_run } => {
+    match page_notice {
+        PageNotice::Engine(Notice::MemoryOnly(why)) => (words::memory_only(why), Some((words::DOWNLOAD, download))),
+        PageNotice::Engine(Notice::StorageFull) => (words::STORAGE_FULL.into(), Some((words::DOWNLOAD, download))),
+        PageNotice::Engine(Notice::KeepsAgain) => (words::KEEPS_AGAIN.into(), None),
+        PageNotice::Engine(Notice::DamagedLab(why)) => (words::damaged(why), Some((words::SAVED_LABS, labs))),
+        PageNotice::Engine(Notice::DamagedFile(why)) => (words::damaged_file(why), None),
+        PageNotice::Engine(Notice::RecordedRun) => {
+            (words::RECORDED_RUN.into(), Some((words::BACK, || Action::Restart)))
+        }
+        PageNotice::Engine(Notice::OtherVersion(version)) => (words::other_version(version), None),
+        PageNotice::Engine(Notice::Astray) => (words::ASTRAY.into(), None),
+        PageNotice::Engine(Notice::DamagedRun(why)) => (words::damaged_run(why), None),
+        PageNotice::Engine(Notice::NotExported(why)) => (words::not_exported(why), None),
+        PageNotice::Engine(Notice::SecondTab) => {
+            (words::SECOND_TAB.into(), Some((words::TAKE_OVER, || Action::TakeOver)))
+        }
+        PageNotice::TakenAway => (words::TAKEN_AWAY.into(), Some((words::TAKE_OVER, || Action::TakeOver))),
+        PageNotice::Died { words: last, has_run } => {
             (words::died(last), has_run.then_some((words::SAVE_CRASH, (|| Action::SaveCrash) as _)))
         }
-        Told::NoLesson(id) => (words::no_lesson(id), None),
-        Told::NotImported => (words::NOT_IMPORTED.into(), None),
-        Told::Engine(Notice::Recovered { reason, can_restart_step }) => {
+        PageNotice::NoLesson(id) => (words::no_lesson(id), None),
+        PageNotice::NotImported => (words::NOT_IMPORTED.into(), None),
+        PageNotice::Engine(Notice::Recovered { reason, can_restart_step }) => {
             let restart: Help = (msg!(resume_restart_step), || Action::TryAgain);
             (recovered(*reason), can_restart_step.then_some(restart))
         }
-        Told::RecoveredLesson(reason) => (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::Again))),
-        Told::AheadOfLeftRun { left_step } => {
-            (msg!(fork_ahead, step = left_step + 1), Some((msg!(fork_go_back), || Action::Travel(Way::Left))))
+        PageNotice::RecoveredLesson(reason) => {
+            (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::Again)))
         }
-        Told::Newer => (words::NEWER.into(), Some((words::RELOAD, || Action::Renew))),
-        Told::SecondRun => (words::SECOND_RUN.into(), Some((words::FIRST_RUN, || Action::Travel(Way::Left)))),
-        Told::Shown => (words::SHOWN.into(), Some((words::OWN_RUN, || Action::Travel(Way::Left)))),
-        Told::Theirs => (share::THEIRS.into(), Some((share::HOME, || Action::Home))),
-        Told::ForgetsSoon => (words::FORGETS_SOON.into(), Some((words::KEPT_LABS, labs))),
+        PageNotice::AheadOfLeftRun { left_step } => (
+            msg!(fork_ahead, step = left_step + 1),
+            Some((msg!(fork_go_back), || Action::Travel(TimelineAction::Left))),
+        ),
+        PageNotice::Newer => (words::NEWER.into(), Some((words::RELOAD, || Action::Renew))),
+        PageNotice::SecondRun => {
+            (words::SECOND_RUN.into(), Some((words::FIRST_RUN, || Action::Travel(TimelineAction::Left))))
+        }
+        PageNotice::Shown => (words::SHOWN.into(), Some((words::OWN_RUN, || Action::Travel(TimelineAction::Left)))),
+        PageNotice::Theirs => (share::THEIRS.into(), Some((share::HOME, || Action::Home))),
+        PageNotice::ForgetsSoon => (words::FORGETS_SOON.into(), Some((words::SAVED_LABS, labs))),
     }
 }

@@ -1,20 +1,20 @@
 //! The expanded timeline: rows for each terminal, for faults, for the cluster and for the lab's other runs. All rows
 //! share one scale.
 
-use super::timeline::{Drawn, at, dot, folds, go, sign, track};
+use super::timeline::{TimelineLayout, at, dot, folds, go, sign, track};
 use crate::{
     model::{
         decimal::Decimal,
-        moments::{Mark, Row},
+        timeline::{Mark, Row},
     },
-    state::{action::Action, line::Way, twin::Differ},
-    text::{moments as words, terminal, twin},
+    state::{action::Action, timeline::TimelineAction, what_if::WhatIfAction},
+    text::{terminal, timeline as words, what_if},
 };
 use ottla_view::Branch;
 use yew::prelude::*;
 
 /// The rows of the expanded timeline.
-pub fn rows(line: &Drawn<'_>, act: &Callback<Action>) -> Html {
+pub fn rows(line: &TimelineLayout<'_>, act: &Callback<Action>) -> Html {
     let state = line.state;
     let terminals = (0..state.terminals.all.len()).map(|at| (u32::try_from(at).unwrap_or(0), terminal::name(at)));
     let has = |row: Row| state.line.marks.iter().any(|mark| mark.row == row);
@@ -41,8 +41,8 @@ pub fn rows(line: &Drawn<'_>, act: &Callback<Action>) -> Html {
             <div class="run-does">
                 { for rows.iter().map(|_| html! { <span></span> }) }
                 <span>
-                    { bill(state.picture.ledger.lost) }
-                    <button type="button" class="button is-quiet" title={twin::CHANGE_KEY} onclick={act.reform(|_| Action::Differ(Differ::Choose))}>{ twin::CHANGE }</button>
+                    { lost_records(state.picture.ledger.lost) }
+                    <button type="button" class="button is-quiet" title={what_if::CHANGE_KEY} onclick={act.reform(|_| Action::Differ(WhatIfAction::Choose))}>{ what_if::CHANGE }</button>
                 </span>
                 { for others.iter().map(|run| does(run, &name(run), act)) }
             </div>
@@ -51,7 +51,7 @@ pub fn rows(line: &Drawn<'_>, act: &Callback<Action>) -> Html {
 }
 
 /// A row's markers, each with as much of its description as fits.
-fn moments(line: &Drawn<'_>, row: Row) -> Html {
+fn moments(line: &TimelineLayout<'_>, row: Row) -> Html {
     let marks = line.scale.thin(&line.state.line.marks, Some(row), line.apart);
     let ends = marks.iter().skip(1).map(|(place, _)| *place).chain([1.0]);
     let moment = |((place, mark), end): (&(f64, &Mark), f64)| {
@@ -62,7 +62,7 @@ fn moments(line: &Drawn<'_>, row: Row) -> Html {
 }
 
 /// Another run, drawn as a line that branches off where it differs.
-fn branch(line: &Drawn<'_>, nth: usize, run: &Branch) -> Html {
+fn branch(line: &TimelineLayout<'_>, nth: usize, run: &Branch) -> Html {
     let (from, to) = (line.scale.place(run.from_us), line.scale.place(run.to_us));
     let style = format!("{}; inline-size: {}%; --up: {}", at(from), Decimal((to - from) * 100.0), nth + 1);
     let marks = words::marks(&run.moments, &|_| true);
@@ -76,7 +76,7 @@ fn branch(line: &Drawn<'_>, nth: usize, run: &Branch) -> Html {
 }
 
 /// The number of acknowledged records that a run lost.
-fn bill(lost: u64) -> Html {
+fn lost_records(lost: u64) -> Html {
     let class = if lost > 0 { "is-bad" } else { "is-good" };
     html! { <small {class}>{ words::lost(lost) }</small> }
 }
@@ -85,10 +85,10 @@ fn does(run: &Branch, name: &str, act: &Callback<Action>) -> Html {
     let id = run.id;
     html! {
         <span>
-            { bill(run.lost) }
-            <button type="button" class="button is-quiet" onclick={act.reform(move |_| Action::Differ(Differ::Compare(id)))}>{ twin::COMPARE }</button>
-            <button type="button" class="button is-quiet" aria-label={words::open(name)} onclick={go(act, Way::Run(run.id))}>{ words::GO_ON }</button>
-            <button type="button" class="button is-quiet" aria-label={words::drop(name)} title={words::DROP} onclick={go(act, Way::Drop(run.id))}>{ "\u{2715}" }</button>
+            { lost_records(run.lost) }
+            <button type="button" class="button is-quiet" onclick={act.reform(move |_| Action::Differ(WhatIfAction::Compare(id)))}>{ what_if::COMPARE }</button>
+            <button type="button" class="button is-quiet" aria-label={words::open(name)} onclick={go(act, TimelineAction::Run(run.id))}>{ words::GO_ON }</button>
+            <button type="button" class="button is-quiet" aria-label={words::drop(name)} title={words::DROP} onclick={go(act, TimelineAction::Drop(run.id))}>{ "\u{2715}" }</button>
         </span>
     }
 }

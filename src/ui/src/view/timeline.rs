@@ -8,12 +8,12 @@ use crate::{
     dom,
     model::{
         decimal::Decimal,
-        moments::{Kind, Mark, Scale, last},
         time,
+        timeline::{Kind, Mark, Scale, last},
     },
     shared::Shared,
-    state::{Clock, State, action::Action, line::Way, picture::Picture},
-    text::{self, moments as words},
+    state::{Clock, State, action::Action, cluster::ClusterSnapshot, timeline::TimelineAction},
+    text::{self, timeline as words},
 };
 use ottla_view::EventLine;
 use std::rc::Rc;
@@ -29,9 +29,9 @@ const WIDTH: f64 = 600.0;
 
 /// The timeline.
 pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
-    let line = Drawn::of(state);
+    let line = TimelineLayout::from_state(state);
     let is_past = state.line.visit.is_some();
-    let (open, undone) = (state.layout.runs, state.line.deed(line.at_us));
+    let (open, undone) = (state.layout.runs, state.line.last_undoable(line.at_us));
     let runs = match state.line.others.len() {
         _ if open => words::CLOSE.to_owned(),
         0 => words::OPEN.to_owned(),
@@ -39,16 +39,16 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
     };
     html! {
         <footer class={classes!("timeline", is_past.then_some("is-past"), open.then_some("is-open"))} aria-label={text::TIMELINE}>
-            if state.layout.events { <EventList events={state.told()} wall_ms={began_ms(&state.picture)} /> }
+            if state.layout.events { <EventList events={state.visible_events()} wall_ms={began_ms(&state.picture)} /> }
             if open { { runs::rows(&line, act) } }
             if state.is_going() { <p class="timeline-going" role="status">{ words::GOING }</p> }
             <div class="timeline-strip">
-                <button type="button" class="button is-quiet timeline-undo" disabled={undone.is_none()} title={words::UNDO_KEY} onclick={go(act, Way::Undo)}>
+                <button type="button" class="button is-quiet timeline-undo" disabled={undone.is_none()} title={words::UNDO_KEY} onclick={go(act, TimelineAction::Undo)}>
                     <i aria-hidden="true">{ "\u{21b6}" }</i><span>{ words::UNDO }</span><b>{ undone }</b>
                 </button>
-                { key(act, words::PREVIOUS, "\u{25c2}", Way::Event { next: false }, false) }
+                { key(act, words::PREVIOUS, "\u{25c2}", TimelineAction::Event { next: false }, false) }
                 if open { <small class="timeline-how">{ words::HOW }</small> } else { { track(&line, act, marks(&line)) } }
-                { key(act, words::NEXT, "\u{25b8}", Way::Event { next: true }, !is_past) }
+                { key(act, words::NEXT, "\u{25b8}", TimelineAction::Event { next: true }, !is_past) }
                 <p class="timeline-at">
                     <time class="timeline-now" datetime={format!("PT{}.{:03}S", line.at_us / 1_000_000, line.at_us / 1_000 % 1_000)} title={text::RUN_DATE}>
                         // There is no wall clock until the first view arrives.
@@ -66,7 +66,7 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
 
 /// The wall-clock time at which the lab started. It is rounded to 100 ms, because its inputs are truncated and it would
 /// otherwise change with every view.
-fn began_ms(picture: &Picture) -> i64 {
+fn began_ms(picture: &ClusterSnapshot) -> i64 {
     (picture.wall_ms - i64::try_from(picture.now_us / 1_000).unwrap_or(0) + 50) / 100 * 100
 }
 
@@ -83,11 +83,11 @@ fn running(clock: Clock, is_past: bool) -> String {
 }
 
 /// A click handler that navigates the timeline.
-pub fn go(act: &Callback<Action>, way: Way) -> Callback<MouseEvent> {
+pub fn go(act: &Callback<Action>, way: TimelineAction) -> Callback<MouseEvent> {
     act.reform(move |_| Action::Travel(way))
 }
 
-fn key(act: &Callback<Action>, label: &'static str, sign: &'static str, way: Way, disabled: bool) -> Html {
+fn key(act: &Callback<Action>, label: &'static str, sign: &'static str, way: TimelineAction, disabled: bool) -> Html {
     html! {
         <button type="button" class="button is-quiet timeline-key" aria-label={label} title={label} {disabled} onclick={go(act, way)}>{ sign }</button>
     }
@@ -99,7 +99,7 @@ pub fn at(place: f64) -> String {
 }
 
 /// The context for drawing the timeline.
-pub struct Drawn<'s> {
+pub struct TimelineLayout<'s> {
     /// The UI's state.
     pub state: &'s State,
     /// The displayed time.
@@ -110,8 +110,8 @@ pub struct Drawn<'s> {
     pub apart: f64,
 }
 
-impl<'s> Drawn<'s> {
-    fn of(state: &'s State) -> Self {
+impl<'s> TimelineLayout<'s> {
+    fn from_state(state: &'s State) -> Self {
         let width = dom::element(TRACK).map_or(WIDTH, |track| f64::from(track.client_width())).max(APART);
         let scale = Rc::new(Scale::new(&state.line.marks, state.first_us(), state.newest_us()));
         Self { state, at_us: state.at_us(), scale, apart: APART / width }
@@ -129,15 +129,15 @@ impl<'s> Drawn<'s> {
 }
 
 /// The markers and idle periods of the collapsed timeline.
-fn marks(line: &Drawn<'_>) -> Html {
+fn marks(line: &TimelineLayout<'_>) -> Html {
     let dots = line.scale.thin(&line.state.line.marks, None, line.apart);
     let dots: Html = dots.into_iter().map(|(place, mark)| dot(line, place, mark)).collect();
     html! { <>{ folds(&line.scale) }{ dots }</> }
 }
 
 /// The draggable track.
-pub fn track(line: &Drawn<'_>, act: &Callback<Action>, content: Html) -> Html {
-    let Drawn { state, at_us, scale, apart } = line;
+pub fn track(line: &TimelineLayout<'_>, act: &Callback<Action>, content: Html) -> Html {
+    let TimelineLayout { state, at_us, scale, apart } = line;
     let said = line.said();
     let is_past = *at_us < state.newest_us();
     let spoken = format!("{}. {said}", if is_past { line.clock(*at_us) } else { words::NOW.to_owned() });
@@ -152,7 +152,7 @@ pub fn track(line: &Drawn<'_>, act: &Callback<Action>, content: Html) -> Html {
                 near.map_or_else(|| scale.when(place), |(_, mark)| mark.at_us)
             });
             if let Some(to_us) = to_us {
-                act.emit(Action::Travel(Way::To(to_us)));
+                act.emit(Action::Travel(TimelineAction::To(to_us)));
             }
         })
     };
@@ -186,10 +186,10 @@ fn keys(act: &Callback<Action>) -> Callback<KeyboardEvent> {
     let act = act.clone();
     Callback::from(move |event: KeyboardEvent| {
         let way = match event.key().as_str() {
-            "ArrowLeft" | "ArrowDown" => Way::Event { next: false },
-            "ArrowRight" | "ArrowUp" => Way::Event { next: true },
-            "Home" => Way::To(0),
-            "End" => Way::Now,
+            "ArrowLeft" | "ArrowDown" => TimelineAction::Event { next: false },
+            "ArrowRight" | "ArrowUp" => TimelineAction::Event { next: true },
+            "Home" => TimelineAction::To(0),
+            "End" => TimelineAction::Now,
             _ => return,
         };
         event.prevent_default();
@@ -208,7 +208,7 @@ pub fn folds(scale: &Scale) -> Html {
 }
 
 /// A marker on the track.
-pub fn dot(line: &Drawn<'_>, place: f64, mark: &Mark) -> Html {
+pub fn dot(line: &TimelineLayout<'_>, place: f64, mark: &Mark) -> Html {
     let says = format!("{}  {}", line.clock(mark.at_us), mark.words);
     html! {
         <span class={classes!("dot", (place > 0.5).then_some("is-left"))} ~style={at(place)} data-at={mark.at_us.to_string()} data-says={says}>{ sign(mark) }</span>

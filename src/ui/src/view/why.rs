@@ -2,10 +2,12 @@
 //!
 //! Questions are derived from the latest view. Each cause links to its time and highlights its element in the diagram.
 
-use super::{kit::Button, lesson::Look, stage::name, timeline::go};
+use super::{kit::Button, lesson::DiagramNote, stage::name, timeline::go};
 use crate::{
     model::time::clock,
-    state::{Answer, Inspected, action::Action, line::Way, picture::Picture, twin::Differ},
+    state::{
+        Answer, Inspected, action::Action, cluster::ClusterSnapshot, timeline::TimelineAction, what_if::WhatIfAction,
+    },
     text::{stage::program, why as words},
 };
 use ottla_prose::Place;
@@ -19,11 +21,11 @@ const FEW: i64 = 8;
 pub const ASK: &str = ".ask-why";
 
 /// A button that asks why a problem occurred.
-pub fn ask(act: &Callback<Action>, trouble: Symptom, label: impl Into<AttrValue>) -> Html {
+pub fn ask(act: &Callback<Action>, symptom: Symptom, label: impl Into<AttrValue>) -> Html {
     let onclick = act.reform(move |event: MouseEvent| {
         // Otherwise a click inside a terminal would focus its input.
         event.stop_propagation();
-        Action::Inspect(Some(Inspected::Why(trouble.clone(), None)))
+        Action::Inspect(Some(Inspected::Why(symptom.clone(), None)))
     });
     html! { <button type="button" class="ask-why" {onclick}>{ label.into() }</button> }
 }
@@ -41,19 +43,19 @@ pub fn ask_lost(act: &Callback<Action>, ledger: &LedgerRow) -> Html {
 }
 
 /// The "Why?" button for the selected element, if it has a problem.
-pub fn ask_about(act: &Callback<Action>, picture: &Picture, what: &Inspected) -> Html {
-    let found = trouble(picture, what);
-    found.map(|trouble| ask(act, trouble.clone(), question(picture, &trouble))).unwrap_or_default()
+pub fn ask_about(act: &Callback<Action>, picture: &ClusterSnapshot, what: &Inspected) -> Html {
+    let found = symptom(picture, what);
+    found.map(|symptom| ask(act, symptom.clone(), question(picture, &symptom))).unwrap_or_default()
 }
 
-fn trouble(picture: &Picture, what: &Inspected) -> Option<Symptom> {
+fn symptom(picture: &ClusterSnapshot, what: &Inspected) -> Option<Symptom> {
     match what {
         Inspected::Node(id) => {
             let brokers = picture.brokers.iter().map(|card| (card.id, card.state));
             let mut nodes = brokers.chain(picture.controllers.iter().map(|card| (card.id, card.state)));
             nodes.any(|(node, state)| node == *id && state != NodeState::Running).then_some(Symptom::Down(*id))
         }
-        Inspected::Program(pid) => program_trouble(picture, *pid),
+        Inspected::Program(pid) => program_symptom(picture, *pid),
         Inspected::Lane(lane) => {
             let (topic, number) = lane.rsplit_once('-')?;
             let topic = picture.topics.iter().find(|row| row.name == topic)?;
@@ -68,7 +70,7 @@ fn trouble(picture: &Picture, what: &Inspected) -> Option<Symptom> {
     }
 }
 
-fn program_trouble(picture: &Picture, pid: u32) -> Option<Symptom> {
+fn program_symptom(picture: &ClusterSnapshot, pid: u32) -> Option<Symptom> {
     let card = picture.clients.iter().find(|card| card.pid == pid)?;
     if card.refused.is_some() {
         return Some(Symptom::Refused(pid));
@@ -91,11 +93,11 @@ fn program_trouble(picture: &Picture, pid: u32) -> Option<Symptom> {
 }
 
 /// The text of the question.
-pub fn question(picture: &Picture, trouble: &Symptom) -> String {
-    words::question(trouble, |pid| called(picture, pid))
+pub fn question(picture: &ClusterSnapshot, symptom: &Symptom) -> String {
+    words::question(symptom, |pid| called(picture, pid))
 }
 
-fn called(picture: &Picture, pid: u32) -> String {
+fn called(picture: &ClusterSnapshot, pid: u32) -> String {
     let ended = || picture.ended.iter().find(|ended| ended.pid == pid);
     match picture.clients.iter().find(|card| card.pid == pid) {
         Some(card) => name(card),
@@ -106,11 +108,11 @@ fn called(picture: &Picture, pid: u32) -> String {
 /// The answer: a general explanation, the causes and advice.
 pub fn answer(
     act: &Callback<Action>,
-    picture: &Picture,
-    trouble: &Symptom,
+    picture: &ClusterSnapshot,
+    symptom: &Symptom,
     Answer { causes, instead }: &Answer,
 ) -> Html {
-    let [because, helps] = words::answer(trouble);
+    let [because, helps] = words::answer(symptom);
     let said = causes.iter().filter_map(|cause| Some((cause, words::cause(&cause.event, |pid| called(picture, pid))?)));
     let said: Vec<(&Cause, String)> = said.collect();
     let last = said.len().wrapping_sub(1);
@@ -121,7 +123,7 @@ pub fn answer(
             <p>{ if said.is_empty() { words::UNKNOWN } else { because } }</p>
             if let Some(offer) = instead {
                 <Button label={words::see_it(&offer.words)} class="see-it" on={
-                    let differ = Differ::With(Box::new(offer.variation.clone()));
+                    let differ = WhatIfAction::With(Box::new(offer.variation.clone()));
                     act.reform(move |_| Action::Differ(differ.clone()))
                 } />
             }
@@ -130,11 +132,11 @@ pub fn answer(
                 let place = cause.place.as_ref().filter(|_| current == Some(nth)).and_then(|place| Place::parse(place).ok());
                 html! {
                     <li>
-                        <button type="button" aria-current={(current == Some(nth)).then_some("step")} onclick={go(act, Way::To(at_us))}>
+                        <button type="button" aria-current={(current == Some(nth)).then_some("step")} onclick={go(act, TimelineAction::To(at_us))}>
                             <time>{ clock(picture.wall_ms, picture.now_us, at_us) }</time><span>{ says }</span>
                             if nth == last { <small>{ words::BEGAN }</small> }
                         </button>
-                        if let Some(place) = place { <span hidden=true><Look {place} text="" /></span> }
+                        if let Some(place) = place { <span hidden=true><DiagramNote {place} text="" /></span> }
                     </li>
                 }
             }) }</ol>

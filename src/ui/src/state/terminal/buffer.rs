@@ -10,7 +10,7 @@ use ottla_view::{Severity, TerminalChunk, TerminalStream};
 /// The number of lines per block.
 const BLOCK: usize = 50;
 /// The maximum number of blocks, which makes 5,000 lines.
-const MOST_BLOCKS: usize = 100;
+const MAX_BLOCKS: usize = 100;
 
 /// A group of lines rendered together.
 #[derive(Clone, Debug, Default)]
@@ -165,7 +165,7 @@ impl Buffer {
                 self.next_block += 1;
             }
         }
-        if self.blocks.len() > MOST_BLOCKS {
+        if self.blocks.len() > MAX_BLOCKS {
             self.blocks.remove(0);
         }
     }
@@ -233,7 +233,7 @@ mod tests {
         for number in 0..10_000 {
             buffer.write(Stdout, &format!("{number}\n"));
         }
-        assert!(buffer.lines() <= BLOCK * MOST_BLOCKS && buffer.lines() > BLOCK * (MOST_BLOCKS - 1));
+        assert!(buffer.lines() <= BLOCK * MAX_BLOCKS && buffer.lines() > BLOCK * (MAX_BLOCKS - 1));
         assert_eq!((all(&buffer).last().unwrap().as_str(), buffer.ended()), ("9999", 10_061));
         assert!(buffer.blocks().windows(2).all(|pair| pair[0].number + 1 == pair[1].number));
     }
@@ -256,7 +256,7 @@ mod tests {
         buffer.write(Stdout, &"é".repeat(25_000));
         assert_eq!((buffer.lines(), buffer.open().text().chars().count()), (2, 5_000));
         (0..1_000_000 / LONGEST).for_each(|_| buffer.write(Stdout, &"x".repeat(LONGEST)));
-        assert!(buffer.open().length() <= LONGEST && buffer.lines() <= BLOCK * MOST_BLOCKS);
+        assert!(buffer.open().length() <= LONGEST && buffer.lines() <= BLOCK * MAX_BLOCKS);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Command history. Navigating up and back down restores the line being edited.
 
 /// The maximum number of lines in the history.
-const MOST_LINES: usize = 300;
+const MAX_LINES: usize = 300;
 
 /// The lines, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -10,7 +10,7 @@ pub struct Lines(Vec<String>);
 impl Lines {
     /// Creates the history from saved lines.
     pub fn new(mut lines: Vec<String>) -> Self {
-        lines.drain(..lines.len().saturating_sub(MOST_LINES));
+        lines.drain(..lines.len().saturating_sub(MAX_LINES));
         Self(lines)
     }
 
@@ -19,7 +19,7 @@ impl Lines {
         let kept = !line.trim().is_empty() && self.0.last().is_none_or(|last| last != line);
         if kept {
             self.0.push(line.to_owned());
-            if self.0.len() > MOST_LINES {
+            if self.0.len() > MAX_LINES {
                 self.0.remove(0);
             }
         }
@@ -116,6 +116,6 @@ mod tests {
         for number in 0..1_000 {
             lines.add(&number.to_string());
         }
-        assert_eq!((lines.all().len(), lines.all().last().unwrap().as_str()), (MOST_LINES, "999"));
+        assert_eq!((lines.all().len(), lines.all().last().unwrap().as_str()), (MAX_LINES, "999"));
     }
 }

@@ -57,7 +57,7 @@ impl Terminals {
     /// Resets the terminals for a newly opened lab that has `count` of them. Returns the inputs that were queued
     /// meanwhile.
     pub fn open(&mut self, count: u32) -> Vec<LabInput> {
-        let there = usize::try_from(count).unwrap_or(0).clamp(1, MOST);
+        let there = usize::try_from(count).unwrap_or(0).clamp(1, MAX_TERMINALS);
         let is_wanted = |terminal: &Shared<Terminal>| terminal.is_new || !terminal.queue.is_empty();
         let wanted = self.all.iter().rposition(is_wanted).map_or(0, |last| last + 1);
         let count = there.max(wanted);
@@ -86,7 +86,7 @@ impl Terminals {
             terminal.is_new = false;
             self.lost.extend(terminal.queue.close().into_iter().map(|line| (index, line)));
         }
-        self.lost.drain(..self.lost.len().saturating_sub(MOST_LOST));
+        self.lost.drain(..self.lost.len().saturating_sub(MAX_LOST_LINES));
     }
 
     /// Whether their lab is open.
@@ -130,7 +130,7 @@ impl Terminals {
     /// queued input.
     pub fn restore(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
-            if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MOST) {
+            if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MAX_TERMINALS) {
                 let buffer = &mut self.at(index).buffer;
                 buffer.write_chunk(&chunk);
             }
@@ -148,8 +148,8 @@ impl Terminals {
     /// Writes output from the engine.
     pub fn print(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
-            let index = usize::try_from(chunk.terminal).unwrap_or(MOST);
-            if index < MOST {
+            let index = usize::try_from(chunk.terminal).unwrap_or(MAX_TERMINALS);
+            if index < MAX_TERMINALS {
                 let Terminal { buffer, queue, .. } = self.at(index);
                 if chunk.stream == TerminalStream::Typed {
                     queue.heard(&chunk.text);
@@ -163,7 +163,7 @@ impl Terminals {
     pub fn turn_back(&mut self, count: u32) -> Terminals {
         let left = self.clone();
         let queue = Queue::new(true);
-        let count = usize::try_from(count).unwrap_or(0).clamp(1, MOST);
+        let count = usize::try_from(count).unwrap_or(0).clamp(1, MAX_TERMINALS);
         self.all = vec![Shared::new(Terminal { queue, is_past: true, ..Terminal::default() }); count];
         self.current = self.current.min(count - 1);
         self.last = None;
@@ -186,7 +186,7 @@ impl Terminals {
     /// Marks the typed lines that have a trace.
     pub fn mark(&mut self, marks: &[CommandMark]) {
         for mark in marks {
-            if let Some(terminal) = self.all.get_mut(usize::try_from(mark.terminal).unwrap_or(MOST)) {
+            if let Some(terminal) = self.all.get_mut(usize::try_from(mark.terminal).unwrap_or(MAX_TERMINALS)) {
                 terminal.make_mut().buffer.mark(mark.line);
             }
         }
@@ -203,20 +203,20 @@ impl Terminals {
 
     /// Whether another terminal can be opened.
     pub fn has_room(&self) -> bool {
-        self.all.len() < MOST
+        self.all.len() < MAX_TERMINALS
     }
 }
 
 /// Finds another terminal that can run a command immediately: an idle one, or the next one that can be opened.
 pub fn elsewhere(all: &[Shared<Terminal>], from: usize) -> Option<usize> {
     let idle = all.iter().enumerate().position(|(index, terminal)| index != from && terminal.queue.is_idle());
-    idle.or((all.len() < MOST).then_some(all.len()))
+    idle.or((all.len() < MAX_TERMINALS).then_some(all.len()))
 }
 
 /// The maximum number of terminals.
-const MOST: usize = 8;
+const MAX_TERMINALS: usize = 8;
 /// The maximum number of dropped lines that are reported.
-const MOST_LOST: usize = 20;
+const MAX_LOST_LINES: usize = 20;
 
 #[cfg(test)]
 mod tests {
@@ -252,8 +252,8 @@ mod tests {
         assert_eq!((elsewhere(&terminals.all, 0), terminals.is_busy()), (Some(1), true));
         terminals.run(vec![busy(), busy()]);
         assert_eq!(elsewhere(&terminals.all, 0), Some(2));
-        terminals.at(MOST - 1);
-        terminals.run((0..MOST).map(|_| busy()).collect());
+        terminals.at(MAX_TERMINALS - 1);
+        terminals.run((0..MAX_TERMINALS).map(|_| busy()).collect());
         assert_eq!(elsewhere(&terminals.all, 0), None);
     }
 }

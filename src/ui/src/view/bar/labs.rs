@@ -7,21 +7,21 @@ use crate::{
     shared::Shared,
     state::action::Action,
     text::labs as words,
-    view::kit::{Button, Sure, on_some, use_act},
+    view::kit::{Button, ConfirmButton, on_some, use_act},
 };
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The properties of the list of saved labs.
 #[derive(Properties, PartialEq)]
-pub struct KeptLabsProps {
+pub struct SavedLabsProps {
     /// The labs.
     pub labs: Shared<Vec<SavedLab>>,
 }
 
 /// The saved labs, with buttons to download, open and delete them.
 #[component]
-pub fn KeptLabs(props: &KeptLabsProps) -> Html {
+pub fn SavedLabs(props: &SavedLabsProps) -> Html {
     let act = use_act();
     {
         let act = act.clone();
@@ -70,7 +70,7 @@ fn row(act: &Callback<Action>, lab: &SavedLab) -> Html {
                 <Button label={words::DOWNLOAD} on={on(|key| LabsRequest::Download { key })} />
                 if !lab.running {
                     <Button label={words::OPEN} on={on(|key| LabsRequest::TryAgain { key })} />
-                    <Sure label={words::DELETE} sure={words::DELETE_SURE} on={delete} />
+                    <ConfirmButton label={words::DELETE} sure={words::DELETE_SURE} on={delete} />
                 }
             </div>
         </li>

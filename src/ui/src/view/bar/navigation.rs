@@ -38,7 +38,7 @@ pub fn breadcrumb(lesson: Option<&str>, progress: &Progress, open_list: Callback
             }
             <button type="button" class="button is-quiet bar-lesson" onclick={open_list} aria-haspopup="dialog">
                 <span class="bar-lesson-title">{ course::title(lesson.unwrap_or(course::SANDBOX)) }</span>
-                <span class="sr bar-lesson-count">{ text::LESSONS_DONE }{ text::of(done, total) }</span>
+                <span class="sr bar-lesson-count">{ text::LESSONS_DONE }{ text::fraction(done, total) }</span>
                 { Glyph::Down }
             </button>
         </nav>

@@ -4,7 +4,7 @@ use crate::{
     course::{self, Chapter, Stored},
     model::route::Route,
     shared::Shared,
-    state::progress::{Progress, Standing},
+    state::progress::{CompletionStatus, Progress},
     text,
     view::kit::{Dialog, Glyph},
 };
@@ -30,7 +30,7 @@ pub fn picker(props: &Picker) -> Html {
                 <section>
                     <h3>{ text::NO_LESSON }</h3>
                     <ul>
-                        <li>{ link(props, None, text::SANDBOX.to_owned(), text::SANDBOX_ABOUT.to_owned(), Standing::New) }</li>
+                        <li>{ link(props, None, text::SANDBOX.to_owned(), text::SANDBOX_ABOUT.to_owned(), CompletionStatus::New) }</li>
                     </ul>
                 </section>
             </nav>
@@ -43,7 +43,7 @@ fn chapter_html(props: &Picker, chapter: &Chapter) -> Html {
     let done = props.progress.done_of(ids);
     html! {
         <section>
-            <h3>{ chapter.title }<span class="picker-count">{ text::of(done, chapter.lessons.len()) }</span></h3>
+            <h3>{ chapter.title }<span class="picker-count">{ text::fraction(done, chapter.lessons.len()) }</span></h3>
             <ul>{ for chapter.lessons.iter().map(|entry| html! { <li>{ entry_html(props, entry) }</li> }) }</ul>
         </section>
     }
@@ -54,11 +54,11 @@ fn entry_html(props: &Picker, entry: &Stored) -> Html {
     link(props, Some(entry.id), entry.title.to_owned(), text::minutes(entry.minutes), standing)
 }
 
-fn link(props: &Picker, id: Option<&str>, title: String, about: String, standing: Standing) -> Html {
+fn link(props: &Picker, id: Option<&str>, title: String, about: String, standing: CompletionStatus) -> Html {
     let (glyph, class) = match standing {
-        Standing::New => (Glyph::Ring, "is-new"),
-        Standing::Begun => (Glyph::Half, "is-begun"),
-        Standing::Done => (Glyph::Check, "is-done"),
+        CompletionStatus::New => (Glyph::Ring, "is-new"),
+        CompletionStatus::Begun => (Glyph::Half, "is-begun"),
+        CompletionStatus::Done => (Glyph::Check, "is-done"),
     };
     let current = (props.lesson.as_deref() == id).then_some("page");
     html! {

@@ -1,7 +1,7 @@
 //! The playback controls in the top bar.
 
 use crate::{
-    state::{Engine, State, action::Action, guess::Guessing},
+    state::{Engine, State, action::Action, prediction::PredictionAction},
     text,
     view::kit::{Button, Glyph, on_some},
 };
@@ -25,7 +25,7 @@ pub fn run_controls(state: &State, act: &Callback<Action>) -> Html {
     html! {
         <div class="run joined" role="group" aria-label={text::TIME}>
             if state.can_guess() {
-                <Button label={text::guess::ASK} class="run-guess" on={act.reform(|_| Action::Guess(Guessing::Ask))} />
+                <Button label={text::prediction::ASK} class="run-guess" on={act.reform(|_| Action::Guess(PredictionAction::Ask))} />
             }
             <Button {label} {glyph} words={label} key_name="p" {disabled} on={act.reform(move |_| Action::Play(!playing))}
                 class={classes!("run-play", playing.then_some("is-playing"))} />

@@ -1,6 +1,6 @@
 //! The Settings dialog. Changes take effect immediately.
 
-use super::labs::KeptLabs;
+use super::labs::SavedLabs;
 use crate::{
     protocol::{InspectRequest, SavedLab, SessionRequest},
     shared::Shared,
@@ -9,7 +9,7 @@ use crate::{
         settings::{Settings, Theme},
     },
     text::settings as words,
-    view::kit::{Button, Dialog, Sure, on_some},
+    view::kit::{Button, ConfirmButton, Dialog, on_some},
 };
 use ottla_text::text_of;
 use wasm_bindgen::{JsCast, closure::Closure};
@@ -66,7 +66,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, act: &
                         { words::PLAY_RUN }
                         <input type="file" class="sr" accept=".json,.journal" onchange={read_file(act, Action::OpenRun)} />
                     </label>
-                    <Sure label={words::RESET} sure={words::RESET_SURE} on={act.reform(|()| Action::Reset)} />
+                    <ConfirmButton label={words::RESET} sure={words::RESET_SURE} on={act.reform(|()| Action::Reset)} />
                 </div>
             </fieldset>
             <fieldset class="field">
@@ -76,7 +76,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, act: &
                     <Button label={words::TAKE_ALONG} on={act.reform(|_| Action::Engine(SessionRequest::Export.into()))} />
                 </div>
             </fieldset>
-            <KeptLabs labs={labs.clone()} />
+            <SavedLabs labs={labs.clone()} />
         </Dialog>
     }
 }

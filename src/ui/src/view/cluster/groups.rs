@@ -1,6 +1,6 @@
 //! Cards for groups. Lag is measured against the high watermark.
 
-use super::holds::Holds;
+use super::assignments::AssignmentChart;
 use super::shares::shared_view;
 use crate::{
     model::{density::is_internal, plot::lags},
@@ -70,7 +70,7 @@ pub fn GroupView(props: &GroupViewProps) -> Html {
                     <li>{ words::committed(topic, *partition, *offset, lag(&props.ends, topic, *partition, *offset)) }</li>
                 }) }
             </ul>
-            if !group.holds.is_empty() { <Holds group={group.clone()} now_us={props.now_us} /> }
+            if !group.holds.is_empty() { <AssignmentChart group={group.clone()} now_us={props.now_us} /> }
             if !group.past.is_empty() {
                 <Plot title={words::LAG} unit={words::LAG_UNIT} now_us={props.now_us} series={lags(&group.past)} />
             }

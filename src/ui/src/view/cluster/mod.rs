@@ -1,14 +1,14 @@
 //! The cluster pane: the diagram, the detailed view or tables, all rendered from the same view of the lab.
 
-mod book;
+mod assignments;
 mod clients;
+mod external;
 mod faults;
-mod flights;
 mod groups;
-mod holds;
+mod in_flight;
 mod ledger;
 mod node;
-mod outside;
+mod order_ledger;
 mod producer;
 mod rows;
 mod search;
@@ -23,7 +23,7 @@ pub use self::{
     ledger::LedgerView,
     node::{BrokerView, ControllerView},
 };
-use self::{clients::clients, flights::Flights, groups::groups, outside::outside, tables::Tables};
+use self::{clients::clients, external::outside, groups::groups, in_flight::InFlight, tables::Tables};
 use super::{
     console::ConsoleHost,
     kit::{Button, use_act},
@@ -35,7 +35,7 @@ use crate::{
     messages::msg,
     model::density::{Density, shown},
     shared::Shared,
-    state::{Clock, Inspected, action::Action, console::ConsoleAction, layout::Pane, picture::Picture},
+    state::{Clock, Inspected, action::Action, cluster::ClusterSnapshot, console::ConsoleAction, layout::Pane},
     text::{cluster as words, faults as fault_words},
 };
 use ottla_prose::{Place, Scene};
@@ -46,7 +46,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct ClusterPaneProps {
     /// The latest view.
-    pub picture: Picture,
+    pub picture: ClusterSnapshot,
     /// The events that are not hidden, oldest first.
     pub events: Shared<Vec<EventLine>>,
     /// The playback state.
@@ -142,7 +142,7 @@ pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
 }
 
 /// Whether there is any fault to heal.
-fn is_broken(picture: &Picture) -> bool {
+fn is_broken(picture: &ClusterSnapshot) -> bool {
     let brokers = picture.brokers.iter().map(|card| (card.state, card.faults));
     let mut nodes = brokers.chain(picture.controllers.iter().map(|card| (card.state, card.faults)));
     !picture.links.is_empty() || nodes.any(|node| node != (NodeState::Running, HostFaults::default()))
@@ -164,7 +164,7 @@ fn content(props: &ClusterPaneProps) -> Html {
 fn picture_html(props: &ClusterPaneProps) -> Html {
     let picture = &props.picture;
     let replicas = picture.brokers.iter().map(|broker| shown(broker, props.internal).count()).sum();
-    let density = Density::of(replicas);
+    let density = Density::for_replicas(replicas);
     let brokers = picture.brokers.iter().map(|broker| broker.id);
     // A server may be both a broker and a controller.
     let nodes = distinct(brokers.chain(picture.controllers.iter().map(|controller| controller.id)));
@@ -187,13 +187,13 @@ fn picture_html(props: &ClusterPaneProps) -> Html {
             { groups(&picture.groups, props.internal, &ends(picture), picture.now_us) }
             { outside(&picture.book, &picture.search) }
             <LedgerView ledger={picture.ledger.clone()} />
-            <Flights flights={picture.flights.clone()} now_us={picture.now_us} clock={props.clock} />
+            <InFlight flights={picture.flights.clone()} now_us={picture.now_us} clock={props.clock} />
         </div>
     }
 }
 
 /// Each partition's high watermark on its leader, as `(topic, partition, offset)`, for computing lag.
-pub fn ends(picture: &Picture) -> Vec<(String, i32, i64)> {
+pub fn ends(picture: &ClusterSnapshot) -> Vec<(String, i32, i64)> {
     let replicas = picture.brokers.iter().flat_map(|broker| &broker.replicas);
     let leaders = replicas.filter(|replica| replica.is_leader);
     distinct(leaders.map(|leader| (leader.topic.clone(), leader.partition, leader.high_watermark)))

@@ -4,7 +4,7 @@
 //! scrolls into view.
 
 use super::strip::RowView;
-use crate::dom::sight::Sight;
+use crate::dom::visibility::VisibilityObserver;
 use ottla_view::ReplicaStrip;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ pub struct RowListProps {
 #[derive(Debug)]
 pub struct RowList {
     list: NodeRef,
-    sight: Option<Sight>,
+    sight: Option<VisibilityObserver>,
     is_seen: bool,
 }
 
@@ -58,7 +58,7 @@ impl Component for RowList {
     fn rendered(&mut self, cx: &Context<Self>, is_first: bool) {
         if is_first && let Some(list) = self.list.cast() {
             let tell = cx.link().callback(|is_seen: bool| is_seen);
-            self.sight = Sight::new(&list, move |is_seen| tell.emit(is_seen));
+            self.sight = VisibilityObserver::new(&list, move |is_seen| tell.emit(is_seen));
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::{
     shared::Shared,
-    text::{cluster, outside as words},
+    text::{cluster, external as words},
     view::kit::Glyph,
 };
 use ottla_view::{DocumentRow, IndexRow, SearchCard};

@@ -5,11 +5,11 @@ use ottla_view::{ShareDeliveryState, SharePartitionRow, ShareRecordRange};
 use yew::prelude::*;
 
 /// The maximum number of ranges shown per partition. The last ones are shown.
-const MOST: usize = 24;
+const MAX_RANGES: usize = 24;
 
 /// A share group's state for one partition.
 pub fn shared_view(partition: &SharePartitionRow) -> Html {
-    let hidden = partition.runs.len().saturating_sub(MOST);
+    let hidden = partition.runs.len().saturating_sub(MAX_RANGES);
     html! {
         <li class="shared">
             <span class="mono">{ words::about(partition) }</span>

@@ -2,7 +2,7 @@
 
 use crate::{
     model::table::{Table, tables},
-    state::picture::Picture,
+    state::cluster::ClusterSnapshot,
     text::table as words,
 };
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct TablesProps {
     /// The latest view.
-    pub picture: Picture,
+    pub picture: ClusterSnapshot,
     /// Whether internal topics are shown.
     pub internal: bool,
 }

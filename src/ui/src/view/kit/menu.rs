@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// The margin between the panel and the viewport's edge, in CSS pixels.
 const MARGIN: f64 = 8.0;
 /// The panel's maximum width in CSS pixels, used to keep it inside the viewport.
-const MOST_WIDTH: f64 = 348.0;
+const MAX_WIDTH: f64 = 348.0;
 /// The height that is enough for a panel, in CSS pixels.
 const ENOUGH: f64 = 360.0;
 /// The height that is enough for a full-width panel below its target, in CSS pixels.
@@ -154,8 +154,8 @@ fn place(button: &NodeRef) -> Option<String> {
     let root = dom::document()?.document_element()?;
     let (width, height) = (f64::from(root.client_width()), f64::from(root.client_height()));
     // Align with the button's left or right edge, whichever keeps the panel inside the viewport.
-    let end = if button.left() + MOST_WIDTH + MARGIN <= width { button.left() + MOST_WIDTH } else { button.right() };
-    let right = (width - end).min(width - MOST_WIDTH).max(MARGIN);
+    let end = if button.left() + MAX_WIDTH + MARGIN <= width { button.left() + MAX_WIDTH } else { button.right() };
+    let right = (width - end).min(width - MAX_WIDTH).max(MARGIN);
     let below = height - button.bottom();
     let (side, room) = if below >= button.top() || below > ENOUGH {
         (format!("top: {}px", pixels(button.bottom() + 2.0)), below)

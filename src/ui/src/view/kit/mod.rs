@@ -1,23 +1,23 @@
 //! Shared UI components. Every click target is at least 24 px high and has an accessible name.
 
+mod confirm;
 mod copy;
 mod dialog;
 mod icon;
 mod menu;
+mod paused;
 mod plot;
 mod span;
-mod stands;
-mod sure;
 
 pub use self::{
+    confirm::ConfirmButton,
     copy::CopyButton,
     dialog::Dialog,
     icon::Glyph,
     menu::Menu,
+    paused::time_stands,
     plot::Plot,
     span::{FIRST_SPAN, span_select},
-    stands::time_stands,
-    sure::Sure,
 };
 use crate::state::action::Action;
 use yew::prelude::*;

@@ -6,7 +6,7 @@
 use super::span::{FIRST_SPAN, span_select};
 use crate::model::decimal::Decimal;
 use crate::{
-    model::plot::{Frame, MOST_LINES, marks, moments, path, value_at},
+    model::plot::{Frame, MAX_LINES, marks, moments, path, value_at},
     text::plot as words,
 };
 use ottla_view::Series;
@@ -22,7 +22,7 @@ pub struct PlotProps {
     pub unit: AttrValue,
     /// The virtual time at the right edge, in microseconds.
     pub now_us: u64,
-    /// The series. At most [`MOST_LINES`] are drawn, but the table lists all of them.
+    /// The series. At most [`MAX_LINES`] are drawn, but the table lists all of them.
     pub series: Vec<Series>,
 }
 
@@ -31,7 +31,7 @@ pub struct PlotProps {
 pub fn Plot(props: &PlotProps) -> Html {
     let span = use_state(|| FIRST_SPAN);
     let open = use_state(|| false);
-    let frame = Frame::of(&props.series, props.now_us, span.map(|ms| ms * 1000));
+    let frame = Frame::fit(&props.series, props.now_us, span.map(|ms| ms * 1000));
     let on = {
         let span = span.clone();
         Callback::from(move |chosen| span.set(chosen))
@@ -50,8 +50,8 @@ pub fn Plot(props: &PlotProps) -> Html {
                 { span_select(&props.title, *span, &on) }
             </figcaption>
             { drawing(props, &frame) }
-            <ul class="plot-names">{ for props.series.iter().take(MOST_LINES).enumerate().map(name_html) }
-                if props.series.len() > MOST_LINES { <li class="muted">{ words::more(props.series.len() - MOST_LINES) }</li> }
+            <ul class="plot-names">{ for props.series.iter().take(MAX_LINES).enumerate().map(name_html) }
+                if props.series.len() > MAX_LINES { <li class="muted">{ words::more(props.series.len() - MAX_LINES) }</li> }
             </ul>
             <details class="plot-table" {ontoggle}>
                 <summary>{ words::AS_TABLE }</summary>
@@ -62,7 +62,7 @@ pub fn Plot(props: &PlotProps) -> Html {
 }
 
 fn drawing(props: &PlotProps, frame: &Frame) -> Html {
-    let drawn = &props.series[..props.series.len().min(MOST_LINES)];
+    let drawn = &props.series[..props.series.len().min(MAX_LINES)];
     let is_empty = drawn.iter().all(|line| line.points.is_empty());
     let ticks = frame.ticks();
     let label = words::spoken(&props.title, &props.unit, drawn);

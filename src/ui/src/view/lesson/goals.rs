@@ -18,7 +18,7 @@ pub fn goals(goals: &Shared<Vec<GoalRow>>, act: &Callback<Action>) -> Html {
     let done = goals.iter().filter(|goal| goal.done).count();
     html! {
         <section id={SECTION} class="goals" aria-label={words::GOALS}>
-            <h3>{ words::GOALS }<span class="muted">{ " " }{ crate::text::of(done, goals.len()) }</span></h3>
+            <h3>{ words::GOALS }<span class="muted">{ " " }{ crate::text::fraction(done, goals.len()) }</span></h3>
             if goals.is_empty() { <p class="muted">{ words::NO_GOALS_YET }</p> }
             { goal_rows(goals, act) }
         </section>

@@ -1,26 +1,26 @@
 //! The lesson pane: the objective and the steps, or the summary once the lesson is complete.
 
-mod again;
-mod deed;
+mod diagram_note;
 mod feedback;
 mod goals;
-mod look;
 mod new_cluster;
 mod predict;
+mod restart;
 mod run;
 mod sandbox;
 mod steps;
 mod summary;
+mod task;
 
 pub use self::{
-    again::again_dialog,
-    look::Look,
+    diagram_note::DiagramNote,
     predict::{Question, predict},
+    restart::again_dialog,
     run::{RunCommand, highlighted},
 };
 use self::{
-    again::start_again,
     goals::{goal_bar, goals},
+    restart::start_again,
     sandbox::sandbox,
     steps::{Steps, steps},
     summary::{closing_block, next_lesson},
@@ -89,7 +89,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     }
     // A completed task reveals the next one, often below the fold. A narrow pane would scroll past the text that explains it.
     let progress = props.lesson.as_ref().and_then(|id| props.progress.lessons.get(id));
-    use_effect_with(progress.map_or(0, |progress| progress.deeds.len()), |done| {
+    use_effect_with(progress.map_or(0, |progress| progress.tasks.len()), |done| {
         let next = dom::element(OPEN_STEP).and_then(|step| step.query_selector(".command").ok()?);
         if let Some(next) = next.filter(|_| *done > 0 && !dom::is_narrow()) {
             dom::show(&next);

@@ -39,8 +39,8 @@ pub fn NewClusterForm(props: &NewClusterFormProps) -> Html {
             Action::Make(inputs.spec(&version))
         })
     };
-    let field = |label: &'static str, field: &NodeRef, most: &'static str| {
-        html! { <label>{ label }<input ref={field} type="number" required={true} min="1" max={most} /></label> }
+    let field = |label: &'static str, field: &NodeRef, limit: &'static str| {
+        html! { <label>{ label }<input ref={field} type="number" required={true} min="1" max={limit} /></label> }
     };
     let NewCluster { checking, problems } = &props.status;
     html! {

@@ -3,7 +3,7 @@
 use super::{RunCommand, new_cluster::NewClusterForm};
 use crate::{
     messages::msg,
-    state::{action::Action, files::FileAction, new_cluster::NewCluster, twin::Differ},
+    state::{action::Action, files::FileAction, new_cluster::NewCluster, what_if::WhatIfAction},
     text::{self, lesson as words},
     view::kit::Button,
 };
@@ -21,7 +21,7 @@ pub fn sandbox(new_cluster: &NewCluster, act: &Callback<Action>) -> Html {
                 { section(msg!(sandbox_rewind), msg!(sandbox_rewind_about)) }
                 { section(msg!(sandbox_why), msg!(sandbox_why_about)) }
                 { section(msg!(sandbox_what_if), msg!(sandbox_what_if_about)) }
-                <Button label={msg!(sandbox_what_if_open)} on={act.reform(|_| Action::Differ(Differ::Choose))} />
+                <Button label={msg!(sandbox_what_if_open)} on={act.reform(|_| Action::Differ(WhatIfAction::Choose))} />
                 { section(msg!(sandbox_start), msg!(sandbox_start_about)) }
                 { for words::SANDBOX_COMMANDS.iter().map(|(terminal, command)| html! {
                     <RunCommand terminal={*terminal} command={*command} />

@@ -2,17 +2,17 @@
 
 use super::{
     block_html,
-    deed::deed,
+    diagram_note::DiagramNote,
     feedback::feedback,
     goals::goal_rows,
-    look::Look,
     predict::{Question, predict},
     said,
+    task::task,
 };
 use crate::{
     course::Stored,
     dom,
-    model::steps::{Piece, Stand, Step, StepRow},
+    model::steps::{Piece, Step, StepProgress, StepRow},
     protocol::GoalRow,
     state::{OPEN_STEP, action::Action, progress::LessonProgress},
     text::steps as words,
@@ -26,7 +26,7 @@ use yew::prelude::*;
 
 /// The interval in milliseconds at which the Next button checks for hidden sentences, and the maximum number of checks.
 const WAIT_MS: u32 = 200;
-const MOST_WAITS: u32 = 20;
+const MAX_WAITS: u32 = 20;
 
 /// The inputs for rendering the steps.
 pub struct Steps<'p> {
@@ -70,12 +70,12 @@ pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
 
 /// An open step, with as much of its text as is visible so far.
 fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> Html {
-    let stand = Stand { progress: Some(props.progress), goals: props.goals };
+    let stand = StepProgress { progress: Some(props.progress), goals: props.goals };
     let pieces = if props.all { &step.pieces[..] } else { step.seen(stand) };
     let next = props.steps.steps.get(at + 1);
     let is_done = step.is_done(stand) && !props.all;
     let missed = props.missed.iter().find(|(missed, _)| *missed as usize == at && !is_done).map(|(_, why)| why);
-    let is_through = step.pieces.iter().rposition(Piece::is_deed).is_none_or(|last| last < pieces.len());
+    let is_through = step.pieces.iter().rposition(Piece::is_task).is_none_or(|last| last < pieces.len());
     let goals: Vec<GoalRow> = props.goals.iter().filter(|goal| step.head.goals.contains(&goal.id)).cloned().collect();
     let onward = next.map_or_else(
         || words::FINISH.to_owned(),
@@ -94,7 +94,7 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
                 }
                 { for pieces.iter().enumerate().map(|(nth, piece)| piece_html(props, &format!("{at}-{nth}"), piece, act)) }
                 if !is_done && !props.all && props.status.step as usize == at { { feedback(props.status, props.steps, act) } }
-                if !goals.is_empty() && is_through && (!is_done || !step.pieces.iter().any(Piece::is_deed)) { { goal_rows(&goals, act) } }
+                if !goals.is_empty() && is_through && (!is_done || !step.pieces.iter().any(Piece::is_task)) { { goal_rows(&goals, act) } }
                 if !is_done && !props.all { { said(props.said) } }
                 if is_done { <Next key={at} {onward} to={at + 1} /> }
                 else if !props.all && step.can_be_left(stand) {
@@ -134,7 +134,7 @@ fn Next(props: &NextProps) -> Html {
                 looks += 1;
                 let unsaid =
                     dom::element(OPEN_STEP).and_then(|step| step.query_selector("[data-look][hidden]").ok()?);
-                if unsaid.is_none() || looks >= MOST_WAITS {
+                if unsaid.is_none() || looks >= MAX_WAITS {
                     ready.set(true);
                 }
             });
@@ -170,14 +170,14 @@ fn piece_html(props: &Steps<'_>, nth: &str, piece: &Piece, act: &Callback<Action
             }
         }
         Block::Look { place, text } => {
-            html! { <Look {key} place={renamed(place, &props.status.names)} text={text.clone()} /> }
+            html! { <DiagramNote {key} place={renamed(place, &props.status.names)} text={text.clone()} /> }
         }
         Block::Run { .. } | Block::Type { .. } | Block::Find { .. } => {
-            let done = !props.all && props.progress.deeds.contains(&piece.number);
+            let done = !props.all && props.progress.tasks.contains(&piece.number);
             let status = props.status.task.as_ref().filter(|task| task.number == piece.number && !props.all);
             match props.status.texts.iter().find(|(task, _)| done && *task == piece.number) {
-                Some((_, text)) => deed(nth, &Block::Type { terminal: 0, line: text.clone() }, done, None, act),
-                None => deed(nth, &piece.block, done, status, act),
+                Some((_, text)) => task(nth, &Block::Type { terminal: 0, line: text.clone() }, done, None, act),
+                None => task(nth, &piece.block, done, status, act),
             }
         }
         other => block_html(key, other),

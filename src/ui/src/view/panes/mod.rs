@@ -50,7 +50,7 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
             if state.engine == Engine::Stopped {
                 { safe_start(&state.crash, &state.labs, act) }
             } else {
-                <ClusterPane picture={state.picture.clone()} events={state.told()} clock={state.clock} tables={layout.tables} everything={layout.everything}
+                <ClusterPane picture={state.picture.clone()} events={state.visible_events()} clock={state.clock} tables={layout.tables} everything={layout.everything}
                     scene={state.steps.scene(state.step()).cloned()} {hidden} {mentioned} mends={state.mends_everything()} inspected={state.inspected.clone()} open_lane={state.open_lane.clone()}
                     console={state.console_moment()} internal={layout.internal} full={layout.full == Some(Pane::Cluster)} />
             }

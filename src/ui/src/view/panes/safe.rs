@@ -7,8 +7,8 @@ use crate::{
     state::{Crash, action::Action, layout::Pane},
     text::{safe as words, settings},
     view::{
-        bar::labs::KeptLabs,
-        kit::{Button, Glyph, Sure},
+        bar::labs::SavedLabs,
+        kit::{Button, ConfirmButton, Glyph},
     },
 };
 use yew::prelude::*;
@@ -23,13 +23,13 @@ pub fn safe_start(crash: &Crash, labs: &Shared<Vec<SavedLab>>, act: &Callback<Ac
                 <p class="safe-words">{ words::last_words(&crash.words) }</p>
                 <div class="row">
                     <Button label={words::RESTART} on={act.reform(|_| Action::Restart)} class="is-main" />
-                    <Sure label={settings::RESET} sure={settings::RESET_SURE} on={act.reform(|()| Action::Reset)} />
+                    <ConfirmButton label={settings::RESET} sure={settings::RESET_SURE} on={act.reform(|()| Action::Reset)} />
                     if crash.run.is_some() {
                         <Button label={words::SAVE} on={act.reform(|_| Action::SaveCrash)} />
                     }
                 </div>
                 if crash.run.is_some() { <p class="muted">{ words::SAVE_ABOUT }</p> }
-                <KeptLabs labs={labs.clone()} />
+                <SavedLabs labs={labs.clone()} />
             </div>
         </PaneFrame>
     }

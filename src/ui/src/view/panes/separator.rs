@@ -15,7 +15,7 @@ const STEP: u32 = 2;
 
 /// A separator. `percent` is the current size of its pane.
 pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>) -> Html {
-    let (least, most) = separator.bounds();
+    let (min, max) = separator.bounds();
     let onpointerdown = Callback::from(|event: PointerEvent| {
         if let Some(bar) = event.target_dyn_into::<Element>() {
             drop(bar.set_pointer_capture(event.pointer_id()));
@@ -34,8 +34,8 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
             let sized = match (event.key().as_str(), separator) {
                 ("ArrowLeft", Separator::Lesson) | ("ArrowDown", Separator::Terminals) => percent.saturating_sub(STEP),
                 ("ArrowRight", Separator::Lesson) | ("ArrowUp", Separator::Terminals) => percent + STEP,
-                ("Home", _) => least,
-                ("End", _) => most,
+                ("Home", _) => min,
+                ("End", _) => max,
                 _ => return,
             };
             event.prevent_default();
@@ -49,8 +49,8 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
     };
     html! {
         <div class={classes!("separator", class)} role="separator" tabindex="0" aria-label={label}
-            aria-orientation={orientation} aria-valuenow={percent.to_string()} aria-valuemin={least.to_string()}
-            aria-valuemax={most.to_string()} {onpointerdown} {onpointermove} {onpointerup} {onkeydown}></div>
+            aria-orientation={orientation} aria-valuenow={percent.to_string()} aria-valuemin={min.to_string()}
+            aria-valuemax={max.to_string()} {onpointerdown} {onpointermove} {onpointerup} {onkeydown}></div>
     }
 }
 

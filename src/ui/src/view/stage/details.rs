@@ -1,11 +1,11 @@
 //! The details panel for the selected element. It narrows the diagram instead of covering it.
 
-use super::{Scenery, kit::token};
+use super::{SceneContext, kit::token};
 use crate::{
     messages::msg,
     model::stage::is_alone,
     shared::Shared,
-    state::{Inspected, action::Action, picture::Picture},
+    state::{Inspected, action::Action, cluster::ClusterSnapshot},
     text::stage as words,
     view::{
         cluster::{BrokerView, ClientView, ControllerView, GroupView, LedgerView, ends},
@@ -21,7 +21,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct DetailsProps {
     /// The latest view.
-    pub picture: Picture,
+    pub picture: ClusterSnapshot,
     /// The selected element.
     pub what: Inspected,
     /// Whether internal topics are shown.
@@ -33,7 +33,7 @@ pub struct DetailsProps {
 pub fn Details(props: &DetailsProps) -> Html {
     let act = use_act();
     let scene = Scene::default();
-    let s = Scenery {
+    let s = SceneContext {
         events: &[],
         picture: &props.picture,
         scene: &scene,
@@ -48,7 +48,7 @@ pub fn Details(props: &DetailsProps) -> Html {
     let program =
         |pid: u32| props.picture.clients.iter().find(|card| card.pid == pid).map(|card| super::kit::name(card));
     let title = match &props.what {
-        Inspected::Why(trouble, _) => question(&props.picture, trouble),
+        Inspected::Why(symptom, _) => question(&props.picture, symptom),
         Inspected::Program(pid) => program(*pid).unwrap_or_else(|| words::details(&props.what)),
         what => words::details(what),
     };
@@ -62,7 +62,7 @@ pub fn Details(props: &DetailsProps) -> Html {
     }
 }
 
-fn content(props: &DetailsProps, s: &Scenery<'_>) -> Html {
+fn content(props: &DetailsProps, s: &SceneContext<'_>) -> Html {
     let picture = &props.picture;
     let nodes: Vec<i32> =
         picture.brokers.iter().map(|card| card.id).chain(picture.controllers.iter().map(|card| card.id)).collect();
@@ -82,8 +82,8 @@ fn content(props: &DetailsProps, s: &Scenery<'_>) -> Html {
         }),
         Inspected::Lane(lane) => lane_facts(props, s, lane),
         Inspected::Record(lane, offset) => record_facts(s, lane, *offset),
-        Inspected::Why(trouble, causes) => {
-            causes.as_ref().map(|causes| answer(s.act, picture, trouble, causes)).or_else(|| Some(Html::default()))
+        Inspected::Why(symptom, causes) => {
+            causes.as_ref().map(|causes| answer(s.act, picture, symptom, causes)).or_else(|| Some(Html::default()))
         }
         Inspected::Ledger => Some(html! { <LedgerView ledger={picture.ledger.clone()} /> }),
     };
@@ -99,18 +99,18 @@ fn facts(rows: impl IntoIterator<Item = (&'static str, Html)>) -> Html {
     html! { <dl class="facts">{ for rows.into_iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
 }
 
-fn partition<'a>(s: &Scenery<'a>, lane: &str) -> Option<(&'a str, &'a PartitionRow)> {
+fn partition<'a>(s: &SceneContext<'a>, lane: &str) -> Option<(&'a str, &'a PartitionRow)> {
     let (topic, number) = lane.rsplit_once('-')?;
     let topic = s.picture.topics.iter().find(|row| row.name == topic)?;
     let row = topic.partitions.iter().find(|row| row.partition.to_string() == number)?;
     Some((topic.name.as_str(), row))
 }
 
-fn tokens(s: &Scenery<'_>, ids: impl Iterator<Item = i32>, leader: Option<i32>) -> Html {
+fn tokens(s: &SceneContext<'_>, ids: impl Iterator<Item = i32>, leader: Option<i32>) -> Html {
     ids.map(|id| token(s, id, if Some(id) == leader { "is-leader" } else { "" })).collect()
 }
 
-fn lane_facts(props: &DetailsProps, s: &Scenery<'_>, lane: &str) -> Option<Html> {
+fn lane_facts(props: &DetailsProps, s: &SceneContext<'_>, lane: &str) -> Option<Html> {
     let (topic, row) = partition(s, lane)?;
     let strip = s.leader(topic, row);
     let outside = row.replicas.iter().copied().filter(|id| !row.isr.contains(id));
@@ -139,7 +139,7 @@ fn lane_facts(props: &DetailsProps, s: &Scenery<'_>, lane: &str) -> Option<Html>
     Some(html! { <>{ facts(rows) }{ for groups.map(|group| group_card(props, group)) }</> })
 }
 
-fn record_facts(s: &Scenery<'_>, lane: &str, offset: i64) -> Option<Html> {
+fn record_facts(s: &SceneContext<'_>, lane: &str, offset: i64) -> Option<Html> {
     let (topic, row) = partition(s, lane)?;
     let at = |id: i32| s.copy(id, topic, row.partition)?.cells.iter().find(|cell| cell.offset == offset);
     let found: &RecordCell = row.leader.and_then(at).or_else(|| row.replicas.iter().copied().find_map(at))?;

@@ -2,7 +2,7 @@
 //! partition was unassigned.
 
 use super::{
-    Scenery,
+    SceneContext,
     kit::{flag, inspect, name, partition_name, program_places, token},
     lanes::standing,
     program::writers,
@@ -12,7 +12,7 @@ use crate::model::order::in_order;
 use crate::{
     messages::msg,
     model::{
-        holds::Lanes,
+        assignments::Lanes,
         plot::Frame,
         stage::{is_alone, short},
     },
@@ -30,10 +30,10 @@ const SHORTEST_GAP: f64 = 0.5;
 const TONES: usize = 4;
 
 /// A group's chart: its members with their letters, and one row per partition.
-fn chart(s: &Scenery<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
+fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     let now = s.picture.now_us;
     let frame = Frame::of_time(now.saturating_sub(SPAN_US), now, Some(SPAN_US));
-    let lanes = Lanes::of(group, &frame);
+    let lanes = Lanes::for_group(group, &frame);
     let members: Vec<&ClientCard> = s.clients().filter(|client| client.group.as_deref() == Some(&group.id)).collect();
     let gone = lanes.members.iter().filter(|pid| members.iter().all(|member| member.pid != **pid));
     let was_here = |pid: &&u32| {
@@ -83,12 +83,12 @@ fn chart(s: &Scenery<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
 }
 
 /// A partition's row of bars and gaps.
-fn track(s: &Scenery<'_>, lanes: &Lanes, name: &str, has_members: bool) -> Html {
+fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> Html {
     let none = Vec::new();
     let bars = lanes.lanes.iter().find(|lane| lane.name == name).map_or(&none, |lane| &lane.bars);
     let place =
         |left: f64, width: f64| format!("inset-inline-start: {}%; inline-size: {}%", Decimal(left), Decimal(width));
-    let gap = |(at, bar): (usize, &crate::model::holds::Bar)| {
+    let gap = |(at, bar): (usize, &crate::model::assignments::Bar)| {
         let end = bar.left + bar.width;
         let next = bars.get(at + 1).map_or(if has_members && !bar.is_open { 100.0 } else { end }, |next| next.left);
         let seconds = (next - end) / 100.0 * (SPAN_US / 1_000_000) as f64;
@@ -108,7 +108,7 @@ fn track(s: &Scenery<'_>, lanes: &Lanes, name: &str, has_members: bool) -> Html 
 }
 
 /// A compact view of a topic's partitions, for scenes that only need to show that records keep arriving.
-pub fn slim(s: &Scenery<'_>, topic: &TopicRow) -> Html {
+pub fn slim(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
     let one = |row: &ottla_view::PartitionRow| {
         let lane = format!("{}-{}", topic.name, row.partition);
         let end = s.leader(&topic.name, row).map(|strip| strip.log_end_offset - strip.log_start_offset);
@@ -130,7 +130,7 @@ pub fn slim(s: &Scenery<'_>, topic: &TopicRow) -> Html {
 }
 
 /// The assignment history scene.
-pub fn draw(s: &Scenery<'_>) -> Html {
+pub fn draw(s: &SceneContext<'_>) -> Html {
     let part = |topic: &TopicRow| {
         let reads = |group: &&GroupRow| {
             !is_alone(Some(&group.id))

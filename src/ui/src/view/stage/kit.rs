@@ -2,7 +2,7 @@
 //!
 //! Each looks the same in every scene, and every state has a label or a shape as well as a colour.
 
-use super::Scenery;
+use super::SceneContext;
 use crate::{
     messages::msg,
     model::stage::{key, says},
@@ -23,7 +23,7 @@ pub fn state_class(state: NodeState) -> &'static str {
 }
 
 /// A node's icon: a square with its id. `role` is the CSS class for its role in this context.
-pub fn token(s: &Scenery<'_>, id: i32, role: &'static str) -> Html {
+pub fn token(s: &SceneContext<'_>, id: i32, role: &'static str) -> Html {
     let state = s.state(id);
     html! {
         <span class={classes!("node", state_class(state), role)} title={msg!(diagram_node_state, node = text::node_name(id), state = text::node_state(state))}>{ id }</span>
@@ -36,7 +36,7 @@ pub fn partition_name(number: i32) -> Html {
 }
 
 /// A click handler that opens the details panel.
-pub fn inspect(s: &Scenery<'_>, what: Inspected) -> Callback<MouseEvent> {
+pub fn inspect(s: &SceneContext<'_>, what: Inspected) -> Callback<MouseEvent> {
     s.act.reform(move |_: MouseEvent| Action::Inspect(Some(what.clone())))
 }
 
@@ -61,7 +61,7 @@ impl Look {
 }
 
 /// A record, with its key, value and status label.
-pub fn cell(s: &Scenery<'_>, lane: &str, record: &RecordCell, look: Look) -> Html {
+pub fn cell(s: &SceneContext<'_>, lane: &str, record: &RecordCell, look: Look) -> Html {
     let Look { class, by, word, places } = look;
     // A lesson's reference to an offset means the leader's record, so a diverged one must not match it.
     let place = if class.contains("is-wrong") && places.contains("mark:o") {
@@ -89,7 +89,7 @@ pub fn cell(s: &Scenery<'_>, lane: &str, record: &RecordCell, look: Look) -> Htm
 }
 
 /// The flag that marks a consumer's position.
-pub fn flag(s: &Scenery<'_>, client: &ClientCard) -> Html {
+pub fn flag(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     let letter = s.picture.marks.letter(client.pid);
     html! { <span class="flag" data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name = name(client))}>{ letter }</span> }
 }
@@ -101,7 +101,7 @@ pub fn name(client: &ClientCard) -> String {
 }
 
 /// A client's terminal, if another client has the same name.
-pub fn whereabouts(s: &Scenery<'_>, client: &ClientCard) -> Html {
+pub fn whereabouts(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     let is_double = || s.clients().any(|other| other.pid != client.pid && name(other) == name(client));
     match client.terminal.filter(|_| is_double()) {
         Some(terminal) => html! { <span>{ msg!(diagram_in_terminal, number = terminal + 1) }</span> },

@@ -1,7 +1,7 @@
 //! The scene that shows a group's lag in each partition, now and over time. All partitions of a topic share one scale.
 
 use super::{
-    Scenery,
+    SceneContext,
     kit::{inspect, partition_name},
     lanes::{standing, whereabouts},
     program::{readers, writers},
@@ -36,7 +36,7 @@ fn trend(now: i64, before: i64) -> (&'static str, &'static str) {
     }
 }
 
-fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetHistory>, scale: i64) -> Html {
+fn row(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetHistory>, scale: i64) -> Html {
     let name = format!("{topic}-{}", row.partition);
     let now = s.picture.now_us;
     let points: Vec<(u64, Option<i64>)> =
@@ -46,7 +46,7 @@ fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetHis
     let (class, word) = trend(lag, was);
     let series = Series { name: name.clone(), points };
     let scaled = Series { name: String::new(), points: vec![(0, Some(scale)), (0, Some(0))] };
-    let frame = Frame::of(&[series.clone(), scaled], now, Some(SPAN_US));
+    let frame = Frame::fit(&[series.clone(), scaled], now, Some(SPAN_US));
     let style = format!("inline-size: {}%; --each: calc(100% / {})", (100 * lag / scale.max(1)).min(100), lag.max(1));
     html! {
         <section key={name.clone()} class={classes!("lane", "is-lag", class)} data-lane={name.clone()} data-place={format!("lane:{name}")}>
@@ -64,11 +64,11 @@ fn row(s: &Scenery<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetHis
 }
 
 /// The lag scene.
-pub fn draw(s: &Scenery<'_>) -> Html {
+pub fn draw(s: &SceneContext<'_>) -> Html {
     // Lag is measured from the committed offset, so this scene always marks it.
     let mut scene = s.scene.clone();
     scene.marks.push(Mark::Bookmarks);
-    let s = &Scenery { scene: &scene, ..*s };
+    let s = &SceneContext { scene: &scene, ..*s };
     let part = |topic: &TopicRow| {
         let group = s.groups().find(|group| group.past.iter().any(|past| past.topic == topic.name));
         let pasts: Vec<&OffsetHistory> =

@@ -3,17 +3,17 @@
 //! A lane shows as many of its newest records as fit with their full labels, and counts the rest.
 
 use super::{
-    Scenery,
-    copies::{has_lost_record, replicas},
+    SceneContext,
     kit::{Look, cell, flag, inspect, partition_name, token},
     program::{readers, writers},
+    replicas::{has_lost_record, replicas},
 };
 use crate::model::order::{distinct, in_order};
 use crate::{
     messages::msg,
     model::{
-        job::Job,
         marks::is_reader,
+        share_record::ShareRecordStatus,
         stage::{boundary, is_alone, short, visible, width},
     },
     state::Inspected,
@@ -34,7 +34,7 @@ const LARGE_LETTER: f64 = 9.7;
 
 /// The brokers that hold a partition. The leader is filled, followers are outlined, and out-of-sync replicas are
 /// dashed.
-pub fn whereabouts(s: &Scenery<'_>, row: &PartitionRow) -> Html {
+pub fn whereabouts(s: &SceneContext<'_>, row: &PartitionRow) -> Html {
     let copies = distinct(row.replicas.iter().copied().filter(|id| Some(*id) != row.leader));
     html! {
         <span class="who">
@@ -60,7 +60,7 @@ struct Column {
 }
 
 /// A partition as its leader's log. Outside lessons it opens into its replicas while one of them has a lost record.
-pub fn partition(s: &Scenery<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
+pub fn partition(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
     if s.is_overview && has_lost_record(s, &topic.name, row) {
         replicas(s, topic, row, is_large)
     } else {
@@ -69,7 +69,7 @@ pub fn partition(s: &Scenery<'_>, topic: &TopicRow, row: &PartitionRow, is_large
 }
 
 /// Removes the columns that do not fit. Returns whether keys are drawn above their values, which is tried first.
-fn fit(s: &Scenery<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool) -> bool {
+fn fit(s: &SceneContext<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool) -> bool {
     let room = s.width - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
     let shown = |is_stacked: bool, room: f64| {
         let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], s.mentions(name, column.offset));
@@ -85,7 +85,7 @@ fn fit(s: &Scenery<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool
 }
 
 /// A partition as a lane.
-pub fn lane(s: &Scenery<'_>, topic: &str, row: &PartitionRow, is_large: bool) -> Html {
+pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: bool) -> Html {
     let name = format!("{topic}-{}", row.partition);
     let none = ReplicaStrip::default();
     let strip = s.leader(topic, row).unwrap_or(&none);
@@ -135,7 +135,7 @@ pub fn lane(s: &Scenery<'_>, topic: &str, row: &PartitionRow, is_large: bool) ->
     }
 }
 
-fn columns(s: &Scenery<'_>, topic: &str, row: &PartitionRow, strip: &ReplicaStrip, is_large: bool) -> Vec<Column> {
+fn columns(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, strip: &ReplicaStrip, is_large: bool) -> Vec<Column> {
     let (name, letter) = (format!("{topic}-{}", row.partition), if is_large { LARGE_LETTER } else { LETTER });
     let records = strip.cells.iter().map(|record| {
         let look = look(s, topic, row.partition, strip, record);
@@ -154,7 +154,7 @@ fn columns(s: &Scenery<'_>, topic: &str, row: &PartitionRow, strip: &ReplicaStri
 }
 
 /// How a record in the leader's log is drawn.
-fn look(s: &Scenery<'_>, topic: &str, partition: i32, strip: &ReplicaStrip, record: &RecordCell) -> Look {
+fn look(s: &SceneContext<'_>, topic: &str, partition: i32, strip: &ReplicaStrip, record: &RecordCell) -> Look {
     let with = |class: &'static str, word: &str, places: &str| Look {
         class: classes!(class),
         word: word.to_owned(),
@@ -173,24 +173,25 @@ fn look(s: &Scenery<'_>, topic: &str, partition: i32, strip: &ReplicaStrip, reco
         return with("is-early", "", "mark:early");
     }
     let word = if s.marks(Mark::Times) { words::time(record.timestamp_ms) } else { String::new() };
-    let is_told = s.marks(Mark::Confirmed) && record.confirmed;
-    with(if is_told { "is-told" } else { "" }, &word, if is_told { "mark:confirmed" } else { "" })
+    let is_acknowledged = s.marks(Mark::Confirmed) && record.confirmed;
+    with(if is_acknowledged { "is-told" } else { "" }, &word, if is_acknowledged { "mark:confirmed" } else { "" })
 }
 
 /// How a record is drawn for a share group: its delivery state and its last recipient.
-fn shared(s: &Scenery<'_>, topic: &str, partition: i32, offset: i64) -> Option<Look> {
+fn shared(s: &SceneContext<'_>, topic: &str, partition: i32, offset: i64) -> Option<Look> {
     let mut all = s.groups().flat_map(|group| &group.shared);
-    let (job, by) = Job::of(all.find(|row| row.topic == topic && row.partition == partition)?, offset)?;
+    let (job, by) =
+        ShareRecordStatus::at_offset(all.find(|row| row.topic == topic && row.partition == partition)?, offset)?;
     let class = match job {
-        Job::InWork => "is-early",
-        Job::Rejected | Job::GivenUp => "is-wrong",
+        ShareRecordStatus::InWork => "is-early",
+        ShareRecordStatus::Rejected | ShareRecordStatus::GivenUp => "is-wrong",
         _ => "",
     };
     Some(Look { class: classes!(class), by, word: words::job(job), places: String::new() })
 }
 
 /// The flags for the consumer positions and committed offsets that `is_here` accepts.
-pub fn standing(s: &Scenery<'_>, topic: &str, partition: i32, is_here: impl Fn(i64) -> bool) -> Html {
+pub fn standing(s: &SceneContext<'_>, topic: &str, partition: i32, is_here: impl Fn(i64) -> bool) -> Html {
     let stands = |at: Option<i64>| at.is_some_and(&is_here);
     let here = s.clients().filter(|client| is_reader(client)).filter(|client| {
         client.positions.iter().any(|row| row.topic == topic && row.partition == partition && stands(row.position))
@@ -215,7 +216,7 @@ pub fn standing(s: &Scenery<'_>, topic: &str, partition: i32, is_here: impl Fn(i
 }
 
 /// A topic with its producers above and its consumers below.
-pub fn part(s: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
+pub fn part(s: &SceneContext<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
     html! {
         <div class="part" key={topic.name.clone()}>
             { writers(s, &topic.name, |_| true) }
@@ -233,7 +234,7 @@ pub fn topic_title(topic: &TopicRow) -> Html {
 }
 
 /// The titled box around a topic's partitions.
-pub fn board(_: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
+pub fn board(_: &SceneContext<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
     html! {
         <section class={classes!("topic", class)} data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
             <h3>{ topic_title(topic) }</h3>
@@ -243,7 +244,7 @@ pub fn board(_: &Scenery<'_>, topic: &TopicRow, class: &'static str, body: Html)
 }
 
 /// The default scene, with one lane per partition.
-pub fn draw(s: &Scenery<'_>) -> Html {
+pub fn draw(s: &SceneContext<'_>) -> Html {
     let topics = s.topics();
     if topics.is_empty() {
         return html! { <div class="empty"><strong>{ msg!(diagram_no_topics) }</strong><p>{ msg!(diagram_no_topics_about) }</p></div> };

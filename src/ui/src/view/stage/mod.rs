@@ -3,10 +3,9 @@
 //!
 //! It is rendered from the latest view. Elements that lessons refer to are named in `data-place`.
 
-mod cast;
-mod chain;
-mod copies;
-mod crowd;
+mod animation;
+mod arrows;
+mod context;
 mod details;
 mod history;
 mod kit;
@@ -14,23 +13,24 @@ mod lag;
 mod lanes;
 mod legend;
 mod networks;
-mod places;
+mod pipeline;
+mod placement;
+mod producer;
 mod program;
 mod quorum;
-mod scenery;
-mod travel;
-mod ways;
-mod writer;
+mod replicas;
+mod status_bar;
+mod tiles;
 mod zookeeper;
 
-use self::{cast::Cast, scenery::Scenery, ways::Ways};
+use self::{arrows::Arrows, context::SceneContext, status_bar::StatusBar};
 pub use self::{details::Details, kit::name};
 use super::kit::use_act;
 use crate::{
     dom::{self, resize::SizeObserver},
     messages::msg,
     shared::Shared,
-    state::{STAGE, picture::Picture},
+    state::{STAGE, cluster::ClusterSnapshot},
 };
 use ottla_prose::{Mark, Place, Scene, Show};
 use ottla_view::{EventLine, TopicRow};
@@ -38,13 +38,13 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// With more partitions than this in total, they are drawn as tiles.
-const MOST_LANES: usize = 12;
+const MAX_LANES: usize = 12;
 
 /// The properties of the diagram.
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
     /// The latest view.
-    pub picture: Picture,
+    pub picture: ClusterSnapshot,
     /// The events that are not hidden, oldest first.
     pub events: Shared<Vec<EventLine>>,
     /// The scene to show; `None` shows everything.
@@ -94,7 +94,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let render = renders.replace_with(|count| *count + 1);
     let everything = Scene { marks: vec![Mark::Confirmed, Mark::Bookmarks], ..Scene::default() };
     let scene = props.scene.as_ref().unwrap_or(&everything);
-    let s = Scenery {
+    let s = SceneContext {
         picture: &props.picture,
         events: &props.events,
         scene,
@@ -108,38 +108,38 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     html! {
         <div class="stage" id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
-            <Cast brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
+            <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
                 znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} />
             { draw(&s) }
             { legend::legend() }
-            <Ways {render} />
-            <travel::Travel picture={props.picture.clone()} moves={props.travels} />
+            <Arrows {render} />
+            <animation::Animation picture={props.picture.clone()} moves={props.travels} />
         </div>
     }
 }
 
-fn draw(s: &Scenery<'_>) -> Html {
+fn draw(s: &SceneContext<'_>) -> Html {
     let topics = s.topics();
     let lanes: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
-    let is_crowd = lanes > MOST_LANES || topics.iter().any(|topic| topic.partitions.len() > crowd::MOST_LANES);
+    let is_crowd = lanes > MAX_LANES || topics.iter().any(|topic| topic.partitions.len() > tiles::MAX_LANES);
     match s.scene.show {
         Show::Copies | Show::Files | Show::History | Show::Lag | Show::Writer if topics.is_empty() => lanes::draw(s),
         Show::Lanes | Show::Console if is_crowd => {
-            html! { <div class="parts is-crowd">{ for topics.into_iter().map(|topic: &TopicRow| crowd::board(s, topic)) }</div> }
+            html! { <div class="parts is-crowd">{ for topics.into_iter().map(|topic: &TopicRow| tiles::board(s, topic)) }</div> }
         }
         Show::Lanes | Show::Console => lanes::draw(s),
-        Show::Copies => copies::draw(s),
-        Show::Homes => places::homes(s),
-        Show::Files => places::files(s),
+        Show::Copies => replicas::draw(s),
+        Show::Homes => placement::homes(s),
+        Show::Files => placement::files(s),
         Show::History => history::draw(s),
         Show::Lag => lag::draw(s),
         Show::Quorum => match &*s.picture.znodes {
             Some(znodes) => zookeeper::draw(s, znodes),
             None => quorum::draw(s),
         },
-        Show::Transactions => chain::transactions(s),
-        Show::Outside => chain::outside(s),
-        Show::Writer => writer::draw(s),
+        Show::Transactions => pipeline::transactions(s),
+        Show::Outside => pipeline::outside(s),
+        Show::Writer => producer::draw(s),
         Show::Networks => networks::draw(s),
     }
 }

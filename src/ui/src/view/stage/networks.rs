@@ -1,7 +1,7 @@
 //! The scene of a Docker lab: the host and the Docker network, each client's bootstrap and advertised address, and the listeners.
 
 use super::{
-    Scenery,
+    SceneContext,
     kit::{inspect, token},
     lanes,
 };
@@ -10,7 +10,7 @@ use ottla_view::{AddressRow, AddressStatus, ClientRoute, ContainerCard, Listener
 use yew::prelude::*;
 
 /// The scene. A lab without containers shows its partitions instead.
-pub fn draw(s: &Scenery<'_>) -> Html {
+pub fn draw(s: &SceneContext<'_>) -> Html {
     let Some(network) = &*s.picture.network else { return lanes::draw(s) };
     let clients = |inside: bool| {
         let routes: Vec<_> = network.clients.iter().filter(|route| route.container.is_some() == inside).collect();
@@ -36,7 +36,7 @@ pub fn draw(s: &Scenery<'_>) -> Html {
     }
 }
 
-fn client(s: &Scenery<'_>, route: &ClientRoute) -> Html {
+fn client(s: &SceneContext<'_>, route: &ClientRoute) -> Html {
     let network = route.container.as_deref().unwrap_or("host");
     let (bootstrap, advertised) = (format!("bootstrap:{network}"), format!("advertised:{network}"));
     html! {
@@ -64,7 +64,7 @@ fn address(row: &AddressRow) -> Html {
     html! { <p><code>{ &row.address }</code><strong {class}>{ status }</strong></p> }
 }
 
-fn container(s: &Scenery<'_>, card: &ContainerCard) -> Html {
+fn container(s: &SceneContext<'_>, card: &ContainerCard) -> Html {
     let place = format!("listeners:{}", card.broker);
     let row = |listener: &ListenerRow| {
         html! {

@@ -1,7 +1,7 @@
 //! The client cards around a topic: producers above it, and consumers below it, boxed by group.
 
 use super::{
-    Scenery,
+    SceneContext,
     kit::{flag, inspect, name, program_places, whereabouts},
 };
 use crate::model::order::in_order;
@@ -21,7 +21,7 @@ fn waiting(client: &ClientCard) -> u64 {
 }
 
 /// The `transactional.id` that a client shares with another running client, if any.
-fn twin<'a>(s: &Scenery<'a>, pid: u32, command: &str) -> Option<&'a str> {
+fn twin<'a>(s: &SceneContext<'a>, pid: u32, command: &str) -> Option<&'a str> {
     let mut others = s.clients().filter(|other| other.pid != pid).filter_map(|other| other.producer.as_ref());
     others.find_map(|producer| {
         let (id, _) = producer.transaction.as_ref()?;
@@ -31,13 +31,13 @@ fn twin<'a>(s: &Scenery<'a>, pid: u32, command: &str) -> Option<&'a str> {
 }
 
 /// The error with which brokers are rejecting a client's records, if any.
-pub fn refusal(s: &Scenery<'_>, client: &ClientCard) -> Html {
+pub fn refusal(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     let Some(error) = &client.refused else { return Html::default() };
     html! { <span class="refused" data-place="mark:refused">{ words::refused(error, twin(s, client.pid, &client.command)) }</span> }
 }
 
 /// A producer that exited because its records were rejected.
-fn ended(s: &Scenery<'_>, client: &EndedClient) -> Html {
+fn ended(s: &SceneContext<'_>, client: &EndedClient) -> Html {
     let error = client.refused.as_deref().unwrap_or_default();
     html! {
         <div key={client.pid} class="program is-ended">
@@ -48,7 +48,7 @@ fn ended(s: &Scenery<'_>, client: &EndedClient) -> Html {
 }
 
 /// A topic's producers that `is_wanted` accepts, and those that exited after being rejected.
-pub fn writers(s: &Scenery<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> bool) -> Html {
+pub fn writers(s: &SceneContext<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> bool) -> Html {
     html! {
         <div class="side writers">
             { for s.writers(topic).into_iter().filter(|client| is_wanted(client)).map(|client| writer(s, client)) }
@@ -58,7 +58,7 @@ pub fn writers(s: &Scenery<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> 
 }
 
 /// A producer's card.
-pub fn writer(s: &Scenery<'_>, client: &ClientCard) -> Html {
+pub fn writer(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     let waits = waiting(client);
     let mut place = program_places("writer", client);
     if waits > 0 {
@@ -81,7 +81,7 @@ pub fn writer(s: &Scenery<'_>, client: &ClientCard) -> Html {
 }
 
 /// A consumer's card.
-pub fn reader(s: &Scenery<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
+pub fn reader(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
     let group = s.picture.groups.iter().find(|group| Some(&group.id) == client.group.as_ref());
     let mine: Vec<i32> = client
         .positions
@@ -120,7 +120,7 @@ pub fn reader(s: &Scenery<'_>, client: &ClientCard, topic: Option<&str>) -> Html
 }
 
 /// A topic's consumers, by group.
-pub fn readers(s: &Scenery<'_>, topic: &str) -> Html {
+pub fn readers(s: &SceneContext<'_>, topic: &str) -> Html {
     let mut clients = s.readers(topic);
     // If each consumer has one partition, sort them by position so that their arrows do not cross.
     if clients.iter().all(|client| client.positions.len() < 2) {
@@ -162,7 +162,7 @@ fn abandoned(group: &GroupRow, topic: &str) -> Option<Html> {
 }
 
 /// A label shown while a group is rebalancing.
-fn rebalances(s: &Scenery<'_>, group: &str) -> Html {
+fn rebalances(s: &SceneContext<'_>, group: &str) -> Html {
     let is_busy = |group: &GroupRow| !matches!(group.state.as_str(), "Stable" | "Empty" | "Dead");
     let busy = s.picture.groups.iter().any(|row| row.id == group && is_busy(row));
     if busy {

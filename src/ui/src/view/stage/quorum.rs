@@ -3,7 +3,7 @@
 //! The topics are shown below, because they keep working without the controllers.
 
 use super::{
-    Scenery,
+    SceneContext,
     kit::{inspect, state_class},
     lanes,
 };
@@ -35,7 +35,7 @@ fn does(all: &[&ControllerCard], node: &ControllerCard, needed: usize) -> (Strin
 }
 
 /// The quorum scene.
-pub fn draw(s: &Scenery<'_>) -> Html {
+pub fn draw(s: &SceneContext<'_>) -> Html {
     let all: Vec<&ControllerCard> = s.picture.controllers.iter().map(|card| &**card).collect();
     let needed = all.len() / 2 + 1;
     let alive = all.iter().filter(|node| node.state == NodeState::Running).count();
@@ -45,12 +45,12 @@ pub fn draw(s: &Scenery<'_>) -> Html {
         (_, true) => ("waits", msg!(diagram_quorum_electing, running = alive, total = all.len())),
         _ => ("bad", msg!(diagram_quorum_lost, running = alive, total = all.len())),
     };
-    let most = all.iter().map(|node| node.log_end_offset).max().unwrap_or(0);
+    let max = all.iter().map(|node| node.log_end_offset).max().unwrap_or(0);
     let first = (all.iter().map(|node| node.log_end_offset).min().unwrap_or(0) - 12).max(0);
     let row = |node: &&ControllerCard| {
         let (word, tone) = does(&all, node, needed);
         let mark = if node.state == NodeState::Running { "" } else { " mark:down" };
-        let share = 100 * (node.log_end_offset - first).max(0) / (most - first).max(1);
+        let share = 100 * (node.log_end_offset - first).max(0) / (max - first).max(1);
         let role = leader.is_some_and(|leader| leader.id == node.id).then_some("is-leader");
         html! {
             <li key={node.id} data-place={format!("controller:{}{mark}", node.id)}>

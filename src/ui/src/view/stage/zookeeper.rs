@@ -2,13 +2,13 @@
 //!
 //! The topics are shown separately below, because records do not pass through ZooKeeper.
 
-use super::{Scenery, lanes};
+use super::{SceneContext, lanes};
 use crate::{messages::msg, text::stage as words};
 use ottla_view::{NodeState, ZnodeRow};
 use yew::prelude::*;
 
 /// The ZooKeeper scene.
-pub fn draw(s: &Scenery<'_>, znodes: &[ZnodeRow]) -> Html {
+pub fn draw(s: &SceneContext<'_>, znodes: &[ZnodeRow]) -> Html {
     let servers = &s.picture.controllers;
     let alive = servers.iter().filter(|server| server.state == NodeState::Running).count();
     let decides = alive > servers.len() / 2;

@@ -1,6 +1,6 @@
 //! A terminal's input line. It has a real terminal's key bindings; Escape followed by Tab moves the focus out.
 
-use super::{output::pieces, waits::Waits};
+use super::{output::pieces, queued::QueuedInput};
 use crate::{
     dom,
     model::{
@@ -14,10 +14,10 @@ use crate::{
         Engine,
         action::Action,
         input_id,
-        line::Way,
         terminal::{History, Lines, Terminal, Turn},
+        timeline::TimelineAction,
     },
-    text::{moments::TYPED_HERE, terminal as words},
+    text::{terminal as words, timeline::TYPED_HERE},
     view::kit::use_act,
 };
 use gloo_timers::callback::Interval;
@@ -130,7 +130,7 @@ pub fn InputLine(props: &InputLineProps) -> Html {
                     autocomplete="off" autocorrect="off" spellcheck="false" enterkeyhint="send" />
             </div>
             <p class="terminal-choices" role="status">{ choices.join("  ") }</p>
-            <Waits index={props.index} terminal={props.terminal.clone()} engine={props.engine} elsewhere={props.elsewhere}
+            <QueuedInput index={props.index} terminal={props.terminal.clone()} engine={props.engine} elsewhere={props.elsewhere}
                 came={props.sent.clone()} />
             { taps(&keys, &line) }
         </>
@@ -218,7 +218,7 @@ impl Keys {
                 self.act.emit(Action::Interrupt(self.index));
             }
             // With nothing to suspend, Ctrl-Z means undo.
-            "z" if self.is_idle && input.value().is_empty() => self.act.emit(Action::Travel(Way::Undo)),
+            "z" if self.is_idle && input.value().is_empty() => self.act.emit(Action::Travel(TimelineAction::Undo)),
             "z" => self.act.emit(Action::Lab(LabInput::Suspend { terminal })),
             "d" if input.value().is_empty() => self.act.emit(Action::EndOfInput(self.index)),
             "d" => {}

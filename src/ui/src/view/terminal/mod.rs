@@ -3,8 +3,8 @@
 mod editor;
 mod input;
 mod output;
+mod queued;
 mod tail;
-mod waits;
 
 pub use self::editor::Editor;
 use self::{input::InputLine, output::Output, tail::Tail};

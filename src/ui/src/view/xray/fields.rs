@@ -6,9 +6,9 @@ use ottla_view::{FieldRow, OpenedExchange, OpenedFrame};
 use yew::prelude::*;
 
 /// The maximum number of rows drawn.
-const MOST_ROWS: usize = 1_000;
+const MAX_ROWS: usize = 1_000;
 /// The maximum number of bytes shown per field.
-const MOST_BYTES: usize = 32;
+const MAX_BYTES: usize = 32;
 
 /// The field tables of a request and its response.
 pub fn fields(exchange: &Option<OpenedExchange>) -> Html {
@@ -24,7 +24,7 @@ pub fn fields(exchange: &Option<OpenedExchange>) -> Html {
 fn frame(title: &'static str, frame: &OpenedFrame) -> Html {
     let mut rows = Vec::new();
     flatten(&frame.fields, 0, &mut rows);
-    let left = rows.len().saturating_sub(MOST_ROWS);
+    let left = rows.len().saturating_sub(MAX_ROWS);
     let row = |(depth, field): &(usize, &FieldRow)| {
         html! {
             <tr>
@@ -38,11 +38,11 @@ fn frame(title: &'static str, frame: &OpenedFrame) -> Html {
         <section>
             <h4>{ title }{ " " }<span class="muted">{ words::bytes(frame.size) }</span></h4>
             if frame.fields.is_empty() && frame.problem.is_none() {
-                <p>{ words::NOT_KEPT }</p>
+                <p>{ words::NOT_STORED }</p>
             } else {
                 <table class="xray-fields" aria-label={title}>
                     <thead><tr>{ for words::FIELD_HEAD.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
-                    <tbody>{ for rows.iter().take(MOST_ROWS).map(row) }</tbody>
+                    <tbody>{ for rows.iter().take(MAX_ROWS).map(row) }</tbody>
                 </table>
             }
             if left > 0 { <p>{ words::more_fields(left) }</p> }
@@ -63,7 +63,7 @@ fn flatten<'f>(fields: &'f [FieldRow], depth: usize, into: &mut Vec<(usize, &'f 
 fn own_bytes(hex: &str, field: &FieldRow) -> String {
     let end = field.fields.first().map_or(field.end, |first| first.start);
     let (start, end) = (field.start as usize, end as usize);
-    let shown = end.min(start + MOST_BYTES);
+    let shown = end.min(start + MAX_BYTES);
     let pairs = (start..shown).map_while(|at| hex.get(2 * at..2 * at + 2)).collect::<Vec<_>>();
     let more = if pairs.len() < end.saturating_sub(start) { " \u{2026}" } else { "" };
     format!("{}{more}", pairs.join(" "))

@@ -11,7 +11,7 @@ use super::kit::{Button, Dialog, Glyph, use_act};
 use crate::{
     model::time::elapsed,
     shared::Shared,
-    state::{action::Action, xray::Looked},
+    state::{action::Action, xray::OpenXray},
     text::xray as words,
 };
 use ottla_view::{ChangeRow, ExchangeRow, XrayView};
@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use yew::prelude::*;
 
 /// The dialog with a command's trace.
-pub fn xray_dialog(looked: &Shared<Looked>, act: &Callback<Action>) -> Html {
+pub fn xray_dialog(looked: &Shared<OpenXray>, act: &Callback<Action>) -> Html {
     let content = match &looked.view {
         Some(view) => content(looked, view, act),
         None => html! { <p role="status">{ if looked.gone { words::GONE } else { words::WAIT } }</p> },
@@ -27,7 +27,7 @@ pub fn xray_dialog(looked: &Shared<Looked>, act: &Callback<Action>) -> Html {
     html! { <Dialog title={words::TITLE} wide={true}>{ content }</Dialog> }
 }
 
-fn content(looked: &Shared<Looked>, view: &XrayView, act: &Callback<Action>) -> Html {
+fn content(looked: &Shared<OpenXray>, view: &XrayView, act: &Callback<Action>) -> Html {
     let took = words::took(&elapsed(view.at_us), view.ended_us.map(|end| end.saturating_sub(view.at_us)));
     let other = view.other_tool.as_ref().map(|(tool, command)| {
         let (terminal, command) = (usize::try_from(view.terminal).unwrap_or(0), command.clone());
@@ -103,7 +103,7 @@ fn breakable(name: &str) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct ExchangesProps {
-    looked: Shared<Looked>,
+    looked: Shared<OpenXray>,
 }
 
 /// The table of requests. Each row expands to show its decoded frames.

@@ -1,0 +1,68 @@
+//! Saves the layout, settings, progress and command history in `localStorage`. An unreadable value is treated as
+//! missing.
+
+use crate::state::{SavedState, progress::Progress, settings::Theme};
+use ottla_view::envelope::decode;
+use serde::{Serialize, de::DeserializeOwned};
+use web_sys::Storage;
+
+/// The storage key for the theme. `www/boot.js` reads it too.
+pub const THEME: &str = "ottla-theme";
+/// The storage key for the layout.
+pub const LAYOUT: &str = "ottla-layout";
+/// The storage key for the settings.
+pub const SETTINGS: &str = "ottla-settings";
+/// The storage key for course progress.
+pub const PROGRESS: &str = "ottla-progress";
+/// The storage key for the command history.
+pub const HISTORY: &str = "ottla-history";
+
+/// Loads the state saved by earlier visits.
+pub fn load_saved() -> SavedState {
+    let mut saved =
+        SavedState { layout: read(LAYOUT), settings: read(SETTINGS), progress: read(PROGRESS), history: read(HISTORY) };
+    // An embedding page can choose the theme in the URL. `www/boot.js` follows the same rule.
+    let theme =
+        super::asked("theme").or_else(|| storage().and_then(|storage| storage.get_item(&storage_name(THEME)).ok()?));
+    saved.settings.theme = Theme::from_name(theme.as_deref());
+    saved
+}
+
+/// Loads the saved progress, which another tab may have updated.
+pub fn progress() -> Progress {
+    read(PROGRESS)
+}
+
+/// Saves a value.
+pub fn write(name: &str, value: &impl Serialize) {
+    if let (Some(storage), Ok(text)) = (storage(), serde_json::to_string(value)) {
+        // If storage is full, the old value remains.
+        drop(storage.set_item(&storage_name(name), &text));
+    }
+}
+
+/// Saves the theme.
+pub fn write_theme(theme: Theme) {
+    if let Some(storage) = storage() {
+        let saved = match theme.word() {
+            Some(word) => storage.set_item(&storage_name(THEME), word),
+            None => storage.remove_item(&storage_name(THEME)),
+        };
+        drop(saved);
+    }
+}
+
+fn read<T: DeserializeOwned + Default>(name: &str) -> T {
+    let text = storage().and_then(|storage| storage.get_item(&storage_name(name)).ok()?);
+    text.and_then(|text| decode(&text).ok()).unwrap_or_default()
+}
+
+/// This site's name for a storage key or lock. Sites that share an origin have different suffixes; see `www/storage.js`.
+pub fn storage_name(name: &str) -> String {
+    let suffix = js_sys::Reflect::get(&js_sys::global(), &"ottlaStorageSuffix".into()).ok();
+    format!("{name}{}", suffix.and_then(|suffix| suffix.as_string()).unwrap_or_default())
+}
+
+fn storage() -> Option<Storage> {
+    super::window()?.local_storage().ok()?
+}

@@ -1,0 +1,276 @@
+//! Suggests changes for a what-if run. Each suggestion changes one thing and leaves the rest of the command as it is.
+
+use crate::text::what_if as text;
+use ottla_view::{LabInput, Variation};
+
+/// A suggested change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WhatIfOption {
+    /// Its label, such as `acks=all`.
+    pub words: String,
+    /// The change as sent to the engine.
+    pub variation: Variation,
+}
+
+/// The settings worth varying: the text that precedes the value in a command, the setting's short name, and the values
+/// to offer.
+const SETTINGS: [(&str, &str, &[&str]); 9] = [
+    (ACKS[0], "acks", &["0", "1", "all"]),
+    (ACKS[1], "acks", &["0", "1", "all"]),
+    ("--replication-factor ", "replication-factor", &["1", "2", "3"]),
+    ("--partitions ", "partitions", &["1", "3", "6"]),
+    ("min.insync.replicas=", "min.insync.replicas", &["1", "2", "3"]),
+    ("enable.idempotence=", "enable.idempotence", &["false", "true"]),
+    ("enable.auto.commit=", "enable.auto.commit", &["false", "true"]),
+    ("isolation.level=", "isolation.level", &["read_uncommitted", "read_committed"]),
+    ("unclean.leader.election.enable=", "unclean.leader.election.enable", &["false", "true"]),
+];
+/// The text that precedes an `acks` value, and the text that precedes an assignor.
+const ACKS: [&str; 2] = ["--request-required-acks ", "acks="];
+const STRATEGY: &str = "partition.assignment.strategy=";
+/// The assignor classes in `org.apache.kafka.clients.consumer`, with the default first.
+const ASSIGNORS: [&str; 4] = ["RangeAssignor", "RoundRobinAssignor", "StickyAssignor", "CooperativeStickyAssignor"];
+/// How far an input can be moved earlier or later, in milliseconds.
+const MOVED_MS: i64 = 5_000;
+
+/// The suggested changes to one input.
+pub fn options_for(at_us: u64, did: &LabInput) -> Vec<WhatIfOption> {
+    let LabInput::Type { terminal, text } = did else { return fault(at_us, did) };
+    if ["fault ", "kill ", "pkill "].iter().any(|word| text.starts_with(word)) {
+        return fault(at_us, did);
+    }
+    let mut offers = Vec::new();
+    let mut offer = |words: String, text: String| {
+        let instead = Some(LabInput::Type { terminal: *terminal, text });
+        offers.push(WhatIfOption { words, variation: Variation::Deed { at_us, did: did.clone(), instead } });
+    };
+    for (before, name, values) in SETTINGS {
+        let Some((from, to)) = value(text, before) else { continue };
+        let is_now = |other: &str| other == &text[from..to] || (other == "all" && &text[from..to] == "-1");
+        for other in values.iter().filter(|other| !is_now(other)) {
+            offer([name, "=", other].concat(), [&text[..from], other, &text[to..]].concat());
+        }
+    }
+    offers
+}
+
+/// The suggested changes to one input, including settings it left at their defaults and changes to its whole group.
+/// `is_old` is set in ZooKeeper mode.
+pub fn among(done: &[(u64, &LabInput)], at_us: u64, did: &LabInput, is_old: bool) -> Vec<WhatIfOption> {
+    let mut offers = options_for(at_us, did);
+    let LabInput::Type { terminal, text } = did else { return offers };
+    if ACKS.iter().all(|before| value(text, before).is_none()) {
+        // Before Kafka 3.0 the default was 1.
+        for acks in ["0", "1", "all"].into_iter().filter(|acks| is_old || *acks != "all") {
+            let Some(text) = added(text, "kafka-console-producer", &[ACKS[0], acks].concat()) else { break };
+            let instead = Some(LabInput::Type { terminal: *terminal, text });
+            let variation = Variation::Deed { at_us, did: did.clone(), instead };
+            offers.push(WhatIfOption { words: ["acks=", acks].concat(), variation });
+        }
+    }
+    for assignor in ASSIGNORS.into_iter().filter(|assignor| assigned(text, assignor, is_old).is_some()) {
+        let member = |(at_us, other): &(u64, &LabInput)| {
+            let LabInput::Type { terminal, text: line } = other else { return None };
+            let text = assigned(line, assignor, is_old).filter(|_| group(line) == group(text))?;
+            Some((*at_us, (*other).clone(), LabInput::Type { terminal: *terminal, text }))
+        };
+        let variation = Variation::Deeds(done.iter().filter_map(member).collect());
+        offers.push(WhatIfOption { words: assignor.to_owned(), variation });
+    }
+    offers
+}
+
+/// Rewrites a consumer command to use this assignor. Returns `None` if it already does, or cannot have one.
+fn assigned(text: &str, assignor: &str, is_old: bool) -> Option<String> {
+    let class = ["org.apache.kafka.clients.consumer.", assignor].concat();
+    if let Some((from, to)) = value(text, STRATEGY) {
+        return (text[from..to] != class).then(|| [&text[..from], &class, &text[to..]].concat());
+    }
+    if assignor == ASSIGNORS[0] || group(text).is_none() || text.contains("group.protocol=") {
+        return None;
+    }
+    // The tool rejects a command that mixes both option names.
+    let option =
+        if is_old || text.contains("--consumer-property") { "--consumer-property " } else { "--command-property " };
+    added(text, "kafka-console-consumer", &[option, STRATEGY, &class].concat())
+}
+
+fn group(text: &str) -> Option<&str> {
+    value(text, "--group ").map(|(from, to)| &text[from..to])
+}
+
+/// Inserts arguments directly after a tool's name, because pipes or other commands may follow on the line.
+fn added(text: &str, tool: &str, words: &str) -> Option<String> {
+    let name = text.find(tool)?;
+    let end = name + text[name..].find(" --")?;
+    Some([&text[..end], " ", words, &text[end..]].concat())
+}
+
+/// The byte range of the value that follows `before`.
+fn value(text: &str, before: &str) -> Option<(usize, usize)> {
+    let is_word = |at: usize| at == 0 || matches!(text.as_bytes()[at - 1], b' ' | b',' | b'"' | b'\'');
+    let at = text.match_indices(before).map(|(at, _)| at).find(|at| is_word(*at))? + before.len();
+    let length = text[at..].find([' ', ',', '"', '\'', ';']).unwrap_or(text.len() - at);
+    (length > 0).then_some((at, at + length))
+}
+
+/// The suggested changes to a fault: omit it, or move it earlier or later.
+fn fault(at_us: u64, did: &LabInput) -> Vec<WhatIfOption> {
+    let is_fault = matches!(
+        did,
+        LabInput::Type { .. }
+            | LabInput::Node { .. }
+            | LabInput::Link { .. }
+            | LabInput::KillClient { .. }
+            | LabInput::HealAll
+    );
+    if !is_fault {
+        return Vec::new();
+    }
+    let moved = |by_ms: i64| Variation::Moved { at_us, did: did.clone(), by_ms };
+    [
+        (text::OMIT.to_owned(), Variation::Deed { at_us, did: did.clone(), instead: None }),
+        (text::moved(-MOVED_MS), moved(-MOVED_MS)),
+        (text::moved(MOVED_MS), moved(MOVED_MS)),
+    ]
+    .into_iter()
+    .map(|(words, variation)| WhatIfOption { words, variation })
+    .collect()
+}
+
+/// The suggested cluster-wide changes: a setting on all nodes, or another seed.
+pub fn of_all(seed: u64) -> Vec<WhatIfOption> {
+    let setting = |value: &str| WhatIfOption {
+        words: ["min.insync.replicas=", value].concat(),
+        variation: Variation::Setting { key: "min.insync.replicas".to_owned(), value: value.to_owned() },
+    };
+    vec![
+        setting("1"),
+        setting("2"),
+        WhatIfOption { words: text::OTHER_SEED.to_owned(), variation: Variation::Chance { seed } },
+    ]
+}
+
+/// Finds the change that applies a setting such as `acks=all`. Prefers the latest command that contains `about`, and
+/// falls back to a cluster-wide change.
+pub fn with<'d>(
+    done: impl DoubleEndedIterator<Item = (u64, &'d LabInput)>,
+    about: &str,
+    setting: &str,
+    is_old: bool,
+) -> Option<WhatIfOption> {
+    let is_about = |input: &LabInput| matches!(input, LabInput::Type { text, .. } if text.contains(about));
+    let typed = done
+        .rev()
+        .filter(|(_, input)| is_about(input))
+        .flat_map(|(at_us, input)| among(&[(at_us, input)], at_us, input, is_old));
+    typed.chain(of_all(0)).find(|offer| offer.words == setting)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ottla_view::NodeAction;
+
+    #[test]
+    fn a_command_keeps_all_but_one_of_its_words() {
+        let table: [(&str, &[(&str, &str)]); 6] = [
+            (
+                "kafka-console-producer.sh --topic tips --request-required-acks 1 --sync",
+                &[
+                    ("acks=0", "kafka-console-producer.sh --topic tips --request-required-acks 0 --sync"),
+                    ("acks=all", "kafka-console-producer.sh --topic tips --request-required-acks all --sync"),
+                ],
+            ),
+            (
+                "x --producer-property acks=-1",
+                &[("acks=0", "x --producer-property acks=0"), ("acks=1", "x --producer-property acks=1")],
+            ),
+            (
+                "t --replication-factor 1",
+                &[
+                    ("replication-factor=2", "t --replication-factor 2"),
+                    ("replication-factor=3", "t --replication-factor 3"),
+                ],
+            ),
+            (
+                "c --consumer-property enable.auto.commit=false",
+                &[("enable.auto.commit=true", "c --consumer-property enable.auto.commit=true")],
+            ),
+            ("echo packs=1 ", &[]),
+            ("a record", &[]),
+        ];
+        for (line, expected) in table {
+            let offers = options_for(7, &LabInput::Type { terminal: 1, text: line.to_owned() });
+            let found: Vec<_> = offers
+                .iter()
+                .map(|offer| match &offer.variation {
+                    Variation::Deed { at_us: 7, instead: Some(LabInput::Type { terminal: 1, text }), .. } => {
+                        (offer.words.as_str(), text.as_str())
+                    }
+                    other => panic!("{other:?}"),
+                })
+                .collect();
+            assert_eq!(found, expected, "{line}");
+        }
+    }
+
+    #[test]
+    fn the_setting_that_would_have_helped_belongs_to_the_last_command_about_it() {
+        let typed = |text: &str| LabInput::Type { terminal: 0, text: text.to_owned() };
+        let done = ["w --topic tips acks=1", "w --topic tips acks=0", "w --topic other acks=0", "ls"].map(typed);
+        let find = |setting: &str| {
+            with([1, 2, 3, 4].into_iter().zip(&done), "tips", setting, false).map(|offer| offer.variation)
+        };
+        let instead = Some(typed("w --topic tips acks=all"));
+        assert_eq!(find("acks=all"), Some(Variation::Deed { at_us: 2, did: done[1].clone(), instead }));
+        assert!(matches!(find("min.insync.replicas=2"), Some(Variation::Setting { .. })));
+        assert_eq!(find("replication-factor=3"), None);
+    }
+
+    #[test]
+    fn defaults_can_be_changed_and_a_group_changes_its_assignor_together() {
+        let strategy = |name: &str| format!("{STRATEGY}org.apache.kafka.clients.consumer.{name}Assignor");
+        let lines = [
+            "seq 3 | kafka-console-producer.sh --topic t; ls".to_owned(),
+            "kafka-console-consumer.sh --group a &".to_owned(),
+            format!("kafka-console-consumer.sh --group a --command-property {}", strategy("Sticky")),
+            "kafka-console-consumer.sh --group b".to_owned(),
+            "kafka-console-consumer.sh --group c --command-property group.protocol=consumer".to_owned(),
+            "kafka-consumer-groups.sh --describe --group a".to_owned(),
+        ];
+        let typed = |text: String| LabInput::Type { terminal: 0, text };
+        let lines = lines.map(typed);
+        let done: Vec<_> = (0..).zip(&lines).collect();
+        let offers = |at: usize, is_old| among(&done, done[at].0, done[at].1, is_old);
+        let words = |at, is_old| offers(at, is_old).into_iter().map(|offer| offer.words).collect::<Vec<_>>().join(" ");
+        assert_eq!([words(0, false), words(0, true)], ["acks=0 acks=1", "acks=0 acks=1 acks=all"]);
+        assert_eq!(words(2, false), "RangeAssignor RoundRobinAssignor CooperativeStickyAssignor");
+        assert_eq!([words(4, false), words(5, false)], ["", ""]);
+        let instead = Some(typed("seq 3 | kafka-console-producer.sh --request-required-acks 1 --topic t; ls".into()));
+        assert_eq!(offers(0, false)[1].variation, Variation::Deed { at_us: 0, did: lines[0].clone(), instead });
+        let by_turns = strategy("RoundRobin");
+        let both = vec![
+            (
+                1,
+                lines[1].clone(),
+                typed(format!("kafka-console-consumer.sh --command-property {by_turns} --group a &")),
+            ),
+            (2, lines[2].clone(), typed(format!("kafka-console-consumer.sh --group a --command-property {by_turns}"))),
+        ];
+        assert_eq!(offers(1, false)[0].variation, Variation::Deeds(both));
+    }
+
+    #[test]
+    fn a_fault_may_come_later_or_never() {
+        for did in [
+            LabInput::Node { node: 1, action: NodeAction::Kill },
+            LabInput::Type { terminal: 0, text: "fault kill 1".into() },
+        ] {
+            let offers = options_for(7, &did);
+            assert_eq!(offers.len(), 3);
+            assert_eq!(offers[0].variation, Variation::Deed { at_us: 7, did, instead: None });
+        }
+        assert!(options_for(7, &LabInput::Interrupt { terminal: 0 }).is_empty());
+    }
+}

@@ -1,0 +1,122 @@
+//! The latest view of the lab, split into separately shared parts. An unchanged part keeps its handle, so it is not
+//! re-rendered.
+
+use crate::{
+    model::marks::Marks,
+    shared::{Shared, renew_all},
+};
+use ottla_view::{
+    BrokerCard, ClientCard, ClusterState, ControllerCard, EndedClient, GroupRow, InFlightFrame, LabView, LedgerRow,
+    LinkRow, NetworkView, OrderLedgerCard, ProducerHistory, SearchCard, TopicRow, ZnodeRow,
+};
+
+/// The parts of a view.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ClusterSnapshot {
+    /// Virtual time, in microseconds.
+    pub now_us: u64,
+    /// The simulated wall clock, in milliseconds since the Unix epoch.
+    pub wall_ms: i64,
+    /// Brokers.
+    pub brokers: Vec<Shared<BrokerCard>>,
+    /// Controllers.
+    pub controllers: Vec<Shared<ControllerCard>>,
+    /// The znodes, in ZooKeeper mode.
+    pub znodes: Shared<Option<Vec<ZnodeRow>>>,
+    /// Topics.
+    pub topics: Shared<Vec<TopicRow>>,
+    /// Client programs.
+    pub clients: Vec<Shared<ClientCard>>,
+    /// Producer metrics over time.
+    pub writers: Shared<Vec<ProducerHistory>>,
+    /// Consumer groups.
+    pub groups: Vec<Shared<GroupRow>>,
+    /// Frames in flight.
+    pub flights: Shared<Vec<InFlightFrame>>,
+    /// Links with faults.
+    pub links: Shared<Vec<LinkRow>>,
+    /// The delivery ledger.
+    pub ledger: LedgerRow,
+    /// The external accounting service.
+    pub book: Shared<Option<OrderLedgerCard>>,
+    /// The external search service.
+    pub search: Shared<Option<SearchCard>>,
+    /// The networks of a Docker lab.
+    pub network: Shared<Option<NetworkView>>,
+    /// Client programs that have exited.
+    pub ended: Shared<Vec<EndedClient>>,
+    /// Key colours and consumer letters.
+    pub marks: Shared<Marks>,
+}
+
+impl ClusterSnapshot {
+    /// Updates the parts from a new view.
+    pub fn renew(&mut self, view: LabView) {
+        self.now_us = view.now_us;
+        self.wall_ms = view.wall_ms;
+        renew_all(&mut self.brokers, view.brokers);
+        renew_all(&mut self.controllers, view.controllers);
+        self.znodes.renew(view.znodes);
+        self.topics.renew(view.topics);
+        renew_all(&mut self.clients, view.clients);
+        self.writers.renew(view.writers);
+        renew_all(&mut self.groups, view.groups);
+        self.flights.renew(view.flights);
+        self.links.renew(view.links);
+        self.ledger = view.ledger;
+        self.book.renew(view.book);
+        self.search.renew(view.search);
+        self.network.renew(view.network);
+        self.ended.renew(view.ended);
+        if let Some(marks) = self.marks.meet(self) {
+            self.marks = Shared::new(marks);
+        }
+    }
+
+    /// Moves the clock to another time while its view is still loading.
+    pub fn turn_to(&mut self, at_us: u64) {
+        let ms = |us: u64| i64::try_from(us / 1_000).unwrap_or(0);
+        self.wall_ms += ms(at_us) - ms(self.now_us);
+        self.now_us = at_us;
+    }
+
+    /// Whether no view has arrived yet.
+    pub fn is_empty(&self) -> bool {
+        self.brokers.is_empty() && self.controllers.is_empty()
+    }
+}
+
+impl ClusterState for ClusterSnapshot {
+    fn brokers(&self) -> impl Iterator<Item = &BrokerCard> {
+        self.brokers.iter().map(|card| &**card)
+    }
+
+    fn controllers(&self) -> impl Iterator<Item = &ControllerCard> {
+        self.controllers.iter().map(|card| &**card)
+    }
+
+    fn groups(&self) -> impl Iterator<Item = &GroupRow> {
+        self.groups.iter().map(|row| &**row)
+    }
+
+    fn topics(&self) -> &[TopicRow] {
+        &self.topics
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::state::sample;
+
+    #[test]
+    fn what_did_not_change_keeps_its_handle() {
+        let mut picture = sample::picture();
+        let before = picture.clone();
+        let mut view = sample::view();
+        view.now_us += 1;
+        view.brokers[1].unfenced = false;
+        picture.renew(view);
+        assert!(picture.brokers[0] == before.brokers[0] && picture.topics == before.topics);
+        assert!(picture.brokers[1] != before.brokers[1] && picture != before);
+    }
+}

@@ -1,0 +1,51 @@
+//! The chart of a group's partition assignments over time.
+
+use super::{
+    plot::NO_VALUE,
+    units::{decimal_millis, decimal_seconds, list, millis},
+};
+use crate::{messages::msg, model::assignments::pause_before};
+use ottla_view::GroupRow;
+
+pub const TITLE: &str = msg!(holds_title);
+pub const HEAD: &[&str] = &[
+    msg!(holds_column_partition),
+    msg!(holds_column_member),
+    msg!(holds_column_from),
+    msg!(holds_column_to),
+    msg!(holds_column_gap),
+];
+
+/// The group's generation and assignor.
+pub fn about(group: &GroupRow) -> String {
+    let Some(latest) = group.generations.last() else { return String::new() };
+    let (number, assignor) = (latest.number, &latest.assignor);
+    if assignor.is_empty() { msg!(holds_epoch, number) } else { msg!(holds_generation, number, assignor) }
+}
+
+fn duration(us: u64) -> String {
+    match us {
+        0..10_000 => decimal_millis(us),
+        10_000..1_000_000 => millis(us / 1000),
+        _ => decimal_seconds(us / 1000),
+    }
+}
+
+/// How long a partition was unassigned.
+pub fn pause(us: Option<u64>) -> String {
+    us.map_or_else(|| NO_VALUE.to_owned(), duration)
+}
+
+/// Describes the chart for screen readers: the current assignment and the longest pause of the last rebalance.
+pub fn spoken(group: &GroupRow) -> String {
+    let current = group.holds.iter().filter(|hold| hold.to_us.is_none());
+    let owners =
+        list(current.map(|hold| msg!(holds_owner, topic = &hold.topic, partition = hold.partition, pid = hold.pid)));
+    let assignment = if owners.is_empty() { msg!(holds_spoken_none).to_owned() } else { msg!(holds_spoken, owners) };
+    let rebalanced_us = group.generations.last().map_or(0, |latest| latest.at_us);
+    let since = (0..group.holds.len()).filter(|at| group.holds[*at].from_us >= rebalanced_us);
+    match since.filter_map(|at| pause_before(&group.holds, at)).max() {
+        Some(us) => [assignment, msg!(holds_longest_pause, duration = duration(us))].join(" "),
+        None => assignment,
+    }
+}

@@ -1,0 +1,406 @@
+//! The timeline: its labels, the names of runs, and the marks for user input and events.
+
+use super::{events::in_words, faults, host_name, node_name, units::capitalized, what_if::OTHER_SEED};
+use crate::{
+    messages::msg,
+    model::{
+        density::is_internal,
+        timeline::{Kind, Mark, Row, add},
+    },
+};
+use ottla_view::{
+    Branch, BranchDifference, Change, EventKind, EventLine, Fault, FaultKind, LabInput, QuorumRole, TimelineEntry,
+    TimelineEvent,
+};
+
+/// The accessible name of the slider.
+pub const MOMENT: &str = msg!(timeline_moment);
+pub const BEGINS: &str = msg!(timeline_begins);
+pub const NOW: &str = msg!(timeline_now);
+pub const UNDO: &str = msg!(timeline_undo);
+pub const UNDO_KEY: &str = msg!(timeline_undo_key);
+pub const PREVIOUS: &str = msg!(timeline_previous);
+pub const NEXT: &str = msg!(timeline_next);
+pub const GOING: &str = msg!(timeline_replaying);
+/// The name of the bar that is shown after rewinding.
+pub const PAST: &str = msg!(timeline_history);
+pub const UNDONE: &str = msg!(timeline_undone);
+/// Precedes the next event.
+pub const COMES: &str = msg!(timeline_upcoming);
+pub const SECOND_RUN: &str = msg!(timeline_second_run);
+/// A terminal's placeholder after rewinding.
+pub const TYPED_HERE: &str = msg!(timeline_typed_here);
+pub const WATCH: &str = msg!(timeline_watch);
+pub const STOP: &str = msg!(timeline_stop);
+pub const BACK: &str = msg!(timeline_back);
+
+pub const OPEN: &str = msg!(timeline_open);
+pub const CLOSE: &str = msg!(timeline_close);
+pub const OPEN_KEY: &str = msg!(timeline_open_key);
+pub const HOW: &str = msg!(timeline_how);
+/// The name of the expanded timeline.
+pub const RUNS: &str = msg!(timeline_runs);
+pub const FAULTS: &str = msg!(timeline_faults);
+pub const CLUSTER: &str = msg!(timeline_cluster);
+pub const THIS_RUN: &str = msg!(timeline_this_run);
+/// Switches to another run.
+pub const GO_ON: &str = msg!(timeline_switch_run);
+pub const DROP: &str = msg!(timeline_drop);
+
+pub fn runs(count: usize) -> String {
+    msg!(timeline_run_count, count)
+}
+
+/// Names another run by how it differs from this one.
+pub fn run(run: &Branch, marks: &[Mark]) -> String {
+    match (&run.unlike, run.did.as_ref().map(|input| did(input).1)) {
+        (BranchDifference::Setting(setting), _) => setting.clone(),
+        (BranchDifference::Default(key), _) => msg!(timeline_run_default, key),
+        (BranchDifference::Chance, _) => OTHER_SEED.to_owned(),
+        (_, None) => msg!(timeline_run_identical).to_owned(),
+        (BranchDifference::Without, Some(action)) => msg!(timeline_run_without, action),
+        (BranchDifference::Moved(by_ms), Some(action)) => match ((by_ms.unsigned_abs() + 500) / 1000, *by_ms < 0) {
+            (0, true) => msg!(timeline_run_slightly_earlier, action),
+            (0, false) => msg!(timeline_run_slightly_later, action),
+            (seconds, true) => msg!(timeline_run_earlier, action, seconds),
+            (seconds, false) => msg!(timeline_run_later, action, seconds),
+        },
+        (BranchDifference::Did, Some(action)) => changed_setting(action, run, marks),
+    }
+}
+
+/// Shortens a command to the setting in which it differs from this run's command, if there is one.
+fn changed_setting(name: String, run: &Branch, marks: &[Mark]) -> String {
+    let here = marks.iter().filter(|mark| mark.at_us >= run.from_us).find_map(|mark| mark.user_input.as_deref());
+    let here = here.filter(|here| here.split(' ').next() == name.split(' ').next()).unwrap_or_default();
+    if here.is_empty() {
+        return name;
+    }
+    let is_option = |word: &str| word.starts_with("--");
+    let known: Vec<&str> = here.split(' ').collect();
+    let words: Vec<&str> = name.split(' ').collect();
+    let new = (0..words.len()).find(|at| !known.contains(&words[*at]));
+    // For an added option, the value is more informative than the name.
+    let new =
+        new.map(|at| at + usize::from(is_option(words[at]) && words.get(at + 1).is_some_and(|next| !is_option(next))));
+    match new.map(|at| {
+        (at.checked_sub(1).and_then(|before| words[before].strip_prefix("--")), words[at].trim_end_matches(';'))
+    }) {
+        Some((_, word)) if word.ends_with("Assignor") => word.rsplit('.').next().unwrap_or(word).to_owned(),
+        Some((_, word)) if word.contains('=') => word.to_owned(),
+        Some((Some("request-required-acks"), word)) => ["acks=", word].concat(),
+        Some((Some(option), word)) => [option, "=", word].concat(),
+        _ => name,
+    }
+}
+
+/// The accessible name of a run's Open button.
+pub fn open(name: &str) -> String {
+    msg!(timeline_open_run, name)
+}
+
+/// The accessible name of a run's Delete button.
+pub fn drop(name: &str) -> String {
+    msg!(timeline_delete_run, name)
+}
+
+/// How many acknowledged records were lost.
+pub fn lost(records: u64) -> String {
+    msg!(timeline_lost_count, records)
+}
+
+/// A mark's text as a sentence.
+pub fn sentence(text: &str) -> String {
+    msg!(timeline_sentence, text = capitalized(text))
+}
+
+/// The marks of a run, oldest first, for the moments that `is_visible` accepts.
+pub fn marks(moments: &[TimelineEntry], is_visible: &dyn Fn(&TimelineEntry) -> bool) -> Vec<Mark> {
+    let mut marks = Vec::new();
+    for (at, moment) in moments.iter().enumerate().filter(|(_, moment)| is_visible(moment)) {
+        if let Some(mark) = mark(moment, &moments[..=at], &moments[at + 1..]) {
+            add(&mut marks, mark, several);
+        }
+    }
+    marks
+}
+
+/// The text for several simultaneous marks of one kind.
+fn several(kind: Kind) -> Option<&'static str> {
+    match kind {
+        Kind::Cut => Some(msg!(timeline_links_cut)),
+        Kind::Joined => Some(msg!(timeline_links_healed)),
+        _ => None,
+    }
+}
+
+fn mark(moment: &TimelineEntry, before: &[TimelineEntry], after: &[TimelineEntry]) -> Option<Mark> {
+    let (kind, on, words, row) = match &moment.what {
+        TimelineEvent::Did { input, reads } => {
+            let (row, words) = did(input);
+            let on = if *reads { ">" } else { "$" }.to_owned();
+            return Some(Mark {
+                at_us: moment.at_us,
+                kind: Kind::Typed,
+                on,
+                user_input: Some(words.clone()),
+                words,
+                row,
+            });
+        }
+        TimelineEvent::Happened(event) if !event.interesting => return None,
+        TimelineEvent::Happened(event) => {
+            let is_fault = matches!(event.what, EventKind::Fault(_));
+            let words = if is_fault {
+                // A link's text depends on whether its other direction changed at the same time.
+                let same = |moment: &&TimelineEntry| moment.at_us == event.at_us;
+                let then = before.iter().rev().take_while(same).chain(after.iter().take_while(same));
+                let then: Vec<EventLine> = then.filter_map(line).cloned().collect();
+                in_words(event, &then, false)
+            } else {
+                in_words(event, std::slice::from_ref(event), false)
+            }?;
+            let (kind, on) = kind(event);
+            (kind, on, words, if is_fault { Row::Faults } else { Row::Cluster })
+        }
+        TimelineEvent::Complained { terminal, text } => {
+            (Kind::Error, "!".to_owned(), complaint(text), Row::Terminal(*terminal))
+        }
+        TimelineEvent::Lost { topic, records, .. } => {
+            let words = msg!(timeline_records_lost, count = *records, topic);
+            (Kind::Lost, String::new(), words, Row::Cluster)
+        }
+    };
+    Some(Mark { at_us: moment.at_us, kind, on, words, row, user_input: None })
+}
+
+/// The first sentence of a log line, without its timestamp, level, client id and parentheses.
+fn complaint(line: &str) -> String {
+    let said = ["] WARN ", "] ERROR "].iter().find_map(|level| line.split_once(level)).map_or(line, |(_, said)| said);
+    let said = said.split_once("] ").filter(|_| said.starts_with('[')).map_or(said, |(_, said)| said);
+    let mut out = String::new();
+    for part in said.split(" (") {
+        // Keep the text after the closing parenthesis.
+        out.push_str(if out.is_empty() { part } else { part.split_once(')').map_or("", |(_, rest)| rest) });
+    }
+    out.split(". ").next().unwrap_or_default().trim_end_matches('.').to_owned()
+}
+
+/// The moment's entry in the event log, if it has one.
+fn line(moment: &TimelineEntry) -> Option<&EventLine> {
+    if let TimelineEvent::Happened(event) = &moment.what { Some(event) } else { None }
+}
+
+/// The row and the text for a user's input.
+pub fn did(input: &LabInput) -> (Row, String) {
+    let key = |terminal: &u32, key: &str| (Row::Terminal(*terminal), key.to_owned());
+    let fault = |words: String| (Row::Faults, words);
+    match input {
+        LabInput::Type { terminal, text } if text.trim().is_empty() => key(terminal, "Enter"),
+        LabInput::Type { text, .. } if text.starts_with("fault ") => fault(text.clone()),
+        LabInput::Type { terminal, text } => (Row::Terminal(*terminal), brief(text)),
+        LabInput::Interrupt { terminal } => key(terminal, "Ctrl-C"),
+        LabInput::Suspend { terminal } => key(terminal, "Ctrl-Z"),
+        LabInput::EndOfInput { terminal } => key(terminal, "Ctrl-D"),
+        LabInput::Node { node, action } => {
+            fault(msg!(timeline_node_action, node = node_name(*node), action = faults::action(*action)))
+        }
+        LabInput::Link { from, to, .. } => {
+            fault(msg!(timeline_link_action, from = host_name(*from), to = host_name(*to)))
+        }
+        LabInput::HealAll => fault(faults::HEAL_ALL.to_owned()),
+        LabInput::KillClient { pid } => fault(format!("kill {pid}")),
+        LabInput::Edited { .. } => (Row::Terminal(0), msg!(timeline_file_edited).to_owned()),
+        LabInput::Upload { path, .. } => (Row::Terminal(0), msg!(files_timeline, path)),
+        _ => (Row::Cluster, String::new()),
+    }
+}
+
+/// Abbreviates a command by dropping `--bootstrap-server` and the `kafka-` and `.sh` around a tool's name.
+fn brief(line: &str) -> String {
+    let mut out = String::new();
+    let mut words = line.split(' ');
+    while let Some(word) = words.next() {
+        if word == "--bootstrap-server" {
+            words.next();
+            continue;
+        }
+        if !out.is_empty() {
+            out.push(' ');
+        }
+        out.push_str(word.strip_prefix("kafka-").and_then(|word| word.strip_suffix(".sh")).unwrap_or(word));
+    }
+    out
+}
+
+/// The kind of an event's mark, and its label.
+fn kind(event: &EventLine) -> (Kind, String) {
+    let (kind, id) = match &event.what {
+        EventKind::Fault(fault) => return fault_kind(fault),
+        EventKind::Decided { changes, .. } => decided(changes),
+        EventKind::TooFewInSync { .. } | EventKind::WriteRefused { .. } => return (Kind::Error, "!".to_owned()),
+        EventKind::Rebalanced { .. } | EventKind::MemberLate { .. } => return (Kind::Shares, "\u{21c4}".to_owned()),
+        EventKind::Truncated { .. } | EventKind::SegmentsDeleted { .. } => (Kind::CutOff, None),
+        EventKind::ControllerActive { .. } => (Kind::Leads, event.node),
+        EventKind::Quorum { role: QuorumRole::Candidate, .. } => (Kind::Vote, event.node),
+        EventKind::SessionOver { broker, .. } => (Kind::Out, Some(*broker)),
+        EventKind::FollowerLate { follower, .. } => (Kind::Out, Some(*follower)),
+        EventKind::Ended { .. } => (Kind::Down, event.node),
+        _ => (Kind::Other, event.node),
+    };
+    let other = || if kind == Kind::Other { "\u{2022}" } else { "" }.to_owned();
+    (kind, id.map_or_else(other, |id| id.to_string()))
+}
+
+fn fault_kind(fault: &Fault) -> (Kind, String) {
+    let kind = match fault.what {
+        FaultKind::Killed | FaultKind::ToldToStop | FaultKind::PowerLost => Kind::Down,
+        FaultKind::LinkHealed { .. }
+        | FaultKind::LinkSlowed { ms: 0, .. }
+        | FaultKind::LinkLoses { percent: 0, .. } => Kind::Joined,
+        what if what.is_of_link() => Kind::Cut,
+        FaultKind::Resumed
+        | FaultKind::PowerBack
+        | FaultKind::DiskWell
+        | FaultKind::DiskSlowed { ms: 0 }
+        | FaultKind::ClockOff { ms: 0 } => Kind::Mended,
+        _ => Kind::Paused,
+    };
+    let is_of_node = fault.pid.is_none() && !matches!(kind, Kind::Cut | Kind::Joined);
+    (kind, if is_of_node { fault.node.to_string() } else { String::new() })
+}
+
+/// The mark for the most important change, ranked as in the event's text: leaders, then ISRs, then the rest.
+fn decided(changes: &[Change]) -> (Kind, Option<i32>) {
+    let (mut found, mut rank) = ((Kind::Other, None), 0);
+    for change in changes {
+        let (here, mark) = match change {
+            Change::Partition(change) if is_internal(&change.topic) => continue,
+            Change::Partition(change) if change.leader != change.leader_before => {
+                (4, if change.leader.is_some() { (Kind::Leads, change.leader) } else { (Kind::Error, None) })
+            }
+            Change::Partition(change) => match change.isr_before.iter().find(|id| !change.isr.contains(id)) {
+                Some(id) => (3, (Kind::Out, Some(*id))),
+                None => (2, (Kind::In, None)),
+            },
+            Change::BrokerFenced(id) | Change::BrokerStopping(id) | Change::BrokerGone(id) => {
+                (1, (Kind::Out, Some(*id)))
+            }
+            Change::BrokerUnfenced(id) => (1, (Kind::In, Some(*id))),
+            _ => continue,
+        };
+        if here > rank {
+            (found, rank) = (mark, here);
+        }
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ottla_view::{NodeAction, PartitionChange, Reason};
+
+    fn happened(at_us: u64, node: Option<i32>, what: EventKind) -> TimelineEntry {
+        let interesting = what.is_interesting();
+        let event = EventLine { id: 0, at_us, node, text: String::new(), what, because: None, interesting };
+        TimelineEntry { at_us, what: TimelineEvent::Happened(Box::new(event)) }
+    }
+
+    fn typed(at_us: u64, terminal: u32, text: &str, reads: bool) -> TimelineEntry {
+        let input = LabInput::Type { terminal, text: text.into() };
+        TimelineEntry { at_us, what: TimelineEvent::Did { input, reads } }
+    }
+
+    /// The kind, label and text of each mark.
+    fn labels(moments: &[TimelineEntry]) -> Vec<(Kind, String, String)> {
+        marks(moments, &|_| true).into_iter().map(|mark| (mark.kind, mark.on, mark.words)).collect()
+    }
+
+    #[test]
+    fn marks_describe_input_and_events() {
+        let fault = |node, what| EventKind::Fault(Fault { node, pid: None, what });
+        let led = Change::Partition(PartitionChange {
+            topic: "tips".into(),
+            partition: 0,
+            leader_before: Some(1),
+            leader: Some(2),
+            epoch: 1,
+            isr_before: vec![1, 2],
+            isr: vec![2],
+        });
+        let second = 1_000_000;
+        let acks = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic tips";
+        let chosen = LabInput::Node { node: 1, action: NodeAction::Kill };
+        let moments = [
+            typed(second, 0, acks, false),
+            typed(2 * second, 0, "one euro", true),
+            typed(3 * second, 2, "fault link 1 2 cut", false),
+            happened(3 * second + 9, None, fault(1, FaultKind::LinkCut { to: 2 })),
+            happened(3 * second + 9, None, fault(2, FaultKind::LinkCut { to: 1 })),
+            TimelineEntry { at_us: 5 * second, what: TimelineEvent::Did { input: chosen, reads: false } },
+            happened(5 * second, None, fault(1, FaultKind::Killed)),
+            happened(6 * second, Some(11), EventKind::Decided { reason: Reason::SessionOver, changes: vec![led] }),
+            happened(7 * second, Some(2), EventKind::Committed { group: "billing".into() }),
+            TimelineEntry {
+                at_us: 8 * second,
+                what: TimelineEvent::Lost { topic: "tips".into(), partition: 0, records: 1 },
+            },
+        ];
+        let expected = [
+            (Kind::Typed, "$", "console-producer --topic tips"),
+            (Kind::Typed, ">", "one euro"),
+            (Kind::Cut, "", "The link between broker 1 and broker 2 was cut"),
+            (Kind::Down, "1", "Broker 1 was killed"),
+            (Kind::Leads, "2", "Broker 2 was elected leader for tips"),
+            (Kind::Lost, "", "1 acknowledged record was lost from tips"),
+        ];
+        assert_eq!(labels(&moments), expected.map(|(kind, on, words)| (kind, on.to_owned(), words.to_owned())));
+        let inputs: Vec<_> = marks(&moments, &|_| true).into_iter().filter_map(|mark| mark.user_input).collect();
+        let expected = ["console-producer --topic tips", "one euro", "fault link 1 2 cut", "broker 1: Kill (kill -9)"];
+        assert_eq!(inputs, expected);
+        assert_eq!(marks(&moments, &|moment| moment.at_us < 2 * second).len(), 1);
+    }
+
+    #[test]
+    fn a_log_line_is_shortened_to_its_first_sentence() {
+        let table = [
+            (
+                "[2026-01-01 00:00:16,021] WARN [Producer clientId=p] Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)",
+                "Connection to node 1 could not be established",
+            ),
+            ("[2026-01-01 00:00:16,021] ERROR Error when sending message (org.apache.K)", "Error when sending message"),
+            ("as it is", "as it is"),
+        ];
+        for (line, words) in table {
+            assert_eq!(complaint(line), words);
+        }
+    }
+
+    #[test]
+    fn repeated_events_get_one_mark() {
+        let cut = |from, to| EventKind::Fault(Fault { node: from, pid: None, what: FaultKind::LinkCut { to } });
+        let deleted = |partition| EventKind::SegmentsDeleted {
+            topic: "clicks".into(),
+            partition,
+            segments: 1,
+            log_start_offset: 3,
+        };
+        let moments = [
+            happened(1, None, cut(1, 2)),
+            happened(1, None, cut(2, 1)),
+            happened(1_000_000, None, cut(3, 0)),
+            happened(2_000_000, Some(1), deleted(0)),
+            happened(3_000_000, Some(2), deleted(0)),
+            happened(4_000_000, Some(2), EventKind::Committed { group: "billing".into() }),
+        ];
+        let described: Vec<(u64, String)> =
+            marks(&moments, &|_| true).into_iter().map(|mark| (mark.at_us, mark.words)).collect();
+        let expected = [
+            (1, "The link between broker 1 and broker 2 was cut"),
+            (1_000_000, "The link from broker 3 to the laptop was cut"),
+            (2_000_000, "Old segments of clicks were deleted"),
+        ];
+        assert!(described.iter().map(|(at, words)| (*at, words.as_str())).eq(expected), "{described:?}");
+    }
+}

@@ -1,0 +1,126 @@
+//! What-if runs: choosing a change and comparing the outcomes.
+
+use super::units::seconds;
+use crate::{messages::msg, model::time::length};
+use ottla_view::{Comparison, RunOutcome};
+
+pub const THIS: &str = super::timeline::THIS_RUN;
+pub const OTHER: &str = msg!(what_if_other);
+pub const ONCE_MORE: &str = msg!(what_if_replay);
+pub const CHOOSE: &str = msg!(what_if_choose);
+/// The row of changes that do not belong to one command.
+pub const ALL: &str = msg!(what_if_all);
+pub const CHANGE: &str = msg!(what_if_change);
+pub const CHANGE_KEY: &str = msg!(what_if_change_key);
+pub const COMPARE: &str = msg!(what_if_compare);
+pub const NOT_NOW: &str = msg!(what_if_not_now);
+pub const BACK: &str = msg!(what_if_back);
+pub const FIRST: &str = msg!(what_if_first);
+/// Jumps to the end of both runs.
+pub const OUTCOME: &str = msg!(what_if_outcome);
+pub const PLAYS: &str = msg!(what_if_plays);
+pub const SAME: &str = msg!(what_if_same);
+pub const ALWAYS_SAME: &str = msg!(what_if_always_same);
+/// The changes on offer for a fault, and for the whole run.
+pub const OMIT: &str = msg!(what_if_omit);
+pub const OTHER_SEED: &str = msg!(what_if_other_seed);
+
+/// Producer waits, and differences between them, are reported from this length.
+const NOTABLE_WAIT_MS: u64 = 1_000;
+
+/// The offer to move a fault in time.
+pub fn moved(by_ms: i64) -> String {
+    let duration = seconds(by_ms.unsigned_abs() / 1000);
+    if by_ms < 0 { msg!(what_if_earlier, duration) } else { msg!(what_if_later, duration) }
+}
+
+/// The totals of one run, each with its CSS class.
+pub fn costs(outcome: &RunOutcome) -> Vec<(&'static str, String)> {
+    let warning = |count: u64, label: fn(u64) -> String| (count > 0).then(|| ("is-waiting", label(count)));
+    let waited_s = if outcome.waited_ms >= NOTABLE_WAIT_MS { outcome.waited_ms / 1000 } else { 0 };
+    let totals = [
+        Some(("is-good", msg!(what_if_total_acknowledged, count = outcome.acknowledged))),
+        Some((if outcome.lost > 0 { "is-bad" } else { "" }, super::timeline::lost(outcome.lost))),
+        warning(outcome.refused, |count| msg!(what_if_total_rejected, count)),
+        warning(outcome.duplicated, |count| msg!(what_if_total_duplicated, count)),
+        warning(outcome.out_of_order, |count| msg!(what_if_total_out_of_order, count)),
+        warning(outcome.fetched_again, |count| msg!(what_if_total_redelivered, count)),
+        warning(waited_s, |count| msg!(what_if_total_wait, duration = seconds(count))),
+    ];
+    totals.into_iter().flatten().collect()
+}
+
+/// One sentence for each total in which the two runs differ.
+pub fn verdict(both: &Comparison) -> String {
+    let compare = |total: fn(&RunOutcome) -> u64, sentence: fn(u64, u64) -> String| {
+        let (this, other) = (total(&both.this), total(&both.other));
+        (this != other).then(|| sentence(this, other))
+    };
+    let lost = compare(|outcome| outcome.lost, |this, other| msg!(what_if_lost, this, other));
+    let acknowledged = compare(|outcome| outcome.acknowledged, |this, other| msg!(what_if_acknowledged, this, other));
+    let sentences = [
+        lost.or(acknowledged),
+        compare(|outcome| outcome.refused, |this, other| msg!(what_if_rejected, this, other)),
+        compare(|outcome| outcome.duplicated, |this, other| msg!(what_if_duplicated, this, other)),
+        compare(|outcome| outcome.out_of_order, |this, other| msg!(what_if_reordered, this, other)),
+        compare(|outcome| outcome.fetched_again, |this, other| msg!(what_if_redelivered, this, other)),
+        compare(|outcome| outcome.revoked, |this, other| msg!(what_if_revoked, this, other)),
+        waits(both.this.waited_ms, both.other.waited_ms),
+    ];
+    let sentences: Vec<String> = sentences.into_iter().flatten().collect();
+    if sentences.is_empty() { ALWAYS_SAME.to_owned() } else { sentences.join(" ") }
+}
+
+fn waits(this_ms: u64, other_ms: u64) -> Option<String> {
+    let [this, other] = [this_ms, other_ms].map(|ms| length(ms.saturating_mul(1000)));
+    (this_ms.abs_diff(other_ms) >= NOTABLE_WAIT_MS).then(|| msg!(what_if_waited, this, other))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_verdict_names_only_the_differences() {
+        let healthy = RunOutcome { acknowledged: 4, waited_ms: 900, ..RunOutcome::default() };
+        let rejecting = RunOutcome { acknowledged: 1, refused: 3, ..healthy };
+        let table = [
+            (healthy, RunOutcome { waited_ms: 1_100, ..healthy }, ALWAYS_SAME),
+            (
+                RunOutcome { lost: 1, ..healthy },
+                RunOutcome { waited_ms: 12_345, ..healthy },
+                "This run lost 1 acknowledged record; the what-if run lost 0. \
+                 The longest producer wait was 900 ms in this run and 12.3 s in the what-if run.",
+            ),
+            (
+                RunOutcome { lost: 3, ..healthy },
+                rejecting,
+                "This run lost 3 acknowledged records; the what-if run lost 0. \
+                 This run rejected 0 records; the what-if run rejected 3.",
+            ),
+            (
+                rejecting,
+                healthy,
+                "This run acknowledged 1 record; the what-if run acknowledged 4. \
+                 This run rejected 3 records; the what-if run rejected 0.",
+            ),
+            (RunOutcome { duplicated: 2, ..healthy }, healthy, "This run wrote 2 duplicates; the what-if run wrote 0."),
+            (
+                healthy,
+                RunOutcome { fetched_again: 1, ..healthy },
+                "This run redelivered 0 records; the what-if run redelivered 1.",
+            ),
+            (
+                RunOutcome { revoked: 6, ..healthy },
+                RunOutcome { revoked: 1, ..healthy },
+                "This run revoked 6 partitions; the what-if run revoked 1.",
+            ),
+        ];
+        for (this, other, sentence) in table {
+            assert_eq!(verdict(&Comparison { run: 1, differs_us: Some(3), this, other }), sentence);
+        }
+        let totals: Vec<_> =
+            costs(&RunOutcome { waited_ms: 12_345, ..rejecting }).into_iter().map(|(_, label)| label).collect();
+        assert_eq!(totals, ["\u{2713} 1 acknowledged", "0 lost", "3 rejected", "longest wait 12 s"]);
+    }
+}

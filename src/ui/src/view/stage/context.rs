@@ -1,0 +1,159 @@
+//! The read-only context in which scenes are drawn, with queries on the latest view.
+
+use crate::{
+    model::marks::is_reader,
+    state::{action::Action, cluster::ClusterSnapshot},
+};
+use ottla_prose::{Mark, Place, Scene};
+use ottla_view::{
+    BrokerCard, ClientCard, EndedClient, EventLine, GroupRow, LedgerEntryKind, NodeState, PartitionRow, ReplicaStrip,
+    TopicRow,
+};
+use std::{collections::BTreeMap, ops::Range};
+use yew::Callback;
+
+/// A view, the scene to draw and the available space.
+#[derive(Clone, Copy)]
+pub struct SceneContext<'a> {
+    /// The latest view.
+    pub picture: &'a ClusterSnapshot,
+    /// The events that are not hidden, oldest first.
+    pub events: &'a [EventLine],
+    /// The scene to draw.
+    pub scene: &'a Scene,
+    /// Dispatches actions.
+    pub act: &'a Callback<Action>,
+    /// The diagram's width, in CSS pixels.
+    pub width: f64,
+    /// Whether the page has a single column. Names then move above their rows or are omitted.
+    pub is_narrow: bool,
+    /// The elements that are hidden until a question is answered.
+    pub hidden: &'a [Place],
+    /// The elements that the open step mentions.
+    pub mentioned: &'a [Place],
+    /// No lesson has chosen a scene.
+    pub is_overview: bool,
+    /// The expanded partition in a large topic.
+    pub open: Option<&'a str>,
+}
+
+impl<'a> SceneContext<'a> {
+    /// The scene's topics in its order, excluding internal topics.
+    pub fn topics(&self) -> Vec<&'a TopicRow> {
+        let all = || self.picture.topics.iter().filter(|topic| !topic.internal);
+        if self.scene.topics.is_empty() {
+            return all().collect();
+        }
+        self.scene.topics.iter().filter_map(|name| all().find(|topic| topic.name == *name)).collect()
+    }
+
+    /// The context for one of several topics that may be placed side by side.
+    pub fn beside(self, topics: usize) -> SceneContext<'a> {
+        const MIN_WIDTH: f64 = 400.0;
+        const GAP: f64 = 20.0;
+        let columns = ((self.width - 48.0 + GAP) / (MIN_WIDTH + GAP)).floor().clamp(1.0, topics.max(1) as f64);
+        // Add back the diagram's padding, which each lane subtracts again when it fits its records.
+        SceneContext { width: (self.width + (columns - 1.0) * 28.0) / columns, ..self }
+    }
+
+    /// Looks up a broker by id.
+    pub fn broker(&self, id: i32) -> Option<&'a BrokerCard> {
+        self.picture.brokers.iter().find(|broker| broker.id == id).map(|broker| &**broker)
+    }
+
+    /// A broker's state.
+    pub fn state(&self, id: i32) -> NodeState {
+        self.broker(id).map_or(NodeState::Down, |broker| broker.state)
+    }
+
+    /// A partition's replica on a broker.
+    pub fn copy(&self, id: i32, topic: &str, partition: i32) -> Option<&'a ReplicaStrip> {
+        self.broker(id)?.replicas.iter().find(|strip| strip.topic == topic && strip.partition == partition)
+    }
+
+    /// A partition's leader replica.
+    pub fn leader(&self, topic: &str, row: &PartitionRow) -> Option<&'a ReplicaStrip> {
+        self.copy(row.leader?, topic, row.partition)
+    }
+
+    /// Whether the link between two nodes is cut in either direction.
+    pub fn is_cut(&self, one: i32, other: i32) -> bool {
+        self.picture.links.iter().any(|link| link.cut && [(one, other), (other, one)].contains(&(link.from, link.to)))
+    }
+
+    /// A topic's producers.
+    pub fn writers(&self, topic: &str) -> Vec<&'a ClientCard> {
+        let writes = |client: &&ClientCard| {
+            client.writes.iter().any(|name| name == topic) || written(client).any(|name| name == topic)
+        };
+        self.clients().filter(writes).collect()
+    }
+
+    /// A topic's producers that exited after being rejected. Each is included until another client runs in its
+    /// terminal.
+    pub fn refused(&self, topic: &str) -> impl Iterator<Item = &'a EndedClient> {
+        let is_taken = |terminal| self.clients().any(|client| client.terminal == terminal);
+        let ended = self.picture.ended.iter().filter(|ended| ended.refused.is_some() && ended.terminal.is_some());
+        let of = ended.filter(|ended| ended.wrote.iter().any(|name| name == topic) && !is_taken(ended.terminal));
+        // Keep only the last one for each terminal.
+        let last: BTreeMap<Option<u32>, &EndedClient> = of.map(|ended| (ended.terminal, ended)).collect();
+        last.into_values()
+    }
+
+    /// A topic's consumers.
+    pub fn readers(&self, topic: &str) -> Vec<&'a ClientCard> {
+        let reads = |client: &&ClientCard| {
+            client.reads.iter().any(|name| name == topic) || client.positions.iter().any(|row| row.topic == topic)
+        };
+        self.clients().filter(|client| is_reader(client)).filter(reads).collect()
+    }
+
+    /// All running clients.
+    pub fn clients(&self) -> impl Iterator<Item = &'a ClientCard> + use<'a> {
+        self.picture.clients.iter().map(|client| &**client)
+    }
+
+    /// The scene's groups.
+    pub fn groups(&self) -> impl Iterator<Item = &'a GroupRow> + use<'a> {
+        let wanted = &self.scene.groups;
+        self.picture
+            .groups
+            .iter()
+            .map(|group| &**group)
+            .filter(move |group| wanted.is_empty() || wanted.contains(&group.id))
+    }
+
+    /// Whether the scene shows this optional mark.
+    pub fn marks(&self, mark: Mark) -> bool {
+        self.scene.marks.contains(&mark)
+    }
+
+    /// The offsets of a partition whose records were acknowledged and then lost.
+    pub fn lost(&self, topic: &str, partition: i32) -> impl Iterator<Item = Range<i64>> {
+        let entries = self.picture.ledger.entries.iter().filter(|entry| entry.kind == LedgerEntryKind::Lost);
+        let here = entries.filter(move |entry| entry.topic == topic && entry.partition == partition);
+        here.map(|entry| entry.first_offset..entry.first_offset + i64::try_from(entry.records).unwrap_or(0))
+    }
+
+    /// The number of lost records to show for a partition. A lesson's scene reveals losses in its own way.
+    pub fn lost_count(&self, topic: &str, partition: i32) -> u64 {
+        let mut rows = self.picture.ledger.partitions.iter().filter(|_| self.is_overview);
+        rows.find(|row| row.topic == topic && row.partition == partition).map_or(0, |row| row.lost)
+    }
+
+    /// Whether the open step mentions the record at an offset of a partition, such as `orders-0`.
+    pub fn mentions(&self, partition: &str, offset: i64) -> bool {
+        self.mentioned.iter().any(|place| place.as_str() == format!("record:{partition}@{offset}"))
+    }
+
+    /// Whether an element is hidden until a question is answered.
+    pub fn hides(&self, place: &str) -> bool {
+        self.hidden.iter().any(|hidden| hidden.as_str() == place)
+    }
+}
+
+/// The topics of the partitions that a producer holds records for.
+fn written(client: &ClientCard) -> impl Iterator<Item = &str> {
+    let rows = client.producer.iter().flat_map(|producer| &producer.partitions);
+    rows.filter_map(|row| row.partition.rsplit_once('-').map(|(topic, _)| topic))
+}

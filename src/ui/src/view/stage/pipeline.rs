@@ -1,0 +1,171 @@
+//! Pipeline scenes: from a topic through an application to another topic or an external service.
+//!
+//! Each effect is labelled with its record's text and offset, and is either drawn or counted, so duplicates and
+//! omissions are easy to see.
+
+use super::{
+    SceneContext,
+    kit::{Look, cell, flag, inspect, name, partition_name, program_places},
+    lanes::{board, lane},
+    program::{reader, refusal, writers},
+};
+use crate::{
+    messages::msg,
+    model::{marks::is_reader, stage::short},
+    state::Inspected,
+    text::stage as words,
+};
+use ottla_prose::{Mark, Scene};
+use ottla_view::{ClientCard, OrderLedgerCard, PartitionRow, RecordCell, TopicRow};
+use yew::prelude::*;
+
+/// An application that consumes a topic and writes elsewhere, as `flow` describes.
+fn between(s: &SceneContext<'_>, client: &ClientCard, flow: String) -> Html {
+    let state =
+        client.producer.as_ref().and_then(|producer| producer.transaction.as_ref()).map(|(_, state)| state.as_str());
+    let is_open = state == Some("IN_TRANSACTION");
+    let place = format!("{} {}", program_places("reader", client), program_places("writer", client));
+    html! {
+        <button type="button" key={client.pid} class={classes!("program", "is-reader", "is-between", is_open.then_some("is-open"))} data-pid={client.pid.to_string()}
+            data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
+            <strong>{ flag(s, client) }{ name(client) }<span>{ " " }{ flow }</span></strong>
+            if let Some(state) = state { <span class={is_open.then_some("waits")}>{ words::transaction(state) }</span> }
+            { refusal(s, client) }
+        </button>
+    }
+}
+
+fn lanes_of(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
+    board(s, topic, "show-lanes", topic.partitions.iter().map(|row| lane(s, &topic.name, row, false)).collect())
+}
+
+/// The scene with two topics and the application between them.
+pub fn transactions(s: &SceneContext<'_>) -> Html {
+    let topics = s.topics();
+    let (Some(from), Some(to)) = (topics.first(), topics.get(1)) else { return super::lanes::draw(s) };
+    let reads = s.readers(&from.name);
+    let writes = s.writers(&to.name);
+    let program = reads.iter().find(|client| writes.iter().any(|other| other.pid == client.pid)).copied();
+    let others =
+        s.readers(&to.name).into_iter().filter(|client| Some(client.pid) != program.map(|program| program.pid));
+    html! {
+        <div class="parts is-wide"><div class="part chain">
+            { writers(s, &from.name, |client| !is_reader(client)) }
+            { lanes_of(s, from) }
+            <div class="side">
+                if let Some(client) = program {
+                    { between(s, client, msg!(diagram_processor, from = from.name, to = to.name)) }
+                } else {
+                    <p class="nobody">{ msg!(diagram_no_processor, from = from.name, to = to.name) }</p>
+                }
+            </div>
+            { lanes_of(s, to) }
+            <div class="side readers">{ for others.map(|client| reader(s, client, Some(&to.name))) }</div>
+            { for topics.iter().skip(2).map(|topic| lanes_of(s, topic)) }
+        </div></div>
+    }
+}
+
+/// The number of times a record was booked; `None` if it was skipped.
+fn bookings(book: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option<usize> {
+    let offsets = || {
+        book.entries.iter().filter_map(|entry| entry.record.strip_prefix(lane)?.strip_prefix('@')?.parse::<i64>().ok())
+    };
+    let times = offsets().filter(|offset| *offset == record.offset).count();
+    // A duplicate order may already be booked under the record that first carried it.
+    let is_known = || {
+        record.value.as_deref().is_some_and(|value| {
+            book.entries.iter().any(|entry| {
+                value.split([' ', ',']).any(|word| word.strip_prefix("order=") == Some(entry.order.as_str()))
+            })
+        })
+    };
+    (times > 0 || offsets().all(|offset| offset < record.offset) || is_known()).then_some(times)
+}
+
+/// The bookings for each record of a partition, wrapped over as many rows as needed.
+fn booked(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
+    let (Some(strip), Some(book)) = (s.leader(topic, row), &*s.picture.book) else { return Html::default() };
+    let lane = format!("{topic}-{}", row.partition);
+    let earlier = strip.earlier_records;
+    let one = |record: &RecordCell| {
+        let times = bookings(book, &lane, record);
+        let Some(times) = times.filter(|times| *times > 0) else {
+            let is_passed = times.is_none();
+            return html! { <li class="column"><span class="nothing" data-place={is_passed.then_some("mark:missing")}>{ if is_passed { msg!(diagram_skipped) } else { "" } }</span><small>{ record.offset }</small></li> };
+        };
+        let look = Look {
+            class: classes!((times > 1).then_some("is-repeated")),
+            by: None,
+            word: msg!(diagram_processed, times),
+            places: if times > 1 { "mark:twice".into() } else { String::new() },
+        };
+        html! { <li class="column">{ cell(s, &lane, record, look) }<small>{ record.offset }</small></li> }
+    };
+    html! {
+        <section key={lane.clone()} class="lane"><p class="lane-name"><strong>{ partition_name(row.partition) }</strong></p>
+            <ol class="log is-whole">
+                if earlier > 0 {
+                    <li class="earlier"><span>{ msg!(diagram_earlier, count = short(earlier)) }</span></li>
+                }
+                { for strip.cells.iter().map(one) }
+            </ol>
+        </section>
+    }
+}
+
+/// The maximum number of documents shown per index.
+const MAX_DOCUMENTS: usize = 6;
+
+/// The scene with topics, their consumers, and the consumers' effects outside Kafka.
+pub fn outside(s: &SceneContext<'_>) -> Html {
+    let mut scene: Scene = s.scene.clone();
+    scene.marks.push(Mark::Bookmarks);
+    let s = &SceneContext { scene: &scene, ..*s };
+    let service = |count: String, body: Html, title: &'static str| {
+        html! {
+            <section class="topic is-outside" data-place="topic:outside" aria-label={title}>
+                <h3>{ title }<small>{ msg!(diagram_external) }</small><small>{ count }</small></h3>{ body }
+            </section>
+        }
+    };
+    let flow = |from: &str| match s.picture.search.is_some() {
+        true => msg!(diagram_processor_search, from),
+        false => msg!(diagram_processor_ledger, from),
+    };
+    let part = |topic: &TopicRow| {
+        let programs = s.readers(&topic.name);
+        let book = s.picture.book.as_ref().map(|book| {
+            let rows = topic.partitions.iter().map(|row| booked(s, &topic.name, row)).collect();
+            let never = |row: &PartitionRow| {
+                let lane = format!("{}-{}", topic.name, row.partition);
+                let cells = s.leader(&topic.name, row).map_or(&[][..], |strip| &strip.cells);
+                cells.iter().filter(|record| bookings(book, &lane, record).is_none()).count()
+            };
+            let never = topic.partitions.iter().map(never).sum();
+            service(words::ledger_totals(&short(book.entry_count), book.repeated, never), rows, msg!(diagram_ledger))
+        });
+        html! {
+            <div class="part chain" key={topic.name.clone()}>
+                { writers(s, &topic.name, |client| !is_reader(client)) }
+                { lanes_of(s, topic) }
+                <div class="side">{ for programs.into_iter().map(|client| between(s, client, flow(&topic.name))) }</div>
+                { for book }
+            </div>
+        }
+    };
+    let found = s.picture.search.as_ref().map(|search| {
+        let index = |index: &ottla_view::IndexRow| html! {
+            <div class="documents" key={index.name.clone()}><h4>{ &index.name }{ " " }<small>{ words::documents(index.documents, index.repeated) }</small></h4>
+                <ul>{ for index.newest.iter().take(MAX_DOCUMENTS).map(|document| html! {
+                    <li class={(document.times > 1).then_some("is-repeated")} data-place={(document.times > 1).then_some("mark:twice")}>{ &document.text }
+                        if document.times > 1 { <em>{ format!("{}\u{d7}", document.times) }</em> }
+                    </li>
+                }) }</ul>
+                if index.newest.len() > MAX_DOCUMENTS { <small>{ msg!(diagram_earlier, count = index.newest.len() - MAX_DOCUMENTS) }</small> }
+            </div>
+        };
+        service(String::new(), search.indices.iter().map(index).collect(), msg!(diagram_search))
+    });
+    html! { <div class="parts is-wide">{ for s.topics().into_iter().map(part) }{ for found }</div> }
+}

@@ -1,0 +1,115 @@
+//! The scenes that show which brokers hold each partition, and a log's segment files. An empty cell means no replica,
+//! not a fault.
+
+use super::{
+    SceneContext,
+    kit::{inspect, partition_name, token},
+    lanes::{lane, part},
+};
+use crate::{
+    messages::msg,
+    model::stage::short,
+    state::Inspected,
+    text::{self, stage as words},
+};
+use ottla_view::{NodeState, PartitionRow, TopicRow};
+use yew::prelude::*;
+
+fn home(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html {
+    if !row.replicas.contains(&id) {
+        return html! { <td><span class="home is-none"></span></td> };
+    }
+    let end = s.leader(topic, row).map_or(0, |strip| strip.log_end_offset);
+    let have = s.copy(id, topic, row.partition).map_or(0, |strip| strip.log_end_offset);
+    let (leads, counts) = (row.leader == Some(id), row.isr.contains(&id));
+    // A failed broker is already flagged in its column header.
+    let is_down = s.state(id) != NodeState::Running;
+    let (class, word, mark) = match (leads, counts || is_down) {
+        (true, _) => ("is-leader", msg!(diagram_leader).to_owned(), ""),
+        (_, true) => (if counts { "" } else { "is-away" }, msg!(diagram_follower).to_owned(), ""),
+        _ => ("is-behind", msg!(diagram_catching_up, percent = 100 * have / end.max(1)), "mark:behind"),
+    };
+    let place = format!("copy:{topic}-{}/{id} {mark}", row.partition);
+    html! { <td><span class={classes!("home", class)} data-place={place}>{ word }</span></td> }
+}
+
+/// The placement scene: one column per broker and one row per partition.
+pub fn homes(s: &SceneContext<'_>) -> Html {
+    let topics = s.topics();
+    let head = |id: i32| {
+        let state = s.state(id);
+        let name =
+            if state == NodeState::Running { msg!(diagram_broker, id) } else { text::node_state(state).to_owned() };
+        let place = if state == NodeState::Running { format!("broker:{id}") } else { format!("broker:{id} mark:down") };
+        html! {
+            <th scope="col"><button type="button" class="home-head" data-place={place} onclick={inspect(s, Inspected::Node(id))}>
+                { token(s, id, "") }<span class="aside">{ name }</span>
+            </button></th>
+        }
+    };
+    let row = |topic: &TopicRow, row: &PartitionRow| {
+        let lane = format!("{}-{}", topic.name, row.partition);
+        html! {
+            <tr key={lane.clone()} data-place={format!("lane:{lane}")}>
+                <th scope="row"><button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(lane.clone()))}>
+                    <strong data-place={(row.partition == 0).then(|| format!("topic:{}", topic.name))}>{ if row.partition == 0 { topic.name.as_str() } else { "" } }</strong>
+                    <span>{ partition_name(row.partition) }
+                        if row.leader.is_none() { <b class="bad" data-place="mark:missing">{ " " }{ msg!(diagram_no_leader) }</b> }
+                    </span>
+                </button></th>
+                { for s.picture.brokers.iter().map(|broker| home(s, &topic.name, row, broker.id)) }
+            </tr>
+        }
+    };
+    html! {
+        <div class="parts is-wide">
+            <section class="topic show-homes">
+                <table class="homes">
+                    <thead><tr><td></td>{ for s.picture.brokers.iter().map(|broker| head(broker.id)) }</tr></thead>
+                    <tbody>{ for topics.iter().flat_map(|topic| topic.partitions.iter().map(|one| row(topic, one))) }</tbody>
+                </table>
+                if topics.is_empty() { <p class="muted">{ msg!(diagram_no_topics) }</p> }
+            </section>
+        </div>
+    }
+}
+
+fn files_of(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
+    let Some(strip) = s.leader(topic, row) else { return Html::default() };
+    // All segments in the diagram share one scale.
+    let rows = s.topics().into_iter().flat_map(|topic| topic.partitions.iter().map(move |row| (&topic.name, row)));
+    let strips = rows.filter_map(|(topic, row)| s.leader(topic, row));
+    let max = strips.flat_map(|strip| &strip.segments).map(|segment| segment.size_bytes).max().unwrap_or(0).max(1);
+    let count = strip.segments.len() as u64 + strip.older_segments;
+    let last = strip.segments.len().saturating_sub(1);
+    html! {
+        <section class="lane">
+            <p class="lane-name"><strong>{ msg!(diagram_segments, count) }</strong></p>
+            <ol class="files">
+                if strip.log_start_offset > 0 {
+                    <li class="file is-gone"><span>{ msg!(diagram_offset_range, first = 0, last = strip.log_start_offset - 1) }</span><strong>{ msg!(diagram_segment_deleted) }</strong></li>
+                }
+                { for strip.segments.iter().enumerate().map(|(at, segment)| html! {
+                    <li key={segment.base_offset.to_string()} class={classes!("file", (at == last).then_some("is-growing"))} data-place={(at == last).then_some("mark:file")}>
+                        <span>{ msg!(diagram_segment_base, offset = segment.base_offset) }</span><strong>{ words::bytes(&short(segment.size_bytes)) }</strong>
+                        <span class="full"><span ~style={format!("inline-size: {}%", 100 * segment.size_bytes / max)}></span></span>
+                        <small>{ if at == last { msg!(diagram_segment_active) } else { msg!(diagram_segment_closed) } }</small>
+                    </li>
+                }) }
+            </ol>
+        </section>
+    }
+}
+
+/// The segments scene: each lane with its leader's segment files below it.
+pub fn files(s: &SceneContext<'_>) -> Html {
+    // Put single-partition topics side by side for comparison.
+    let topics = s.topics();
+    let beside = topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() == 1);
+    let part_of = if beside { s.beside(topics.len()) } else { *s };
+    let body = |topic: &TopicRow| -> Html {
+        let one = |row: &PartitionRow| html! { <>{ lane(&part_of, &topic.name, row, false) }{ files_of(s, &topic.name, row) }</> };
+        topic.partitions.iter().map(one).collect()
+    };
+    html! { <div class={classes!("parts", "is-wide", beside.then_some("side-by-side"))}>{ for topics.into_iter().map(|topic| part(s, topic, "show-lanes", body(topic))) }</div> }
+}

@@ -1,0 +1,235 @@
+//! A partition with one row per replica. An offset has the same column in every row, so a missing or diverged record is visible
+//! at once. The in-sync replicas share a box, and a line marks the high watermark.
+
+use super::{
+    SceneContext,
+    kit::{Look, cell, inspect, token},
+    lanes::{part, standing},
+};
+use crate::{
+    messages::msg,
+    model::{
+        decimal::whole,
+        order::distinct,
+        stage::{self, ReplicaStatus, boundary, label, visible, width},
+    },
+    state::Inspected,
+    text::{self, stage as words},
+};
+use ottla_prose::Mark;
+use ottla_view::{NodeState, PartitionRow, RecordCell, ReplicaStrip, TopicRow};
+use yew::prelude::*;
+
+/// The width of a row's label, the log end marker and the paddings, in CSS pixels.
+const BESIDE: f64 = 242.0;
+const BESIDE_NARROW: f64 = 170.0;
+/// The width of a character in a record, in CSS pixels.
+const LETTER: f64 = 7.9;
+const LARGE_LETTER: f64 = 9.7;
+/// The gap between columns, as in `replicas.css`.
+const GAP: f64 = 4.0;
+/// The space that the log end offset's label needs beyond its marker, in CSS pixels.
+const END_LABEL: f64 = 100.0;
+
+/// One partition and its replicas.
+struct Replicas<'a> {
+    s: &'a SceneContext<'a>,
+    topic: &'a str,
+    row: &'a PartitionRow,
+    name: String,
+    leader: Option<&'a ReplicaStrip>,
+    ids: Vec<i32>,
+}
+
+impl<'a> Replicas<'a> {
+    fn new(s: &'a SceneContext<'a>, topic: &'a str, row: &'a PartitionRow) -> Self {
+        let (name, ids) = (format!("{topic}-{}", row.partition), distinct(row.replicas.iter().copied()));
+        Self { s, topic, row, name, leader: s.leader(topic, row), ids }
+    }
+
+    fn log(&self, id: i32) -> Option<&'a ReplicaStrip> {
+        self.s.copy(id, self.topic, self.row.partition)
+    }
+
+    /// The records of all replicas.
+    fn records(&self) -> impl Iterator<Item = (&'a ReplicaStrip, &'a RecordCell)> {
+        self.ids.iter().filter_map(|id| self.log(*id)).flat_map(|log| log.cells.iter().map(move |record| (log, record)))
+    }
+
+    /// How a record is drawn on a broker.
+    fn look(&self, id: i32, log: &ReplicaStrip, record: &RecordCell) -> Look {
+        let offset = record.offset;
+        if log.diverges_at.is_some_and(|at| offset >= at) {
+            // After a retry the leader has the same record again, at this offset or another.
+            let is_retried = self.leader.is_some_and(|leader| {
+                leader.cells.iter().any(|cell| cell.value == record.value && cell.key == record.key)
+            });
+            let is_lost = !is_retried && self.s.lost(self.topic, self.row.partition).any(|lost| lost.contains(&offset));
+            let (word, places) = match (is_lost, is_retried) {
+                (true, _) => (msg!(diagram_record_lost), "mark:lost mark:only-here"),
+                (_, true) => (msg!(diagram_record_diverged), "mark:old-copy"),
+                _ => (msg!(diagram_record_diverged), "mark:only-here"),
+            };
+            let class = classes!("is-wrong", is_lost.then_some("is-lost"));
+            return Look { class, by: None, word: word.to_owned(), places: places.to_owned() };
+        }
+        let replaced = log.thrown_away.iter().find(|other| other.offset == offset && other.value != record.value);
+        let replaced = replaced.and_then(|other| other.value.as_deref());
+        let word = replaced.map(|value| msg!(diagram_record_replaced, value = label(value))).unwrap_or_default();
+        let is_pending = self.leader.is_some_and(|leader| offset >= leader.high_watermark);
+        let is_acknowledged = self.row.leader == Some(id) && self.s.marks(Mark::Confirmed) && record.confirmed;
+        let class = classes!(is_pending.then_some("is-early"), is_acknowledged.then_some("is-told"));
+        let places = [is_pending.then_some("mark:early"), is_acknowledged.then_some("mark:confirmed")];
+        Look { class, by: None, word, places: places.into_iter().flatten().collect::<Vec<_>>().join(" ") }
+    }
+
+    /// The offsets that fit into `room`, with the widths of their columns.
+    fn columns(&self, room: f64, letter: f64) -> Vec<(i64, f64)> {
+        let min = if self.s.marks(Mark::Epochs) { 76.0 } else { 42.0 };
+        let column = |offset: i64| {
+            let here = self.records().filter(|(_, record)| record.offset == offset);
+            let widths = here.map(|(log, record)| width(record, &self.look(-1, log, record).word, letter, false));
+            (offset, widths.fold(min, f64::max).ceil())
+        };
+        let offsets = distinct(self.records().map(|(_, record)| record.offset));
+        let mut columns: Vec<_> = offsets.into_iter().map(column).collect();
+        let wanted: Vec<_> = columns.iter().map(|(at, width)| (*width, self.s.mentions(&self.name, *at))).collect();
+        let mut shown = visible(&wanted, room).into_iter();
+        columns.retain(|_| shown.next() == Some(true));
+        columns
+    }
+
+    /// A row's label: the replica's role, then its fault and lag. A failed replica stays in the ISR until the cluster notices.
+    fn head(&self, id: i32) -> Html {
+        let (s, state) = (self.s, self.s.state(id));
+        let end = |log: Option<&ReplicaStrip>| log.map_or(0, |log| log.log_end_offset);
+        let lag = (end(self.leader) - end(self.log(id))).max(0);
+        let is_cut = self.row.leader.is_some_and(|leader| leader != id && s.is_cut(id, leader));
+        let fault = match state {
+            NodeState::Running => is_cut.then_some(msg!(diagram_link_cut)),
+            state => Some(text::node_state(state)),
+        };
+        let standing = stage::standing(self.row, id, state, lag);
+        let status = match (standing, fault) {
+            (ReplicaStatus::ComesBack, None) => msg!(diagram_caught_up).to_owned(),
+            _ => words::replica_status(fault, lag),
+        };
+        let (class, mark, node_class) = match standing {
+            ReplicaStatus::Leads => ("is-lead", "", "is-leader"),
+            ReplicaStatus::InSync => ("", "", ""),
+            ReplicaStatus::ComesBack => ("", "mark:behind", "is-back"),
+            ReplicaStatus::OutOfSync => ("is-out", "mark:behind", "is-behind"),
+            ReplicaStatus::Down => ("is-out", "mark:behind mark:down", "is-behind"),
+        };
+        let role = match self.row.leader {
+            Some(leader) if leader == id => msg!(diagram_leader),
+            Some(_) => msg!(diagram_follower),
+            None => msg!(diagram_replica),
+        };
+        let place = format!("copy:{}/{id} broker:{id} {mark}", self.name);
+        html! {
+            <button type="button" class={classes!("copy-name", class)} data-place={place} onclick={inspect(s, Inspected::Node(id))}>
+                { token(s, id, node_class) }
+                <span>{ role }if !status.is_empty() { <em>{ status }</em> }</span>
+            </button>
+        }
+    }
+
+    /// The row of one replica.
+    fn replica(&self, id: i32, offsets: &[i64]) -> Html {
+        let end = self.leader.map(|leader| leader.log_end_offset);
+        let at = |offset: &i64| {
+            let log = self.log(id);
+            match log.zip(log.and_then(|log| log.cells.iter().find(|cell| cell.offset == *offset))) {
+                Some((log, record)) => cell(self.s, &self.name, record, self.look(id, log, record)),
+                None if self.row.leader == Some(id) && end == Some(*offset) => html! {
+                    <span class="slot" data-place={format!("end:{}", self.name)} title={msg!(diagram_log_end_offset, offset)}></span>
+                },
+                None => html! { <span class={end.is_none_or(|end| *offset < end).then_some("hole")}></span> },
+            }
+        };
+        html! { <div key={id} class="replica" data-copy={id.to_string()}>{ self.head(id) }{ for offsets.iter().map(at) }</div> }
+    }
+
+    /// The row of offsets, with the positions and committed offsets of consumers.
+    fn axis(&self, offsets: &[i64]) -> Html {
+        let at = |offset: &i64| {
+            let record = self.leader.and_then(|leader| leader.cells.iter().find(|cell| cell.offset == *offset));
+            let label = match record.filter(|_| self.s.marks(Mark::Epochs)) {
+                Some(record) => msg!(diagram_offset_and_epoch, offset, epoch = record.leader_epoch),
+                None => offset.to_string(),
+            };
+            let flags = standing(self.s, self.topic, self.row.partition, |at| at == *offset);
+            html! { <span class="place"><small>{ label }</small>{ flags }</span> }
+        };
+        html! { <div class="replica is-axis"><small>{ msg!(diagram_offset) }</small>{ for offsets.iter().map(at) }</div> }
+    }
+
+    /// The line at the high watermark, or at the last stable offset while a transaction is open. `x` locates an offset.
+    fn boundary(&self, x: &dyn Fn(i64) -> f64) -> Html {
+        let Some(leader) = self.leader.filter(|_| !self.s.hides("mark:boundary")) else { return Html::default() };
+        let behind = boundary(leader);
+        let (offset, is_last_stable) = behind.unwrap_or((leader.high_watermark, false));
+        let is_flipped = self.s.is_narrow && x(offset) == 0.0;
+        html! {
+            <span class={classes!("boundary", is_last_stable.then_some("is-stable"), is_flipped.then_some("is-flipped"))}
+                ~style={format!("--at: {}px", whole(x(offset)))}>
+                <span data-place={behind.map(|_| "mark:boundary")}>{ words::boundary(offset, is_last_stable) }</span>
+            </span>
+        }
+    }
+}
+
+/// Whether a replica still has a record that was acknowledged and then lost.
+pub fn has_lost_record(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> bool {
+    s.lost(topic, row.partition).next().is_some() && {
+        let replicas = Replicas::new(s, topic, row);
+        replicas.records().any(|(log, record)| replicas.look(-1, log, record).class.contains("is-lost"))
+    }
+}
+
+/// A partition with one row per replica.
+pub fn replicas(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
+    let replicas = Replicas::new(s, &topic.name, row);
+    let is_large = is_large && !s.is_narrow;
+    let room = s.width - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
+    let columns = replicas.columns(room, if is_large { LARGE_LETTER } else { LETTER });
+    let x = |offset: i64| columns.iter().filter(|(at, _)| *at < offset).map(|(_, width)| width + GAP).sum::<f64>();
+    let end = replicas.leader.map(|leader| leader.log_end_offset);
+    let offsets = distinct(columns.iter().map(|(offset, _)| *offset).chain(end));
+    let track = |offset: &i64| match columns.iter().find(|(at, _)| at == offset) {
+        Some((_, width)) => format!(" {}px", whole(*width)),
+        None => " minmax(28px, 42px)".to_owned(),
+    };
+    let style = format!("--columns:{} 0", offsets.iter().map(track).collect::<String>());
+    let rows = |in_isr: bool| -> Html {
+        let ids = replicas.ids.iter().filter(|id| row.isr.contains(id) == in_isr);
+        ids.map(|id| replicas.replica(*id, &offsets)).collect()
+    };
+    html! {
+        <section key={replicas.name.clone()} class={classes!("replicas", is_large.then_some("is-roomy"))} ~style={style}
+            data-lane={replicas.name.clone()} data-place={format!("lane:{}", replicas.name)}>
+            if topic.partitions.len() > 1 { <h4>{ msg!(diagram_partition, number = row.partition) }</h4> }
+            if row.leader.is_none() { <p class="bad" data-place="mark:missing"><strong>{ msg!(diagram_no_leader) }</strong></p> }
+            { rows(false) }
+            <div class="isr"><span class="isr-label">{ words::isr(&row.isr) }</span>{ rows(true) }{ replicas.boundary(&x) }</div>
+            { replicas.axis(&offsets) }
+            if let Some(offset) = end.filter(|end| !s.is_narrow && x(*end) + END_LABEL < room) {
+                <span class="log-end" ~style={format!("--at: {}px", whole(x(offset)))}>{ msg!(diagram_log_end_offset, offset) }</span>
+            }
+        </section>
+    }
+}
+
+/// The replicas scene.
+pub fn draw(s: &SceneContext<'_>) -> Html {
+    let topics = s.topics();
+    let beside = topics.len() > 1;
+    let half = if beside { s.beside(topics.len()) } else { *s };
+    let body = |topic: &TopicRow| topic.partitions.iter().map(|row| replicas(&half, topic, row, !beside)).collect();
+    html! {
+        <div class={classes!("parts", if beside { "side-by-side" } else { "is-wide" })}>
+            { for topics.into_iter().map(|topic| part(s, topic, "show-copies", body(topic))) }
+        </div>
+    }
+}
