@@ -16,6 +16,9 @@ use ottla_view::envelope::{FromWorker, decode, encode};
 
 use crate::messages::msg;
 
+#[allow(deprecated)]
+pub use crate::compat::Death;
+
 /// How long the `error` event waits for the panic message, which arrives separately, in milliseconds.
 const WORDS_MS: u32 = 100;
 
@@ -24,24 +27,24 @@ type Waiting = Rc<RefCell<Option<Vec<String>>>>;
 
 /// Why a worker can no longer be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Death {
+pub enum WorkerFailure {
     /// It crashed with this message. `None` if there was no message, as when it runs out of memory.
     Failed(Option<String>),
     /// It loaded files from a different build than the page.
     OtherBuild,
 }
 
-type OnDeath = Box<dyn FnOnce(Death)>;
+type OnFailure = Box<dyn FnOnce(WorkerFailure)>;
 
 /// Reports a worker's crash at most once.
-struct Mourner {
-    on_death: RefCell<Option<OnDeath>>,
+struct CrashReporter {
+    on_death: RefCell<Option<OnFailure>>,
     /// The first panic message. Later panics are usually consequences of the first.
     words: RefCell<Option<String>>,
 }
 
-impl Mourner {
-    fn tell(&self, death: Death) {
+impl CrashReporter {
+    fn tell(&self, death: WorkerFailure) {
         let on_death = self.on_death.borrow_mut().take();
         if let Some(on_death) = on_death {
             on_death(death);
@@ -53,7 +56,7 @@ impl Mourner {
 pub struct Client<In> {
     worker: Worker,
     waiting: Waiting,
-    mourner: Rc<Mourner>,
+    crash_reporter: Rc<CrashReporter>,
     messages: PhantomData<fn(In)>,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
     _on_error: Closure<dyn FnMut(ErrorEvent)>,
@@ -69,32 +72,42 @@ impl<In: Serialize> Client<In> {
         url: &str,
         name: &str,
         on_message: impl Fn(Out) + 'static,
-        on_death: impl FnOnce(Death) + 'static,
+        on_death: impl FnOnce(WorkerFailure) + 'static,
     ) -> Result<Self, JsValue> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         options.set_name(name);
         let worker = Worker::new_with_options(url, &options)?;
         let waiting: Waiting = Rc::new(RefCell::new(Some(Vec::new())));
-        let mourner = Rc::new(Mourner { on_death: RefCell::new(Some(Box::new(on_death))), words: RefCell::default() });
-        let on_message = message_handler(worker.clone(), waiting.clone(), on_message, mourner.clone());
+        let crash_reporter =
+            Rc::new(CrashReporter { on_death: RefCell::new(Some(Box::new(on_death))), words: RefCell::default() });
+        let on_message = message_handler(worker.clone(), waiting.clone(), on_message, crash_reporter.clone());
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-        let on_error = error_handler(mourner.clone());
+        let on_error = error_handler(crash_reporter.clone());
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        Ok(Self { worker, waiting, mourner, messages: PhantomData, _on_message: on_message, _on_error: on_error })
+        Ok(Self {
+            worker,
+            waiting,
+            crash_reporter,
+            messages: PhantomData,
+            _on_message: on_message,
+            _on_error: on_error,
+        })
     }
 
     /// Posts the promise's value, which the worker needs to start, once it resolves. A rejection is reported as a
     /// crash.
     pub fn hand(&self, start: Promise) {
-        let (worker, mourner) = (self.worker.clone(), self.mourner.clone());
+        let (worker, crash_reporter) = (self.worker.clone(), self.crash_reporter.clone());
         spawn_local(async move {
             let handed = JsFuture::from(start).await.and_then(|start| worker.post_message(&start));
             let Err(error) = handed else { return };
             let name = js_sys::Reflect::get(&error, &"name".into()).ok().and_then(|name| name.as_string());
-            mourner.tell(match name.as_deref() {
-                Some("OtherBuild") => Death::OtherBuild,
-                _ => Death::Failed(Some(msg!(crash_load_error, error = js_sys::Object::from(error).to_string()))),
+            crash_reporter.tell(match name.as_deref() {
+                Some("OtherBuild") => WorkerFailure::OtherBuild,
+                _ => {
+                    WorkerFailure::Failed(Some(msg!(crash_load_error, error = js_sys::Object::from(error).to_string())))
+                }
             });
         });
     }
@@ -118,7 +131,7 @@ impl<In: Serialize> Client<In> {
 
 impl<In> Drop for Client<In> {
     fn drop(&mut self) {
-        self.mourner.on_death.borrow_mut().take();
+        self.crash_reporter.on_death.borrow_mut().take();
         self.worker.set_onmessage(None);
         self.worker.set_onerror(None);
         self.worker.terminate();
@@ -129,7 +142,7 @@ fn message_handler<Out: DeserializeOwned + 'static>(
     worker: Worker,
     waiting: Waiting,
     on_message: impl Fn(Out) + 'static,
-    mourner: Rc<Mourner>,
+    crash_reporter: Rc<CrashReporter>,
 ) -> Closure<dyn FnMut(MessageEvent)> {
     Closure::new(move |event: MessageEvent| {
         if let Some((name, blob)) = file_in(&event.data()) {
@@ -143,21 +156,21 @@ fn message_handler<Out: DeserializeOwned + 'static>(
             }
             Ok(FromWorker::Message(message)) => on_message(message),
             Ok(FromWorker::Panicked(words)) => {
-                mourner.words.borrow_mut().get_or_insert(words);
+                crash_reporter.words.borrow_mut().get_or_insert(words);
             }
-            Ok(FromWorker::OtherBuild) => mourner.tell(Death::OtherBuild),
-            Err(error) => mourner.tell(Death::Failed(Some(msg!(crash_invalid_message, error)))),
+            Ok(FromWorker::OtherBuild) => crash_reporter.tell(WorkerFailure::OtherBuild),
+            Err(error) => crash_reporter.tell(WorkerFailure::Failed(Some(msg!(crash_invalid_message, error)))),
         }
     })
 }
 
-fn error_handler(mourner: Rc<Mourner>) -> Closure<dyn FnMut(ErrorEvent)> {
+fn error_handler(crash_reporter: Rc<CrashReporter>) -> Closure<dyn FnMut(ErrorEvent)> {
     Closure::new(move |event: ErrorEvent| {
         event.prevent_default(); // avoid reporting the error twice
-        let (mourner, said) = (mourner.clone(), words_of(&event));
+        let (crash_reporter, said) = (crash_reporter.clone(), words_of(&event));
         Timeout::new(WORDS_MS, move || {
-            let words = mourner.words.borrow_mut().take();
-            mourner.tell(Death::Failed(words.or(said)));
+            let words = crash_reporter.words.borrow_mut().take();
+            crash_reporter.tell(WorkerFailure::Failed(words.or(said)));
         })
         .forget();
     })

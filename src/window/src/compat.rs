@@ -11,3 +11,15 @@ impl LastRun {
         self.record(&message.into());
     }
 }
+
+#[cfg(target_arch = "wasm32")]
+/// The former name of [`WorkerFailure`](crate::client::WorkerFailure).
+#[deprecated(note = "renamed to `WorkerFailure`")]
+pub type Death = crate::client::WorkerFailure;
+
+#[cfg(target_arch = "wasm32")]
+/// The former name of [`visibility`](crate::visibility).
+#[deprecated(note = "renamed to `visibility`")]
+pub mod sight {
+    pub use crate::visibility::*;
+}

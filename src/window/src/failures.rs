@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 /// The number of crashes at which restarting stops: within [`WITHIN_MS`], or in a row without opening a lab.
-const MOST: usize = 3;
+const MAX_FAILURES: usize = 3;
 /// The period over which crashes are counted, in milliseconds.
 const WITHIN_MS: f64 = 60_000.0;
 
@@ -27,7 +27,7 @@ impl Failures {
         self.unopened += 1;
         self.times_ms.push_back(now_ms);
         self.times_ms.retain(|time| now_ms - time <= WITHIN_MS);
-        self.times_ms.len() < MOST && self.unopened < MOST
+        self.times_ms.len() < MAX_FAILURES && self.unopened < MAX_FAILURES
     }
 }
 

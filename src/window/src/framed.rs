@@ -40,11 +40,11 @@ mod tests {
             hints: vec!["secret".into()],
             more_hints: 1,
         };
-        let told = goals(Some("acks"), &[goal("tip", true), goal("payment", false)]).to_string();
+        let message = goals(Some("acks"), &[goal("tip", true), goal("payment", false)]).to_string();
         let wanted = json!({ "ottla": "goals", "lesson": "acks", "done": 1, "goals": [
             { "id": "tip", "text": "The goal tip", "done": true },
             { "id": "payment", "text": "The goal payment", "done": false },
         ] });
-        assert_eq!(told, wanted.to_string());
+        assert_eq!(message, wanted.to_string());
     }
 }

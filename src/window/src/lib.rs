@@ -16,12 +16,16 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 #[cfg(target_arch = "wasm32")]
-mod newer;
-#[cfg(target_arch = "wasm32")]
 pub mod page;
 #[cfg(target_arch = "wasm32")]
 mod persistence;
 #[cfg(target_arch = "wasm32")]
-pub mod sight;
-#[cfg(target_arch = "wasm32")]
 pub mod tab_lock;
+#[cfg(target_arch = "wasm32")]
+mod update;
+#[cfg(target_arch = "wasm32")]
+pub mod visibility;
+
+#[cfg(target_arch = "wasm32")]
+#[allow(deprecated)]
+pub use crate::compat::sight;

@@ -20,14 +20,15 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use crate::{
-    client::{Client, Death},
+    client::{Client, WorkerFailure},
     console,
     failures::Failures,
     framed,
     last_run::LastRun,
     messages::msg,
-    newer, persistence, sight,
+    persistence,
     tab_lock::{self, Claim, TabLock},
+    update, visibility,
 };
 
 /// The name of the lock that all tabs of the site share.
@@ -85,9 +86,9 @@ pub fn start() {
     spawn_engine();
     let page = Page::start(root, asked);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
-    sight::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
+    visibility::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
     console::relay_queries(|query| send(&query.into()));
-    newer::watch(|| tell(WindowEvent::Newer));
+    update::watch(|| tell(WindowEvent::Newer));
 }
 
 /// Handles a request from the UI.
@@ -128,7 +129,7 @@ fn asked(request: WindowRequest) {
         WindowRequest::Restart => renew(),
         WindowRequest::Renew => {
             send(&ClockRequest::Hidden(true).into()); // makes the engine save everything
-            spawn_local(newer::switch());
+            spawn_local(update::switch());
         }
     }
 }
@@ -224,7 +225,7 @@ fn heard(message: Update) {
                 window.given_up.set(false);
             });
             mark("running");
-            if sight::is_hidden() {
+            if visibility::is_hidden() {
                 send(&ClockRequest::Hidden(true).into()); // a new lab does not know that the tab is hidden
             }
         }
@@ -234,11 +235,11 @@ fn heard(message: Update) {
 }
 
 /// Replaces a crashed worker. After repeated crashes, the replacement only lists, downloads and deletes labs.
-fn died(death: Death) {
+fn died(death: WorkerFailure) {
     mark("stopped");
     let words = match death {
-        Death::Failed(words) => words.unwrap_or_else(|| msg!(crash_no_message).to_owned()),
-        Death::OtherBuild => {
+        WorkerFailure::Failed(words) => words.unwrap_or_else(|| msg!(crash_no_message).to_owned()),
+        WorkerFailure::OtherBuild => {
             WINDOW.with(|window| window.outdated.set(true));
             msg!(crash_outdated).to_owned()
         }

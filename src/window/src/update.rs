@@ -15,12 +15,12 @@ const KEEP_MS: u32 = 1_000;
 
 /// Calls `tell` when an update is ready, for the lifetime of the document.
 pub fn watch(tell: impl Fn() + 'static) {
-    let told = Closure::<dyn Fn()>::new(tell);
+    let listener = Closure::<dyn Fn()>::new(tell);
     if let Some(window) = web_sys::window() {
         // Adding a listener cannot fail.
-        drop(window.add_event_listener_with_callback(NEWER, told.as_ref().unchecked_ref()));
+        drop(window.add_event_listener_with_callback(NEWER, listener.as_ref().unchecked_ref()));
     }
-    told.forget();
+    listener.forget();
 }
 
 /// Reloads the page with the newer build. The caller has already told the engine to save.

@@ -14,11 +14,11 @@ pub fn is_hidden() -> bool {
 /// for the lifetime of the document.
 pub fn watch(tell: impl Fn(bool) + 'static) {
     let Some(window) = web_sys::window() else { return };
-    let told = Rc::new(Cell::new(is_hidden()));
+    let was_hidden = Rc::new(Cell::new(is_hidden()));
     let changed = Closure::<dyn Fn(Event)>::new(move |event: Event| {
         // After `pagehide`, the page may be restored from the back/forward cache with its state intact.
         let hidden = event.type_() == "pagehide" || is_hidden();
-        if told.replace(hidden) != hidden {
+        if was_hidden.replace(hidden) != hidden {
             tell(hidden);
         }
     });
