@@ -5,8 +5,8 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 use ottla::{
     engine::Engine,
     store::{
-        Kept,
-        first::{self, FirstFile},
+        StoredLab,
+        format_1::{self, Format1File},
     },
 };
 use ottla_lab::{DiskFiles, Lab, protocol::LabInput};
@@ -23,12 +23,12 @@ fn stored(name: &str) -> PathBuf {
 }
 
 /// A lab of format 1, from a copy of the page's database.
-fn first_lab(lab: &str) -> Kept {
+fn first_lab(lab: &str) -> StoredLab {
     let page: Value = serde_json::from_str(&fs::read_to_string(stored("page-1.json")).unwrap()).unwrap();
     let rows = |store: &str| page["stores"][store].as_array().unwrap().clone();
     let of = |row: &Value| row[0][0] == lab;
     let name = |row: &Value, at: usize| row[0][at].as_str().unwrap().to_owned();
-    let files: Vec<FirstFile> = rows("files")
+    let files: Vec<Format1File> = rows("files")
         .iter()
         .filter(|row| of(row))
         .map(|file| {
@@ -36,7 +36,7 @@ fn first_lab(lab: &str) -> Kept {
             let extent = |row: Value| {
                 (row[0][3].as_u64().unwrap(), STANDARD.decode(row[1]["base64"].as_str().unwrap()).unwrap())
             };
-            FirstFile {
+            Format1File {
                 host: name(file, 1),
                 path: name(file, 2),
                 len: file[1].as_u64().unwrap(),
@@ -45,8 +45,8 @@ fn first_lab(lab: &str) -> Kept {
         })
         .collect();
     let values = rows("kv");
-    let meta = values.iter().find(|row| row[0] == first::meta_key(lab)).unwrap();
-    first::read(meta[1].as_str().unwrap(), &files).unwrap()
+    let meta = values.iter().find(|row| row[0] == format_1::meta_key(lab)).unwrap();
+    format_1::read(meta[1].as_str().unwrap(), &files).unwrap()
 }
 
 /// Types a line and gives what the terminal shows within so many seconds.

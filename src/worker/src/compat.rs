@@ -1,7 +1,7 @@
 //! Deprecated names, for code that was written against earlier releases.
 #![allow(deprecated)]
 
-use crate::engine::{Arrival, Engine};
+use crate::engine::{Engine, LinkTarget};
 use ottla_view::messages::{FromEngine, ToEngine, Update};
 
 impl Engine {
@@ -37,13 +37,55 @@ impl Engine {
 
     /// Like [`Engine::link_updates`], with ungrouped messages.
     #[deprecated(note = "use `Engine::link_updates`")]
-    pub fn arrive_by_link(&mut self, arrival: Arrival) -> Vec<FromEngine> {
+    pub fn arrive_by_link(&mut self, arrival: LinkTarget) -> Vec<FromEngine> {
         ungrouped(&self.link_updates(arrival))
     }
 }
 
 fn ungrouped(updates: &[Update]) -> Vec<FromEngine> {
     updates.iter().filter_map(FromEngine::from_grouped).collect()
+}
+
+/// The former name of [`Format1File`](crate::store::format_1::Format1File).
+#[deprecated(note = "renamed to `Format1File`")]
+pub type FirstFile = crate::store::format_1::Format1File;
+
+/// The former name of [`LabAssembler`](crate::store::LabAssembler).
+#[deprecated(note = "renamed to `LabAssembler`")]
+pub type Assembly = crate::store::LabAssembler;
+
+/// The former name of [`LabWriter`](crate::store::LabWriter).
+#[deprecated(note = "renamed to `LabWriter`")]
+pub type Keeper = crate::store::LabWriter;
+
+/// The former name of [`LinkTarget`](crate::engine::LinkTarget).
+#[deprecated(note = "renamed to `LinkTarget`")]
+pub type Arrival = crate::engine::LinkTarget;
+
+/// The former name of [`SavePoint`](crate::store::SavePoint).
+#[deprecated(note = "renamed to `SavePoint`")]
+pub type Moment = crate::store::SavePoint;
+
+/// The former name of [`StorageSlot`](crate::store::StorageSlot).
+#[deprecated(note = "renamed to `StorageSlot`")]
+pub type Place = crate::store::StorageSlot;
+
+/// The former name of [`StoredLab`](crate::store::StoredLab).
+#[deprecated(note = "renamed to `StoredLab`")]
+pub type Kept = crate::store::StoredLab;
+
+/// The former name of [`format_1`](crate::store::format_1).
+#[deprecated(note = "renamed to `format_1`")]
+pub mod first {
+    pub use crate::store::format_1::*;
+}
+
+impl crate::store::Summary {
+    /// The former name of [`Summary::parse`](crate::store::Summary::parse()).
+    #[deprecated(note = "renamed to `Summary::parse`")]
+    pub fn of(text: &str) -> crate::store::Summary {
+        Self::parse(text)
+    }
 }
 
 #[cfg(test)]

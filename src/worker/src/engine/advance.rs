@@ -8,7 +8,7 @@ use ottla_world::Time;
 
 /// The maximum startup delay to compensate for, in microseconds, and how many times faster than real time that
 /// allowance decays.
-const MOST_LATE_US: u64 = 600_000;
+const MAX_CATCH_UP_US: u64 = 600_000;
 const LATE_FADES: u64 = 4;
 /// The longest jump to the next interesting event, in milliseconds of virtual time.
 const JUMP_LIMIT_MS: u64 = 600_000;
@@ -32,13 +32,13 @@ impl Engine {
         if let Some(newest) = times.until() {
             // Auto-pause does not apply to history.
             clock::pass(&mut self.lab, playback, until.min(newest), |_, _| {});
-            return times.pass_twin(self.lab.now());
+            return times.advance_what_if(self.lab.now());
         }
-        let mut told = |lab: &Lab, input: &LabInput| times.does(lab, input);
+        let mut on_input = |lab: &Lab, input: &LabInput| times.does(lab, input);
         if self.clock.is_fast() {
-            clock::pass(&mut self.lab, playback, until, told);
+            clock::pass(&mut self.lab, playback, until, on_input);
         } else {
-            self.patience.pass(&mut self.lab, until, |lab, until| clock::pass(lab, playback, until, &mut told));
+            self.auto_pause.pass(&mut self.lab, until, |lab, until| clock::pass(lab, playback, until, &mut on_input));
         }
         self.pass_times();
     }
@@ -53,7 +53,7 @@ impl Engine {
     /// Reports the real time that the lab took to start. A line typed meanwhile gets its response as if there had been
     /// no delay.
     pub fn make_up_for(&mut self, waited_us: u64) {
-        self.late_us = waited_us.min(MOST_LATE_US);
+        self.late_us = waited_us.min(MAX_CATCH_UP_US);
     }
 
     pub(super) fn step(&mut self, interesting: bool) {
@@ -88,6 +88,6 @@ impl Engine {
 
     /// The reason that time is auto-paused while the clock is playing.
     pub(super) fn waits_for(&self) -> Option<PauseReason> {
-        self.patience.holds().filter(|_| self.clock.is_playing() && !self.clock.is_fast())
+        self.auto_pause.holds().filter(|_| self.clock.is_playing() && !self.clock.is_fast())
     }
 }

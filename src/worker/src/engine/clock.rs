@@ -77,8 +77,8 @@ impl Clock {
 }
 
 /// Runs the lab up to `until`, or until the tick's event budget is used. Recorded inputs are applied at their times,
-/// and `told` is called before each.
-pub(super) fn pass(lab: &mut Lab, playback: &mut Playback, until: Time, mut told: impl FnMut(&Lab, &LabInput)) {
+/// and `on_input` is called before each.
+pub(super) fn pass(lab: &mut Lab, playback: &mut Playback, until: Time, mut on_input: impl FnMut(&Lab, &LabInput)) {
     for _ in 0..BUDGET {
         let limit = playback.next_at().map_or(until, |at| at.min(until));
         if !lab.step(limit) {
@@ -86,8 +86,8 @@ pub(super) fn pass(lab: &mut Lab, playback: &mut Playback, until: Time, mut told
             if lab.now() >= until {
                 break;
             }
-            playback.apply_due(lab, &mut told);
+            playback.apply_due(lab, &mut on_input);
         }
     }
-    playback.apply_due(lab, &mut told);
+    playback.apply_due(lab, &mut on_input);
 }

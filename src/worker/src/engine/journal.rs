@@ -9,8 +9,8 @@ impl Engine {
     /// delay the first view.
     pub fn journal_update(&mut self) -> Update {
         let header = serde_json::to_string(&self.lab.journal().header).expect("a header has string keys only");
-        self.told = Some(0);
-        SessionUpdate::Run([vec![header], self.untold()].concat()).into()
+        self.reported = Some(0);
+        SessionUpdate::Run([vec![header], self.unsent_journal_lines()].concat()).into()
     }
 
     /// The journal update to send before handling `message`. It includes the pending input, so that the window has the
@@ -18,21 +18,21 @@ impl Engine {
     pub fn before_request(&mut self, message: &Request) -> Vec<Update> {
         let Request::Input(InputRequest::Apply(input)) = message else { return Vec::new() };
         let mut all = self.begin_run();
-        let mut lines = self.untold();
+        let mut lines = self.unsent_journal_lines();
         let entry = JournalEntry { at: self.lab.now(), input };
         lines.push(serde_json::to_string(&entry).expect("inputs have string keys only"));
-        if let Some(told) = &mut self.told {
-            *told += 1;
+        if let Some(reported) = &mut self.reported {
+            *reported += 1;
             all.push(SessionUpdate::Run(lines).into());
         }
         all
     }
 
     /// Takes the journal lines that have not been sent to the window yet.
-    pub(super) fn untold(&mut self) -> Vec<String> {
-        let Some(told) = &mut self.told else { return Vec::new() };
-        let lines = self.lab.journal_lines(*told);
-        *told += lines.len();
+    pub(super) fn unsent_journal_lines(&mut self) -> Vec<String> {
+        let Some(reported) = &mut self.reported else { return Vec::new() };
+        let lines = self.lab.journal_lines(*reported);
+        *reported += lines.len();
         lines
     }
 }

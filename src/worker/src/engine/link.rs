@@ -1,13 +1,13 @@
 //! Creates links to runs and opens them. A link opens in a separate lab, paused at the time that it points to.
 
-use super::{Engine, playback::Playback, times::Player};
+use super::{Engine, history::Player, playback::Playback};
 use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput};
 use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, Update};
 use ottla_world::Time;
 
 /// The contents of a link other than its main run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Arrival {
+pub struct LinkTarget {
     /// The virtual time to show, in microseconds.
     at_us: u64,
     says: String,
@@ -21,9 +21,9 @@ impl Engine {
     ///
     /// # Errors
     /// Fails if the text is not a link that this version can open.
-    pub fn open_link(text: &str) -> Result<(Engine, Arrival), String> {
+    pub fn open_link(text: &str) -> Result<(Engine, LinkTarget), String> {
         let (link, compared) = Link::parse_comparison(text).map_err(|error| error.to_string())?;
-        let arrival = Arrival { at_us: link.at_us, says: link.says, lesson: link.lesson, compared };
+        let arrival = LinkTarget { at_us: link.at_us, says: link.says, lesson: link.lesson, compared };
         let end = link.journal.entries.last().map_or(Time::ZERO, |last| last.at);
         let (mut engine, player) = play(link.journal, end)?;
         engine.was_played(player);
@@ -31,8 +31,8 @@ impl Engine {
     }
 
     /// Rewinds to the link's time and returns the messages that follow the greeting.
-    pub fn link_updates(&mut self, arrival: Arrival) -> Vec<Update> {
-        let Arrival { at_us, says, lesson, compared } = arrival;
+    pub fn link_updates(&mut self, arrival: LinkTarget) -> Vec<Update> {
+        let LinkTarget { at_us, says, lesson, compared } = arrival;
         lesson.iter().for_each(|id| self.attach_lesson(id));
         let mut all = vec![HistoryUpdate::Linked { says, lesson }.into()];
         all.extend(self.screen.messages());
@@ -63,7 +63,7 @@ impl Engine {
 /// Fails if the lab's configuration is invalid.
 fn play(journal: LabJournal, end: Time) -> Result<(Engine, Player), String> {
     let entries = journal.entries.clone();
-    let (lab, playback, terminals) = Playback::of(journal)?;
+    let (lab, playback, terminals) = Playback::from_journal(journal)?;
     // The inputs before the first terminal opens are the lab's setup.
     let before = entries.iter().position(|entry| entry.input == LabInput::OpenTerminal).unwrap_or(0);
     let come = entries.get(before).map_or(Time::ZERO, |entry| entry.at);

@@ -4,32 +4,33 @@
 //! the lab's journal. It is tested natively.
 
 mod advance;
-mod again;
 mod clock;
 mod files;
+mod history;
 mod journal;
 mod link;
 mod open;
 mod playback;
 pub mod reference;
 mod requests;
+mod restore;
 mod resume;
 mod run;
 mod saving;
 mod screen;
 mod snapshot;
 mod steps;
-mod times;
 mod updates;
 
 pub use clock::Clock;
-pub use link::Arrival;
+pub use history::left_key;
+pub use link::LinkTarget;
 pub use resume::Replay;
 pub use run::{RunValues, run_key};
 pub use screen::screen_key;
-pub use times::left_key;
 
-use crate::store::{Keeper, StoreOp};
+use crate::store::{LabWriter, StoreOp};
+use history::History;
 use ottla_lab::{
     Lab,
     protocol::{LabView, LessonStatus, Running},
@@ -40,7 +41,9 @@ use playback::Playback;
 use run::RunWriter;
 use screen::Screen;
 use std::collections::BTreeSet;
-use times::Times;
+
+#[allow(deprecated)]
+pub use crate::compat::Arrival;
 
 /// The number of terminals in a new lab.
 const TERMINALS: u32 = 2;
@@ -52,7 +55,7 @@ const GOALS_EVERY_US: u64 = 300_000;
 const VIEW_EVERY_US_PER_REPLICA: u64 = 3_000;
 const SLOWEST_VIEW_EVERY_US: u64 = 1_000_000;
 /// The maximum number of partitions that the page can inspect in detail, which is as many as it can display.
-const MOST_LOOKED_AT: usize = 12;
+const MAX_WATCHED_PARTITIONS: usize = 12;
 /// An elapsed time that makes all periodic updates due immediately.
 const AT_ONCE: u64 = SLOWEST_VIEW_EVERY_US;
 
@@ -63,11 +66,11 @@ pub struct Engine {
     session: Option<Session>,
     clock: Clock,
     /// Pauses time while the learner is reading the lesson.
-    patience: AutoPause,
+    auto_pause: AutoPause,
     /// The auto-pause reason last sent to the page.
     waits: Option<PauseReason>,
     /// `None` if the lab is not saved. Disk changes are then not tracked.
-    keeper: Option<Keeper>,
+    keeper: Option<LabWriter>,
     run_writer: RunWriter,
     /// Stores the disks that the run recovered from, or deletes those of an earlier lab.
     recovery_op: Option<StoreOp>,
@@ -77,7 +80,7 @@ pub struct Engine {
     /// The real time that input typed during startup has waited for the lab, in microseconds.
     late_us: u64,
     /// The number of journal entries sent to the window, or `None` before the header is sent.
-    told: Option<usize>,
+    reported: Option<usize>,
     since_view_us: u64,
     since_goals_us: u64,
     last_view: LabView,
@@ -88,7 +91,7 @@ pub struct Engine {
     last_missed: Vec<(u32, String)>,
     last_status: Option<LessonStatus>,
     /// The run's history and the other branches.
-    times: Times,
+    times: History,
     /// The worker's memory size at the last check.
     memory_bytes: usize,
     /// The current terminal text and leaders, for saving.

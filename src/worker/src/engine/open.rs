@@ -1,10 +1,10 @@
 //! Creates an engine for a lesson, the sandbox or a recorded run, and builds the first updates for the page.
 
 use super::{
-    AT_ONCE, Clock, Engine, GOALS_EVERY_US, TERMINALS, VIEW_EVERY_US, playback::Playback, run::RunWriter,
-    screen::Screen, times::Times,
+    AT_ONCE, Clock, Engine, GOALS_EVERY_US, TERMINALS, VIEW_EVERY_US, history::History, playback::Playback,
+    run::RunWriter, screen::Screen,
 };
-use crate::{messages::msg, store::Kept};
+use crate::{messages::msg, store::StoredLab};
 use ottla_lab::{
     Lab, LabConfig, LabError,
     protocol::{LabInput, LabView},
@@ -19,36 +19,36 @@ impl Engine {
     ///
     /// # Errors
     /// Fails if the lesson does not exist, its lab cannot be created, or its setup fails.
-    pub fn open(lesson: Option<&str>, kept: Option<&Kept>) -> Result<Engine, String> {
-        Engine::open_with(lesson, kept, LabConfig::default())
+    pub fn open(lesson: Option<&str>, stored: Option<&StoredLab>) -> Result<Engine, String> {
+        Engine::open_with(lesson, stored, LabConfig::default())
     }
 
     /// Like [`Engine::open`], with a custom configuration for the sandbox.
     ///
     /// # Errors
     /// Fails like [`Engine::open`].
-    pub fn open_with(lesson: Option<&str>, kept: Option<&Kept>, sandbox: LabConfig) -> Result<Engine, String> {
+    pub fn open_with(lesson: Option<&str>, stored: Option<&StoredLab>, sandbox: LabConfig) -> Result<Engine, String> {
         let lesson = lesson.map(Lesson::played).transpose().map_err(|e| e.to_string())?;
-        let lab = match kept {
+        let lab = match stored {
             // A saved lab uses its saved configuration, even if the lesson has changed since.
-            Some(kept) => {
-                Lab::reopen(kept.meta.config.clone(), kept.disks.clone(), Time::from_micros(kept.meta.now_us))
+            Some(stored) => {
+                Lab::reopen(stored.meta.config.clone(), stored.disks.clone(), Time::from_micros(stored.meta.now_us))
             }
             None => Lab::new(lesson.as_ref().map_or(sandbox, Lesson::lab_config)),
         };
         let mut lab = lab.map_err(|e: LabError| e.to_string())?;
         lab.settle();
-        let done = kept.map(|kept| kept.meta.goals.clone()).unwrap_or_default();
-        let terminals = kept.map_or(TERMINALS, |kept| kept.meta.terminals.clamp(TERMINALS, 8));
-        if let (None, Some(lesson)) = (kept, &lesson) {
+        let done = stored.map(|stored| stored.meta.goals.clone()).unwrap_or_default();
+        let terminals = stored.map_or(TERMINALS, |stored| stored.meta.terminals.clamp(TERMINALS, 8));
+        if let (None, Some(lesson)) = (stored, &lesson) {
             set_up(&mut lab, lesson)?;
         }
         for _ in 0..terminals {
             lab.apply(&LabInput::OpenTerminal);
         }
-        let patience = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
+        let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::new(lesson, done));
-        Ok(Engine { restored: kept.is_some(), ..Engine::over(lab, session, patience, terminals) })
+        Ok(Engine { restored: stored.is_some(), ..Engine::over(lab, session, auto_pause, terminals) })
     }
 
     /// Opens a recorded run at its beginning, paused, so that it can be watched from the first event.
@@ -65,7 +65,7 @@ impl Engine {
         Engine { playback, clock, ..Engine::over(lab, None, AutoPause::default(), terminals) }
     }
 
-    pub(super) fn over(lab: Lab, session: Option<Session>, patience: AutoPause, terminals: u32) -> Engine {
+    pub(super) fn over(lab: Lab, session: Option<Session>, auto_pause: AutoPause, terminals: u32) -> Engine {
         Engine {
             keeper: None,
             run_writer: RunWriter::default(),
@@ -73,12 +73,12 @@ impl Engine {
             playback: Playback::default(),
             session,
             clock: Clock::default(),
-            patience,
+            auto_pause,
             waits: None,
             terminals,
             restored: false,
             late_us: 0,
-            told: None,
+            reported: None,
             since_view_us: VIEW_EVERY_US,
             since_goals_us: GOALS_EVERY_US,
             last_view: LabView::default(),
@@ -87,7 +87,7 @@ impl Engine {
             last_goals: Vec::new(),
             last_missed: Vec::new(),
             last_status: None,
-            times: Times::default(),
+            times: History::default(),
             memory_bytes: 0,
             screen: Screen::default(),
             past: None,

@@ -7,9 +7,9 @@ use ottla_world::{JournalEntry, Time};
 use std::collections::VecDeque;
 
 /// The maximum size of a journal, in bytes. Neither the site nor the simulator produces larger ones.
-const MOST_BYTES: usize = 32 << 20;
+const MAX_BYTES: usize = 32 << 20;
 /// The maximum number of terminals that the page can show.
-const MOST_TERMINALS: u32 = 8;
+const MAX_TERMINALS: u32 = 8;
 
 /// The recorded inputs that have not been applied yet.
 #[derive(Clone, Debug, Default)]
@@ -25,25 +25,25 @@ impl Playback {
     /// # Errors
     /// Fails if the text is not a journal or the lab's configuration is invalid.
     pub(super) fn open(text: &str) -> Result<(Lab, Playback, u32), String> {
-        if text.len() > MOST_BYTES {
-            return Err(msg!(error_journal_too_large, limit = MOST_BYTES >> 20));
+        if text.len() > MAX_BYTES {
+            return Err(msg!(error_journal_too_large, limit = MAX_BYTES >> 20));
         }
-        Playback::of(LabJournal::parse(text).map_err(|error| error.to_string())?)
+        Playback::from_journal(LabJournal::parse(text).map_err(|error| error.to_string())?)
     }
 
     /// Prepares the playback of a parsed journal.
     ///
     /// # Errors
     /// Fails if the lab's configuration is invalid or the run opens too many terminals.
-    pub(super) fn of(journal: LabJournal) -> Result<(Lab, Playback, u32), String> {
+    pub(super) fn from_journal(journal: LabJournal) -> Result<(Lab, Playback, u32), String> {
         let lab = Lab::begin(&journal).map_err(|error| error.to_string())?;
         // A recovery from disks closes all terminals and opens them again.
         let starts = journal.entries.split(|entry| matches!(entry.input, LabInput::Reopened { .. }));
         let opened = starts.map(|entries| entries.iter().filter(|entry| entry.input == LabInput::OpenTerminal).count());
         let opened = opened.max().unwrap_or(0);
         let terminals = u32::try_from(opened).unwrap_or(u32::MAX);
-        if terminals > MOST_TERMINALS {
-            return Err(msg!(error_too_many_terminals, terminals, limit = MOST_TERMINALS));
+        if terminals > MAX_TERMINALS {
+            return Err(msg!(error_too_many_terminals, terminals, limit = MAX_TERMINALS));
         }
         let other_version = journal.header.other_version().map(str::to_owned);
         Ok((lab, Playback { entries: journal.entries.into(), other_version }, terminals))
@@ -54,10 +54,10 @@ impl Playback {
         self.entries.front().map(|entry| entry.at)
     }
 
-    /// Applies the inputs that are due at the lab's time, calling `told` before each.
-    pub(super) fn apply_due(&mut self, lab: &mut Lab, mut told: impl FnMut(&Lab, &LabInput)) {
+    /// Applies the inputs that are due at the lab's time, calling `on_input` before each.
+    pub(super) fn apply_due(&mut self, lab: &mut Lab, mut on_input: impl FnMut(&Lab, &LabInput)) {
         while let Some(entry) = self.entries.pop_front_if(|entry| entry.at <= lab.now()) {
-            told(lab, &entry.input);
+            on_input(lab, &entry.input);
             lab.apply(&entry.input);
         }
     }

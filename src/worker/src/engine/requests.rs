@@ -1,6 +1,6 @@
 //! Dispatches the window's requests, with one handler per group.
 
-use super::{AT_ONCE, Engine, MOST_LOOKED_AT};
+use super::{AT_ONCE, Engine, MAX_WATCHED_PARTITIONS};
 use ottla_view::{
     LabInput,
     messages::{
@@ -35,7 +35,7 @@ impl Engine {
     fn handle_clock(&mut self, request: &ClockRequest) -> Vec<Update> {
         match request {
             ClockRequest::Play => {
-                self.patience.let_go(&self.lab);
+                self.auto_pause.let_go(&self.lab);
                 self.set_clock(true, self.clock.speed())
             }
             ClockRequest::Pause => self.set_clock(false, self.clock.speed()),
@@ -54,7 +54,7 @@ impl Engine {
     fn handle_lesson(&mut self, request: &LessonRequest) -> Vec<Update> {
         match request {
             LessonRequest::Predict { question, .. } => {
-                self.patience.answered(*question);
+                self.auto_pause.answered(*question);
                 self.news(0)
             }
             LessonRequest::Begin { step } => self.begin_step(*step),
@@ -73,7 +73,7 @@ impl Engine {
     fn handle_inspect(&mut self, request: &InspectRequest) -> Vec<Update> {
         match request {
             InspectRequest::Look(partitions) => {
-                self.looked_at = partitions.iter().take(MOST_LOOKED_AT).cloned().collect();
+                self.looked_at = partitions.iter().take(MAX_WATCHED_PARTITIONS).cloned().collect();
                 self.news(AT_ONCE)
             }
             &InspectRequest::Xray { line } => {
@@ -87,7 +87,7 @@ impl Engine {
                 .map(Update::from)
                 .into_iter()
                 .collect(),
-            InspectRequest::Why(trouble) => vec![InspectUpdate::Why(self.lab.why(trouble).map(Box::new)).into()],
+            InspectRequest::Why(symptom) => vec![InspectUpdate::Why(self.lab.why(symptom).map(Box::new)).into()],
             &InspectRequest::Script { terminal } => {
                 vec![InspectUpdate::Script { terminal, text: self.lab.script(terminal) }.into()]
             }
@@ -105,7 +105,7 @@ impl Engine {
         if *input == LabInput::OpenTerminal {
             self.terminals += 1;
         }
-        self.patience.stepped(input, self.lab.now());
+        self.auto_pause.stepped(input, self.lab.now());
         self.times.does(&self.lab, input);
         self.lab.apply(input);
         all.extend(self.upload_outcome(input).map(Update::from));

@@ -2,12 +2,12 @@
 
 use super::{
     Engine,
+    history::{LessonProgress, Player, is_user_input},
     run::{self, ResumePoint, RunValues, recovery_key},
     screen::Screen,
     snapshot::Snapshot,
-    times::{LessonProgress, Player, is_deed},
 };
-use crate::store::{Kept, Place, StoreOp};
+use crate::store::{StorageSlot, StoreOp, StoredLab};
 use ottla_lab::{DiskContents, Lab, LabJournal, protocol::LabInput};
 use ottla_lesson::{AutoPause, Lesson, Session};
 use ottla_view::messages::{Notice, RecoveryReason, SessionUpdate, Update};
@@ -52,16 +52,16 @@ impl Engine {
     /// As [`Engine::open`].
     pub fn reopen(
         lesson: Option<&str>,
-        kept: &Kept,
-        place: Place,
+        saved: &StoredLab,
+        place: StorageSlot,
         values: &RunValues,
         replay: Replay<'_>,
     ) -> Result<Engine, String> {
         let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &place));
         let progress = point.as_ref().map(|point| point.progress.clone()).unwrap_or_default();
         // An older release updates the record but not the resume point.
-        point.take_if(|point| point.now_us.checked_sub(kept.meta.now_us).is_none_or(|idle_us| idle_us > MAX_IDLE_US));
-        let stored = StoredRun { kept, place: &place, values, point, progress };
+        point.take_if(|point| point.now_us.checked_sub(saved.meta.now_us).is_none_or(|idle_us| idle_us > MAX_IDLE_US));
+        let stored = StoredRun { saved, place: &place, values, point, progress };
         let resumed = match replay {
             Replay::Until(is_late) => {
                 stored.resume(lesson.map(Lesson::played).transpose().map_err(|error| error.to_string())?, is_late)
@@ -84,8 +84,8 @@ impl Engine {
 
 /// All stored data of a run.
 struct StoredRun<'a> {
-    kept: &'a Kept,
-    place: &'a Place,
+    saved: &'a StoredLab,
+    place: &'a StorageSlot,
     values: &'a RunValues,
     /// `None` in labs that were stored before runs could resume.
     point: Option<ResumePoint>,
@@ -100,10 +100,10 @@ impl StoredRun<'_> {
             return Err(RecoveryReason::EngineChanged);
         }
         let (lab, recovery) = self.origin(&journal)?;
-        let is_untouched = !journal.entries.iter().skip(lab.entries().len()).any(|entry| is_deed(&entry.input));
-        let patience = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
+        let is_untouched = !journal.entries.iter().skip(lab.entries().len()).any(|entry| is_user_input(&entry.input));
+        let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::new(lesson, Default::default()));
-        let mut engine = Engine::over(lab, session, patience, 0);
+        let mut engine = Engine::over(lab, session, auto_pause, 0);
         let screen = recovery.as_ref().map(|recovery| recovery.screen.clone()).unwrap_or_default();
 
         let last_input = journal.entries.last().map_or(Time::ZERO, |entry| entry.at);
@@ -115,7 +115,7 @@ impl StoredRun<'_> {
             return Err(RecoveryReason::EngineChanged);
         }
         if let (None, Some(session)) = (&self.progress.session, &mut player.moment.session) {
-            *session = Session::new(session.lesson().clone(), self.kept.meta.goals.clone());
+            *session = Session::new(session.lesson().clone(), self.saved.meta.goals.clone());
         }
 
         engine.opening = player.take_resume_messages();
@@ -131,7 +131,7 @@ impl StoredRun<'_> {
     }
 
     fn now_us(&self) -> u64 {
-        self.point.as_ref().map_or(self.kept.meta.now_us, |point| point.now_us)
+        self.point.as_ref().map_or(self.saved.meta.now_us, |point| point.now_us)
     }
 
     /// The lab to replay from: that of the run's last recovery if it is stored, otherwise the run's first.
@@ -153,7 +153,7 @@ impl StoredRun<'_> {
             let before = LabJournal { header: journal.header.clone(), entries: journal.entries[..index].to_vec() };
             lab.went_on_from(&before.to_text());
         }
-        let is_same_run = *lab.config() == self.kept.meta.config && journal.entries.starts_with(lab.entries());
+        let is_same_run = *lab.config() == self.saved.meta.config && journal.entries.starts_with(lab.entries());
         if is_same_run { Ok((lab, recovery)) } else { Err(RecoveryReason::NoJournal) }
     }
 
@@ -161,17 +161,17 @@ impl StoredRun<'_> {
     fn matches(&self, lab: &Lab) -> bool {
         match &self.point {
             Some(point) => point.history_hash == lab.world().history_hash(),
-            None => files(&lab.disk_contents()).eq(files(&self.kept.disks)),
+            None => files(&lab.disk_contents()).eq(files(&self.saved.disks)),
         }
     }
 
     /// Starts the cluster from the stored disks, as after a power cut.
     fn recover(&self, lesson: Option<&str>, reason: RecoveryReason) -> Result<Engine, String> {
-        let mut kept = self.kept.clone();
+        let mut saved = self.saved.clone();
         // The record is only written when the disks change, so they are the same at the resume point.
-        kept.meta.now_us = self.now_us();
-        let mut engine = Engine::open(lesson, Some(&kept))?;
-        let disk_bytes: u64 = files(&kept.disks).map(|(_, _, content)| content.len()).sum();
+        saved.meta.now_us = self.now_us();
+        let mut engine = Engine::open(lesson, Some(&saved))?;
+        let disk_bytes: u64 = files(&saved.disks).map(|(_, _, content)| content.len()).sum();
         let origin = (disk_bytes <= MAX_RECOVERY_DISK_BYTES).then(|| engine.lab.header());
         engine.keep_at(self.place.clone());
         engine.recall(self.values.screen.as_deref(), self.values.journal.as_deref());

@@ -4,10 +4,10 @@
 
 use super::{
     files::upload_allowance,
+    history::{LessonProgress, left_key},
     screen::screen_key,
-    times::{LessonProgress, left_key},
 };
-use crate::store::{Place, StoreOp};
+use crate::store::{StorageSlot, StoreOp};
 use ottla_lab::{ENGINE_VERSION, Lab};
 use ottla_world::{Journal, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
@@ -64,7 +64,7 @@ pub(super) struct ResumePoint {
 }
 
 impl ResumePoint {
-    pub(super) fn read(text: &str, place: &Place) -> Option<ResumePoint> {
+    pub(super) fn read(text: &str, place: &StorageSlot) -> Option<ResumePoint> {
         serde_json::from_str(text).ok().filter(|point: &ResumePoint| point.lab == place.number)
     }
 }
@@ -88,7 +88,7 @@ impl RunWriter {
     pub(super) fn take_ops(
         &mut self,
         lab: &Lab,
-        place: &Place,
+        place: &StorageSlot,
         paused: bool,
         progress: LessonProgress,
     ) -> Vec<StoreOp> {
@@ -122,7 +122,7 @@ fn settled_hash(lab: &Lab) -> u64 {
 }
 
 /// The lab's number and its journal, or nothing if the journal is too long.
-fn journal_value(lab: &Lab, place: &Place) -> String {
+fn journal_value(lab: &Lab, place: &StorageSlot) -> String {
     // The disks that a recovered run starts from are stored once, under `recovery_key`, not with every input.
     let header = if lab.starts_from_disks() {
         let config = lab.config();
@@ -137,7 +137,7 @@ fn journal_value(lab: &Lab, place: &Place) -> String {
 }
 
 /// The journal in a stored value, if it belongs to this lab.
-pub(super) fn read<'t>(text: &'t str, place: &Place) -> Option<&'t str> {
+pub(super) fn read<'t>(text: &'t str, place: &StorageSlot) -> Option<&'t str> {
     let (number, run) = text.split_once('\n')?;
     (number.parse() == Ok(place.number)).then_some(run)
 }

@@ -1,17 +1,17 @@
 //! Turns the changes of the open run into batches for the store.
 
 use super::{Engine, run::recovery_key};
-use crate::store::{Batch, Keeper, Meta, Place, StoreOp};
+use crate::store::{Batch, LabWriter, Meta, StorageSlot, StoreOp};
 use ottla_lab::{Lab, protocol::LabInput};
 
 impl Engine {
     /// Stores the lab at `place` from now on.
-    pub fn keep_at(&mut self, place: Place) {
+    pub fn keep_at(&mut self, place: StorageSlot) {
         if !self.restored {
             self.recovery_op = Some(StoreOp::Delete { key: recovery_key(&place.lab) });
         }
         self.stored_lab().track_disks();
-        self.keeper = Some(Keeper::new(place));
+        self.keeper = Some(LabWriter::new(place));
     }
 
     /// Stops storing the lab.
@@ -21,7 +21,7 @@ impl Engine {
     }
 
     /// The tracker of the lab's stored state, if the lab is stored.
-    pub fn keeper(&mut self) -> Option<&mut Keeper> {
+    pub fn keeper(&mut self) -> Option<&mut LabWriter> {
         self.keeper.as_mut()
     }
 

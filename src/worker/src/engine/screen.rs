@@ -1,7 +1,7 @@
 //! The saved screen of a lab: the last lines of its terminals and the partition leaders. It is bounded and has its own
 //! stored format. An unreadable value is treated as absent.
 
-use crate::store::{Place, StoreOp};
+use crate::store::{StorageSlot, StoreOp};
 use ottla_lab::protocol::{CommandMark, LabView, Severity, TerminalChunk, TerminalStream};
 use ottla_view::messages::{TerminalUpdate, Update};
 use serde::{Deserialize, Serialize};
@@ -9,10 +9,10 @@ use serde::{Deserialize, Serialize};
 /// The format version that this release writes.
 const VERSION: u32 = 1;
 /// The maximum number of lines and bytes saved per terminal.
-const MOST_LINES: usize = 200;
-const MOST_BYTES: usize = 32 << 10;
+const MAX_LINES: usize = 200;
+const MAX_BYTES: usize = 32 << 10;
 /// The maximum number of non-preferred leaders to save.
-const MOST_MOVED: usize = 200;
+const MAX_LEADERS: usize = 200;
 /// The minimum wall-clock time between writes, in milliseconds, because programs may print continuously.
 const WRITE_EVERY_MS: i64 = 1000;
 
@@ -25,7 +25,7 @@ pub(super) struct Screen {
     lab: u32,
     terminals: Vec<Vec<Piece>>,
     /// The partitions whose leader was not the preferred one.
-    pub(super) moved: Vec<Moved>,
+    pub(super) moved: Vec<PartitionLeader>,
     #[serde(skip)]
     changed: bool,
     #[serde(skip)]
@@ -35,7 +35,7 @@ pub(super) struct Screen {
 /// A partition and its leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct Moved {
+pub(super) struct PartitionLeader {
     pub(super) topic: String,
     pub(super) partition: i32,
     pub(super) leader: i32,
@@ -73,7 +73,7 @@ pub fn screen_key(lab: &str) -> String {
 
 impl Screen {
     /// Parses a stored screen, if it belongs to this lab.
-    pub(super) fn read(text: &str, place: &Place) -> Option<Screen> {
+    pub(super) fn read(text: &str, place: &StorageSlot) -> Option<Screen> {
         let mut screen: Screen =
             serde_json::from_str(text).ok().filter(|screen: &Screen| screen.lab == place.number)?;
         screen.terminals.iter_mut().for_each(end_line);
@@ -137,15 +137,15 @@ impl Screen {
         let partitions = view.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |row| (topic, row)));
         let moved = partitions.filter_map(|(topic, row)| {
             let leader = row.leader.filter(|leader| row.replicas.first() != Some(leader))?;
-            Some(Moved { topic: topic.name.clone(), partition: row.partition, leader })
+            Some(PartitionLeader { topic: topic.name.clone(), partition: row.partition, leader })
         });
-        let moved: Vec<Moved> = moved.take(MOST_MOVED).collect();
+        let moved: Vec<PartitionLeader> = moved.take(MAX_LEADERS).collect();
         self.changed |= moved != self.moved;
         self.moved = moved;
     }
 
     /// Returns a write for the store if the screen has changed and the write interval has elapsed.
-    pub(super) fn take_op(&mut self, place: &Place, now_ms: i64) -> Option<StoreOp> {
+    pub(super) fn take_op(&mut self, place: &StorageSlot, now_ms: i64) -> Option<StoreOp> {
         if !self.changed || now_ms.saturating_sub(self.written_ms) < WRITE_EVERY_MS {
             return None;
         }
@@ -188,7 +188,7 @@ fn cut(pieces: &mut Vec<Piece>) {
         let from = text.char_indices().rev().find(|(_, letter)| {
             lines += usize::from(*letter == '\n');
             bytes += letter.len_utf8();
-            lines > MOST_LINES || bytes > MOST_BYTES
+            lines > MAX_LINES || bytes > MAX_BYTES
         });
         if let Some((from, letter)) = from {
             pieces[at].text.drain(..from + letter.len_utf8());
@@ -208,7 +208,7 @@ mod tests {
 
     #[test]
     fn severity_is_stored_with_the_text() {
-        let place = Place::fresh(3, "acks");
+        let place = StorageSlot::fresh(3, "acks");
         let warning = TerminalChunk { severity: Some(Severity::LogWarn), ..chunk("b\n") };
         let chunks = [chunk("a\n"), warning, chunk("c\n")];
         let mut screen = Screen::default();
@@ -221,7 +221,7 @@ mod tests {
 
     #[test]
     fn the_last_lines_are_kept_for_the_same_lab() {
-        let place = Place::fresh(3, "acks");
+        let place = StorageSlot::fresh(3, "acks");
         let mut screen = Screen::default();
         assert_eq!(screen.take_op(&place, 5000), None);
         (0..1000).for_each(|line| screen.hear(&[chunk(&format!("{line}\n"))]));
@@ -229,12 +229,12 @@ mod tests {
         assert_eq!((key.as_str(), screen.take_op(&place, 9000)), ("screen:acks", None));
         let chunks = Screen::read(&value, &place).unwrap().chunks();
         assert!(chunks[0].text.starts_with("800\n") && chunks[0].text.ends_with("999\n"), "{}", chunks[0].text);
-        assert_eq!(Screen::read(&value, &Place::fresh(4, "acks")), None);
+        assert_eq!(Screen::read(&value, &StorageSlot::fresh(4, "acks")), None);
         screen.hear(&[chunk("done\n"), chunk("$ ")]);
         let Some(StoreOp::Put { value, .. }) = screen.take_op(&place, 9000) else { panic!("nothing to store") };
         assert!(Screen::read(&value, &place).unwrap().chunks()[0].text.ends_with("done\n"), "without the prompt");
-        assert_eq!(Screen::read("{}", &Place::fresh(0, "acks")), Some(Screen::default()));
+        assert_eq!(Screen::read("{}", &StorageSlot::fresh(0, "acks")), Some(Screen::default()));
         screen.hear(&[chunk(&"é".repeat(100_000))]);
-        assert!(screen.chunks()[0].text.len() <= MOST_BYTES);
+        assert!(screen.chunks()[0].text.len() <= MAX_BYTES);
     }
 }

@@ -14,7 +14,7 @@ use ottla_world::{JournalEntry, Time};
 pub(super) struct Snapshot {
     pub(super) lab: Lab,
     pub(super) session: Option<Session>,
-    pub(super) patience: AutoPause,
+    pub(super) auto_pause: AutoPause,
     pub(super) screen: Screen,
     pub(super) terminals: u32,
     pub(super) playback: Playback,
@@ -60,7 +60,7 @@ impl Engine {
         Snapshot {
             lab: self.lab.clone(),
             session: self.session.clone(),
-            patience: self.patience.clone(),
+            auto_pause: self.auto_pause.clone(),
             screen: self.screen.clone(),
             terminals: self.terminals,
             playback: self.playback.clone(),
@@ -74,7 +74,7 @@ impl Engine {
         Snapshot {
             lab: std::mem::replace(&mut self.lab, other.lab),
             session: std::mem::replace(&mut self.session, other.session),
-            patience: std::mem::replace(&mut self.patience, other.patience),
+            auto_pause: std::mem::replace(&mut self.auto_pause, other.auto_pause),
             screen: std::mem::replace(&mut self.screen, other.screen),
             terminals: std::mem::replace(&mut self.terminals, other.terminals),
             playback: std::mem::replace(&mut self.playback, other.playback),

@@ -42,8 +42,8 @@ fn records_survive_a_reload_of_the_page() {
     run(&mut engine, "seq 3 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t", 2000);
     engine.sync();
     store.take(engine.take_batch(2000));
-    let (place, kept) = store.open("sandbox").unwrap();
-    let mut engine = Engine::open(None, Some(&kept)).unwrap();
+    let (place, stored) = store.open("sandbox").unwrap();
+    let mut engine = Engine::open(None, Some(&stored)).unwrap();
     engine.keep_at(place);
     let value = |key: &str| store.values.get(key).map(String::as_str);
     engine.recall(value("screen:sandbox"), value("run:sandbox"));
@@ -80,17 +80,17 @@ fn a_lab_goes_on_with_the_cluster_it_was_kept_with() {
     let mut engine = Engine::open(Some("acks"), None).unwrap();
     engine.keep_at(store.fresh("acks"));
     store.take(engine.take_batch(1));
-    let (_, mut kept) = store.open("acks").unwrap();
+    let (_, mut stored) = store.open("acks").unwrap();
     // Simulate a lesson whose cluster configuration has changed since the lab was saved.
-    kept.meta.config.settings.insert("num.partitions".to_owned(), "7".to_owned());
-    let mut again = Engine::open(Some("acks"), Some(&kept)).unwrap();
+    stored.meta.config.settings.insert("num.partitions".to_owned(), "7".to_owned());
+    let mut again = Engine::open(Some("acks"), Some(&stored)).unwrap();
     assert!(
         again
             .initial_updates()
             .iter()
             .any(|m| matches!(m, Update::Session(SessionUpdate::Opened { restored: true, .. })))
     );
-    assert_eq!(again.lab().config(), &kept.meta.config);
+    assert_eq!(again.lab().config(), &stored.meta.config);
 }
 
 /// Limits how much an idle cluster writes to the browser's storage.
@@ -234,8 +234,8 @@ fn pictures_of_many_replicas_come_less_often_and_hold_their_last_records_only() 
         replicas.map(|replica| replica.cells.last().cloned()).collect::<Vec<_>>()
     };
     assert_eq!(last(pictures[1]), last(&all));
-    let most = |view: &LabView| view.brokers.iter().flat_map(|b| &b.replicas).map(|r| r.cells.len()).max();
-    assert!(most(pictures[1]) == Some(1) && most(&all) > Some(1));
+    let max = |view: &LabView| view.brokers.iter().flat_map(|b| &b.replicas).map(|r| r.cells.len()).max();
+    assert!(max(pictures[1]) == Some(1) && max(&all) > Some(1));
     // An inspected partition is sent immediately, in full detail.
     let fullest = all.brokers[0].replicas.iter().max_by_key(|replica| replica.cells.len()).unwrap();
     let looked_at = vec![format!("t-{}", fullest.partition)];
@@ -243,7 +243,7 @@ fn pictures_of_many_replicas_come_less_often_and_hold_their_last_records_only() 
     let picture = messages
         .iter()
         .find_map(|m| if let Update::Cluster(ClusterUpdate::View(view)) = m { Some(view) } else { None });
-    assert_eq!(most(picture.unwrap()), most(&all));
+    assert_eq!(max(picture.unwrap()), max(&all));
 }
 
 #[test]

@@ -9,7 +9,7 @@ impl Engine {
     /// Collects the updates for the page: terminal text immediately, views and goals at intervals.
     pub(super) fn news(&mut self, elapsed_us: u64) -> Vec<Update> {
         let is_past = self.times.is_away();
-        let lines = if is_past { Vec::new() } else { self.untold() };
+        let lines = if is_past { Vec::new() } else { self.unsent_journal_lines() };
         let mut all = if lines.is_empty() { Vec::new() } else { vec![SessionUpdate::Run(lines).into()] };
         // Send this before the text, so that the page knows a typed line's effect when it sees the echo.
         let running = self.lab.running();
@@ -53,7 +53,7 @@ impl Engine {
         if self.since_goals_us >= GOALS_EVERY_US {
             self.since_goals_us = 0;
             all.extend(self.goals());
-            self.patience.look(&self.lab);
+            self.auto_pause.look(&self.lab);
         }
         all.extend(self.progress());
         if self.waits != self.waits_for() {

@@ -3,14 +3,14 @@
 
 use super::{
     Shared,
-    keeping::{flush, store, writer},
-    opening::{self, Wish, exchange},
+    opening::{self, OpenRequest, exchange},
+    saving::{flush, store, writer},
 };
 use crate::{
     engine::RunValues,
     messages::msg,
     store::{
-        Assembly, LabKey, StoreError, StoreOp, Summary, current,
+        LabAssembler, LabKey, StoreError, StoreOp, Summary, current,
         file::{self, Piece, Reader},
     },
 };
@@ -52,8 +52,8 @@ async fn list(shared: &Shared) -> Result<Vec<SavedLab>, StoreError> {
         let mut host = shared.borrow_mut();
         host.engine.as_mut().and_then(|engine| engine.keeper()).map(|keeper| keeper.place().number)
     };
-    let kept = |(key, text): &(LabKey, String)| {
-        let summary = Summary::of(text);
+    let stored = |(key, text): &(LabKey, String)| {
+        let summary = Summary::parse(text);
         let lab = if let LabKey::First(lab) = key { lab.clone() } else { summary.lab };
         let newest = current(&labs, &lab).is_some_and(|(newest, _)| newest == key);
         SavedLab {
@@ -65,7 +65,7 @@ async fn list(shared: &Shared) -> Result<Vec<SavedLab>, StoreError> {
             bytes: summary.bytes,
         }
     };
-    Ok(labs.iter().map(kept).collect())
+    Ok(labs.iter().map(stored).collect())
 }
 
 fn known(key: &str) -> Result<LabKey, StoreError> {
@@ -76,7 +76,7 @@ async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
     let (store, writer) = writer(shared).await?;
     let (key, labs) = (known(key)?, store.labs().await?);
     // The journal and the other values are stored by lesson, and belong to the lab that the lesson opens.
-    let lab = labs.iter().find(|(other, _)| *other == key).map(|(_, text)| Summary::of(text).lab);
+    let lab = labs.iter().find(|(other, _)| *other == key).map(|(_, text)| Summary::parse(text).lab);
     let lab = lab.filter(|lab| current(&labs, lab).is_some_and(|(newest, _)| *newest == key));
     let values = lab.iter().flat_map(|lab| RunValues::keys(lab)).map(|key| StoreOp::Delete { key });
     let ops: Vec<StoreOp> = values.chain([StoreOp::DropLab(key)]).collect();
@@ -84,16 +84,16 @@ async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
 }
 
 async fn try_again(shared: &Shared, key: &str) -> Result<(), StoreError> {
-    if let Some(wish) = exchange(shared, &known(key)?).await? {
-        go_and_open(shared, wish);
+    if let Some(open_request) = exchange(shared, &known(key)?).await? {
+        go_and_open(shared, open_request);
     }
     Ok(())
 }
 
 /// Opens a lab that may belong to another lesson than the one the window shows.
-fn go_and_open(shared: &Shared, wish: Wish) {
-    shared.borrow().port.post(&SessionUpdate::GoesTo { lesson: wish.lesson.clone() }.into());
-    opening::open(shared, wish);
+fn go_and_open(shared: &Shared, open_request: OpenRequest) {
+    shared.borrow().port.post(&SessionUpdate::GoesTo { lesson: open_request.lesson.clone() }.into());
+    opening::open(shared, open_request);
 }
 
 /// Builds a lab file from the stored pieces as they are, even if they are damaged.
@@ -112,11 +112,11 @@ async fn download(shared: &Shared, key: &str) -> Result<(), StoreError> {
         LabKey::Number(number) => {
             add(Piece::Record, &bytes(text.as_bytes()), text.len());
             store.chunks(*number, |chunk| add(Piece::Chunk, &chunk, chunk.length() as usize)).await?;
-            let wanted = Assembly::new(text).map_or((0, u64::MAX >> 12), |assembly| assembly.blocks());
+            let wanted = LabAssembler::new(text).map_or((0, u64::MAX >> 12), |assembly| assembly.blocks());
             for block in store.blocks(*number, wanted).await? {
                 add(Piece::Block, &block, block.length() as usize);
             }
-            Summary::of(text).lab
+            Summary::parse(text).lab
         }
         LabKey::First(lab) => {
             let files = store.first_files(lab).await?;
@@ -137,18 +137,19 @@ pub(super) fn open_file(host: &Shared, file: File) {
     let shared = host.clone();
     spawn_local(async move {
         match read_file(&file).await {
-            Ok((lab, kept)) => {
+            Ok((lab, stored)) => {
                 // If this worker has never opened a lab, assume that no other tab owns the storage.
-                let owns_storage = shared.borrow().wish.as_ref().is_none_or(|wish| wish.owns_storage);
+                let owns_storage =
+                    shared.borrow().open_request.as_ref().is_none_or(|open_request| open_request.owns_storage);
                 let lesson = (lab != "sandbox").then_some(lab);
-                go_and_open(&shared, Wish { given: Some(kept), ..Wish::new(lesson, owns_storage) });
+                go_and_open(&shared, OpenRequest { given: Some(stored), ..OpenRequest::new(lesson, owns_storage) });
             }
             Err(reason) => shared.borrow().notice(Notice::DamagedFile(reason)),
         }
     });
 }
 
-async fn read_file(file: &File) -> Result<(String, crate::store::Kept), String> {
+async fn read_file(file: &File) -> Result<(String, crate::store::StoredLab), String> {
     let mut reader = Reader::default();
     let mut at = 0.0;
     while at < file.size() {

@@ -3,13 +3,13 @@
 //! The engine's batches are written in order, one transaction at a time. Virtual time pauses if the storage falls
 //! behind.
 
-mod keeping;
 mod labs;
 mod opening;
+mod saving;
 
-use self::{keeping::Keeping, opening::Wish};
+use self::{opening::OpenRequest, saving::SaveQueue};
 use crate::{
-    engine::{Arrival, Engine, reference},
+    engine::{Engine, LinkTarget, reference},
     messages::msg,
     port::{self, Port},
 };
@@ -30,12 +30,12 @@ const PAGE_BYTES: usize = 64 << 10;
 struct Host {
     port: Port<Update>,
     engine: Option<Engine>,
-    keeping: Keeping,
+    keeping: SaveQueue,
     opening: bool,
     /// The request for the lab that is open or being opened.
-    wish: Option<Wish>,
+    open_request: Option<OpenRequest>,
     /// A request that arrived while another lab was being opened. Only the latest is retained.
-    next: Option<Wish>,
+    next: Option<OpenRequest>,
     last_tick_ms: f64,
     /// When the lab was requested. For the first lab, this is when the worker started.
     asked_ms: f64,
@@ -61,9 +61,9 @@ pub fn start() {
         let host = Rc::new(RefCell::new(Host {
             port,
             engine: None,
-            keeping: Keeping::default(),
+            keeping: SaveQueue::default(),
             opening: false,
-            wish: None,
+            open_request: None,
             next: None,
             last_tick_ms: now_ms(),
             asked_ms: 0.0,
@@ -113,7 +113,7 @@ fn take(host: &Shared, message: Request) {
             host_now.keeping.hurry();
             drop(host_now);
             if rests {
-                keeping::flush(host);
+                saving::flush(host);
             }
         }
     }
@@ -123,27 +123,30 @@ fn handle_session(host: &Shared, request: SessionRequest) {
     match request {
         SessionRequest::Panic => panic!("asked to"),
         SessionRequest::Open { lesson, owns_storage, afresh } => {
-            opening::open(host, Wish { afresh, ..Wish::new(lesson, owns_storage) });
+            opening::open(host, OpenRequest { afresh, ..OpenRequest::new(lesson, owns_storage) });
         }
         SessionRequest::OpenLesson { lesson } => {
-            let owns = host.borrow().wish.as_ref().is_some_and(|wish| wish.owns_storage);
-            opening::open(host, Wish::new(lesson, owns));
+            let owns = host.borrow().open_request.as_ref().is_some_and(|open_request| open_request.owns_storage);
+            opening::open(host, OpenRequest::new(lesson, owns));
         }
         SessionRequest::Reset => {
-            let wish = host.borrow().wish.clone().unwrap_or_default();
+            let open_request = host.borrow().open_request.clone().unwrap_or_default();
             // A sandbox is reset with its current configuration.
             let sandbox = host
                 .borrow()
                 .engine
                 .as_ref()
-                .filter(|_| wish.lesson.is_none())
+                .filter(|_| open_request.lesson.is_none())
                 .map(|engine| engine.lab().config().clone());
-            opening::open(host, Wish { afresh: true, given: None, sandbox: sandbox.unwrap_or_default(), ..wish });
+            opening::open(
+                host,
+                OpenRequest { afresh: true, given: None, sandbox: sandbox.unwrap_or_default(), ..open_request },
+            );
         }
         SessionRequest::Make(spec) => match ottla_lab::config_from_spec(&spec) {
             Ok(sandbox) => {
-                let owns = host.borrow().wish.as_ref().is_some_and(|wish| wish.owns_storage);
-                opening::open(host, Wish { afresh: true, sandbox, ..Wish::new(None, owns) });
+                let owns = host.borrow().open_request.as_ref().is_some_and(|open_request| open_request.owns_storage);
+                opening::open(host, OpenRequest { afresh: true, sandbox, ..OpenRequest::new(None, owns) });
             }
             Err(error) => host.borrow().port.post(&SessionUpdate::ClusterChecked(error.problems).into()),
         },
@@ -153,7 +156,7 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         }
         SessionRequest::DownloadFile(path) => download(&host.borrow(), path),
         SessionRequest::AfterCrash => host.borrow_mut().after_crash = true,
-        SessionRequest::Release => keeping::release(host),
+        SessionRequest::Release => saving::release(host),
         SessionRequest::Labs(request) => labs::answer(host, request),
         SessionRequest::Manual(name) => {
             host.borrow().port.post(&SessionUpdate::Manual(reference::page(&name).map(Box::new)).into());
@@ -202,8 +205,8 @@ fn download(host: &Host, path: String) {
 }
 
 /// Plays a recorded run in place of the lab. The saved lab is not changed.
-fn open_run(host: &Shared, opened: Result<(Engine, Option<Arrival>), String>) {
-    keeping::flush(host);
+fn open_run(host: &Shared, opened: Result<(Engine, Option<LinkTarget>), String>) {
+    saving::flush(host);
     let mut host = host.borrow_mut();
     match opened {
         Ok((mut engine, arrival)) if !host.opening => {
@@ -232,5 +235,5 @@ fn tick(shared: &Shared) {
     engine.takes(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
     host.post_all(&messages);
     drop(host);
-    keeping::keep(shared, now);
+    saving::keep(shared, now);
 }

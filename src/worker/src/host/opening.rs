@@ -2,15 +2,15 @@
 //! and nothing is written while the storage itself is failing.
 
 use super::{
-    Host, Shared,
-    keeping::{disconnect, flush, store, writer},
-    now_ms,
+    Host, Shared, now_ms,
+    saving::{disconnect, flush, store, writer},
 };
 use crate::{
     engine::{Engine, Replay, RunValues},
     messages::msg,
     store::{
-        Assembly, Kept, LabKey, Place, Store, StoreError, StoreOp, Summary, Unreadable, current, first, set_aside,
+        LabAssembler, LabKey, StorageSlot, Store, StoreError, StoreOp, StoredLab, Summary, Unreadable, current,
+        format_1, set_aside,
     },
 };
 use gloo_timers::future::TimeoutFuture;
@@ -31,20 +31,20 @@ const MAX_REPLAY_GAP_MS: f64 = 200.0;
 
 /// A request to open a lab.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Wish {
+pub(super) struct OpenRequest {
     pub lesson: Option<String>,
     pub owns_storage: bool,
     /// Whether to ignore the saved lab and start a new one.
     pub afresh: bool,
     /// A lab imported from a file.
-    pub given: Option<Kept>,
+    pub given: Option<StoredLab>,
     /// The sandbox's configuration.
     pub sandbox: LabConfig,
 }
 
-impl Wish {
-    pub fn new(lesson: Option<String>, owns_storage: bool) -> Wish {
-        Wish { lesson, owns_storage, ..Wish::default() }
+impl OpenRequest {
+    pub fn new(lesson: Option<String>, owns_storage: bool) -> OpenRequest {
+        OpenRequest { lesson, owns_storage, ..OpenRequest::default() }
     }
 
     pub fn lab(&self) -> &str {
@@ -56,53 +56,53 @@ impl Wish {
 #[derive(Default)]
 struct Found {
     /// Where to save the lab, or `None` if nothing may be written.
-    place: Option<Place>,
-    kept: Option<Kept>,
+    place: Option<StorageSlot>,
+    stored: Option<StoredLab>,
     values: RunValues,
     notice: Option<Notice>,
 }
 
 /// Opens a lab from the storage if that is allowed and possible, and creates a new one otherwise.
-pub(super) fn open(host: &Shared, wish: Wish) {
+pub(super) fn open(host: &Shared, open_request: OpenRequest) {
     // Save the previous lab's pending changes.
     flush(host);
     {
         let mut host = host.borrow_mut();
         if host.opening {
-            host.next = Some(wish);
+            host.next = Some(open_request);
             return;
         }
         host.opening = true;
         if host.engine.take().is_some() {
             host.asked_ms = now_ms();
         }
-        host.wish = Some(Wish { given: None, afresh: false, ..wish.clone() });
+        host.open_request = Some(OpenRequest { given: None, afresh: false, ..open_request.clone() });
     }
     let shared = host.clone();
     spawn_local(async move {
-        open_now(&shared, wish).await;
+        open_now(&shared, open_request).await;
         let next = shared.borrow_mut().next.take();
-        if let Some(wish) = next {
-            open(&shared, wish);
+        if let Some(open_request) = next {
+            open(&shared, open_request);
         }
     });
 }
 
-async fn open_now(shared: &Shared, wish: Wish) {
-    let mut found = if wish.owns_storage {
+async fn open_now(shared: &Shared, open_request: OpenRequest) {
+    let mut found = if open_request.owns_storage {
         settle(shared).await;
-        find(shared, &wish).await
+        find(shared, &open_request).await
     } else {
         Found { notice: Some(Notice::SecondTab), ..Found::default() }
     };
-    if let Some(given) = &wish.given {
-        found.kept = Some(given.clone());
+    if let Some(given) = &open_request.given {
+        found.stored = Some(given.clone());
     }
     let after_crash = std::mem::take(&mut shared.borrow_mut().after_crash);
-    let mut opened = open_engine(&wish, &found, after_crash);
-    if let (Err(reason), true) = (&opened, found.kept.is_some() && wish.given.is_none()) {
-        found = set_aside_and_begin(shared, &wish, reason.clone()).await;
-        opened = open_engine(&wish, &found, after_crash);
+    let mut opened = open_engine(&open_request, &found, after_crash);
+    if let (Err(reason), true) = (&opened, found.stored.is_some() && open_request.given.is_none()) {
+        found = set_aside_and_begin(shared, &open_request, reason.clone()).await;
+        opened = open_engine(&open_request, &found, after_crash);
     }
     let mut host = shared.borrow_mut();
     host.opening = false;
@@ -115,10 +115,10 @@ async fn open_now(shared: &Shared, wish: Wish) {
     }
 }
 
-fn open_engine(wish: &Wish, found: &Found, after_crash: bool) -> Result<Engine, String> {
-    let lesson = wish.lesson.as_deref();
-    let Some(kept) = &found.kept else {
-        let mut engine = Engine::open_with(lesson, None, wish.sandbox.clone())?;
+fn open_engine(open_request: &OpenRequest, found: &Found, after_crash: bool) -> Result<Engine, String> {
+    let lesson = open_request.lesson.as_deref();
+    let Some(stored) = &found.stored else {
+        let mut engine = Engine::open_with(lesson, None, open_request.sandbox.clone())?;
         if let Some(place) = &found.place {
             engine.keep_at(place.clone());
         }
@@ -131,8 +131,8 @@ fn open_engine(wish: &Wish, found: &Found, after_crash: bool) -> Result<Engine, 
         spent_ms > REPLAY_BUDGET_MS
     };
     let replay = if after_crash { Replay::AfterCrash } else { Replay::Until(&mut is_late) };
-    let place = found.place.clone().unwrap_or_else(|| Place::fresh(0, wish.lab()));
-    let mut engine = Engine::reopen(lesson, kept, place, &found.values, replay)?;
+    let place = found.place.clone().unwrap_or_else(|| StorageSlot::fresh(0, open_request.lab()));
+    let mut engine = Engine::reopen(lesson, stored, place, &found.values, replay)?;
     // A lab file can be opened in a tab that does not own the storage.
     if found.place.is_none() {
         engine.keep_no_more();
@@ -160,10 +160,10 @@ async fn settle(shared: &Shared) {
 }
 
 /// Looks up the lab, retrying on errors because browsers' storage fails transiently.
-async fn find(shared: &Shared, wish: &Wish) -> Found {
+async fn find(shared: &Shared, open_request: &OpenRequest) -> Found {
     let mut wait_ms = FIRST_WAIT_MS;
     for tries in 1.. {
-        match try_find(shared, wish).await {
+        match try_find(shared, open_request).await {
             Ok(found) => return found,
             Err(error) if tries == TRIES || error == StoreError::Newer => {
                 return Found { notice: Some(Notice::MemoryOnly(error.to_string())), ..Found::default() };
@@ -176,39 +176,39 @@ async fn find(shared: &Shared, wish: &Wish) -> Found {
     Found::default()
 }
 
-async fn try_find(shared: &Shared, wish: &Wish) -> Result<Found, StoreError> {
+async fn try_find(shared: &Shared, open_request: &OpenRequest) -> Result<Found, StoreError> {
     let (store, writer) = writer(shared).await?;
     let labs = store.labs().await?;
-    let place = Place::fresh(next_number(&labs), wish.lab());
-    let Some((key, text)) = current(&labs, wish.lab()).cloned() else {
+    let place = StorageSlot::fresh(next_number(&labs), open_request.lab());
+    let Some((key, text)) = current(&labs, open_request.lab()).cloned() else {
         return Ok(Found { place: Some(place), ..Found::default() });
     };
-    if wish.given.is_some() {
+    if open_request.given.is_some() {
         // Set aside the lab that the file replaces, so that it is not lost.
-        put_aside(&store, writer, &key, &text, wish.lab(), msg!(error_replaced_by_file)).await?;
+        put_aside(&store, writer, &key, &text, open_request.lab(), msg!(error_replaced_by_file)).await?;
         return Ok(Found { place: Some(place), ..Found::default() });
     }
-    if wish.afresh {
-        return Ok(Found { place: Some(Place { replaces: Some(key), ..place }), ..Found::default() });
+    if open_request.afresh {
+        return Ok(Found { place: Some(StorageSlot { replaces: Some(key), ..place }), ..Found::default() });
     }
     match read(&store, &key, &text).await? {
-        Ok((kept, known)) => {
+        Ok((stored, known)) => {
             let place = match (&key, known) {
-                (LabKey::Number(number), Some(known)) => Place { number: *number, ..known },
+                (LabKey::Number(number), Some(known)) => StorageSlot { number: *number, ..known },
                 // The lab is written completely in the current format before the old copy is deleted.
-                _ => Place { replaces: Some(key), ..place },
+                _ => StorageSlot { replaces: Some(key), ..place },
             };
             // A failed read is retried, because continuing without the journal would overwrite it.
             let mut values = BTreeMap::new();
-            for key in RunValues::keys(wish.lab()) {
+            for key in RunValues::keys(open_request.lab()) {
                 let value = store.value(&key).await?;
                 values.extend(value.map(|value| (key, value)));
             }
-            let values = RunValues::read(wish.lab(), |key| values.remove(&key));
-            Ok(Found { place: Some(place), kept: Some(kept), values, notice: None })
+            let values = RunValues::read(open_request.lab(), |key| values.remove(&key));
+            Ok(Found { place: Some(place), stored: Some(stored), values, notice: None })
         }
         Err(reason) => {
-            put_aside(&store, writer, &key, &text, wish.lab(), &reason.to_string()).await?;
+            put_aside(&store, writer, &key, &text, open_request.lab(), &reason.to_string()).await?;
             let notice = Some(Notice::DamagedLab(reason.to_string()));
             Ok(Found { place: Some(place), notice, ..Found::default() })
         }
@@ -239,14 +239,14 @@ async fn put_aside(
 }
 
 /// Sets aside a saved lab that is readable but fails to open, and prepares a new one.
-async fn set_aside_and_begin(shared: &Shared, wish: &Wish, reason: String) -> Found {
+async fn set_aside_and_begin(shared: &Shared, open_request: &OpenRequest, reason: String) -> Found {
     let aside = async {
         let (store, writer) = writer(shared).await?;
         let labs = store.labs().await?;
-        if let Some((key, text)) = current(&labs, wish.lab()) {
-            put_aside(&store, writer, key, text, wish.lab(), &reason).await?;
+        if let Some((key, text)) = current(&labs, open_request.lab()) {
+            put_aside(&store, writer, key, text, open_request.lab(), &reason).await?;
         }
-        Ok::<_, StoreError>(Place::fresh(next_number(&labs), wish.lab()))
+        Ok::<_, StoreError>(StorageSlot::fresh(next_number(&labs), open_request.lab()))
     };
     let place = aside.await.ok();
     Found { place, notice: Some(Notice::DamagedLab(reason)), ..Found::default() }
@@ -257,15 +257,15 @@ pub(super) async fn read(
     store: &Rc<Store>,
     key: &LabKey,
     text: &str,
-) -> Result<Result<(Kept, Option<Place>), Unreadable>, StoreError> {
+) -> Result<Result<(StoredLab, Option<StorageSlot>), Unreadable>, StoreError> {
     let number = match key {
         LabKey::Number(number) => *number,
         LabKey::First(lab) => {
             let files = store.first_files(lab).await?;
-            return Ok(first::read(text, &files).map(|kept| (kept, None)));
+            return Ok(format_1::read(text, &files).map(|stored| (stored, None)));
         }
     };
-    let mut assembly = match Assembly::new(text) {
+    let mut assembly = match LabAssembler::new(text) {
         Ok(assembly) => assembly,
         Err(reason) => return Ok(Err(reason)),
     };
@@ -275,22 +275,22 @@ pub(super) async fn read(
         return Ok(Err(reason));
     }
     let (chunks, next_block, lab) = (assembly.chunks(), assembly.blocks().1, assembly.lab().to_owned());
-    let place = Place { number, lab, chunks, next_block, replaces: None };
-    Ok(assembly.finish().map(|kept| (kept, Some(place))))
+    let place = StorageSlot { number, lab, chunks, next_block, replaces: None };
+    Ok(assembly.finish().map(|stored| (stored, Some(place))))
 }
 
 /// Makes the lab with this key the one that its lesson opens, and returns the request to open it.
-pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<Wish>, StoreError> {
+pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<OpenRequest>, StoreError> {
     let (store, writer) = (store(shared).await?, writer(shared).await?.1);
     let labs = store.labs().await?;
     let Some((_, text)) = labs.iter().find(|(other, _)| other == key) else { return Ok(None) };
     let lab = match key {
         LabKey::First(lab) => lab.clone(),
-        LabKey::Number(_) => Summary::of(text).lab,
+        LabKey::Number(_) => Summary::parse(text).lab,
     };
     // Set aside the lesson's other labs, or the newest would take precedence.
     for (other, text) in labs.iter().filter(|(other, _)| other != key) {
-        let summary = Summary::of(text);
+        let summary = Summary::parse(text);
         if summary.lab == lab && summary.aside.is_none() {
             put_aside(&store, writer, other, text, &lab, msg!(error_replaced)).await?;
         }
@@ -298,5 +298,5 @@ pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<Wis
     if let LabKey::Number(number) = key {
         store.commit(writer, *number, &[StoreOp::Record(set_aside(text, &lab, None))]).await?;
     }
-    Ok(Some(Wish::new((lab != SANDBOX).then_some(lab), true)))
+    Ok(Some(OpenRequest::new((lab != SANDBOX).then_some(lab), true)))
 }

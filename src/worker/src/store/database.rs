@@ -14,7 +14,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use super::{
     LabKey, StoreError, StoreOp,
-    first::{self, FirstFile},
+    format_1::{self, Format1File},
     transaction::{end, typed},
 };
 
@@ -88,7 +88,7 @@ impl Store {
         let slot = outcome.clone();
         // If the request were dropped while blocked, a later success would call a closure that no longer exists.
         spawn_local(async move {
-            let opened = request.await.map_err(typed).map(Self::of);
+            let opened = request.await.map_err(typed).map(Self::from_database);
             if let Some(waiting) = slot.borrow_mut().as_mut() {
                 *waiting = opened;
             }
@@ -98,7 +98,7 @@ impl Store {
         outcome.take().unwrap_or(Err(StoreError::Blocked))
     }
 
-    fn of(mut database: Database) -> Self {
+    fn from_database(mut database: Database) -> Self {
         database.on_version_change(|event| {
             if let Ok(database) = event.database() {
                 database.close(); // let another tab upgrade or delete it
@@ -173,11 +173,12 @@ impl Store {
             Some((LabKey::Number(number), text(value)))
         });
         let mut labs: Vec<_> = numbered.collect();
-        let of_first = || KeyRange::bound(&first::META.into(), &"lab;".into(), None, Some(true)).map(Query::KeyRange);
+        let of_first =
+            || KeyRange::bound(&format_1::META.into(), &"lab;".into(), None, Some(true)).map(Query::KeyRange);
         let (from, again) = (of_first().map_err(typed)?, of_first().map_err(typed)?);
         let (keys, values) = rows(VALUES, Some(from), Some(again)).await.map_err(typed)?;
         labs.extend(keys.iter().zip(&values).filter_map(|(key, value)| {
-            let lab = key.as_string()?.strip_prefix(first::META)?.to_owned();
+            let lab = key.as_string()?.strip_prefix(format_1::META)?.to_owned();
             Some((LabKey::First(lab), text(value)))
         }));
         Ok(labs)
@@ -222,7 +223,7 @@ impl Store {
     ///
     /// # Errors
     /// Returns the browser's error, or `Other` for data that no release wrote.
-    pub async fn first_files(&self, lab: &str) -> Result<Vec<FirstFile>> {
+    pub async fn first_files(&self, lab: &str) -> Result<Vec<Format1File>> {
         if !self.has_first {
             return Ok(Vec::new());
         }
@@ -298,7 +299,7 @@ fn ask(transaction: &Transaction, lab: u32, op: &StoreOp, first: bool) -> std::r
             store(BLOCKS)?.delete(within(&[(*other).into()])?)?;
         }
         StoreOp::DropLab(LabKey::First(name)) => {
-            store(VALUES)?.delete(Query::Key(first::meta_key(name).into()))?;
+            store(VALUES)?.delete(Query::Key(format_1::meta_key(name).into()))?;
             if first {
                 FIRST.iter().try_for_each(|of| store(of)?.delete(within(&[name.into()])?).map(drop))?;
             }
@@ -326,7 +327,7 @@ fn within(parts: &[JsValue]) -> std::result::Result<Query, idb::Error> {
 type Row = (JsValue, JsValue);
 
 /// Joins files with their extents. Both lists are in key order, so a file's extents are adjacent.
-fn first_files(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<FirstFile>> {
+fn first_files(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<Format1File>> {
     let mut extents = extents.into_iter().peekable();
     let mut whole = Vec::with_capacity(files.len());
     for (file, len) in files {
@@ -344,7 +345,7 @@ fn first_files(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<FirstFile>> {
                 parts.push((index as u64, bytes.to_vec()));
             }
         }
-        whole.push(FirstFile { host, path, len, extents: parts });
+        whole.push(Format1File { host, path, len, extents: parts });
     }
     Ok(whole)
 }

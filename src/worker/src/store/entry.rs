@@ -1,6 +1,6 @@
 //! The stored format of disk changes: a sequence of entries, packed into blocks.
 //!
-//! The format is frozen. Variants are never changed, and new ones are added at the end. [`super::kept`] rebuilds a lab
+//! The format is frozen. Variants are never changed, and new ones are added at the end. [`super::stored_lab`] rebuilds a lab
 //! from the entries.
 
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use super::{merge::HostChange, record::Unreadable};
 /// The maximum size of a block with more than one entry, in bytes. Browsers move larger values into separate files.
 const BLOCK_BYTES: usize = 40_000;
 /// The maximum number of chunks per entry.
-const MOST_CHUNKS: usize = 1000;
+const MAX_CHUNKS: usize = 1000;
 
 /// A change to a file.
 #[derive(Debug, Serialize, Deserialize)]
@@ -45,8 +45,8 @@ pub fn encode(changes: &[HostChange]) -> Vec<Vec<u8>> {
             DiskChange::Written { path, start, extents, tail } => {
                 let mut start = *start;
                 let mut rest = extents.as_slice();
-                while rest.len() > MOST_CHUNKS {
-                    let (now, later) = rest.split_at(MOST_CHUNKS);
+                while rest.len() > MAX_CHUNKS {
+                    let (now, later) = rest.split_at(MAX_CHUNKS);
                     add(&Entry::Written { host, path, start, chunks: hashes(now), tail: &[] });
                     start += now.len() as u64 * ottla_world::EXTENT_BYTES;
                     rest = later;

@@ -9,15 +9,15 @@ use serde_json::json;
 
 use super::{
     entry,
-    first::{self, FirstFile},
-    kept::{Assembly, Kept},
-    record::{LabRecord, Moment, Unreadable},
+    format_1::{self, Format1File},
+    record::{LabRecord, SavePoint, Unreadable},
+    stored_lab::{LabAssembler, StoredLab},
 };
 
 /// The file's magic bytes.
 const MAGIC: &[u8] = b"ottla-lab/2\n";
 /// The maximum size of a piece, in bytes. A chunk is 32 KiB, a block slightly more, and a record much less.
-const MOST_PIECE_BYTES: usize = 1 << 20;
+const MAX_PIECE_BYTES: usize = 1 << 20;
 /// The size of a piece's header, which holds its kind and length.
 const HEAD_BYTES: usize = 5;
 
@@ -60,8 +60,8 @@ pub fn head(piece: Piece, len: usize) -> Vec<u8> {
 }
 
 /// Converts a format 1 lab to pieces, without the end marker. Unreadable metadata is included verbatim.
-pub fn of_first(lab: &str, meta: &str, files: &[FirstFile]) -> Vec<(Piece, Vec<u8>)> {
-    let disks = first::contents(files);
+pub fn of_first(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece, Vec<u8>)> {
+    let disks = format_1::contents(files);
     let contents = || disks.iter().flat_map(|(host, files)| files.iter().map(move |file| (host, file)));
     let changes: Vec<_> = contents()
         .map(|(host, (path, content))| {
@@ -71,9 +71,9 @@ pub fn of_first(lab: &str, meta: &str, files: &[FirstFile]) -> Vec<(Piece, Vec<u
         .collect();
     let blocks = entry::encode(&changes);
     let bytes = contents().map(|(_, (_, content))| content.len()).sum();
-    let record = match first::read(meta, &[]) {
-        Ok(kept) => {
-            LabRecord::new(lab, 0, bytes, Moment { from: 0, to: blocks.len() as u64, meta: kept.meta }).to_text()
+    let record = match format_1::read(meta, &[]) {
+        Ok(stored) => {
+            LabRecord::new(lab, 0, bytes, SavePoint { from: 0, to: blocks.len() as u64, meta: stored.meta }).to_text()
         }
         Err(_) => json!({ "lab": lab, "damaged": meta }).to_string(),
     };
@@ -91,7 +91,7 @@ pub fn of_first(lab: &str, meta: &str, files: &[FirstFile]) -> Vec<(Piece, Vec<u
 pub struct Reader {
     waiting: Vec<u8>,
     begun: bool,
-    lab: Option<Assembly>,
+    lab: Option<LabAssembler>,
     ended: bool,
 }
 
@@ -115,12 +115,12 @@ impl Reader {
         }
         while let Some(head) = self.waiting.get(at..at + HEAD_BYTES) {
             let (kind, len) = (head[0], u32::from_le_bytes([head[1], head[2], head[3], head[4]]) as usize);
-            if len > MOST_PIECE_BYTES || self.ended {
+            if len > MAX_PIECE_BYTES || self.ended {
                 return Err(FileError::Foreign);
             }
             let Some(piece) = self.waiting.get(at + HEAD_BYTES..at + HEAD_BYTES + len) else { break };
             match (kind, &mut self.lab) {
-                (1, None) => self.lab = Some(Assembly::new(&String::from_utf8_lossy(piece))?),
+                (1, None) => self.lab = Some(LabAssembler::new(&String::from_utf8_lossy(piece))?),
                 (2, Some(lab)) => lab.chunk(piece.to_vec()),
                 (3, Some(lab)) => lab.block(piece)?,
                 (4, Some(_)) => self.ended = true,
@@ -134,14 +134,14 @@ impl Reader {
 
     /// The id of the lab's lesson, or `sandbox`.
     pub fn lab(&self) -> &str {
-        self.lab.as_ref().map_or("", Assembly::lab)
+        self.lab.as_ref().map_or("", LabAssembler::lab)
     }
 
     /// Returns the lab in the file.
     ///
     /// # Errors
     /// Fails if the file is truncated or incomplete.
-    pub fn finish(self) -> Result<Kept, FileError> {
+    pub fn finish(self) -> Result<StoredLab, FileError> {
         let lab = self.lab.filter(|_| self.ended).ok_or(FileError::Short)?;
         Ok(lab.finish()?)
     }
@@ -150,14 +150,14 @@ impl Reader {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::first::FirstFile;
+    use crate::store::format_1::Format1File;
 
     fn text(pieces: &[(Piece, Vec<u8>)]) -> Vec<u8> {
         let all = pieces.iter().flat_map(|(piece, data)| [head(*piece, data.len()), data.clone()].concat());
         begin().into_iter().chain(all).collect()
     }
 
-    fn read(bytes: &[u8], at_once: usize) -> Result<Kept, FileError> {
+    fn read(bytes: &[u8], at_once: usize) -> Result<StoredLab, FileError> {
         let mut reader = Reader::default();
         bytes.chunks(at_once).try_for_each(|part| reader.feed(part))?;
         reader.finish()
@@ -167,12 +167,12 @@ mod tests {
     fn a_lab_comes_back_whole_or_not_at_all() {
         let meta = r#"{"config":{"brokers":3},"now_us":5,"terminals":2,"goals":[]}"#;
         let data = (0..65_536_u32).map(|n| (n / 256) as u8).collect();
-        let file = FirstFile { host: "h".into(), path: "p".into(), len: 65_536, extents: vec![(0, data)] };
+        let file = Format1File { host: "h".into(), path: "p".into(), len: 65_536, extents: vec![(0, data)] };
         let mut pieces = of_first("acks", meta, std::slice::from_ref(&file));
         pieces.push((Piece::End, Vec::new()));
         let whole = text(&pieces);
         for at_once in [7, 100_000] {
-            assert_eq!(read(&whole, at_once).unwrap(), first::read(meta, std::slice::from_ref(&file)).unwrap());
+            assert_eq!(read(&whole, at_once).unwrap(), format_1::read(meta, std::slice::from_ref(&file)).unwrap());
         }
         let errors = [
             (whole[..whole.len() - 5].to_vec(), FileError::Short),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Assembly, Batch, Kept, LabKey, Place, StoreOp, Unreadable, current};
+use super::{Batch, LabAssembler, LabKey, StorageSlot, StoreOp, StoredLab, Unreadable, current};
 
 /// Labs and values in memory.
 #[derive(Clone, Debug, Default)]
@@ -21,8 +21,8 @@ pub struct MemoryStore {
 
 impl MemoryStore {
     /// Allocates a location for a new lab.
-    pub fn fresh(&self, lab: &str) -> Place {
-        Place::fresh(self.labs.keys().next_back().map_or(1, |last| last + 1), lab)
+    pub fn fresh(&self, lab: &str) -> StorageSlot {
+        StorageSlot::fresh(self.labs.keys().next_back().map_or(1, |last| last + 1), lab)
     }
 
     /// Applies a batch, if there is one.
@@ -63,13 +63,13 @@ impl MemoryStore {
     ///
     /// # Errors
     /// Fails if the lab is unreadable. A missing lab is reported as a damaged record.
-    pub fn open(&self, lab: &str) -> Result<(Place, Kept), Unreadable> {
+    pub fn open(&self, lab: &str) -> Result<(StorageSlot, StoredLab), Unreadable> {
         let labs: Vec<_> = self.labs.iter().map(|(key, text)| (LabKey::Number(*key), text.clone())).collect();
         let (LabKey::Number(number), text) = current(&labs, lab).cloned().unwrap_or((LabKey::Number(0), String::new()))
         else {
             return Err(Unreadable::Record("of format 1".to_owned()));
         };
-        let mut assembly = Assembly::new(&text)?;
+        let mut assembly = LabAssembler::new(&text)?;
         let of = |key: u32| key == number;
         self.chunks.iter().filter(|((key, _), _)| of(*key)).for_each(|(_, data)| assembly.chunk(data.clone()));
         let (from, to) = assembly.blocks();
@@ -77,7 +77,7 @@ impl MemoryStore {
             assembly.block(self.blocks.get(&(number, at)).ok_or(Unreadable::Entry)?)?;
         }
         let chunks: BTreeSet<u128> = assembly.chunks();
-        let place = Place { chunks, next_block: to, ..Place::fresh(number, lab) };
+        let place = StorageSlot { chunks, next_block: to, ..StorageSlot::fresh(number, lab) };
         Ok((place, assembly.finish()?))
     }
 }

@@ -11,24 +11,24 @@ pub type HostChange = (String, DiskChange);
 
 /// Merges changes into an equivalent, shorter list.
 pub fn merge(changes: Vec<HostChange>) -> Vec<HostChange> {
-    let mut kept: Vec<Option<HostChange>> = Vec::with_capacity(changes.len());
+    let mut merged: Vec<Option<HostChange>> = Vec::with_capacity(changes.len());
     // The index of each file's last write, unless the file has been removed or renamed since.
     let mut written: BTreeMap<(String, Arc<str>), usize> = BTreeMap::new();
     for (host, change) in changes {
         let name = (host.clone(), change.path().clone());
         match &change {
             DiskChange::Written { .. } => {
-                let before = written.get(&name).and_then(|at| kept[*at].as_mut());
+                let before = written.get(&name).and_then(|at| merged[*at].as_mut());
                 if let Some((_, before)) = before
                     && join(before, &change)
                 {
                     continue;
                 }
-                written.insert(name, kept.len());
+                written.insert(name, merged.len());
             }
             DiskChange::Removed { .. } => {
                 if let Some(at) = written.remove(&name) {
-                    kept[at] = None;
+                    merged[at] = None;
                 }
             }
             DiskChange::Renamed { from, .. } => {
@@ -36,9 +36,9 @@ pub fn merge(changes: Vec<HostChange>) -> Vec<HostChange> {
                 written.remove(&(host.clone(), from.clone()));
             }
         }
-        kept.push(Some((host, change)));
+        merged.push(Some((host, change)));
     }
-    kept.into_iter().flatten().collect()
+    merged.into_iter().flatten().collect()
 }
 
 /// Merges `then` into the preceding write `before`. Returns `false` if they cannot be combined.

@@ -54,7 +54,7 @@ pub struct Meta {
 ///
 /// The format allows a lab to have several states, and several labs to share chunks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Moment {
+pub struct SavePoint {
     /// The first block.
     pub from: u64,
     /// The block after the last one.
@@ -81,12 +81,12 @@ pub struct LabRecord {
     /// The total size of its files, in bytes.
     pub bytes: u64,
     /// Its states, with the current one last.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<SavePoint>,
 }
 
 impl LabRecord {
     /// Creates a record with a single state.
-    pub fn new(lab: &str, saved_ms: i64, bytes: u64, moment: Moment) -> LabRecord {
+    pub fn new(lab: &str, saved_ms: i64, bytes: u64, moment: SavePoint) -> LabRecord {
         let (lab, release) = (lab.to_owned(), ENGINE_VERSION.to_owned());
         LabRecord { format: FORMAT, release, lab, aside: None, saved_ms, bytes, moments: vec![moment] }
     }
@@ -100,7 +100,7 @@ impl LabRecord {
     ///
     /// # Errors
     /// Fails if this release cannot open the record.
-    pub fn present(text: &str) -> Result<Moment, Unreadable> {
+    pub fn present(text: &str) -> Result<SavePoint, Unreadable> {
         let damaged = |error: serde_json::Error| Unreadable::Record(error.to_string());
         let value: Value = serde_json::from_str(text).map_err(damaged)?;
         if let Some(format) = value["format"].as_u64().filter(|format| *format > u64::from(FORMAT)) {
@@ -130,7 +130,7 @@ pub struct Summary {
 
 impl Summary {
     /// Reads the fields that every release writes.
-    pub fn of(text: &str) -> Summary {
+    pub fn parse(text: &str) -> Summary {
         let value: Value = serde_json::from_str(text).unwrap_or_default();
         Summary {
             lab: value["lab"].as_str().unwrap_or_default().to_owned(),
@@ -144,7 +144,7 @@ impl Summary {
 /// The saved lab that a lesson or the sandbox opens: the newest that was not set aside.
 pub fn current<'a>(labs: &'a [(LabKey, String)], lab: &str) -> Option<&'a (LabKey, String)> {
     let numbered = labs.iter().rev().find(|(key, text)| {
-        let summary = Summary::of(text);
+        let summary = Summary::parse(text);
         matches!(key, LabKey::Number(_)) && summary.lab == lab && summary.aside.is_none()
     });
     numbered.or_else(|| labs.iter().find(|(key, _)| *key == LabKey::First(lab.to_owned())))
@@ -169,7 +169,7 @@ mod tests {
 
     fn record() -> LabRecord {
         let meta = Meta { config: LabConfig::default(), now_us: 5, terminals: 2, goals: BTreeSet::new() };
-        LabRecord::new("acks", 7, 9, Moment { from: 1, to: 3, meta })
+        LabRecord::new("acks", 7, 9, SavePoint { from: 1, to: 3, meta })
     }
 
     #[test]
@@ -213,8 +213,8 @@ mod tests {
             let error = LabRecord::present(text).unwrap_err().to_string();
             assert!(error.contains(reason), "{error}");
             let aside = set_aside(text, "acks", Some(&error));
-            assert_eq!(Summary::of(&aside).aside, Some(error));
-            assert_eq!(Summary::of(&aside).lab, "acks");
+            assert_eq!(Summary::parse(&aside).aside, Some(error));
+            assert_eq!(Summary::parse(&aside).lab, "acks");
         }
         let newer = text.replace("\"format\":2", "\"format\":3,\"branches\":[{\"name\":\"acks=1\"}]");
         let back = set_aside(&set_aside(&newer, "acks", Some("why")), "acks", None);

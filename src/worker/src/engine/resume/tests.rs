@@ -54,9 +54,9 @@ impl Tab {
     }
 
     fn reload_with(&mut self, replay: Replay<'_>) -> Vec<Update> {
-        let (place, kept) = self.store.open(self.lab()).unwrap();
+        let (place, stored) = self.store.open(self.lab()).unwrap();
         let values = RunValues::read(self.lab(), |key| self.store.values.get(&key).cloned());
-        self.engine = Engine::reopen(self.lesson, &kept, place, &values, replay).unwrap();
+        self.engine = Engine::reopen(self.lesson, &stored, place, &values, replay).unwrap();
         let greeting = self.engine.initial_updates();
         self.save();
         greeting
@@ -280,13 +280,13 @@ fn a_recovered_run_resumes_without_replaying_what_came_before() {
             })))
         };
         let mut needed = 0;
-        let (place, kept) = tab.store.open("sandbox").unwrap();
+        let (place, stored) = tab.store.open("sandbox").unwrap();
         let values = RunValues::read("sandbox", |key| tab.store.values.get(&key).cloned());
         let mut count = || {
             needed += 1;
             false
         };
-        Engine::reopen(None, &kept, place, &values, Replay::Until(&mut count)).unwrap();
+        Engine::reopen(None, &stored, place, &values, Replay::Until(&mut count)).unwrap();
         let checks = if has_journal { needed / 2 } else { u32::MAX };
         assert!(reload(&mut tab, checks).is_some());
         tab.type_line(0, &format!("kafka-console-consumer.sh {SERVER} --topic t --from-beginning"), 3_000);
@@ -348,18 +348,18 @@ fn a_link_to_a_comparison_opens_both_runs() {
     lose_a_record(&mut tab);
     assert!(tab.engine.rewind_to_step_start(None));
     tab.type_line(0, "safe", 3_000);
-    let bills = |messages: Vec<Update>| {
+    let outcomes = |messages: Vec<Update>| {
         let both = messages
             .into_iter()
             .find_map(|m| if let Update::History(HistoryUpdate::Compared(both)) = m { both } else { None });
         both.map(|both| (both.this.lost, both.other.lost))
     };
-    assert_eq!(bills(tab.engine.handle_request(&HistoryRequest::Compare { run: Some(1) }.into())), Some((0, 1)));
+    assert_eq!(outcomes(tab.engine.handle_request(&HistoryRequest::Compare { run: Some(1) }.into())), Some((0, 1)));
     let answer = tab.engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
     let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else { panic!("{answer:?}") };
     let (mut engine, arrival) = Engine::open_link(link).unwrap();
     engine.initial_updates();
-    assert_eq!(bills(engine.link_updates(arrival)), Some((0, 1)));
+    assert_eq!(outcomes(engine.link_updates(arrival)), Some((0, 1)));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use ottla_lab::{
 use ottla_view::messages::{LeaderChange, TerminalUpdate, Update};
 
 /// The timeout for replicas to rejoin the ISR, and for a command to finish, in milliseconds of virtual time.
-const PATIENCE_MS: u64 = 20_000;
+const SETTLE_TIMEOUT_MS: u64 = 20_000;
 const LOOK_MS: u64 = 500;
 
 impl Engine {
@@ -47,7 +47,7 @@ fn rows(view: &LabView) -> impl Iterator<Item = (&str, &PartitionRow)> {
 
 /// Elects the preferred leaders, except for partitions that had a different leader when the lab was saved.
 fn lead_again(lab: &mut Lab, screen: &Screen) {
-    let limit = lab.now().plus_millis(PATIENCE_MS);
+    let limit = lab.now().plus_millis(SETTLE_TIMEOUT_MS);
     let mut view = lab.view();
     while lab.now() < limit && rows(&view).any(|(_, row)| row.isr.len() < row.replicas.len()) {
         lab.run_for_ms(LOOK_MS);
@@ -66,7 +66,7 @@ fn lead_again(lab: &mut Lab, screen: &Screen) {
         broker.port
     );
     let Some(spawned) = lab.apply(&LabInput::Run { script, stdin: None }) else { return };
-    let limit = lab.now().plus_millis(PATIENCE_MS);
+    let limit = lab.now().plus_millis(SETTLE_TIMEOUT_MS);
     while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
     lab.run_for_ms(LOOK_MS);
 }

@@ -11,7 +11,7 @@ use ottla_world::{JournalEntry, Time};
 use std::collections::BTreeMap;
 
 /// The maximum number of entries.
-const MOST: usize = 2_000;
+const MAX_ENTRIES: usize = 2_000;
 /// The number of entries that remain after thinning.
 const LEFT: usize = 1_500;
 /// The minimum interval between warnings from one terminal, in microseconds.
@@ -19,12 +19,12 @@ const COMPLAINT_US: u64 = 5_000_000;
 
 /// The timeline of a run, oldest entry first.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Line {
+pub(super) struct Timeline {
     /// The end of the lesson's setup. Earlier entries are not recorded.
     from_us: u64,
     moments: Vec<TimelineEntry>,
     /// The entries that have not been sent to the page yet.
-    untold: Vec<TimelineEntry>,
+    unsent: Vec<TimelineEntry>,
     /// Whether the page needs the whole list, because its copy is from another run or has removed entries.
     anew: bool,
     complained_us: BTreeMap<u32, u64>,
@@ -33,7 +33,7 @@ pub(super) struct Line {
 }
 
 /// Whether an input is a user action that can be undone.
-pub(in crate::engine) fn is_deed(input: &LabInput) -> bool {
+pub(in crate::engine) fn is_user_input(input: &LabInput) -> bool {
     match input {
         LabInput::Type { .. }
         | LabInput::Interrupt { .. }
@@ -57,15 +57,15 @@ pub(in crate::engine) fn is_deed(input: &LabInput) -> bool {
     }
 }
 
-impl Line {
+impl Timeline {
     /// Creates a timeline that starts at `from`.
-    pub(super) fn new(from: Time) -> Line {
-        Line { from_us: from.as_micros(), anew: true, ..Line::default() }
+    pub(super) fn new(from: Time) -> Timeline {
+        Timeline { from_us: from.as_micros(), anew: true, ..Timeline::default() }
     }
 
     /// Records an input that is about to be applied.
     pub(super) fn does(&mut self, lab: &Lab, input: &LabInput) {
-        if !is_deed(input) {
+        if !is_user_input(input) {
             return;
         }
         let reads = match input {
@@ -118,8 +118,8 @@ impl Line {
         let moment = TimelineEntry { at_us, what };
         let place = self.moments.partition_point(|other| other.at_us <= at_us);
         self.moments.insert(place, moment.clone());
-        self.untold.push(moment);
-        if self.moments.len() > MOST {
+        self.unsent.push(moment);
+        if self.moments.len() > MAX_ENTRIES {
             self.thin();
         }
     }
@@ -167,10 +167,10 @@ impl Line {
 
     /// Takes the timeline update for the page, if there is one.
     pub(super) fn news(&mut self) -> Option<Update> {
-        let untold = std::mem::take(&mut self.untold);
+        let unsent = std::mem::take(&mut self.unsent);
         if std::mem::take(&mut self.anew) {
             return Some(HistoryUpdate::Line { anew: true, moments: self.moments.clone() }.into());
         }
-        (!untold.is_empty()).then_some(HistoryUpdate::Line { anew: false, moments: untold }.into())
+        (!unsent.is_empty()).then_some(HistoryUpdate::Line { anew: false, moments: unsent }.into())
     }
 }

@@ -1,6 +1,6 @@
 //! Where each step of the lesson started in a run, so that it can be restarted: also after a reload, and in any branch.
 
-use super::{Engine, checkpoints::Checkpoints, player::Player, until_deed};
+use super::{Engine, checkpoints::Checkpoints, inputs_before, player::Player};
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, LabJournal, protocol::LabInput};
 use ottla_lesson::{SavedSession, Session};
@@ -22,7 +22,7 @@ pub(in crate::engine) struct LessonProgress {
 }
 
 impl LessonProgress {
-    pub(super) fn of(session: Option<&Session>, checkpoints: &Checkpoints) -> LessonProgress {
+    pub(super) fn capture(session: Option<&Session>, checkpoints: &Checkpoints) -> LessonProgress {
         let step_starts = checkpoints.step_starts.iter().map(|(start, _)| start.clone()).collect();
         LessonProgress { session: session.map(Session::save), step_starts }
     }
@@ -66,7 +66,7 @@ impl Engine {
         {
             return false;
         }
-        self.patience.opened(step, self.lab.now());
+        self.auto_pause.opened(step, self.lab.now());
         let position = Some(Position { entries: self.lab.entries().len(), at: self.lab.now() });
         let session = self.session.as_ref().map(Session::save).unwrap_or_default();
         let mut snapshot = self.snapshot();
@@ -110,7 +110,7 @@ impl Engine {
 
     /// Replays the run from its beginning to a step start without a snapshot, such as one before a recovery from disks.
     fn replay_to_step_start(&self, index: usize) -> Option<Player> {
-        let mut progress = LessonProgress::of(None, &self.times.checkpoints);
+        let mut progress = LessonProgress::capture(None, &self.times.checkpoints);
         progress.step_starts.truncate(index + 1);
         let Position { entries, at } = progress.step_starts.last()?.position?;
         let lab = self.newest();
@@ -126,7 +126,7 @@ impl Engine {
         }
         let lab = &player.moment.lab;
         let in_copy = |Position { at, .. }| Position {
-            entries: until_deed(lab, at).min(lab.entries().partition_point(|entry| entry.at <= at)),
+            entries: inputs_before(lab, at).min(lab.entries().partition_point(|entry| entry.at <= at)),
             at,
         };
         let starts = &mut player.checkpoints.step_starts;
@@ -144,7 +144,7 @@ impl Engine {
         let known = |start: StepStart| (StepStart { position: start.position.filter(is_known), ..start }, None);
         self.times.checkpoints.step_starts = progress.step_starts.into_iter().map(known).collect();
         if let Some(step) = self.times.checkpoints.step_starts.last().and_then(|(start, _)| start.step) {
-            self.patience.opened(step, self.lab.now());
+            self.auto_pause.opened(step, self.lab.now());
         }
         self.expect_step_start();
     }

@@ -1,7 +1,7 @@
 //! What-if runs: replays the open run with one change and compares the two side by side. Both are shown at the same
 //! virtual time, and viewing them changes neither.
 
-use super::{Engine, line::is_deed, player::Player, until_deed};
+use super::{Engine, inputs_before, player::Player, timeline::is_user_input};
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
@@ -12,12 +12,12 @@ use ottla_world::{JournalEntry, Time};
 
 /// The maximum number of samples in a comparison, and the minimum interval between them in microseconds. Each run is
 /// sampled up to its own end.
-const MOST_LOOKS: u64 = 300;
+const MAX_COMPARISONS: u64 = 300;
 const LOOK_US: u64 = 200_000;
 
 /// The run that is shown beside the open one in a comparison.
 #[derive(Debug)]
-pub(in crate::engine) struct Twin {
+pub(in crate::engine) struct WhatIf {
     pub(super) id: u32,
     /// Its state at the time that is shown.
     pub(in crate::engine) shown: Snapshot,
@@ -92,7 +92,7 @@ impl Engine {
     /// Replays the run on a lab with a different initial state, starting with the same setup.
     fn anew_with(&self, lab: Lab, entries: &[JournalEntry<LabInput>]) -> Option<Player> {
         let begin = self.times.checkpoints.begin()?;
-        let before = entries.partition_point(|entry| entry.at <= begin && !is_deed(&entry.input));
+        let before = entries.partition_point(|entry| entry.at <= begin && !is_user_input(&entry.input));
         let first = self.times.checkpoints.before(begin, before)?;
         let mut moment = Snapshot { lab, ..first.clone() };
         moment.follow(&entries[..before], begin);
@@ -103,7 +103,7 @@ impl Engine {
 
     /// Shows another branch beside the open run, or ends the comparison.
     pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<Update> {
-        drop(self.leave_twin());
+        drop(self.leave_what_if());
         let parted = run.and_then(|id| Some((id, self.times.others.row(id, self.newest())?.from_us)));
         if let Some((id, from_us)) = parted {
             self.wake(id, Time::from_micros(from_us));
@@ -112,44 +112,44 @@ impl Engine {
         let end = self.newest().now();
         let both = run.and_then(|id| {
             let shown = self.times.others.moment(id, end)?;
-            Some((Twin { id, shown }, self.comparison(id)?))
+            Some((WhatIf { id, shown }, self.comparison(id)?))
         });
-        let Some((twin, comparison)) = both else {
+        let Some((what_if, comparison)) = both else {
             // Respond even if the branch no longer exists, so that the page stops waiting.
             let mut all = vec![HistoryUpdate::Compared(None).into()];
             all.extend(self.back_now());
             return all;
         };
-        self.times.twin = Some(twin);
+        self.times.what_if = Some(what_if);
         let mut all = vec![HistoryUpdate::Compared(Some(comparison)).into()];
         all.extend(self.visit(end.as_micros()));
         all
     }
 
     /// Moves the compared run to the same time as the open one.
-    pub(super) fn follow_twin(&mut self, at: Time) {
-        let Some(twin) = &self.times.twin else { return };
+    pub(super) fn follow_what_if(&mut self, at: Time) {
+        let Some(what_if) = &self.times.what_if else { return };
         // At the end of the open run, show the other run at its own end.
         let at = if at >= self.newest().now() { Time::MAX } else { at };
-        let (id, moment) = (twin.id, self.times.others.moment(twin.id, at));
-        self.times.twin = moment.map(|shown| Twin { id, shown });
+        let (id, moment) = (what_if.id, self.times.others.moment(what_if.id, at));
+        self.times.what_if = moment.map(|shown| WhatIf { id, shown });
     }
 
     /// The view of the compared run.
     pub(in crate::engine) fn beside(&self) -> Option<Update> {
-        let twin = self.times.twin.as_ref()?;
-        Some(HistoryUpdate::Beside(Box::new(twin.shown.lab.picture(&self.looked_at))).into())
+        let what_if = self.times.what_if.as_ref()?;
+        Some(HistoryUpdate::Beside(Box::new(what_if.shown.lab.picture(&self.looked_at))).into())
     }
 
     fn comparison(&mut self, run: u32) -> Option<Comparison> {
         let from_us = self.times.others.row(run, self.newest())?.from_us;
         let ends_us = [self.newest().now().as_micros(), self.times.others.row(run, self.newest())?.to_us];
         let end_us = ends_us[0].max(ends_us[1]);
-        let every_us = (end_us.saturating_sub(from_us) / MOST_LOOKS).max(LOOK_US);
+        let every_us = (end_us.saturating_sub(from_us) / MAX_COMPARISONS).max(LOOK_US);
         let from = Time::from_micros(from_us);
-        let inputs = until_deed(self.newest(), from);
+        let inputs = inputs_before(self.newest(), from);
         let mut both = [self.moment(from, inputs)?, self.times.others.moment_before(run, from)?];
-        let (mut accounts, mut differs_us) = ([Account::default(); 2], None);
+        let (mut accounts, mut differs_us) = ([OutcomeTracker::default(); 2], None);
         let mut at_us = from_us;
         loop {
             for ((moment, account), end_us) in both.iter_mut().zip(&mut accounts).zip(ends_us) {
@@ -165,7 +165,7 @@ impl Engine {
             }
             at_us = (at_us + every_us).min(end_us);
         }
-        let [this, other] = accounts.map(|account| account.bill);
+        let [this, other] = accounts.map(|account| account.outcome);
         Some(Comparison { run, differs_us, this, other })
     }
 }
@@ -188,15 +188,15 @@ fn set_in(input: &mut LabInput, key: &str, value: &str) {
 
 /// The outcome of a run so far.
 #[derive(Clone, Copy, Debug, Default)]
-struct Account {
-    bill: RunOutcome,
+struct OutcomeTracker {
+    outcome: RunOutcome,
     waits_since_us: Option<u64>,
 }
 
-impl Account {
+impl OutcomeTracker {
     fn look(&mut self, lab: &Lab) {
         let (view, activity) = (lab.view(), lab.activity());
-        self.bill = RunOutcome {
+        self.outcome = RunOutcome {
             acknowledged: view.ledger.acknowledged,
             lost: view.ledger.lost,
             duplicated: view.ledger.duplicated,
@@ -204,18 +204,18 @@ impl Account {
             refused: lab.ledger().refused_records(),
             fetched_again: activity.fetched_again(),
             revoked: activity.members().holds().iter().filter(|hold| hold.to.is_some()).count() as u64,
-            waited_ms: self.bill.waited_ms,
+            waited_ms: self.outcome.waited_ms,
         };
         let mut writing =
             view.clients.iter().filter_map(|client| client.producer.as_ref()).flat_map(|row| &row.partitions);
         let waits = writing.any(|row| row.in_flight + row.waiting > 0);
         self.waits_since_us = waits.then(|| self.waits_since_us.unwrap_or(view.now_us));
         let waited_us = view.now_us - self.waits_since_us.unwrap_or(view.now_us);
-        self.bill.waited_ms = self.bill.waited_ms.max(waited_us / 1000);
+        self.outcome.waited_ms = self.outcome.waited_ms.max(waited_us / 1000);
     }
 
     /// The outcome without the waiting time, which varies with the seed.
     fn counts(&self) -> RunOutcome {
-        RunOutcome { waited_ms: 0, ..self.bill }
+        RunOutcome { waited_ms: 0, ..self.outcome }
     }
 }

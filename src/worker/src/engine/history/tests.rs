@@ -84,8 +84,8 @@ fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
     engine.handle_request(&HistoryRequest::Visit { at_us: moments[6].0 }.into());
     assert!(engine.lab().now() < Time::from_micros(moments[7].0));
     store.take(engine.take_batch(2));
-    let kept = store.open("sandbox").unwrap().1;
-    assert_eq!(kept.meta.now_us, moments.last().unwrap().0, "a look at the past is not kept");
+    let stored = store.open("sandbox").unwrap().1;
+    assert_eq!(stored.meta.now_us, moments.last().unwrap().0, "a look at the past is not kept");
     let begun = engine.handle_request(&typed(0, "echo otherwise"));
     assert_eq!(begun[0], HistoryUpdate::Begun.into());
     pass(&mut engine, 2_000);
@@ -154,8 +154,8 @@ fn other_runs_are_there_again_after_a_reload() {
     store.take(engine.take_batch(3_000));
 
     let open = |store: &MemoryStore| {
-        let (place, kept) = store.open("sandbox").unwrap();
-        let mut engine = Engine::open(None, Some(&kept)).unwrap();
+        let (place, stored) = store.open("sandbox").unwrap();
+        let mut engine = Engine::open(None, Some(&stored)).unwrap();
         engine.keep_at(place);
         engine.recall(None, store.values.get("run:sandbox").map(String::as_str));
         engine.recall_left(&store.values["left:sandbox"]);
@@ -175,9 +175,9 @@ fn other_runs_are_there_again_after_a_reload() {
     let older = store.values["left:sandbox"].replace(ottla_lab::ENGINE_VERSION, "0.0.9");
     store.values.insert("left:sandbox".into(), older);
     let (mut engine, rows) = open(&store);
-    let told = engine.handle_request(&HistoryRequest::GoOnWith { run: rows[0].id }.into());
+    let reported = engine.handle_request(&HistoryRequest::GoOnWith { run: rows[0].id }.into());
     let notice = Notice::OtherVersion("0.0.9".into());
-    assert!(told.contains(&SessionUpdate::Notice(notice).into()), "{told:?}");
+    assert!(reported.contains(&SessionUpdate::Notice(notice).into()), "{reported:?}");
 
     // The branches can be compared from where they diverged, which was before the reload.
     let (mut engine, rows) = open(&store);
@@ -204,9 +204,9 @@ fn the_last_deed_is_taken_back_and_the_one_before_it() {
         undone[0],
         Update::History(HistoryUpdate::Visiting { visit: RewindPosition { undone: true, .. }, .. })
     ));
-    assert!(engine.lab().node_is_alive(2) && engine.lab().entries().iter().any(|entry| is_deed(&entry.input)));
+    assert!(engine.lab().node_is_alive(2) && engine.lab().entries().iter().any(|entry| is_user_input(&entry.input)));
     engine.handle_request(&HistoryRequest::Undo.into());
-    assert!(!engine.lab().entries().iter().any(|entry| is_deed(&entry.input)));
+    assert!(!engine.lab().entries().iter().any(|entry| is_user_input(&entry.input)));
     assert!(engine.handle_request(&HistoryRequest::Undo.into()).is_empty(), "nothing was done before");
     engine.handle_request(&typed(0, "ls"));
     assert!(
@@ -277,7 +277,7 @@ fn the_same_run_with_one_thing_changed_stands_beside_it() {
         Some(Update::History(HistoryUpdate::OtherRuns(rows))) => rows,
         other => panic!("{other:?}"),
     };
-    let wrote = engine.lab().entries().iter().find(|entry| is_deed(&entry.input)).unwrap().clone();
+    let wrote = engine.lab().entries().iter().find(|entry| is_user_input(&entry.input)).unwrap().clone();
     let instead = LabInput::Type { terminal: 0, text: write.replace("acks 1", "acks all") };
     let (at_us, did) = (wrote.at.as_micros(), wrote.input);
     let [other] = runs(engine.handle_request(

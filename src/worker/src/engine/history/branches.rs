@@ -2,11 +2,11 @@
 
 use super::{
     checkpoints::Checkpoints,
-    line::{Line, is_deed},
-    parting::Parting,
+    divergence::Divergence,
+    inputs_before,
     player::Player,
     step_starts::LessonProgress,
-    until_deed,
+    timeline::{Timeline, is_user_input},
 };
 use crate::engine::files::for_timeline;
 use crate::engine::snapshot::Snapshot;
@@ -15,14 +15,14 @@ use ottla_view::{Branch, TimelineEntry, TimelineEvent};
 use ottla_world::Time;
 
 /// The maximum number of inactive branches.
-const MOST: usize = 6;
+const MAX_BRANCHES: usize = 6;
 
 /// The inactive branches, oldest first.
 #[derive(Debug, Default)]
-pub(super) struct Others {
+pub(super) struct Branches {
     /// Branches from an earlier page load that have not been replayed yet.
-    asleep: Vec<Asleep>,
-    all: Vec<Other>,
+    asleep: Vec<UnloadedBranch>,
+    all: Vec<LoadedBranch>,
     next: u32,
     /// Whether the branches have changed since they were stored.
     changed: bool,
@@ -30,7 +30,7 @@ pub(super) struct Others {
 
 /// An inactive branch that exists only as a journal.
 #[derive(Clone, Debug)]
-pub(super) struct Asleep {
+pub(super) struct UnloadedBranch {
     pub(super) id: u32,
     pub(super) journal: LabJournal,
     pub(super) acknowledged: u64,
@@ -40,22 +40,22 @@ pub(super) struct Asleep {
 
 /// An inactive branch with its state in memory.
 #[derive(Debug)]
-pub(super) struct Other {
+pub(super) struct LoadedBranch {
     id: u32,
     pub(super) newest: Snapshot,
     pub(super) checkpoints: Checkpoints,
-    pub(super) line: Line,
+    pub(super) line: Timeline,
 }
 
-impl Others {
+impl Branches {
     /// Adds a branch and returns its id.
-    pub(super) fn add(&mut self, mut newest: Snapshot, mut checkpoints: Checkpoints, line: Line) -> u32 {
+    pub(super) fn add(&mut self, mut newest: Snapshot, mut checkpoints: Checkpoints, line: Timeline) -> u32 {
         newest.lab.stop_tracking_disks();
         checkpoints.leave();
         self.next += 1;
         self.changed = true;
-        self.all.push(Other { id: self.next, newest, checkpoints, line });
-        if self.asleep.len() + self.all.len() > MOST {
+        self.all.push(LoadedBranch { id: self.next, newest, checkpoints, line });
+        if self.asleep.len() + self.all.len() > MAX_BRANCHES {
             if self.asleep.is_empty() {
                 self.all.remove(0);
             } else {
@@ -70,7 +70,7 @@ impl Others {
     }
 
     /// Loads saved branches, oldest first.
-    pub(super) fn recall(&mut self, runs: Vec<Asleep>) {
+    pub(super) fn recall(&mut self, runs: Vec<UnloadedBranch>) {
         self.next = runs.last().map_or(0, |run| run.id);
         self.asleep = runs;
     }
@@ -86,7 +86,7 @@ impl Others {
     }
 
     /// All replayable branches, if they have changed since they were stored.
-    pub(super) fn news(&mut self) -> Option<Vec<Asleep>> {
+    pub(super) fn news(&mut self) -> Option<Vec<UnloadedBranch>> {
         if !std::mem::take(&mut self.changed) {
             return None;
         }
@@ -94,7 +94,7 @@ impl Others {
             let ledger = other.newest.lab.view().ledger;
             let journal = other.newest.lab.journal();
             let (acknowledged, lost) = (ledger.acknowledged, ledger.lost);
-            Asleep { id: other.id, journal, acknowledged, lost, progress: other.progress() }
+            UnloadedBranch { id: other.id, journal, acknowledged, lost, progress: other.progress() }
         });
         Some(self.asleep.iter().cloned().chain(awake).collect())
     }
@@ -104,7 +104,7 @@ impl Others {
         if let Some(run) = self.asleep.iter().find(|run| run.id == id) {
             return Some((run.journal.clone(), end(&run.journal), run.progress.clone()));
         }
-        let other @ Other { newest, checkpoints, .. } = self.all.iter().find(|other| other.id == id)?;
+        let other @ LoadedBranch { newest, checkpoints, .. } = self.all.iter().find(|other| other.id == id)?;
         let is_known = newest.lab.starts_from_disks() || checkpoints.begin().is_none_or(|begin| begin <= from);
         let entries = newest.lab.entries().to_vec();
         (!is_known).then(|| (LabJournal { header: newest.lab.header(), entries }, newest.lab.now(), other.progress()))
@@ -118,13 +118,13 @@ impl Others {
             Some(other) => (other.checkpoints, other.line) = (checkpoints, line),
             None => {
                 self.asleep.retain(|run| run.id != id);
-                self.all.insert(0, Other { id, newest, checkpoints, line });
+                self.all.insert(0, LoadedBranch { id, newest, checkpoints, line });
             }
         }
     }
 
     /// Removes a branch and returns it if it is in memory.
-    pub(super) fn take(&mut self, id: u32) -> Option<Other> {
+    pub(super) fn take(&mut self, id: u32) -> Option<LoadedBranch> {
         self.changed = true;
         self.asleep.retain(|run| run.id != id);
         let place = self.all.iter().position(|other| other.id == id)?;
@@ -142,7 +142,7 @@ impl Others {
     /// Reconstructs a branch at time `at`, before any user action at that time.
     pub(super) fn moment_before(&mut self, id: u32, at: Time) -> Option<Snapshot> {
         let other = self.all.iter_mut().find(|other| other.id == id)?;
-        other.moment(at, until_deed(&other.newest.lab, at))
+        other.moment(at, inputs_before(&other.newest.lab, at))
     }
 
     /// The view of one branch.
@@ -157,13 +157,13 @@ impl Others {
     }
 }
 
-impl Asleep {
+impl UnloadedBranch {
     fn row(&self, newest: &Lab) -> Branch {
         let entries = &self.journal.entries;
         let config = self.journal.header.lab.get("config").and_then(|json| serde_json::from_value(json.clone()).ok());
         let config = config.as_ref().unwrap_or(newest.config());
-        let Parting { from_us, did, unlike } = Parting::of(config, entries, end(&self.journal), newest);
-        let since = entries.iter().filter(|entry| is_deed(&entry.input) && entry.at.as_micros() >= from_us);
+        let Divergence { from_us, did, unlike } = Divergence::between(config, entries, end(&self.journal), newest);
+        let since = entries.iter().filter(|entry| is_user_input(&entry.input) && entry.at.as_micros() >= from_us);
         let moments = since.map(|entry| TimelineEntry {
             at_us: entry.at.as_micros(),
             what: TimelineEvent::Did { input: for_timeline(&entry.input), reads: false },
@@ -173,14 +173,14 @@ impl Asleep {
     }
 }
 
-impl Other {
+impl LoadedBranch {
     fn progress(&self) -> LessonProgress {
-        LessonProgress::of(self.newest.session.as_ref(), &self.checkpoints)
+        LessonProgress::capture(self.newest.session.as_ref(), &self.checkpoints)
     }
 
     fn row(&self, newest: &Lab) -> Branch {
         let lab = &self.newest.lab;
-        let Parting { from_us, did, unlike } = Parting::of(lab.config(), lab.entries(), lab.now(), newest);
+        let Divergence { from_us, did, unlike } = Divergence::between(lab.config(), lab.entries(), lab.now(), newest);
         let ledger = lab.view().ledger;
         let (to_us, moments) = (lab.now().as_micros(), self.line.since(from_us));
         Branch {

@@ -13,11 +13,11 @@ use super::{
     entry,
     merge::{HostChange, merge},
     operation::{LabKey, StoreOp},
-    record::{LabRecord, Meta, Moment},
+    record::{LabRecord, Meta, SavePoint},
 };
 
 /// The maximum size of the chunks in one transaction, in bytes.
-const MOST_CHUNK_BYTES: u64 = 4 << 20;
+const MAX_CHUNK_BYTES: u64 = 4 << 20;
 /// The blocks are compacted once they exceed twice the size of the last compacted set by this many bytes.
 const SPARE_BYTES: u64 = 256 << 10;
 /// The number of chunks below which unused ones are not worth searching for.
@@ -25,7 +25,7 @@ const FEW_CHUNKS: usize = 128;
 
 /// The location of a lab in the store, and the lab that it replaces.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct StorageSlot {
     /// Its number in the storage.
     pub number: u32,
     /// The lesson's id, or `sandbox`.
@@ -38,10 +38,10 @@ pub struct Place {
     pub replaces: Option<LabKey>,
 }
 
-impl Place {
+impl StorageSlot {
     /// A location that has no stored data yet.
-    pub fn fresh(number: u32, lab: &str) -> Place {
-        Place { number, lab: lab.to_owned(), chunks: BTreeSet::new(), next_block: 0, replaces: None }
+    pub fn fresh(number: u32, lab: &str) -> StorageSlot {
+        StorageSlot { number, lab: lab.to_owned(), chunks: BTreeSet::new(), next_block: 0, replaces: None }
     }
 }
 
@@ -56,22 +56,22 @@ pub struct Batch {
 
 /// Tracks what the store has of a lab and produces the batches that update it.
 #[derive(Clone, Debug)]
-pub struct Keeper {
-    place: Place,
+pub struct LabWriter {
+    place: StorageSlot,
     /// The first block of the current state, or `None` if the next batch must store everything.
     base: Option<u64>,
     base_bytes: u64,
     block_bytes: u64,
 }
 
-impl Keeper {
+impl LabWriter {
     /// Creates a tracker whose first batch stores the full state.
-    pub fn new(place: Place) -> Keeper {
-        Keeper { place, base: None, base_bytes: 0, block_bytes: 0 }
+    pub fn new(place: StorageSlot) -> LabWriter {
+        LabWriter { place, base: None, base_bytes: 0, block_bytes: 0 }
     }
 
     /// The lab's location in the store.
-    pub fn place(&self) -> &Place {
+    pub fn place(&self) -> &StorageSlot {
         &self.place
     }
 
@@ -106,7 +106,7 @@ impl Keeper {
             None => self.write_all(&lab.disk_contents(), &mut lists),
         };
         self.base = Some(base);
-        let moment = Moment { from: base, to: self.place.next_block, meta };
+        let moment = SavePoint { from: base, to: self.place.next_block, meta };
         let bytes = lab.disk_bytes();
         let record = LabRecord::new(&self.place.lab, saved_ms, bytes, moment).to_text();
         lists.last_mut()?.push(StoreOp::Record(record));
@@ -165,7 +165,7 @@ impl Keeper {
             if self.place.chunks.insert(extent.hash()) {
                 list.push(StoreOp::Chunk { hash: extent.hash(), data: extent.bytes().clone() });
             }
-            if list.len() as u64 * EXTENT_BYTES >= MOST_CHUNK_BYTES {
+            if list.len() as u64 * EXTENT_BYTES >= MAX_CHUNK_BYTES {
                 lists.push(std::mem::take(&mut list));
             }
         }

@@ -3,19 +3,19 @@
 //!
 //! A point between two checkpoints is reconstructed by replay, since the seed and the inputs determine the run.
 
+mod branches;
 mod checkpoints;
-mod guess;
-mod kept;
-mod line;
-mod others;
-mod parting;
+mod divergence;
 mod player;
+mod prediction;
+mod saved_branches;
 mod step_starts;
-mod twin;
+mod timeline;
+mod what_if;
 
-pub use self::kept::left_key;
-use self::{checkpoints::Checkpoints, line::Line, others::Others, twin::Twin};
-pub(super) use self::{line::is_deed, player::Player, step_starts::LessonProgress};
+pub use self::saved_branches::left_key;
+use self::{branches::Branches, checkpoints::Checkpoints, timeline::Timeline, what_if::WhatIf};
+pub(super) use self::{player::Player, step_starts::LessonProgress, timeline::is_user_input};
 use super::{AT_ONCE, Engine, snapshot::Snapshot};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
@@ -26,26 +26,26 @@ use ottla_world::{JournalEntry, Time};
 
 /// The history and branches of a lab.
 #[derive(Debug, Default)]
-pub(super) struct Times {
+pub(super) struct History {
     /// The checkpoints of the open run.
     checkpoints: Checkpoints,
-    line: Line,
+    line: Timeline,
     /// The newest state of the open run, while an earlier one is shown.
-    away: Option<Away>,
-    others: Others,
-    twin: Option<Twin>,
+    away: Option<Rewound>,
+    others: Branches,
+    what_if: Option<WhatIf>,
 }
 
 /// The state that is set aside while the history is shown.
 #[derive(Debug)]
-struct Away {
+struct Rewound {
     newest: Box<Snapshot>,
     /// Whether the clock was playing.
     is_playing: bool,
     undone: bool,
 }
 
-impl Times {
+impl History {
     /// Whether the history is shown.
     pub(super) fn is_away(&self) -> bool {
         self.away.is_some()
@@ -63,13 +63,13 @@ impl Times {
 
     /// Whether another run is shown beside this one.
     pub(super) fn is_compared(&self) -> bool {
-        self.twin.is_some()
+        self.what_if.is_some()
     }
 
     /// Advances the compared run to `until`.
-    pub(super) fn pass_twin(&mut self, until: Time) {
-        if let Some(twin) = &mut self.twin {
-            twin.shown.pass(until);
+    pub(super) fn advance_what_if(&mut self, until: Time) {
+        if let Some(what_if) = &mut self.what_if {
+            what_if.shown.pass(until);
         }
     }
 
@@ -132,7 +132,7 @@ impl Engine {
         if self.times.checkpoints.begin().is_some() {
             return;
         }
-        self.times.line = Line::new(self.lab.now());
+        self.times.line = Timeline::new(self.lab.now());
         self.times.checkpoints.add(self.snapshot());
     }
 
@@ -140,7 +140,7 @@ impl Engine {
     pub(super) fn was_played(&mut self, player: Player) {
         let Player { moment, checkpoints, line, .. } = player;
         drop(self.show(moment));
-        self.times = Times { checkpoints, line, ..Times::default() };
+        self.times = History { checkpoints, line, ..History::default() };
     }
 
     /// Takes a checkpoint if one is due.
@@ -158,7 +158,7 @@ impl Engine {
     /// The lesson progress at the newest moment of the open run.
     pub(super) fn newest_progress(&self) -> LessonProgress {
         let session = self.times.away.as_ref().map_or(&self.session, |away| &away.newest.session);
-        LessonProgress::of(session.as_ref(), &self.times.checkpoints)
+        LessonProgress::capture(session.as_ref(), &self.times.checkpoints)
     }
 
     /// Whether time runs at the newest moment of the open run.
@@ -171,7 +171,7 @@ impl Engine {
         let Some(begin) = self.times.checkpoints.begin() else { return Vec::new() };
         let at = Time::from_micros(at_us).max(begin);
         let newest = self.newest();
-        if at >= newest.now() && self.times.twin.is_none() {
+        if at >= newest.now() && self.times.what_if.is_none() {
             return self.back_now();
         }
         let at = at.min(newest.now());
@@ -182,7 +182,7 @@ impl Engine {
 
     /// Rewinds to just before the last user action that precedes the moment shown.
     pub(super) fn undo(&mut self) -> Vec<Update> {
-        let done = self.lab.entries().iter().rposition(|entry| is_deed(&entry.input));
+        let done = self.lab.entries().iter().rposition(|entry| is_user_input(&entry.input));
         let Some(inputs) = done else { return Vec::new() };
         let moment = self.moment(self.lab.entries()[inputs].at, inputs);
         moment.map(|moment| self.look_at(moment, true)).unwrap_or_default()
@@ -190,18 +190,18 @@ impl Engine {
 
     /// Reconstructs the open run at time `at` with `inputs` inputs applied.
     fn moment(&mut self, at: Time, inputs: usize) -> Option<Snapshot> {
-        let Times { checkpoints, away, .. } = &mut self.times;
+        let History { checkpoints, away, .. } = &mut self.times;
         checkpoints.moment(away.as_ref().map_or(&self.lab, |away| &away.newest.lab), at, inputs)
     }
 
     fn look_at(&mut self, moment: Snapshot, undone: bool) -> Vec<Update> {
-        self.follow_twin(moment.lab.now());
+        self.follow_what_if(moment.lab.now());
         let shown = self.show(moment);
         match &mut self.times.away {
             Some(away) => away.undone = undone,
             None => {
                 let is_playing = self.clock.is_playing();
-                self.times.away = Some(Away { newest: Box::new(shown), is_playing, undone });
+                self.times.away = Some(Rewound { newest: Box::new(shown), is_playing, undone });
             }
         }
         self.clock.set(false, self.clock.speed());
@@ -246,7 +246,7 @@ impl Engine {
 
     fn begun(&mut self) -> Vec<Update> {
         let mut all: Vec<Update> = self
-            .leave_twin()
+            .leave_what_if()
             .into_iter()
             .chain([Update::History(HistoryUpdate::Begun), self.journal_update()])
             .collect();
@@ -256,8 +256,8 @@ impl Engine {
     }
 
     /// Ends the side-by-side comparison.
-    pub(super) fn leave_twin(&mut self) -> Option<Update> {
-        self.times.twin.take().map(|_| Update::History(HistoryUpdate::Compared(None)))
+    pub(super) fn leave_what_if(&mut self) -> Option<Update> {
+        self.times.what_if.take().map(|_| Update::History(HistoryUpdate::Compared(None)))
     }
 
     /// Makes the previously open run an inactive branch and continues from the lab that is shown.
@@ -284,7 +284,7 @@ impl Engine {
     pub(super) fn go_on_with(&mut self, run: u32) -> Vec<Update> {
         self.wake(run, Time::MAX);
         let Some(other) = self.times.others.take(run) else { return Vec::new() };
-        let compared = self.leave_twin();
+        let compared = self.leave_what_if();
         drop(self.back_now());
         let left = self.show(other.newest);
         let checkpoints = std::mem::replace(&mut self.times.checkpoints, other.checkpoints);
@@ -313,17 +313,17 @@ impl Engine {
 }
 
 /// The number of inputs before the first user action at or after `at`.
-fn until_deed(lab: &Lab, at: Time) -> usize {
+fn inputs_before(lab: &Lab, at: Time) -> usize {
     let entries = lab.entries();
-    entries.iter().position(|entry| entry.at >= at && is_deed(&entry.input)).unwrap_or(entries.len())
+    entries.iter().position(|entry| entry.at >= at && is_user_input(&entry.input)).unwrap_or(entries.len())
 }
 
 /// The user actions among a run's inputs.
-fn deeds(entries: &[JournalEntry<LabInput>]) -> impl Iterator<Item = &JournalEntry<LabInput>> {
-    entries.iter().filter(|entry| is_deed(&entry.input))
+fn user_inputs(entries: &[JournalEntry<LabInput>]) -> impl Iterator<Item = &JournalEntry<LabInput>> {
+    entries.iter().filter(|entry| is_user_input(&entry.input))
 }
 
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
-mod twin_tests;
+mod what_if_tests;

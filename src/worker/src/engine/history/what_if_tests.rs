@@ -48,7 +48,7 @@ fn a_setting_holds_for_a_topic_with_its_own_and_refusals_are_on_the_bill() {
     let mut engine = played(Some("min-isr"), &[PAYS, (0, "rent", 2_000), STOPS, (0, "coffee", 6_000)]);
     let (run, both) = beside(&mut engine, Variation::Setting { key: "min.insync.replicas".into(), value: "1".into() });
     assert_eq!(run.unlike, BranchDifference::Setting("min.insync.replicas=1".into()));
-    assert_eq!([both.this, both.other].map(|bill| (bill.acknowledged, bill.refused)), [(1, 1), (2, 0)]);
+    assert_eq!([both.this, both.other].map(|outcome| (outcome.acknowledged, outcome.refused)), [(1, 1), (2, 0)]);
     let typed_us = lines_with(&engine, "coffee")[0].0;
     assert!((typed_us..typed_us + 2_000_000).contains(&both.differs_us.unwrap()), "{both:?}");
     assert_eq!(beside(&mut engine, Variation::Chance { seed: 99 }).0.unlike, BranchDifference::Chance);
@@ -66,7 +66,7 @@ fn what_is_taken_at_a_later_attempt_is_not_refused() {
     let (at_us, did) = lines_with(&engine, "fault start").remove(0);
     let (run, both) = beside(&mut engine, Variation::Deed { at_us, did: did.clone(), instead: None });
     assert_eq!((run.did, run.unlike), (Some(did), BranchDifference::Without));
-    assert_eq!([both.this, both.other].map(|bill| (bill.acknowledged, bill.refused)), [(1, 0), (0, 1)]);
+    assert_eq!([both.this, both.other].map(|outcome| (outcome.acknowledged, outcome.refused)), [(1, 0), (0, 1)]);
 }
 
 const MAKES: (u32, &str, u64) = (0, "kafka-topics.sh SERVER --create --topic t --partitions 6", 2_000);

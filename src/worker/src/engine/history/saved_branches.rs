@@ -1,11 +1,11 @@
 //! Saves a lab's inactive branches as journals, which are replayed on demand. Their total size is bounded, and the lab
 //! also opens without them.
 
-use super::{Engine, Times, others::Asleep, step_starts::LessonProgress};
+use super::{Engine, History, branches::UnloadedBranch, step_starts::LessonProgress};
 use crate::engine::files::upload_allowance;
 use crate::{
-    engine::{playback::Playback, snapshot::Snapshot, times::player::Player},
-    store::{Place, StoreOp},
+    engine::{history::player::Player, playback::Playback, snapshot::Snapshot},
+    store::{StorageSlot, StoreOp},
 };
 use ottla_lab::LabJournal;
 use ottla_lesson::Session;
@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// The maximum total size of the stored journals, in bytes. The oldest branches are dropped first.
-const MOST_BYTES: usize = 400_000;
+const MAX_BYTES: usize = 400_000;
 
 /// The key of the value that holds a lab's inactive branches.
 pub fn left_key(lab: &str) -> String {
@@ -24,16 +24,16 @@ pub fn left_key(lab: &str) -> String {
 
 /// The stored form of all inactive branches.
 #[derive(Debug, Default, Serialize, Deserialize)]
-struct KeptRuns {
+struct SavedBranches {
     /// The lab's number. Its lesson may have another lab by now.
     lab: u32,
     /// Oldest first.
-    runs: Vec<KeptLeft>,
+    runs: Vec<SavedBranch>,
 }
 
 /// The stored form of one branch.
 #[derive(Debug, Serialize, Deserialize)]
-struct KeptLeft {
+struct SavedBranch {
     acknowledged: u64,
     lost: u64,
     journal: String,
@@ -41,27 +41,27 @@ struct KeptLeft {
     progress: LessonProgress,
 }
 
-impl Times {
+impl History {
     /// The other runs are written with the next batch, changed or not.
     pub(in crate::engine) fn store_branches_again(&mut self) {
         self.others.store_again();
     }
 
     /// Returns a write for the store if a branch was added or removed.
-    pub(in crate::engine) fn take_op(&mut self, place: &Place) -> Option<StoreOp> {
+    pub(in crate::engine) fn take_op(&mut self, place: &StorageSlot) -> Option<StoreOp> {
         let all = self.others.news()?;
-        let limit = MOST_BYTES + upload_allowance(all.iter().map(|run| run.journal.entries.as_slice()));
-        let kept = all.into_iter().map(|Asleep { journal, acknowledged, lost, progress, .. }| KeptLeft {
+        let limit = MAX_BYTES + upload_allowance(all.iter().map(|run| run.journal.entries.as_slice()));
+        let stored = all.into_iter().map(|UnloadedBranch { journal, acknowledged, lost, progress, .. }| SavedBranch {
             acknowledged,
             lost,
             journal: journal.to_text(),
             progress,
         });
-        let mut runs: Vec<KeptLeft> = kept.collect();
+        let mut runs: Vec<SavedBranch> = stored.collect();
         while runs.iter().map(|run| run.journal.len()).sum::<usize>() > limit {
             runs.remove(0);
         }
-        let value = serde_json::to_string(&KeptRuns { lab: place.number, runs }).ok()?;
+        let value = serde_json::to_string(&SavedBranches { lab: place.number, runs }).ok()?;
         Some(StoreOp::Put { key: left_key(&place.lab), value })
     }
 }
@@ -70,10 +70,10 @@ impl Engine {
     /// Loads the saved branches of a reopened lab. Unreadable data is ignored.
     pub fn recall_left(&mut self, text: &str) {
         let number = self.keeper.as_ref().map(|keeper| keeper.place().number);
-        let kept = serde_json::from_str::<KeptRuns>(text).ok().filter(|kept| Some(kept.lab) == number);
-        let runs = (1..).zip(kept.unwrap_or_default().runs).filter_map(|(id, run)| {
-            let KeptLeft { acknowledged, lost, journal, progress } = run;
-            Some(Asleep { id, journal: LabJournal::parse(&journal).ok()?, acknowledged, lost, progress })
+        let stored = serde_json::from_str::<SavedBranches>(text).ok().filter(|stored| Some(stored.lab) == number);
+        let runs = (1..).zip(stored.unwrap_or_default().runs).filter_map(|(id, run)| {
+            let SavedBranch { acknowledged, lost, journal, progress } = run;
+            Some(UnloadedBranch { id, journal: LabJournal::parse(&journal).ok()?, acknowledged, lost, progress })
         });
         self.times.others.recall(runs.collect());
     }
@@ -98,7 +98,7 @@ impl Engine {
 
     /// The journal of the run that is shown beside the open one.
     pub(in crate::engine) fn compared_journal(&self) -> Option<LabJournal> {
-        self.times.others.journal(self.times.twin.as_ref()?.id)
+        self.times.others.journal(self.times.what_if.as_ref()?.id)
     }
 
     /// Prepares another branch to be shown from time `from` on. It is replayed if it has only a journal, or no
@@ -131,10 +131,10 @@ impl Engine {
         progress: &LessonProgress,
     ) -> Option<Player> {
         let session = self.session.as_ref().map(|session| Session::new(session.lesson().clone(), BTreeSet::new()));
-        let (lab, mut playback, _) = Playback::of(journal.clone()).ok()?;
+        let (lab, mut playback, _) = Playback::from_journal(journal.clone()).ok()?;
         playback.leave();
-        let patience = self.patience.clone();
-        let start = Snapshot { lab, session, patience, screen: Default::default(), terminals: 0, playback };
+        let auto_pause = self.auto_pause.clone();
+        let start = Snapshot { lab, session, auto_pause, screen: Default::default(), terminals: 0, playback };
         Player::replay(start, &journal.entries, end, progress, &mut || false)
     }
 }

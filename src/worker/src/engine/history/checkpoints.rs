@@ -11,8 +11,8 @@ use std::rc::Rc;
 const EVENTS_BETWEEN: u64 = 1_000;
 /// The maximum number of checkpoints for the open run and for an inactive branch. A small cluster's checkpoint takes a
 /// third of a megabyte.
-const MOST: usize = 150;
-const MOST_LEFT: usize = 16;
+const MAX_CHECKPOINTS: usize = 150;
+const MAX_BRANCH_CHECKPOINTS: usize = 16;
 /// The memory size, in bytes, above which each further growth thins out the checkpoints, and the number at which that
 /// stops.
 const ROOM_BYTES: usize = 128 << 20;
@@ -25,13 +25,13 @@ const LONG_MS: u64 = 60_000;
 /// The speed, in thousandths of real time, above which checkpoints are spaced further apart, and the maximum factor.
 /// Taking one costs more than a tick can spare at such speeds.
 const FAST: u32 = 10_000;
-const MOST_SPARSE: u32 = 20;
+const MAX_SPARSE: u32 = 20;
 
 /// The checkpoints of a run, oldest first. Branches share those from their common history.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
     all: Vec<Rc<Snapshot>>,
-    most: usize,
+    max: usize,
     /// Intermediate checkpoints from the last long replay, because the user is likely to visit nearby times. They are
     /// dropped when the run continues.
     way: Vec<Rc<Snapshot>>,
@@ -41,7 +41,7 @@ pub(super) struct Checkpoints {
 
 impl Default for Checkpoints {
     fn default() -> Self {
-        Checkpoints { all: Vec::new(), most: MOST, way: Vec::new(), step_starts: Vec::new() }
+        Checkpoints { all: Vec::new(), max: MAX_CHECKPOINTS, way: Vec::new(), step_starts: Vec::new() }
     }
 }
 
@@ -49,7 +49,7 @@ impl Checkpoints {
     /// Whether enough events have run for the next checkpoint at this speed, in thousandths of real time. Always
     /// `false` before the first checkpoint is added.
     pub(super) fn is_due(&self, lab: &Lab, speed: u32) -> bool {
-        let between = EVENTS_BETWEEN * u64::from((speed / FAST).clamp(1, MOST_SPARSE));
+        let between = EVENTS_BETWEEN * u64::from((speed / FAST).clamp(1, MAX_SPARSE));
         self.all.last().is_some_and(|last| events(lab).saturating_sub(events(&last.lab)) >= between)
     }
 
@@ -58,26 +58,26 @@ impl Checkpoints {
         snapshot.lab.stop_tracking_disks();
         self.way.clear();
         self.all.push(Rc::new(snapshot));
-        self.thin(self.most);
+        self.thin(self.max);
     }
 
     /// Thins out the checkpoints if the worker's memory has grown beyond its limit.
     pub(super) fn grew(&mut self, bytes: usize) {
         if bytes > ROOM_BYTES {
             let fewest = if bytes > BUDGET_BYTES { LAST_FEW } else { FEWEST };
-            self.most = (self.all.len() * 7 / 8).max(fewest);
-            self.thin(self.most);
+            self.max = (self.all.len() * 7 / 8).max(fewest);
+            self.thin(self.max);
         }
     }
 
     /// Thins out the checkpoints of a run that has become an inactive branch, which is rarely visited.
     pub(super) fn leave(&mut self) {
         self.way.clear();
-        self.thin(MOST_LEFT);
+        self.thin(MAX_BRANCH_CHECKPOINTS);
     }
 
-    fn thin(&mut self, most: usize) {
-        while self.all.len() > most {
+    fn thin(&mut self, max: usize) {
+        while self.all.len() > max {
             self.all.remove(spare(&self.all.iter().map(|one| events(&one.lab)).collect::<Vec<_>>()));
         }
     }
@@ -136,11 +136,11 @@ fn events(lab: &Lab) -> u64 {
 fn spare(places: &[u64]) -> usize {
     let now = places.last().copied().unwrap_or(0);
     let room = |at: usize| (u128::from(places[at + 1] - places[at - 1]), u128::from(now - places[at] + 1));
-    let least = (1..places.len().saturating_sub(1)).min_by(|a, b| {
+    let min = (1..places.len().saturating_sub(1)).min_by(|a, b| {
         let ((room, age), (other_room, other_age)) = (room(*a), room(*b));
         (room * other_age).cmp(&(other_room * age))
     });
-    least.unwrap_or(0)
+    min.unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -151,19 +151,19 @@ mod tests {
     #[test]
     fn a_past_that_has_taken_its_room_gets_sparser() {
         let engine = Engine::open(None, None).unwrap();
-        let mut kept = Checkpoints::default();
-        let add = |kept: &mut Checkpoints| {
-            (0..MOST).for_each(|_| kept.add(engine.snapshot()));
-            kept.all.len()
+        let mut checkpoints = Checkpoints::default();
+        let add = |checkpoints: &mut Checkpoints| {
+            (0..MAX_CHECKPOINTS).for_each(|_| checkpoints.add(engine.snapshot()));
+            checkpoints.all.len()
         };
-        kept.grew(ROOM_BYTES);
-        assert_eq!(add(&mut kept), MOST);
-        kept.grew(ROOM_BYTES + 1);
-        assert_eq!((kept.all.len(), add(&mut kept)), (MOST * 7 / 8, MOST * 7 / 8));
-        (0..MOST).for_each(|_| kept.grew(BUDGET_BYTES));
-        assert_eq!(add(&mut kept), FEWEST);
-        (0..MOST).for_each(|more| kept.grew(BUDGET_BYTES + 1 + more));
-        assert_eq!(add(&mut kept), LAST_FEW);
+        checkpoints.grew(ROOM_BYTES);
+        assert_eq!(add(&mut checkpoints), MAX_CHECKPOINTS);
+        checkpoints.grew(ROOM_BYTES + 1);
+        assert_eq!((checkpoints.all.len(), add(&mut checkpoints)), (MAX_CHECKPOINTS * 7 / 8, MAX_CHECKPOINTS * 7 / 8));
+        (0..MAX_CHECKPOINTS).for_each(|_| checkpoints.grew(BUDGET_BYTES));
+        assert_eq!(add(&mut checkpoints), FEWEST);
+        (0..MAX_CHECKPOINTS).for_each(|more| checkpoints.grew(BUDGET_BYTES + 1 + more));
+        assert_eq!(add(&mut checkpoints), LAST_FEW);
     }
 
     #[test]
@@ -171,15 +171,15 @@ mod tests {
         let mut places = Vec::new();
         for nth in 0..50_000 {
             places.push(nth * EVENTS_BETWEEN);
-            if places.len() > MOST {
+            if places.len() > MAX_CHECKPOINTS {
                 places.remove(spare(&places));
             }
         }
         let gaps: Vec<u64> = places.windows(2).map(|pair| (pair[1] - pair[0]) / EVENTS_BETWEEN).collect();
-        assert_eq!((places.len(), places[0]), (MOST, 0));
+        assert_eq!((places.len(), places[0]), (MAX_CHECKPOINTS, 0));
         assert!(gaps.iter().rev().take(4).all(|gap| *gap <= 2), "{gaps:?}");
         // For any point in time, the distance from the previous checkpoint is small relative to its age.
-        let now = places[MOST - 1];
+        let now = places[MAX_CHECKPOINTS - 1];
         let far = places.windows(2).filter(|pair| (pair[1] - pair[0]) * 2 > now - pair[0] + 2 * EVENTS_BETWEEN);
         assert_eq!(far.count(), 0, "{gaps:?}");
     }

@@ -7,9 +7,12 @@ use ottla_lab::DiskContents;
 use ottla_world::Content;
 
 use super::{
-    kept::Kept,
     record::{Meta, Unreadable},
+    stored_lab::StoredLab,
 };
+
+#[allow(deprecated)]
+pub use crate::compat::FirstFile;
 
 /// The size of an extent in format 1, in bytes.
 const FIRST_EXTENT_BYTES: u64 = 65_536;
@@ -24,7 +27,7 @@ pub const META: &str = "lab:";
 
 /// A stored file of a simulated disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FirstFile {
+pub struct Format1File {
     /// The host's name.
     pub host: String,
     /// The file's path.
@@ -35,7 +38,7 @@ pub struct FirstFile {
     pub extents: Vec<(u64, Vec<u8>)>,
 }
 
-impl FirstFile {
+impl Format1File {
     /// Assembles the file. Missing parts become zeros, which fail the checksum, so a broker truncates its log there as
     /// after a power cut.
     fn content(&self) -> Content {
@@ -65,14 +68,14 @@ fn fill(content: &mut Content, len: u64) {
 ///
 /// # Errors
 /// Fails if the metadata is unreadable or invalid.
-pub fn read(meta: &str, files: &[FirstFile]) -> Result<Kept, Unreadable> {
+pub fn read(meta: &str, files: &[Format1File]) -> Result<StoredLab, Unreadable> {
     let meta: Meta = serde_json::from_str(meta).map_err(|e| Unreadable::Record(e.to_string()))?;
     meta.config.check().map_err(|e| Unreadable::Cluster(e.to_string()))?;
-    Ok(Kept { meta, disks: contents(files) })
+    Ok(StoredLab { meta, disks: contents(files) })
 }
 
 /// Groups the files into disks.
-pub fn contents(files: &[FirstFile]) -> DiskContents {
+pub fn contents(files: &[Format1File]) -> DiskContents {
     let mut disks = DiskContents::new();
     for file in files {
         let host = disks.entry(file.host.clone()).or_default();
@@ -86,7 +89,7 @@ mod tests {
     use super::*;
 
     fn file(len: u64, extents: &[(u64, Vec<u8>)]) -> Vec<u8> {
-        let file = FirstFile { host: "h".into(), path: "p".into(), len, extents: extents.to_vec() };
+        let file = Format1File { host: "h".into(), path: "p".into(), len, extents: extents.to_vec() };
         file.content().read(0, u64::MAX).to_vec()
     }
 

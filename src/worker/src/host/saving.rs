@@ -13,9 +13,9 @@ use wasm_bindgen_futures::spawn_local;
 /// The real time between two batches, in milliseconds.
 const KEEP_EVERY_MS: f64 = 300.0;
 /// The size of the write backlog, in bytes, above which virtual time pauses.
-const MOST_WAITING_BYTES: usize = 48 << 20;
+const MAX_WAITING_BYTES: usize = 48 << 20;
 /// How long a storage failure may last before it is reported, in milliseconds.
-const PATIENCE_MS: f64 = 8_000.0;
+const GRACE_PERIOD_MS: f64 = 8_000.0;
 /// The initial and maximum retry backoff, in milliseconds.
 const RETRY_MS: (u32, u32) = (100, 10_000);
 /// The retry delay after a quota error, in milliseconds.
@@ -23,7 +23,7 @@ const RETRY_FULL_MS: f64 = 30_000.0;
 
 /// The storage connection and its write queue.
 #[derive(Default)]
-pub(super) struct Keeping {
+pub(super) struct SaveQueue {
     /// `None` while closed. It is reopened on the next write if `writer` is set.
     store: Option<Rc<Store>>,
     /// The token that allows this worker to write, or `None` if nothing is saved.
@@ -31,29 +31,29 @@ pub(super) struct Keeping {
     waiting: VecDeque<(u32, Vec<StoreOp>)>,
     writing: bool,
     last_keep_ms: f64,
-    trouble: Option<Trouble>,
+    failure: Option<StorageFailure>,
 }
 
-struct Trouble {
+struct StorageFailure {
     since_ms: f64,
-    told: bool,
+    reported: bool,
     next_wait_ms: u32,
 }
 
-impl Keeping {
+impl SaveQueue {
     /// Whether the backlog is so large that virtual time should pause.
     pub(super) fn is_behind(&self) -> bool {
-        self.trouble.is_none() && self.waiting_bytes() > MOST_WAITING_BYTES
+        self.failure.is_none() && self.waiting_bytes() > MAX_WAITING_BYTES
     }
 
     /// Whether a write is in progress and the storage is not failing.
     pub(super) fn is_writing(&self) -> bool {
-        self.writing && self.trouble.is_none()
+        self.writing && self.failure.is_none()
     }
 
     /// Takes the next batch at the next tick, so that a reload right after an input still finds it.
     pub(super) fn hurry(&mut self) {
-        if self.trouble.is_none() {
+        if self.failure.is_none() {
             self.last_keep_ms = f64::MIN;
         }
     }
@@ -98,9 +98,9 @@ pub(super) fn disconnect(host: &Shared) {
 /// Gives up the storage to another tab. This tab's lab continues in memory.
 pub(super) fn release(shared: &Shared) {
     let mut host = shared.borrow_mut();
-    host.keeping = Keeping { writing: host.keeping.writing, ..Keeping::default() };
-    if let Some(wish) = &mut host.wish {
-        wish.owns_storage = false;
+    host.keeping = SaveQueue { writing: host.keeping.writing, ..SaveQueue::default() };
+    if let Some(open_request) = &mut host.open_request {
+        open_request.owns_storage = false;
     }
     if let Some(engine) = &mut host.engine {
         engine.keep_no_more();
@@ -132,10 +132,10 @@ pub(super) fn keep(shared: &Shared, now: f64) {
 
 fn collect(host: &mut Host) {
     // Do not queue more while the storage is failing. A later batch includes the changes.
-    if host.keeping.writer.is_none() || host.keeping.trouble.is_some() && !host.keeping.waiting.is_empty() {
+    if host.keeping.writer.is_none() || host.keeping.failure.is_some() && !host.keeping.waiting.is_empty() {
         return;
     }
-    if host.keeping.waiting_bytes() > MOST_WAITING_BYTES {
+    if host.keeping.waiting_bytes() > MAX_WAITING_BYTES {
         return;
     }
     let batch = host.engine.as_mut().and_then(|engine| engine.take_batch(js_sys::Date::now() as i64));
@@ -177,7 +177,7 @@ fn next(shared: &Shared) -> Option<(u32, Vec<StoreOp>)> {
 
 fn fine(shared: &Shared) {
     let mut host = shared.borrow_mut();
-    if host.keeping.trouble.take().is_some_and(|trouble| trouble.told) {
+    if host.keeping.failure.take().is_some_and(|failure| failure.reported) {
         host.notice(Notice::KeepsAgain);
     }
 }
@@ -198,7 +198,7 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
             }
             StoreError::Quota => {
                 give_up(&mut host, list, false);
-                trouble(&mut host, Notice::StorageFull, 0.0);
+                record_failure(&mut host, Notice::StorageFull, 0.0);
                 host.keeping.last_keep_ms = now_ms() + RETRY_FULL_MS;
                 return;
             }
@@ -210,7 +210,7 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
             error => {
                 host.keeping.store = None;
                 host.keeping.waiting.push_front((number, list));
-                trouble(&mut host, Notice::MemoryOnly(error.to_string()), PATIENCE_MS)
+                record_failure(&mut host, Notice::MemoryOnly(error.to_string()), GRACE_PERIOD_MS)
             }
         }
     };
@@ -229,15 +229,16 @@ fn give_up(host: &mut Host, list: Vec<StoreOp>, all: bool) {
     }
 }
 
-/// Records a failure and reports it once it has lasted `patience_ms`. Returns the backoff before the next attempt, in
+/// Records a failure and reports it once it has lasted `grace_ms`. Returns the backoff before the next attempt, in
 /// milliseconds.
-fn trouble(host: &mut Host, notice: Notice, patience_ms: f64) -> u32 {
+fn record_failure(host: &mut Host, notice: Notice, grace_ms: f64) -> u32 {
     let now = now_ms();
-    let trouble = host.keeping.trouble.get_or_insert(Trouble { since_ms: now, told: false, next_wait_ms: RETRY_MS.0 });
-    let wait_ms = trouble.next_wait_ms;
-    trouble.next_wait_ms = (wait_ms * 2).min(RETRY_MS.1);
-    let tell = !trouble.told && now - trouble.since_ms >= patience_ms;
-    trouble.told |= tell;
+    let failure =
+        host.keeping.failure.get_or_insert(StorageFailure { since_ms: now, reported: false, next_wait_ms: RETRY_MS.0 });
+    let wait_ms = failure.next_wait_ms;
+    failure.next_wait_ms = (wait_ms * 2).min(RETRY_MS.1);
+    let tell = !failure.reported && now - failure.since_ms >= grace_ms;
+    failure.reported |= tell;
     if tell {
         host.notice(notice);
     }

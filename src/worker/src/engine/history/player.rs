@@ -2,8 +2,8 @@
 
 use super::{
     checkpoints::Checkpoints,
-    line::{Line, is_deed},
     step_starts::{LessonProgress, Position, StepStart},
+    timeline::{Timeline, is_user_input},
 };
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::protocol::LabInput;
@@ -32,7 +32,7 @@ type Entry = JournalEntry<LabInput>;
 pub(in crate::engine) struct Player {
     pub(in crate::engine) moment: Snapshot,
     pub(super) checkpoints: Checkpoints,
-    pub(super) line: Line,
+    pub(super) line: Timeline,
     /// The last lines of the event log.
     events: VecDeque<EventLine>,
     /// Editors that are still open.
@@ -42,7 +42,7 @@ pub(in crate::engine) struct Player {
 impl Player {
     /// Starts at the moment at which the learner arrives.
     pub(in crate::engine) fn new(moment: Snapshot) -> Player {
-        let (mut checkpoints, line) = (Checkpoints::default(), Line::new(moment.lab.now()));
+        let (mut checkpoints, line) = (Checkpoints::default(), Timeline::new(moment.lab.now()));
         checkpoints.add(moment.clone());
         Player { moment, checkpoints, line, events: VecDeque::new(), editing: Vec::new() }
     }
@@ -95,7 +95,7 @@ impl Player {
             session.restore(start.session.clone());
         }
         if let Some(step) = start.step {
-            self.moment.patience.opened(step, self.moment.lab.now());
+            self.moment.auto_pause.opened(step, self.moment.lab.now());
         }
         Rc::new(self.moment.clone())
     }
@@ -111,8 +111,8 @@ impl Player {
                 return false;
             }
             self.line.does(&self.moment.lab, &entry.input);
-            if is_deed(&entry.input) {
-                self.moment.patience.stepped(&entry.input, entry.at);
+            if is_user_input(&entry.input) {
+                self.moment.auto_pause.stepped(&entry.input, entry.at);
             }
             self.moment.lab.apply(&entry.input);
             self.moment.terminals = self.moment.terminals.max(self.moment.lab.running().len() as u32);
@@ -165,7 +165,7 @@ impl Player {
     /// What a page needs to look as it did at the end of the run.
     pub(in crate::engine) fn take_resume_messages(&mut self) -> Vec<Update> {
         let began = self.checkpoints.begin().unwrap_or(Time::ZERO);
-        let last_input = self.moment.lab.entries().iter().rfind(|entry| is_deed(&entry.input));
+        let last_input = self.moment.lab.entries().iter().rfind(|entry| is_user_input(&entry.input));
         let resumed = HistoryUpdate::Resumed {
             terminals: self.moment.screen.chunks(),
             began_us: began.as_micros(),

@@ -9,12 +9,12 @@ use ottla_world::Extent;
 
 use super::{
     entry::{self, Chunks},
-    record::{LabRecord, Meta, Moment, Summary, Unreadable},
+    record::{LabRecord, Meta, SavePoint, Summary, Unreadable},
 };
 
 /// A saved lab.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Kept {
+pub struct StoredLab {
     /// The lab's metadata.
     pub meta: Meta,
     /// The flushed contents of its disks.
@@ -23,23 +23,23 @@ pub struct Kept {
 
 /// Assembles a lab from its record, then all its chunks, then the blocks of its current state in order.
 #[derive(Debug)]
-pub struct Assembly {
+pub struct LabAssembler {
     lab: String,
-    moment: Moment,
+    moment: SavePoint,
     chunks: Chunks,
     disks: DiskContents,
     next_block: u64,
 }
 
-impl Assembly {
+impl LabAssembler {
     /// Starts from the lab's record.
     ///
     /// # Errors
     /// Fails if this release cannot open the record.
-    pub fn new(record: &str) -> Result<Assembly, Unreadable> {
+    pub fn new(record: &str) -> Result<LabAssembler, Unreadable> {
         let moment = LabRecord::present(record)?;
-        let lab = Summary::of(record).lab;
-        Ok(Assembly { lab, next_block: moment.from, moment, chunks: Chunks::new(), disks: DiskContents::new() })
+        let lab = Summary::parse(record).lab;
+        Ok(LabAssembler { lab, next_block: moment.from, moment, chunks: Chunks::new(), disks: DiskContents::new() })
     }
 
     /// The id of its lesson, or `sandbox`.
@@ -78,10 +78,10 @@ impl Assembly {
     ///
     /// # Errors
     /// Fails if a block is missing.
-    pub fn finish(self) -> Result<Kept, Unreadable> {
+    pub fn finish(self) -> Result<StoredLab, Unreadable> {
         if self.next_block != self.moment.to {
             return Err(Unreadable::Entry);
         }
-        Ok(Kept { meta: self.moment.meta, disks: self.disks })
+        Ok(StoredLab { meta: self.moment.meta, disks: self.disks })
     }
 }
