@@ -39,13 +39,13 @@ pub fn main(options: &Options) -> ExitCode {
 
 fn run(from: &Path, folder: &Path) -> Result<(), String> {
     check(folder)?;
-    let lab = if from.is_dir() { kept(from)? } else { played(from)? };
+    let lab = if from.is_dir() { open_data_dir(from)? } else { played(from)? };
     let exported = lab.export().map_err(|e| e.to_string())?;
     write(folder, &exported).map_err(|e| format!("{}: {e}", folder.display()))
 }
 
 /// What `ottla serve` keeps, started as it would start it.
-fn kept(dir: &Path) -> Result<Lab, String> {
+fn open_data_dir(dir: &Path) -> Result<Lab, String> {
     let mut lab = serve::reopen(dir)?;
     if !lab.settle() {
         return Err(msg!(cli_export_not_started, directory = dir.display()));
@@ -55,9 +55,9 @@ fn kept(dir: &Path) -> Result<Lab, String> {
 }
 
 fn played(journal: &Path) -> Result<Lab, String> {
-    let told = |error: &dyn std::fmt::Display| format!("{}: {error}", journal.display());
-    let text = files::read(journal).map_err(|e| told(&e))?;
-    Lab::replay(&LabJournal::parse(&text).map_err(|e| told(&e))?).map_err(|e| told(&e))
+    let describe = |error: &dyn std::fmt::Display| format!("{}: {error}", journal.display());
+    let text = files::read(journal).map_err(|e| describe(&e))?;
+    Lab::replay(&LabJournal::parse(&text).map_err(|e| describe(&e))?).map_err(|e| describe(&e))
 }
 
 /// Whether the folder is new, empty, or holds an earlier export.

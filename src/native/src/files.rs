@@ -67,12 +67,12 @@ pub fn each<T: Send>(
             });
         }
         drop(done);
-        let (mut early, mut told) = (BTreeMap::new(), 0);
+        let (mut early, mut reported) = (BTreeMap::new(), 0);
         for (at, result) in results {
             early.insert(at, result);
-            while let Some(result) = early.remove(&told) {
-                tell(&files[told], result);
-                told += 1;
+            while let Some(result) = early.remove(&reported) {
+                tell(&files[reported], result);
+                reported += 1;
             }
         }
     });
@@ -94,11 +94,11 @@ mod tests {
             }
             file.to_owned()
         };
-        let mut told = Vec::new();
+        let mut reported = Vec::new();
         each(&files, 2, work, |file, result| {
             assert_eq!(file, result);
-            told.push(result);
+            reported.push(result);
         });
-        assert_eq!(told, files);
+        assert_eq!(reported, files);
     }
 }

@@ -48,7 +48,7 @@ enum Command {
     #[command(about = msg!(cli_simulate))]
     Simulate(simulate::Options),
     #[command(about = msg!(cli_fuzz_lines))]
-    FuzzLines(fuzz::Order),
+    FuzzLines(fuzz::Options),
     #[command(about = msg!(cli_replay))]
     Replay(replay::Options),
 }

@@ -4,7 +4,7 @@
 use crate::{
     files,
     messages::msg,
-    simulate::{self, WrongRules},
+    simulate::{self, MutationSet},
 };
 use ottla_lab::{Lab, LabJournal, Link};
 use ottla_world::mutation;
@@ -17,12 +17,12 @@ use std::{
 pub struct Options {
     #[arg(value_name = "JOURNAL|LINK", help = msg!(cli_replay_path))]
     path: PathBuf,
-    #[arg(long, value_name = "NAME", value_parser = WrongRules::one(), hide_possible_values = true, help = msg!(cli_replay_mutation))]
-    mutation: Option<WrongRules>,
+    #[arg(long, value_name = "NAME", value_parser = MutationSet::one(), hide_possible_values = true, help = msg!(cli_replay_mutation))]
+    mutation: Option<MutationSet>,
 }
 
 pub fn main(options: &Options) -> ExitCode {
-    mutation::set(options.mutation.as_ref().and_then(WrongRules::first));
+    mutation::set(options.mutation.as_ref().and_then(MutationSet::first));
     match run(&options.path) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,

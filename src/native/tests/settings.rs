@@ -181,9 +181,9 @@ fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
         let expected = said.map(|why| format!("[ottla] {}: {why}", key.name));
         // While servers run, and on the command line.
         let changed = controller_says(4, key.name, &value);
-        let told = absence(ConfigKind::Broker, key.name, &value);
-        if told != expected || expected.as_ref().is_some_and(|expected| changed != *expected) {
-            report.push(format!("{}={value}: {told:?} and {changed:?}, not {expected:?}", key.name));
+        let reported = absence(ConfigKind::Broker, key.name, &value);
+        if reported != expected || expected.as_ref().is_some_and(|expected| changed != *expected) {
+            report.push(format!("{}={value}: {reported:?} and {changed:?}, not {expected:?}", key.name));
         }
     }
     for (sentence, names) in &topics.refused {
@@ -193,10 +193,11 @@ fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
     for config in group_configs() {
         let value = another(&config.key);
         let expected = refused(&groups, config.key.name).map(|why| format!("[ottla] {}: {why}", config.key.name));
-        let told = group_absence(config.key.name, &value);
-        if told != expected || expected.is_some_and(|expected| controller_says(32, config.key.name, &value) != expected)
+        let reported = group_absence(config.key.name, &value);
+        if reported != expected
+            || expected.is_some_and(|expected| controller_says(32, config.key.name, &value) != expected)
         {
-            report.push(format!("{}={value}: {told:?}", config.key.name));
+            report.push(format!("{}={value}: {reported:?}", config.key.name));
         }
     }
     assert!(report.is_empty(), "\n{}", report.join("\n"));

@@ -34,7 +34,7 @@ const INPUTS: &[&str] =
 
 /// The case of a number.
 pub fn case(seed: u64, number: u64, typed: bool) -> Case {
-    let mut maker = Maker { rng: Rng::stream(seed, "fuzz-lines", number), depth: 0 };
+    let mut maker = Generator { rng: Rng::stream(seed, "fuzz-lines", number), depth: 0 };
     if !typed {
         let script = maker.bent();
         return Case::Script(script, maker.pick(INPUTS));
@@ -56,12 +56,12 @@ pub fn case(seed: u64, number: u64, typed: bool) -> Case {
     Case::Typed(keys)
 }
 
-struct Maker {
+struct Generator {
     rng: Rng,
     depth: u32,
 }
 
-impl Maker {
+impl Generator {
     fn pick<T: Copy>(&mut self, list: &[T]) -> T {
         list[self.rng.below(list.len() as u64) as usize]
     }
@@ -201,8 +201,8 @@ impl Maker {
         line
     }
 
-    fn words(&mut self, most: u64) -> String {
-        let count = self.rng.below(most + 1);
+    fn words(&mut self, max: u64) -> String {
+        let count = self.rng.below(max + 1);
         (0..count).map(|_| self.word() + " ").collect()
     }
 

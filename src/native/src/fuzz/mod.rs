@@ -22,13 +22,13 @@ const STACK_BYTES: usize = if cfg!(debug_assertions) { 8 << 20 } else { 1 << 20 
 /// A line for which a processor works longer has no end. How long that takes is no matter: the machine may have other things to do.
 const LONGEST: Duration = Duration::from_secs(30);
 /// Letters of a harmful line that are printed; `--verbose` prints all.
-const MOST_SHOWN: usize = 1500;
+const MAX_SHOWN_CHARS: usize = 1500;
 /// Lines after which a sign of life is printed.
 const SIGN_EVERY: u64 = 100_000;
 
 /// What was asked for.
 #[derive(Clone, Copy, Debug, clap::Args)]
-pub struct Order {
+pub struct Options {
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = crate::some, help = msg!(cli_fuzz_runs))]
     pub runs: u64,
     #[arg(long, value_name = "S", default_value_t = 1, help = msg!(cli_fuzz_seed))]
@@ -41,7 +41,7 @@ pub struct Order {
     pub verbose: bool,
 }
 
-pub fn main(order: Order) -> ExitCode {
+pub fn main(order: Options) -> ExitCode {
     #[allow(
         clippy::disallowed_methods,
         clippy::disallowed_types,
@@ -54,7 +54,7 @@ pub fn main(order: Order) -> ExitCode {
 }
 
 /// Runs the lines; how many did harm.
-fn on_a_stack_of_its_own(order: Order) -> u64 {
+fn on_a_stack_of_its_own(order: Options) -> u64 {
     let at = Arc::new(AtomicU64::new(order.from));
     let seen = at.clone();
     #[allow(clippy::disallowed_methods, reason = "somebody must notice a line that never ends")]
@@ -83,13 +83,13 @@ fn on_a_stack_of_its_own(order: Order) -> u64 {
 
 /// How long processors have worked for this program, where the system tells it.
 fn worked() -> Option<Duration> {
-    let told = std::fs::read_to_string("/proc/self/stat").ok()?;
-    let fields: Vec<&str> = told.rsplit_once(')')?.1.split_whitespace().collect();
+    let stat = std::fs::read_to_string("/proc/self/stat").ok()?;
+    let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();
     let hundredths = [11, 12].iter().map(|at| fields.get(*at)?.parse::<u64>().ok()).sum::<Option<u64>>()?;
     Some(Duration::from_millis(hundredths * 10))
 }
 
-fn run(order: Order, at: &AtomicU64) -> u64 {
+fn run(order: Options, at: &AtomicU64) -> u64 {
     let mut bench = Bench::new();
     let mut harm = 0;
     for number in order.from..order.from.saturating_add(order.runs) {
@@ -99,15 +99,15 @@ fn run(order: Order, at: &AtomicU64) -> u64 {
             eprintln!("line {number}: {case:?}");
         }
         let outcome = catch_unwind(AssertUnwindSafe(|| bench.run(&case, order.verbose)));
-        let trouble = match outcome {
+        let problem = match outcome {
             Ok(Ok(())) => None,
-            Ok(Err(trouble)) => Some(trouble),
+            Ok(Err(problem)) => Some(problem),
             Err(_) => Some("it panicked".to_owned()),
         };
-        if let Some(trouble) = trouble {
+        if let Some(problem) = problem {
             harm += 1;
-            let text: String = format!("{case:?}").chars().take(MOST_SHOWN).collect();
-            eprintln!("line {number}: {trouble}\n  {text}");
+            let text: String = format!("{case:?}").chars().take(MAX_SHOWN_CHARS).collect();
+            eprintln!("line {number}: {problem}\n  {text}");
             bench = Bench::new();
         }
         if (number + 1) % SIGN_EVERY == 0 {
@@ -123,7 +123,7 @@ mod tests {
 
     #[test]
     fn lines_do_no_harm() {
-        let order = Order { seed: 7, from: 0, runs: 3000, lab_every: 150, verbose: false };
+        let order = Options { seed: 7, from: 0, runs: 3000, lab_every: 150, verbose: false };
         assert_eq!(on_a_stack_of_its_own(order), 0);
     }
 }

@@ -20,7 +20,7 @@ const MAX_AT_ONCE: u64 = 10_000;
 /// What is printed at the end, to see whether the shell is still there.
 const SIGN: &str = "still-here";
 /// Shells within shells that are left, at most, before a terminal counts as dead.
-const MOST_NESTED: usize = 4;
+const MAX_NESTED_SHELLS: usize = 4;
 
 /// The worlds that cases start from.
 pub struct Bench {
@@ -109,7 +109,7 @@ impl Bench {
         }
         let mut shown = answer(&mut lab)?;
         // A shell in the shell may print elsewhere: Ctrl-D leaves it.
-        for _ in 0..MOST_NESTED {
+        for _ in 0..MAX_NESTED_SHELLS {
             if !shown.contains(SIGN) {
                 lab.apply(&LabInput::EndOfInput { terminal: 0 });
                 pass(&mut lab, 50)?;

@@ -25,9 +25,9 @@ pub fn random_seed() -> u64 {
 }
 
 /// A lab that is later than this has not run for a while: the machine slept, or the program was stopped.
-const MOST_LATE_US: u64 = 5_000_000;
+const MAX_LAG_US: u64 = 5_000_000;
 /// The clocks of the machine and of the lab may differ by less than this, in milliseconds.
-const MOST_APART_MS: u64 = 1_000;
+const MAX_CLOCK_SKEW_MS: u64 = 1_000;
 
 /// Virtual time by the steady clock.
 #[derive(Clone, Copy, Debug)]
@@ -71,10 +71,10 @@ impl Clock {
 
 /// What a lab leaves out of the time by which it is late, and how far its wall clocks jump, which are so far behind the machine's.
 fn missed(late_us: u64, behind_ms: i64) -> (u64, Option<i64>) {
-    let left_out_us = if late_us > MOST_LATE_US { late_us } else { 0 };
+    let left_out_us = if late_us > MAX_LAG_US { late_us } else { 0 };
     // What it makes up for, its clocks make up for too.
     let jump_ms = behind_ms.saturating_sub_unsigned((late_us - left_out_us) / 1000);
-    (left_out_us, (jump_ms.unsigned_abs() >= MOST_APART_MS).then_some(jump_ms))
+    (left_out_us, (jump_ms.unsigned_abs() >= MAX_CLOCK_SKEW_MS).then_some(jump_ms))
 }
 
 #[cfg(test)]

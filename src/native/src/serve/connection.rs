@@ -21,7 +21,7 @@ use tokio::{
 
 /// What happens on a connection.
 #[derive(Debug)]
-pub enum Happening {
+pub enum ConnectionEvent {
     /// A frame came.
     Frame(Bytes),
     /// The client took enough of what was sent to it.
@@ -31,22 +31,22 @@ pub enum Happening {
 }
 
 /// Frames that may wait for their broker.
-const MOST_UNREAD: usize = 4;
+const MAX_UNREAD_FRAMES: usize = 4;
 /// Bytes that may wait for their client before it has to read, to be heard again.
-const MOST_UNSENT_BYTES: usize = 1 << 20;
+const MAX_UNSENT_BYTES: usize = 1 << 20;
 
 /// What a port takes.
 #[derive(Clone, Copy, Debug)]
 pub struct Port {
     /// A frame that says it is larger ends its connection.
-    pub most_bytes: i32,
+    pub max_bytes: i32,
     /// Whether a connection may begin with a word in place of a frame.
     pub takes_words: bool,
 }
 
 /// The server's end of a connection.
 #[derive(Debug)]
-pub struct Guest {
+pub struct ClientConnection {
     answers: UnboundedSender<Bytes>,
     unsent_bytes: Arc<AtomicUsize>,
     /// Frames that the reader may still hand over.
@@ -56,37 +56,37 @@ pub struct Guest {
     reader: JoinHandle<()>,
 }
 
-impl Guest {
+impl ClientConnection {
     /// Starts to read and write a connection; all that happens on it goes to `tell`.
     pub fn new<T: Send + 'static>(
         stream: TcpStream,
         connection: ConnectionId,
         port: Port,
         events: UnboundedSender<T>,
-        tell: fn(ConnectionId, Happening) -> T,
-    ) -> Guest {
+        tell: fn(ConnectionId, ConnectionEvent) -> T,
+    ) -> ClientConnection {
         // Requests are small and waited for.
         stream.set_nodelay(true).ok();
         let (input, output) = stream.into_split();
         let (answers, waiting) = unbounded_channel();
-        let (room, unsent_bytes) = (Arc::new(Semaphore::new(MOST_UNREAD)), Arc::<AtomicUsize>::default());
+        let (room, unsent_bytes) = (Arc::new(Semaphore::new(MAX_UNREAD_FRAMES)), Arc::<AtomicUsize>::default());
         let (unsent, to_server) = (unsent_bytes.clone(), events.clone());
         let is_plain = Arc::<AtomicBool>::default();
         let answers_plainly = is_plain.clone();
         tokio::spawn(async move {
-            let drained = || to_server.send(tell(connection, Happening::Drained)).is_ok();
+            let drained = || to_server.send(tell(connection, ConnectionEvent::Drained)).is_ok();
             // Who does not read any more closes soon, which the reader sees.
             write(output, waiting, &unsent, &answers_plainly, drained).await.ok();
         });
         let doorway = room.clone();
         let reader = tokio::spawn(async move {
             read(input, port, &is_plain, &doorway, |frame| {
-                drop(events.send(tell(connection, Happening::Frame(frame))))
+                drop(events.send(tell(connection, ConnectionEvent::Frame(frame))))
             })
             .await;
-            drop(events.send(tell(connection, Happening::Gone)));
+            drop(events.send(tell(connection, ConnectionEvent::Gone)));
         });
-        Guest { answers, unsent_bytes, room, taken: 0, reader }
+        ClientConnection { answers, unsent_bytes, room, taken: 0, reader }
     }
 
     /// Sends a frame.
@@ -108,7 +108,7 @@ impl Guest {
 
     /// Makes room for as many frames as were read meanwhile, unless the client itself does not read.
     pub fn make_room(&mut self, unread: usize) {
-        if self.taken > unread && self.unsent_bytes.load(Ordering::Relaxed) < MOST_UNSENT_BYTES {
+        if self.taken > unread && self.unsent_bytes.load(Ordering::Relaxed) < MAX_UNSENT_BYTES {
             self.room.add_permits(self.taken - unread);
             self.taken = unread;
         }
@@ -116,7 +116,7 @@ impl Guest {
 }
 
 /// Closes the connection after what was sent on it.
-impl Drop for Guest {
+impl Drop for ClientConnection {
     fn drop(&mut self) {
         self.reader.abort();
     }
@@ -130,7 +130,7 @@ async fn read(
     room: &Semaphore,
     mut take: impl FnMut(Bytes),
 ) {
-    let (mut splitter, mut takes_words) = (FrameSplitter::with_limit(port.most_bytes), port.takes_words);
+    let (mut splitter, mut takes_words) = (FrameSplitter::with_limit(port.max_bytes), port.takes_words);
     let mut buffer = BytesMut::with_capacity(64 * 1024);
     loop {
         let Ok(place) = room.acquire().await else { return };
@@ -170,7 +170,7 @@ async fn write(
             false => output.write_all(&length_prefixed(&frame)).await?,
         }
         let before = unsent_bytes.fetch_sub(frame.len(), Ordering::Relaxed);
-        if before >= MOST_UNSENT_BYTES && before - frame.len() < MOST_UNSENT_BYTES && !drained() {
+        if before >= MAX_UNSENT_BYTES && before - frame.len() < MAX_UNSENT_BYTES && !drained() {
             break;
         }
     }

@@ -48,7 +48,7 @@ pub enum DataError {
 /// The stored description of a cluster.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Kept {
+struct StoredCluster {
     /// 1.
     format: u32,
     cluster: LabConfig,
@@ -85,8 +85,8 @@ impl DataDir {
         };
         at(dir, fs::create_dir_all(dir))?;
         if is_new {
-            let kept = Kept { format: 1, cluster: config.clone() };
-            let text = serde_json::to_string_pretty(&kept).expect("settings have string keys only");
+            let stored = StoredCluster { format: 1, cluster: config.clone() };
+            let text = serde_json::to_string_pretty(&stored).expect("settings have string keys only");
             at(&file, replace_for_good(&file, text.as_bytes(), File::sync_all))?;
         }
         // Network file systems lock only what is open for writing.
@@ -110,7 +110,7 @@ impl DataDir {
     ///
     /// # Errors
     /// See [`DataError`].
-    pub fn open_kept(dir: &Path) -> Result<(DataDir, LabConfig, DiskFiles), DataError> {
+    pub fn open_existing(dir: &Path) -> Result<(DataDir, LabConfig, DiskFiles), DataError> {
         let file = dir.join(CLUSTER_FILE);
         at(&file, fs::metadata(&file))?;
         DataDir::open(dir, &Options::default())
@@ -156,16 +156,16 @@ fn warning(dir: &Path, locked: Result<(), TryLockError>) -> Result<Option<String
 
 fn described(file: &Path, text: &str) -> Result<LabConfig, DataError> {
     let damaged = |reason: String| DataError::Damaged(file.to_owned(), reason);
-    let kept: Kept = serde_json::from_str(text).map_err(|e| match e.is_data() {
+    let stored: StoredCluster = serde_json::from_str(text).map_err(|e| match e.is_data() {
         // Whole, and says something else than this version does.
         true => DataError::OtherVersion(file.to_owned(), e.to_string()),
         false => damaged(e.to_string()),
     })?;
-    if kept.format != 1 {
-        return Err(DataError::OtherVersion(file.to_owned(), msg!(cli_data_format, format = kept.format)));
+    if stored.format != 1 {
+        return Err(DataError::OtherVersion(file.to_owned(), msg!(cli_data_format, format = stored.format)));
     }
-    kept.cluster.check().map_err(|e| damaged(e.to_string()))?;
-    Ok(kept.cluster)
+    stored.cluster.check().map_err(|e| damaged(e.to_string()))?;
+    Ok(stored.cluster)
 }
 
 fn read_below(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) -> Result<(), DataError> {
@@ -259,8 +259,8 @@ mod tests {
         assert!(matches!(warning(dir, Ok(())), Ok(None)));
         assert!(matches!(warning(dir, Err(TryLockError::WouldBlock)), Err(DataError::InUse(_))));
         let unknown = io::Error::from(io::ErrorKind::Unsupported);
-        let told = warning(dir, Err(TryLockError::Error(unknown))).unwrap().unwrap();
-        assert!(told.starts_with("cannot lock kept"), "{told}");
+        let reported = warning(dir, Err(TryLockError::Error(unknown))).unwrap().unwrap();
+        assert!(reported.starts_with("cannot lock kept"), "{reported}");
     }
 
     #[test]

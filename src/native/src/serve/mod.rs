@@ -37,7 +37,7 @@ pub fn main(options: &Options) -> ExitCode {
 /// # Errors
 /// There is none, or a server uses it.
 pub fn reopen(dir: &Path) -> Result<Lab, String> {
-    let (_in_use, config, disks) = DataDir::open_kept(dir).map_err(|e| e.to_string())?;
+    let (_in_use, config, disks) = DataDir::open_existing(dir).map_err(|e| e.to_string())?;
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::restore(config, &disks, start).map_err(|e| e.to_string())?;
     lab.set_disk_budget(None);

@@ -15,15 +15,15 @@ const LINES: &str = msg!(cli_serve_input);
 #[derive(Clone, Debug, Default, PartialEq, Eq, clap::Args)]
 #[command(after_help = LINES)]
 pub struct Options {
-    #[arg(long, value_name = "V", help = kept(msg!(cli_version), KafkaVersion::default()))]
+    #[arg(long, value_name = "V", help = help_with_default(msg!(cli_version), KafkaVersion::default()))]
     pub version: Option<KafkaVersion>,
-    #[arg(long, value_name = "N", help = kept(msg!(cli_brokers), LabConfig::default().brokers))]
+    #[arg(long, value_name = "N", help = help_with_default(msg!(cli_brokers), LabConfig::default().brokers))]
     pub brokers: Option<u32>,
-    #[arg(long, value_name = "N", help = kept(msg!(cli_serve_controllers), msg!(cli_serve_controllers_default)))]
+    #[arg(long, value_name = "N", help = help_with_default(msg!(cli_serve_controllers), msg!(cli_serve_controllers_default)))]
     pub controllers: Option<u32>,
-    #[arg(long, value_name = "PORT", help = kept(msg!(cli_serve_base_port), LabConfig::default().base_port))]
+    #[arg(long, value_name = "PORT", help = help_with_default(msg!(cli_serve_base_port), LabConfig::default().base_port))]
     pub base_port: Option<u16>,
-    #[arg(long, value_name = "HOST:PORT", help = kept(msg!(cli_serve_external_listener), msg!(cli_serve_external_listener_default)))]
+    #[arg(long, value_name = "HOST:PORT", help = help_with_default(msg!(cli_serve_external_listener), msg!(cli_serve_external_listener_default)))]
     pub external_listener: Option<ExternalListener>,
     #[arg(long, value_name = "DIR", help = msg!(cli_serve_data))]
     pub data: Option<PathBuf>,
@@ -37,7 +37,7 @@ pub struct Options {
     pub console_port: Option<u16>,
 }
 
-fn kept(what: &str, default: impl std::fmt::Display) -> String {
+fn help_with_default(what: &str, default: impl std::fmt::Display) -> String {
     msg!(cli_serve_default, description = what, default)
 }
 
@@ -54,12 +54,12 @@ impl Options {
     ///
     /// # Errors
     /// Out of bounds, another version, or another number of nodes than there was.
-    pub fn again(&self, kept: LabConfig) -> Result<LabConfig, String> {
-        let (version, brokers, controllers) = (kept.version, kept.brokers, kept.controllers);
+    pub fn again(&self, stored: LabConfig) -> Result<LabConfig, String> {
+        let (version, brokers, controllers) = (stored.version, stored.brokers, stored.controllers);
         if self.version.is_some_and(|wanted| wanted != version) {
             return Err(msg!(cli_serve_other_version, version));
         }
-        let config = self.apply(kept)?;
+        let config = self.apply(stored)?;
         if (config.brokers, config.controllers) != (brokers, controllers) {
             return Err(if version.has_zookeeper() {
                 msg!(cli_serve_other_size_zookeeper, brokers, servers = controllers)
@@ -185,9 +185,9 @@ mod tests {
 
     #[test]
     fn an_earlier_cluster_keeps_its_size() {
-        let kept = Options::default().fresh(7, 0).unwrap();
-        assert_eq!(Options::default().again(kept.clone()).unwrap(), kept);
-        assert!(parse(&["--brokers", "5"]).unwrap().again(kept.clone()).unwrap_err().contains("3 brokers"));
-        assert!(parse(&["--version", "3.9"]).unwrap().again(kept).unwrap_err().contains("a Kafka 4.3 cluster"));
+        let stored = Options::default().fresh(7, 0).unwrap();
+        assert_eq!(Options::default().again(stored.clone()).unwrap(), stored);
+        assert!(parse(&["--brokers", "5"]).unwrap().again(stored.clone()).unwrap_err().contains("3 brokers"));
+        assert!(parse(&["--version", "3.9"]).unwrap().again(stored).unwrap_err().contains("a Kafka 4.3 cluster"));
     }
 }

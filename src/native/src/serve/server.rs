@@ -3,7 +3,7 @@
 
 use super::{
     clock::Clock,
-    connection::{Guest, Happening, Port},
+    connection::{ClientConnection, ConnectionEvent, Port},
     data::{DataDir, DataError},
     web::{Job, LabHandle, Terminal},
 };
@@ -51,7 +51,7 @@ pub enum ServeError {
 #[derive(Debug)]
 enum Event {
     Connected(u16, TcpStream),
-    Connection(ConnectionId, Happening),
+    Connection(ConnectionId, ConnectionEvent),
     Order(String),
     Job(Job),
     Interrupt,
@@ -62,7 +62,7 @@ pub struct Server {
     lab: Lab,
     data: Option<DataDir>,
     clock: Clock,
-    guests: BTreeMap<ConnectionId, Guest>,
+    guests: BTreeMap<ConnectionId, ClientConnection>,
     /// A task for each address on which a port is open.
     ports: BTreeMap<u16, Vec<JoinHandle<()>>>,
     events: UnboundedReceiver<Event>,
@@ -219,20 +219,20 @@ impl Server {
         match event {
             Event::Connected(port, stream) => {
                 let takes =
-                    Port { most_bytes: self.lab.largest_request_at(port), takes_words: self.lab.takes_words_at(port) };
+                    Port { max_bytes: self.lab.largest_request_at(port), takes_words: self.lab.takes_words_at(port) };
                 let connection = self.lab.connect_outside(port);
-                let guest = Guest::new(stream, connection, takes, self.to_self.clone(), Event::Connection);
+                let guest = ClientConnection::new(stream, connection, takes, self.to_self.clone(), Event::Connection);
                 self.guests.insert(connection, guest);
             }
-            Event::Connection(connection, Happening::Frame(frame)) => {
+            Event::Connection(connection, ConnectionEvent::Frame(frame)) => {
                 if let Some(guest) = self.guests.get_mut(&connection) {
                     guest.took_one();
                     self.lab.send_outside(connection, frame);
                 }
             }
             // The next look makes room.
-            Event::Connection(_, Happening::Drained) => {}
-            Event::Connection(connection, Happening::Gone) => {
+            Event::Connection(_, ConnectionEvent::Drained) => {}
+            Event::Connection(connection, ConnectionEvent::Gone) => {
                 self.guests.remove(&connection);
                 self.lab.close_outside(connection);
             }

@@ -2,9 +2,9 @@
 //! on the metadata of the moment only.
 
 use super::{
+    inspect::{self, COPIES, TOPIC},
     kinds::{self, ActionKind},
     knobs::Knobs,
-    look::{self, COPIES, TOPIC},
 };
 use ottla_lab::{Lab, NodeKind, protocol::LabInput};
 use ottla_world::{Rng, Time};
@@ -19,9 +19,9 @@ pub(super) struct Actions {
 }
 
 /// Most topics beside the one that records go to.
-const MOST_TOPICS: u64 = 3;
+const MAX_TOPICS: u64 = 3;
 /// Most partitions of the topic that records go to.
-const MOST_PARTITIONS: i32 = 5;
+const MAX_PARTITIONS: i32 = 5;
 
 impl Actions {
     pub(super) fn new(knobs: &Knobs, now: Time) -> Actions {
@@ -49,11 +49,11 @@ impl Actions {
 
     fn command(&mut self, lab: &Lab, kind: ActionKind) -> Option<String> {
         let (which, other) = (self.rng.next_u64(), self.rng.next_u64());
-        let partitions = look::partitions(lab).max(1);
+        let partitions = inspect::partitions(lab).max(1);
         let partition = (which % partitions as u64) as i32;
         Some(match kind {
             ActionKind::CreateTopic => {
-                if self.created >= MOST_TOPICS {
+                if self.created >= MAX_TOPICS {
                     return None;
                 }
                 self.created += 1;
@@ -67,7 +67,7 @@ impl Actions {
                 tool("topics", &format!("--delete --topic spare-{}", 1 + which % self.created.max(1)))
             }
             ActionKind::AddPartition => {
-                if partitions >= MOST_PARTITIONS {
+                if partitions >= MAX_PARTITIONS {
                     return None;
                 }
                 tool("topics", &format!("--alter --topic {TOPIC} --partitions {}", partitions + 1))

@@ -1,12 +1,12 @@
 //! Many runs at once. Serves the command; invariant: what a batch finds does not depend on the order in which its threads finish.
 
 use super::{
-    broken::Broken,
     class,
+    harness::Tail,
     knobs::Knobs,
     run::{Run, Tally},
-    stage::Tail,
     transactions,
+    violation::Violation,
 };
 use ottla_lab::LabJournal;
 use ottla_wire::KafkaVersion;
@@ -41,12 +41,12 @@ pub(super) struct Batch {
 
 /// What all runs did together.
 #[derive(Debug, Default)]
-pub(super) struct Sum {
+pub(super) struct Summary {
     pub(super) passed: u64,
     /// The seeds of runs that cannot be judged. They count neither as passed nor as failed.
     pub(super) unjudged: Vec<u64>,
     /// Failed seeds, and what is broken.
-    pub(super) failed: Vec<(u64, Broken)>,
+    pub(super) failed: Vec<(u64, Violation)>,
     pub(super) all: Tally,
     pub(super) slowest_heal: (u64, u64),
     pub(super) millis: u64,
@@ -71,10 +71,10 @@ impl Clock {
 
 impl Batch {
     /// Runs all, on as many threads as there are processors.
-    pub(super) fn run(self) -> Sum {
+    pub(super) fn run(self) -> Summary {
         let clock = Clock::start();
         let (next, stop) = (AtomicU64::new(0), AtomicBool::new(false));
-        let sum = Mutex::new(Sum::default());
+        let sum = Mutex::new(Summary::default());
         let threads = thread::available_parallelism().map_or(1, |n| n.get() as u64).min(self.runs.max(1));
         thread::scope(|scope| {
             for _ in 0..threads {
@@ -88,7 +88,7 @@ impl Batch {
         sum
     }
 
-    fn work(self, clock: Clock, next: &AtomicU64, stop: &AtomicBool, sum: &Mutex<Sum>) {
+    fn work(self, clock: Clock, next: &AtomicU64, stop: &AtomicBool, sum: &Mutex<Summary>) {
         mutation::set(self.mutation);
         class::forget();
         loop {
@@ -135,20 +135,20 @@ pub(super) fn keep_panics() {
 }
 
 /// Runs one seed; with the journal if something is broken.
-pub(super) fn one(seed: u64, verbose: bool) -> (Result<Tally, Broken>, Option<LabJournal>) {
+pub(super) fn one(seed: u64, verbose: bool) -> (Result<Tally, Violation>, Option<LabJournal>) {
     let tail = RefCell::new(Tail { verbose: true, ..Tail::default() });
     guarded(|| Run::whole(Knobs::draw(seed), verbose.then_some(&tail)))
 }
 
 fn guarded(
-    run: impl FnOnce() -> (Result<Tally, Broken>, Option<LabJournal>),
-) -> (Result<Tally, Broken>, Option<LabJournal>) {
+    run: impl FnOnce() -> (Result<Tally, Violation>, Option<LabJournal>),
+) -> (Result<Tally, Violation>, Option<LabJournal>) {
     panic::catch_unwind(AssertUnwindSafe(run))
-        .unwrap_or_else(|_: Box<dyn Any + Send>| (Err(Broken::Panic(PANIC.with_borrow(Clone::clone))), None))
+        .unwrap_or_else(|_: Box<dyn Any + Send>| (Err(Violation::Panic(PANIC.with_borrow(Clone::clone))), None))
 }
 
 /// Says what is broken and what led to it; `options` are those that the run needs besides its seed.
-fn print_failure(seed: u64, broken: &Broken, options: &str) {
+fn print_failure(seed: u64, broken: &Violation, options: &str) {
     // Once more, with an event log.
     let tail = RefCell::new(Tail::default());
     let again = guarded(|| Run::whole(Knobs::draw(seed), Some(&tail))).0;
@@ -173,14 +173,14 @@ fn print_failure(seed: u64, broken: &Broken, options: &str) {
 }
 
 /// The same for a run with a rule that is wrong on purpose.
-pub(super) fn explain(seed: u64, broken: &Broken, (name, mutation): (&str, Mutation)) {
+pub(super) fn explain(seed: u64, broken: &Violation, (name, mutation): (&str, Mutation)) {
     mutation::set(Some(mutation));
     class::forget();
     print_failure(seed, broken, &format!(" --mutation {name}"));
     mutation::set(None);
 }
 
-impl Sum {
+impl Summary {
     pub(super) fn runs(&self) -> u64 {
         self.passed + (self.unjudged.len() + self.failed.len()) as u64
     }
@@ -218,7 +218,7 @@ mod tests {
     fn unjudged_runs_do_not_pass_and_are_limited() {
         let table = [(1, 0, false), (1, 1, true), (20, 1, false), (20, 2, true), (1000, 20, false), (1000, 21, true)];
         for (runs, unjudged, fails) in table {
-            let mut sum = Sum::default();
+            let mut sum = Summary::default();
             (0..runs).for_each(|seed| sum.add(seed, &Tally { is_unjudged: seed < unjudged, ..Tally::default() }));
             assert_eq!((sum.runs(), sum.passed, sum.has_too_many_unjudged()), (runs, runs - unjudged, fails));
         }

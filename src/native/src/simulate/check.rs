@@ -1,7 +1,7 @@
 //! A journal run again, watched. Serves `ottla replay` and the shrinking of failures; invariant: the same journal gives the same
 //! verdict.
 
-use super::{broken::Broken, look, rest, stage::Stage, verdict};
+use super::{harness::Harness, inspect, quiescence, verdict, violation::Violation};
 use ottla_lab::{
     Lab, LabJournal,
     protocol::{LabInput, NodeState},
@@ -15,7 +15,7 @@ const REST_LIMIT_MS: u64 = 20_000;
 #[derive(Debug)]
 pub(crate) struct Found {
     pub(crate) at: Time,
-    pub(crate) broken: Broken,
+    pub(crate) broken: Violation,
 }
 
 /// Runs a journal and, if all faults have ended by then, on until everything is at rest.
@@ -26,12 +26,12 @@ pub(crate) fn check(journal: &LabJournal) -> Result<Option<Found>, String> {
     let start = LabJournal { header: journal.header.clone(), entries: Vec::new() };
     let mut lab = Lab::replay(&start).map_err(|error| error.to_string())?;
     lab.be_quiet();
-    let mut stage = Stage::new(lab, None);
+    let mut stage = Harness::new(lab, None);
     let outcome = run(&mut stage, journal);
     Ok(outcome.err().map(|broken| Found { at: stage.lab.now(), broken }))
 }
 
-fn run(stage: &mut Stage<'_>, journal: &LabJournal) -> Result<(), Broken> {
+fn run(stage: &mut Harness<'_>, journal: &LabJournal) -> Result<(), Violation> {
     // A mark at the end only says how long the run was.
     for entry in journal.entries.iter().filter(|entry| entry.input != LabInput::Mark) {
         stage.advance(entry.at)?;
@@ -41,7 +41,7 @@ fn run(stage: &mut Stage<'_>, journal: &LabJournal) -> Result<(), Broken> {
     if !loaded || !is_healed(&stage.lab) {
         return Ok(());
     }
-    rest::come_to_rest(stage, REST_LIMIT_MS)?;
+    quiescence::come_to_rest(stage, REST_LIMIT_MS)?;
     verdict::judge(stage).map(|_| ())
 }
 
@@ -55,5 +55,5 @@ fn is_healed(lab: &Lab) -> bool {
             !disk.is_failing() && disk.capacity().is_none()
         })
     };
-    look::nodes(lab).iter().all(|id| runs(id) && well(id)) && world.links().all(|(.., link)| !link.cut)
+    inspect::nodes(lab).iter().all(|id| runs(id) && well(id)) && world.links().all(|(.., link)| !link.cut)
 }

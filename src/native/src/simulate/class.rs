@@ -1,7 +1,7 @@
 //! Kinds of clusters. Serves the runs; invariant: a cluster of a kind comes up once a thread, and each run goes on from a
 //! copy of it with random streams of its own.
 
-use super::{broken::Broken, look};
+use super::{inspect, violation::Violation};
 use ottla_lab::{Lab, LabConfig};
 use ottla_wire::KafkaVersion;
 use ottla_world::Rng;
@@ -31,7 +31,7 @@ pub(super) fn version() -> KafkaVersion {
 }
 
 /// The kind of a seed's cluster.
-pub(super) fn of(rng: &mut Rng) -> u64 {
+pub(super) fn choose(rng: &mut Rng) -> u64 {
     rng.below(CLASSES)
 }
 
@@ -88,15 +88,15 @@ pub(super) fn pick<'a, T>(rng: &mut Rng, choices: &'a [T]) -> &'a T {
 }
 
 /// A copy of a cluster that has come up.
-pub(super) fn booted(class: u64) -> Result<Lab, Broken> {
+pub(super) fn booted(class: u64) -> Result<Lab, Violation> {
     if let Some(lab) = BOOTED.with_borrow(|all| all.get(&class).cloned()) {
         return Ok(lab);
     }
-    let mut lab = Lab::new(config(class)).map_err(|error| Broken::Liveness(error.to_string()))?;
+    let mut lab = Lab::new(config(class)).map_err(|error| Violation::Liveness(error.to_string()))?;
     lab.be_quiet();
-    while let Some(reason) = look::why_not_in_sync(&lab) {
+    while let Some(reason) = inspect::why_not_in_sync(&lab) {
         if lab.now().as_millis() >= BOOT_LIMIT_MS {
-            return Err(Broken::Liveness(format!("it does not come up: {reason}")));
+            return Err(Violation::Liveness(format!("it does not come up: {reason}")));
         }
         lab.run_for_ms(20);
     }

@@ -2,9 +2,9 @@
 //! and unless the run is reckless never asks more of Kafka than it promises to bear (`risk.rs`).
 
 use super::{
+    inspect,
     kinds::{self, FaultKind},
     knobs::{Knobs, SpanMs},
-    look,
     risk::Dirty,
 };
 use ottla_lab::{
@@ -142,7 +142,7 @@ impl Faults {
         let ms = self.rng.between(span.0, span.1);
         let (which, other) = (self.rng.next_u64(), self.rng.next_u64());
         let extra_ms = self.rng.between(knobs.slow_ms.0, knobs.slow_ms.1);
-        let (broker, controller) = (Some(NodeKind::Broker), Some(look::keepers(lab)));
+        let (broker, controller) = (Some(NodeKind::Broker), Some(inspect::keepers(lab)));
         let (of, action) = match kind {
             K::KillBroker => (broker, NodeAction::Kill),
             K::StopBroker => (broker, NodeAction::Stop),
@@ -219,7 +219,7 @@ impl Faults {
         action: NodeAction,
         ms: u64,
     ) -> Vec<LabInput> {
-        let all = of.map_or_else(|| look::nodes(lab), |kind| lab.cluster().ids(kind).collect());
+        let all = of.map_or_else(|| inspect::nodes(lab), |kind| lab.cluster().ids(kind).collect());
         let idle = |id: &i32| lab.cluster().state(lab.world(), *id) == NodeState::Running;
         let ids: Vec<i32> = all.into_iter().filter(|id| !self.busy.contains(id)).filter(idle).collect();
         let Some(id) = ids.get((which % ids.len().max(1) as u64) as usize).copied() else { return Vec::new() };
@@ -240,7 +240,7 @@ impl Faults {
 
     /// The links a fault is about; 0 is the laptop.
     fn choose_links(&self, lab: &Lab, kind: FaultKind, which: u64, other: u64) -> Vec<(i32, i32)> {
-        let mut ids = look::nodes(lab);
+        let mut ids = inspect::nodes(lab);
         let one = ids.remove((which % ids.len() as u64) as usize);
         ids.insert(0, 0);
         let two = ids[(other % ids.len() as u64) as usize];
@@ -285,7 +285,7 @@ pub(super) fn slow_all(lab: &Lab, knobs: &Knobs) -> Vec<LabInput> {
     if knobs.latency_ms == 0 {
         return Vec::new();
     }
-    let mut ids = look::nodes(lab);
+    let mut ids = inspect::nodes(lab);
     ids.push(0);
     let pairs = ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to))).filter(|(from, to)| from != to);
     pairs.map(|(from, to)| link(from, to, LinkAction::Slow(knobs.latency_ms))).collect()

@@ -75,7 +75,7 @@ impl Knobs {
         let transactions = transactions::draw(seed, !compacted && !topic.contains_key("retention.ms"));
         Knobs {
             seed,
-            class: class::of(rng),
+            class: class::choose(rng),
             partitions: *pick(rng, &[1, 1, 2, 3]),
             topic,
             producers: (0..*pick(rng, &[1, 1, 2, 3])).map(|_| producer(rng, compacted)).collect(),

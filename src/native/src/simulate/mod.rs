@@ -3,30 +3,30 @@
 
 mod actions;
 mod batch;
-mod broken;
 mod check;
 mod class;
 mod faults;
+mod harness;
+mod inspect;
 mod kinds;
 mod knobs;
-mod look;
+mod mutations;
+mod quiescence;
 mod replicas;
-mod rest;
 mod risk;
 mod run;
 mod shrink;
-mod stage;
 mod transactions;
 mod verdict;
+mod violation;
 mod watch;
 mod work;
-mod wrong;
 
 pub(crate) use check::check;
-pub(crate) use wrong::WrongRules;
+pub(crate) use mutations::MutationSet;
 
 use crate::messages::msg;
-use batch::{Batch, Sum};
+use batch::{Batch, Summary};
 use ottla_wire::KafkaVersion;
 use ottla_world::mutation::{self, Mutation};
 use std::{
@@ -35,7 +35,7 @@ use std::{
 };
 
 /// The most runs that are tried to make a journal short.
-const MOST_TRIES: u64 = 3000;
+const MAX_TRIES: u64 = 3000;
 /// Runs if no number is given.
 const RUNS: u64 = 100;
 
@@ -51,8 +51,8 @@ pub struct Options {
     plain: bool,
     #[arg(long, value_name = "V", default_value_t, help = msg!(cli_simulate_version))]
     version: KafkaVersion,
-    #[arg(long, value_name = "NAME", value_parser = WrongRules::all(), hide_possible_values = true, help = msg!(cli_simulate_mutation))]
-    mutation: Option<WrongRules>,
+    #[arg(long, value_name = "NAME", value_parser = MutationSet::all(), hide_possible_values = true, help = msg!(cli_simulate_mutation))]
+    mutation: Option<MutationSet>,
     #[arg(long, value_name = "SEED", requires = "out", help = msg!(cli_simulate_shrink))]
     shrink: Option<u64>,
     #[arg(long, value_name = "FILE", requires = "shrink", help = msg!(cli_simulate_out))]
@@ -80,14 +80,14 @@ fn simulate(options: Options) -> Result<bool, String> {
     }
     class::beside(options.version);
     if let (Some(seed), Some(out)) = (options.shrink, &options.out) {
-        if options.mutation.as_ref().is_some_and(|WrongRules(rules)| rules.len() > 1) {
+        if options.mutation.as_ref().is_some_and(|MutationSet(rules)| rules.len() > 1) {
             return Err("--shrink wants one wrong rule, not all".to_owned());
         }
-        mutation::set(options.mutation.as_ref().and_then(WrongRules::first));
+        mutation::set(options.mutation.as_ref().and_then(MutationSet::first));
         return shrink_seed(seed, out);
     }
     let batch = Batch { first, runs, minutes, verbose, mutation: None };
-    if let Some(WrongRules(rules)) = &options.mutation {
+    if let Some(MutationSet(rules)) = &options.mutation {
         return Ok(table(batch, rules));
     }
     if batch.verbose && batch.runs == 1 {
@@ -130,7 +130,7 @@ fn shrink_seed(seed: u64, out: &Path) -> Result<bool, String> {
     };
     println!("seed {seed}: {broken}\n  {} inputs, {}", journal.entries.len(), length(&journal));
     let (short, broken) =
-        shrink::shrink(&journal, &broken, MOST_TRIES).ok_or("its journal does not break that guarantee")?;
+        shrink::shrink(&journal, &broken, MAX_TRIES).ok_or("its journal does not break that guarantee")?;
     std::fs::write(out, short.to_text()).map_err(|error| format!("{}: {error}", out.display()))?;
     println!("{}: {broken}\n  {} inputs, {}", out.display(), short.entries.len(), length(&short));
     Ok(true)
@@ -141,7 +141,7 @@ fn length(journal: &ottla_lab::LabJournal) -> String {
     format!("{ms} ms of virtual time")
 }
 
-fn report(sum: &Sum) {
+fn report(sum: &Summary) {
     let all = &sum.all;
     println!(
         "{} s of virtual time, {} events, {} faults; records: {} sent, {} acknowledged, {} written, {} delivered",

@@ -1,7 +1,7 @@
 //! The logs as they lie on the brokers' disks. Serves the final checks; invariant: read from the files themselves, not from
 //! what brokers say of them.
 
-use super::look::{self, TOPIC};
+use super::inspect::{self, TOPIC};
 use bytes::Bytes;
 use ottla_lab::{Lab, NodeKind};
 use ottla_records::{Batches, ControlType, Limits};
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 /// What became of a record's transaction, as the markers behind it say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum TransactionOutcome {
     /// It is part of none.
     Plain,
     /// Nothing yet.
@@ -18,10 +18,10 @@ pub(super) enum Fate {
     Aborted,
 }
 
-impl Fate {
+impl TransactionOutcome {
     /// Whether who reads committed records gets it.
     pub(super) fn is_visible(self) -> bool {
-        matches!(self, Fate::Plain | Fate::Committed)
+        matches!(self, TransactionOutcome::Plain | TransactionOutcome::Committed)
     }
 }
 
@@ -37,7 +37,7 @@ pub(super) struct Entry {
     pub(super) sequence: i32,
     /// Of its batch: the epoch of the leader that wrote it.
     pub(super) leader_epoch: i32,
-    pub(super) fate: Fate,
+    pub(super) fate: TransactionOutcome,
     /// The offset of the marker that ended its transaction; its own where there is none.
     pub(super) decided_at: i64,
 }
@@ -67,18 +67,20 @@ pub(super) fn records(lab: &Lab, node: i32, place: (&str, i32)) -> Result<Vec<En
         if batch.header.is_control() {
             let kind = records.first().map(|record| ControlType::parse_key(record.key.as_deref()));
             let fate = match kind {
-                Some(Ok(ControlType::Commit)) => Fate::Committed,
-                Some(Ok(ControlType::Abort)) => Fate::Aborted,
+                Some(Ok(ControlType::Commit)) => TransactionOutcome::Committed,
+                Some(Ok(ControlType::Abort)) => TransactionOutcome::Aborted,
                 _ => continue,
             };
             let from = open.remove(&producer.0).unwrap_or(all.len());
-            for entry in all[from..].iter_mut().filter(|e| e.producer.0 == producer.0 && e.fate == Fate::Open) {
+            for entry in
+                all[from..].iter_mut().filter(|e| e.producer.0 == producer.0 && e.fate == TransactionOutcome::Open)
+            {
                 (entry.fate, entry.decided_at) = (fate, batch.header.base_offset);
             }
             continue;
         }
-        let fate = if batch.header.is_transactional() { Fate::Open } else { Fate::Plain };
-        if fate == Fate::Open {
+        let fate = if batch.header.is_transactional() { TransactionOutcome::Open } else { TransactionOutcome::Plain };
+        if fate == TransactionOutcome::Open {
             open.entry(producer.0).or_insert(all.len());
         }
         all.extend(records.into_iter().map(|record| {
@@ -91,7 +93,7 @@ pub(super) fn records(lab: &Lab, node: i32, place: (&str, i32)) -> Result<Vec<En
 
 /// Where the replicas of a partition differ, if they do.
 pub(super) fn difference(lab: &Lab, partition: i32) -> Option<String> {
-    let ids = look::metadata(lab)?.partition(TOPIC, partition)?.replicas.iter().copied();
+    let ids = inspect::metadata(lab)?.partition(TOPIC, partition)?.replicas.iter().copied();
     let logs: BTreeMap<i32, Vec<u8>> = ids.map(|id| (id, bytes(lab, id, (TOPIC, partition)))).collect();
     let (first, one) = logs.first_key_value()?;
     let (other, two) = logs.iter().find(|(_, log)| *log != one)?;

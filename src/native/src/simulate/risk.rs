@@ -15,7 +15,7 @@
 //! If it led, it goes on in the same leader epoch, and followers whose logs differ from there may never get in sync again, or
 //! do so with other records in the place of those that it has written since.
 
-use super::{class, look};
+use super::{class, inspect};
 use ottla_broker::BrokerNode;
 use ottla_client::JavaError;
 use ottla_controller::MetadataImage;
@@ -57,7 +57,7 @@ impl Dirty {
         if let LabInput::Node { node, action: NodeAction::PowerCut } = input
             && is_broker(lab, *node)
         {
-            let epoch = look::metadata(lab).and_then(|image| image.broker(*node)).map_or(-1, |broker| broker.epoch);
+            let epoch = inspect::metadata(lab).and_then(|image| image.broker(*node)).map_or(-1, |broker| broker.epoch);
             self.now.entry(*node).or_insert(epoch);
             self.ever.insert(*node);
         }
@@ -125,7 +125,7 @@ fn all_well(lab: &Lab) -> bool {
     let running = brokers.all(|id| lab.cluster().state(lab.world(), id) == NodeState::Running);
     let links = || lab.world().links().all(|(.., link)| !link.cut && link.loss_percent == 0);
     let in_sync = || {
-        look::metadata(lab).is_some_and(|image| {
+        inspect::metadata(lab).is_some_and(|image| {
             // A controller that has just started may not know anything yet.
             if !lab.cluster().ids(NodeKind::Broker).all(|id| image.is_alive(id)) {
                 return false;

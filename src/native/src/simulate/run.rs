@@ -3,14 +3,14 @@
 
 use super::{
     actions::{self, Actions},
-    broken::Broken,
     class,
     faults::{self, Faults},
+    harness::{Harness, Tail},
+    inspect::{self, COPIES, Partitions, TOPIC},
     knobs::{Knobs, ProducerKnobs},
-    look::{self, COPIES, Partitions, TOPIC},
-    replicas, rest,
-    stage::{Stage, Tail},
-    verdict, work,
+    quiescence, replicas, verdict,
+    violation::Violation,
+    work,
 };
 use ottla_lab::{
     LabJournal, NodeKind,
@@ -48,7 +48,7 @@ const PROBE: (u64, u64) = (5, 50);
 
 /// A world with its programs.
 pub(super) struct Run<'a> {
-    stage: Stage<'a>,
+    stage: Harness<'a>,
     knobs: Knobs,
     faults: Faults,
     actions: Actions,
@@ -56,13 +56,16 @@ pub(super) struct Run<'a> {
 
 impl<'a> Run<'a> {
     /// Runs the world of these knobs to its end, or to what is broken; with the journal of what was done to it.
-    pub(super) fn whole(knobs: Knobs, tail: Option<&'a RefCell<Tail>>) -> (Result<Tally, Broken>, Option<LabJournal>) {
+    pub(super) fn whole(
+        knobs: Knobs,
+        tail: Option<&'a RefCell<Tail>>,
+    ) -> (Result<Tally, Violation>, Option<LabJournal>) {
         let lab = match class::booted(knobs.class) {
             Ok(lab) => lab,
             Err(broken) => return (Err(broken), None),
         };
         let (faults, actions) = (Faults::new(&knobs, Time::MAX), Actions::new(&knobs, lab.now()));
-        let mut run = Run { stage: Stage::new(lab, tail), knobs, faults, actions };
+        let mut run = Run { stage: Harness::new(lab, tail), knobs, faults, actions };
         let result = run.phases();
         if result.is_err() {
             run.stage.explain();
@@ -71,7 +74,7 @@ impl<'a> Run<'a> {
         (result, journal)
     }
 
-    fn phases(&mut self) -> Result<Tally, Broken> {
+    fn phases(&mut self) -> Result<Tally, Violation> {
         self.begin()?;
         self.under_faults()?;
         let Some(healed_ms) = self.heal()? else { return Ok(self.unjudged(0)) };
@@ -79,21 +82,21 @@ impl<'a> Run<'a> {
         self.work()?;
         self.catch_up()?;
         let written = match verdict::judge(&self.stage) {
-            Err(Broken::Replicas(_)) if self.only_exempt_logs_differ() => return Ok(self.unjudged(healed_ms)),
+            Err(Violation::Replicas(_)) if self.only_exempt_logs_differ() => return Ok(self.unjudged(healed_ms)),
             written => written?,
         };
         Ok(self.tally(healed_ms, written))
     }
 
     /// The topic, the clients.
-    fn begin(&mut self) -> Result<(), Broken> {
+    fn begin(&mut self) -> Result<(), Violation> {
         self.stage.apply(LabInput::Reseed { seed: self.knobs.seed })?;
         for input in faults::slow_all(&self.stage.lab, &self.knobs) {
             self.stage.apply(input)?;
         }
         self.stage.apply(actions::create_topic(&self.knobs))?;
         self.stage.wait(HEAL_LIMIT_MS, |stage| {
-            Ok(look::ends(&stage.lab).is_none().then(|| "the topic has no leaders".to_owned()))
+            Ok(inspect::ends(&stage.lab).is_none().then(|| "the topic has no leaders".to_owned()))
         })?;
         let stop_at = self.stage.lab.now().plus_millis(self.knobs.safety_ms);
         for (n, producer) in (1..).zip(self.knobs.producers.clone()) {
@@ -106,12 +109,12 @@ impl<'a> Run<'a> {
         self.begin_transactions(stop_at)
     }
 
-    fn begin_transactions(&mut self, stop_at: Time) -> Result<(), Broken> {
+    fn begin_transactions(&mut self, stop_at: Time) -> Result<(), Violation> {
         let transactions = self.knobs.transactions.clone();
         if transactions.copies() {
             self.stage.apply(actions::create_copies(&self.knobs))?;
             self.stage.wait(HEAL_LIMIT_MS, |stage| {
-                let topic = look::metadata(&stage.lab).and_then(|image| image.topic(COPIES));
+                let topic = inspect::metadata(&stage.lab).and_then(|image| image.topic(COPIES));
                 Ok(topic.is_none().then(|| format!("there is no topic {COPIES}")))
             })?;
         }
@@ -125,7 +128,7 @@ impl<'a> Run<'a> {
         settings
     }
 
-    fn start_producer(&mut self, name: &str, producer: &ProducerKnobs, until: Time) -> Result<(), Broken> {
+    fn start_producer(&mut self, name: &str, producer: &ProducerKnobs, until: Time) -> Result<(), Violation> {
         self.stage.apply(LabInput::Load(Load::Produce {
             name: name.to_owned(),
             settings: self.bootstrap(producer.settings.clone()),
@@ -142,18 +145,18 @@ impl<'a> Run<'a> {
         name: &str,
         settings: super::knobs::Settings,
         (work_ms, until): (u64, Time),
-    ) -> Result<(), Broken> {
+    ) -> Result<(), Violation> {
         self.stage.apply(LabInput::Load(Load::Consume {
             name: name.to_owned(),
             settings: self.bootstrap(settings),
             topic: TOPIC.to_owned(),
-            partitions: look::partitions(&self.stage.lab),
+            partitions: inspect::partitions(&self.stage.lab),
             work_us: work_ms * 1000,
             until_us: until.as_micros(),
         }))
     }
 
-    fn under_faults(&mut self) -> Result<(), Broken> {
+    fn under_faults(&mut self) -> Result<(), Violation> {
         let end = self.stage.lab.now().plus_millis(self.knobs.safety_ms);
         self.faults = Faults::new(&self.knobs, self.stage.lab.now());
         self.actions = Actions::new(&self.knobs, self.stage.lab.now());
@@ -174,7 +177,7 @@ impl<'a> Run<'a> {
 
     /// Ends all faults and waits until the cluster is whole. If a core heals first, that one has to serve alone.
     /// Returns `None` if only partitions that may diverge fail to recover.
-    fn heal(&mut self) -> Result<Option<u64>, Broken> {
+    fn heal(&mut self) -> Result<Option<u64>, Violation> {
         for input in self.faults.resume_clients() {
             self.stage.apply(input)?;
         }
@@ -186,27 +189,27 @@ impl<'a> Run<'a> {
             }
             let min_isr = self.knobs.min_isr().min(2);
             let served = self.stage.wait(HEAL_LIMIT_MS, |stage| {
-                let others_up = rest::keep_down(stage, &[broker, controller])?;
-                Ok(others_up.or_else(|| look::why_not_serving(&stage.lab, min_isr, broker, &Partitions::new())))
+                let others_up = quiescence::keep_down(stage, &[broker, controller])?;
+                Ok(others_up.or_else(|| inspect::why_not_serving(&stage.lab, min_isr, broker, &Partitions::new())))
             });
-            let why_not = |exempt: &Partitions| look::why_not_serving(&self.stage.lab, min_isr, broker, exempt);
+            let why_not = |exempt: &Partitions| inspect::why_not_serving(&self.stage.lab, min_isr, broker, exempt);
             match served {
-                Err(Broken::Liveness(_)) if look::is_ahead_of_quorum(&self.stage.lab) => {}
-                Err(Broken::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => return Ok(None),
+                Err(Violation::Liveness(_)) if inspect::is_ahead_of_quorum(&self.stage.lab) => {}
+                Err(Violation::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => return Ok(None),
                 other => _ = other?,
             }
         }
         self.stage.apply(LabInput::HealAll)?;
         let healed = self.stage.wait(HEAL_LIMIT_MS, |stage| {
-            if look::nodes(&stage.lab).iter().any(|id| is_down(stage.lab.cluster().state(stage.lab.world(), *id))) {
+            if inspect::nodes(&stage.lab).iter().any(|id| is_down(stage.lab.cluster().state(stage.lab.world(), *id))) {
                 // A node that was stopping, or gave up, only now is down.
                 stage.apply(LabInput::HealAll)?;
             }
-            Ok(look::why_not_in_sync(&stage.lab))
+            Ok(inspect::why_not_in_sync(&stage.lab))
         });
-        let why_not = |exempt: &Partitions| look::why_not_in_sync_except(&self.stage.lab, exempt);
+        let why_not = |exempt: &Partitions| inspect::why_not_in_sync_except(&self.stage.lab, exempt);
         match healed {
-            Err(Broken::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => Ok(None),
+            Err(Violation::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => Ok(None),
             other => other.map(Some),
         }
     }
@@ -219,9 +222,10 @@ impl<'a> Run<'a> {
     /// Whether replicas differ only in partitions that may diverge.
     fn only_exempt_logs_differ(&self) -> bool {
         let lab = &self.stage.lab;
-        let Some(topic) = look::metadata(lab).and_then(|image| image.topic(TOPIC)) else { return false };
+        let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(TOPIC)) else { return false };
         self.only_exempt_partitions_fail(|exempt| {
-            let mut checked = (0..look::partitions(lab)).filter(|partition| !exempt.contains(&(topic.id, *partition)));
+            let mut checked =
+                (0..inspect::partitions(lab)).filter(|partition| !exempt.contains(&(topic.id, *partition)));
             checked.find_map(|partition| replicas::difference(lab, partition))
         })
     }
@@ -239,17 +243,17 @@ impl<'a> Run<'a> {
         let image = self.stage.watch.image()?;
         let spare = |id: &i32| {
             let mut states = image.topics().flat_map(|topic| topic.partitions.values());
-            let runs = |other: &i32| look::why_not_running(lab, *other).is_none();
+            let runs = |other: &i32| inspect::why_not_running(lab, *other).is_none();
             states.all(|state| state.isr.iter().any(|other| other != id && runs(other)))
         };
         let broker = lab.cluster().ids(NodeKind::Broker).find(spare);
-        let controllers: Vec<i32> = lab.cluster().ids(look::keepers(lab)).collect();
+        let controllers: Vec<i32> = lab.cluster().ids(inspect::keepers(lab)).collect();
         let controller = controllers.last().copied().filter(|_| controllers.len() > 2);
         Some((broker, controller))
     }
 
     /// Waits until every record has its answer; those of one more producer must all be acknowledged.
-    fn drain(&mut self) -> Result<(), Broken> {
+    fn drain(&mut self) -> Result<(), Violation> {
         let (records, rate) = PROBE;
         let until = self.stage.lab.now().plus_millis(1000 * records / rate);
         let settings = [("request.timeout.ms", "2000"), ("delivery.timeout.ms", "20000")];
@@ -259,16 +263,16 @@ impl<'a> Run<'a> {
             &ProducerKnobs { keys: u64::from(self.knobs.is_compacted()), rate, settings },
             until,
         )?;
-        self.stage.wait(DRAIN_LIMIT_MS, |stage| Ok(rest::why_not_drained(&stage.lab)))?;
+        self.stage.wait(DRAIN_LIMIT_MS, |stage| Ok(quiescence::why_not_drained(&stage.lab)))?;
         let probe = self.stage.watch.clients().producers.values().find(|producer| producer.name == "probe");
         match probe.and_then(|producer| producer.failed.first()) {
-            Some((n, error)) => Err(Broken::Liveness(format!("probe:{n} failed in a whole cluster: {error}"))),
+            Some((n, error)) => Err(Violation::Liveness(format!("probe:{n} failed in a whole cluster: {error}"))),
             None => Ok(()),
         }
     }
 
     /// Has members work for longer than their sessions last. Nothing is wrong, so the watch wants them to stay in their group.
-    fn work(&mut self) -> Result<(), Broken> {
+    fn work(&mut self) -> Result<(), Violation> {
         let workers = self.knobs.work.workers.clone();
         if workers.is_empty() {
             return Ok(());
@@ -286,14 +290,14 @@ impl<'a> Run<'a> {
     }
 
     /// Waits until high watermarks, consumers and one fresh consumer are at the ends of the logs.
-    fn catch_up(&mut self) -> Result<(), Broken> {
+    fn catch_up(&mut self) -> Result<(), Violation> {
         let [last, committed] = verdict::LAST;
         self.start_consumer(last, super::knobs::Settings::new(), (0, Time::ZERO))?;
         if !self.knobs.transactions.is_empty() {
             let settings = [("isolation.level".to_owned(), "read_committed".to_owned())];
             self.start_consumer(committed, settings.into(), (0, Time::ZERO))?;
         }
-        rest::come_to_rest(&mut self.stage, READ_LIMIT_MS)
+        quiescence::come_to_rest(&mut self.stage, READ_LIMIT_MS)
     }
 
     fn unjudged(&self, healed_ms: u64) -> Tally {

@@ -1,7 +1,7 @@
 //! Makes a failing run short. Serves those who mend the engine; invariant: what comes out breaks the same guarantee, and is a
 //! lab's journal like any other.
 
-use super::{broken::Broken, check::check};
+use super::{check::check, violation::Violation};
 use ottla_lab::{LabJournal, load::Load, protocol::LabInput};
 use ottla_world::{JournalEntry, Time};
 
@@ -17,7 +17,7 @@ struct Shrinker {
 
 /// Drops inputs and shortens times as long as the same guarantee breaks, in so many tries; none if the journal does not break
 /// it.
-pub(super) fn shrink(journal: &LabJournal, broken: &Broken, tries: u64) -> Option<(LabJournal, Broken)> {
+pub(super) fn shrink(journal: &LabJournal, broken: &Violation, tries: u64) -> Option<(LabJournal, Violation)> {
     let mut shrinker = Shrinker { journal: journal.clone(), name: broken.name(), tries };
     let entries = shrinker.cut(journal.entries.clone())?;
     let mut entries = shrinker.drop_inputs(entries);
@@ -47,7 +47,7 @@ impl Shrinker {
         // An engine that panics in a try that asks the impossible is another failure.
         let found = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| check(&journal)));
         let found = found.unwrap_or_else(|_| {
-            let broken = Broken::Panic(String::new());
+            let broken = Violation::Panic(String::new());
             Ok(Some(super::check::Found { at: entries.last().map_or(Time::ZERO, |entry| entry.at), broken }))
         });
         found.ok()?.filter(|found| found.broken.name() == self.name).map(|found| found.at)

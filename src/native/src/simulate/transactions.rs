@@ -1,7 +1,7 @@
 //! Which programs with transactions a run has. Serves the knobs; invariant: they are drawn from a stream of their own, so that the
 //! rest of a seed's knobs does not depend on them.
 
-use super::{class::pick, knobs::Settings, look::COPIES, look::TOPIC};
+use super::{class::pick, inspect::COPIES, inspect::TOPIC, knobs::Settings};
 use ottla_lab::load::Load;
 use ottla_world::{Rng, Time};
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -19,7 +19,7 @@ const BROKERS: [Node; 2] = [(1, 9092), (2, 9093)];
 
 /// What becomes of a node.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Deed {
+pub(crate) enum NodeEvent {
     Tell(Signal),
     Start,
 }
@@ -33,7 +33,7 @@ pub(crate) struct Story {
     /// For everybody, unless the setting that is looked at says something else.
     settings: &'static [(&'static str, &'static str)],
     /// What befalls which node at which millisecond.
-    deeds: &'static [(u64, i32, Deed)],
+    events: &'static [(u64, i32, NodeEvent)],
 }
 
 const COORDINATORS: [(&str, &str); 6] = [
@@ -46,7 +46,7 @@ const COORDINATORS: [(&str, &str); 6] = [
 ];
 
 /// Nothing breaks.
-pub(crate) const CALM: Story = Story { script: "story.sh", controllers: &[(11, 9192)], settings: &[], deeds: &[] };
+pub(crate) const CALM: Story = Story { script: "story.sh", controllers: &[(11, 9192)], settings: &[], events: &[] };
 
 /// Controllers sleep in turn, and each broker dies while the other is away.
 pub(crate) const TROUBLES: Story = Story {
@@ -59,20 +59,20 @@ pub(crate) const TROUBLES: Story = Story {
         ("transactional.id.expiration.ms", "20000"),
         ("transaction.remove.expired.transaction.cleanup.interval.ms", "5000"),
     ],
-    deeds: &[
-        (8000, 11, Deed::Tell(Signal::Stop)),
-        (11_500, 11, Deed::Tell(Signal::Continue)),
-        (13_000, 12, Deed::Tell(Signal::Stop)),
-        (16_500, 12, Deed::Tell(Signal::Continue)),
-        (18_000, 13, Deed::Tell(Signal::Stop)),
-        (21_500, 13, Deed::Tell(Signal::Continue)),
+    events: &[
+        (8000, 11, NodeEvent::Tell(Signal::Stop)),
+        (11_500, 11, NodeEvent::Tell(Signal::Continue)),
+        (13_000, 12, NodeEvent::Tell(Signal::Stop)),
+        (16_500, 12, NodeEvent::Tell(Signal::Continue)),
+        (18_000, 13, NodeEvent::Tell(Signal::Stop)),
+        (21_500, 13, NodeEvent::Tell(Signal::Continue)),
         // Too short for the other to go on without it.
-        (22_000, 1, Deed::Tell(Signal::Stop)),
-        (23_900, 1, Deed::Tell(Signal::Continue)),
-        (24_000, 2, Deed::Tell(Signal::Kill)),
-        (32_000, 1, Deed::Tell(Signal::Kill)),
-        (36_000, 2, Deed::Start),
-        (50_000, 1, Deed::Start),
+        (22_000, 1, NodeEvent::Tell(Signal::Stop)),
+        (23_900, 1, NodeEvent::Tell(Signal::Continue)),
+        (24_000, 2, NodeEvent::Tell(Signal::Kill)),
+        (32_000, 1, NodeEvent::Tell(Signal::Kill)),
+        (36_000, 2, NodeEvent::Start),
+        (50_000, 1, NodeEvent::Start),
     ],
 };
 
@@ -140,12 +140,12 @@ impl Story {
         let shell = shell_process(ShellOptions { script: Some(self.script(client)), ..ShellOptions::default() });
         let pid = start(&mut world, shell, laptop, stdio);
         let begin = world.now();
-        for (at_ms, id, deed) in self.deeds {
+        for (at_ms, id, event) in self.events {
             world.run_until(begin.plus_millis(*at_ms));
             let (node, host, pid) = nodes[id];
-            match deed {
-                Deed::Tell(signal) => world.signal(pid, *signal),
-                Deed::Start => {
+            match event {
+                NodeEvent::Tell(signal) => world.signal(pid, *signal),
+                NodeEvent::Start => {
                     let pid = start(&mut world, self.node(node, &settings), host, Stdio::null());
                     nodes.insert(*id, (node, host, pid));
                 }

@@ -6,7 +6,7 @@
 //! the transaction has markers of both kinds. What the second broker found and then lost again is in no log: the watch has seen it.
 
 use crate::simulate::{
-    look::{self, TRANSACTIONS},
+    inspect::{self, TRANSACTIONS},
     replicas,
 };
 use ottla_lab::Lab;
@@ -26,7 +26,7 @@ struct Value {
 
 /// Whether a coordinator decided one way and, in the same epoch of its own, the other way.
 pub(super) fn were_taken_back(lab: &Lab) -> bool {
-    let topic = look::metadata(lab).and_then(|image| image.topic(TRANSACTIONS));
+    let topic = inspect::metadata(lab).and_then(|image| image.topic(TRANSACTIONS));
     let partitions = topic.into_iter().flat_map(|topic| &topic.partitions);
     partitions.into_iter().any(|(partition, state)| {
         let records = replicas::records(lab, state.leader, (TRANSACTIONS, *partition)).unwrap_or_default();

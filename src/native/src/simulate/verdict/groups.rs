@@ -5,9 +5,9 @@
 //! later one of the same member, as in Kafka.
 
 use crate::simulate::{
-    broken::Broken,
-    look,
+    inspect,
     replicas::{self, Entry},
+    violation::Violation,
     watch::Clients,
 };
 use ottla_lab::Lab;
@@ -64,18 +64,18 @@ impl Group {
 }
 
 /// No group's committed offset went back, unless a consumer had to reset its position.
-pub(super) fn keep_offsets(lab: &Lab, clients: &Clients) -> Result<(), Broken> {
-    let Some(topic) = look::metadata(lab).and_then(|image| image.topic(OFFSETS_TOPIC)) else { return Ok(()) };
+pub(super) fn keep_offsets(lab: &Lab, clients: &Clients) -> Result<(), Violation> {
+    let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(OFFSETS_TOPIC)) else { return Ok(()) };
     if clients.consumers.values().any(|consumer| consumer.grouped && consumer.was_reset) {
         return Ok(());
     }
     for (partition, state) in &topic.partitions {
-        let broken = |error| Broken::Unreadable(format!("{OFFSETS_TOPIC}-{partition} of {}: {error}", state.leader));
+        let broken = |error| Violation::Unreadable(format!("{OFFSETS_TOPIC}-{partition} of {}: {error}", state.leader));
         let mut records = replicas::records(lab, state.leader, (OFFSETS_TOPIC, *partition)).map_err(broken)?;
         // What was committed in a transaction counts from its marker on.
         records.retain(|entry| entry.fate.is_visible());
         records.sort_by_key(|entry| (entry.decided_at, entry.offset));
-        went_back(&records).map_or(Ok(()), |text| Err(Broken::Offsets(text)))?;
+        went_back(&records).map_or(Ok(()), |text| Err(Violation::Offsets(text)))?;
     }
     Ok(())
 }

@@ -15,11 +15,11 @@ mod groups;
 mod transactions;
 
 use super::{
-    broken::Broken,
-    look::{self, TOPIC},
-    replicas::{self, Fate},
+    harness::Harness,
+    inspect::{self, TOPIC},
+    replicas::{self, TransactionOutcome},
     risk,
-    stage::Stage,
+    violation::Violation,
     watch::{ConsumerHistory, ProducerHistory, Watch},
 };
 use ottla_controller::{MetadataImage, image::ConfigResource};
@@ -35,8 +35,8 @@ struct Logs {
     /// number (`ProducerAppendInfo.checkSequence`), so the batch before, on its way to the last leader, comes too late.
     late_begun: Vec<BTreeSet<(i64, i16)>>,
     /// What became of each record's transaction.
-    fates: Vec<BTreeMap<i64, Fate>>,
-    life: Life,
+    fates: Vec<BTreeMap<i64, TransactionOutcome>>,
+    life: Retention,
 }
 
 /// The consumers that come when all is well: of all records, and of the committed ones.
@@ -77,23 +77,23 @@ impl Order {
 
 /// What becomes of the topic's records in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Life {
+enum Retention {
     /// They stay for the whole run.
-    Kept,
+    Forever,
     /// Old segments go, on each replica for itself.
     Expiring,
     /// Only the last record of a key is sure to stay.
     Compacted,
 }
 
-impl Life {
-    fn of(image: Option<&MetadataImage>) -> Life {
+impl Retention {
+    fn from_image(image: Option<&MetadataImage>) -> Retention {
         let resource = ConfigResource::Topic(TOPIC.to_owned());
         let set = |key: &str| image.and_then(|image| image.config(&resource, key));
         match (set("cleanup.policy"), set("retention.ms").and_then(|ms| ms.parse::<u64>().ok())) {
-            (Some("compact"), _) => Life::Compacted,
-            (_, Some(ms)) if ms < 600_000 => Life::Expiring,
-            _ => Life::Kept,
+            (Some("compact"), _) => Retention::Compacted,
+            (_, Some(ms)) if ms < 600_000 => Retention::Expiring,
+            _ => Retention::Forever,
         }
     }
 }
@@ -102,20 +102,20 @@ impl Life {
 ///
 /// # Errors
 /// What is broken.
-pub(super) fn judge(stage: &Stage<'_>) -> Result<u64, Broken> {
+pub(super) fn judge(stage: &Harness<'_>) -> Result<u64, Violation> {
     let clients = stage.watch.clients();
     let lossy = stage.watch.may_lose();
-    let life = Life::of(stage.watch.image());
+    let life = Retention::from_image(stage.watch.image());
     let logs = Logs::read(&stage.lab, life)?;
     for producer in clients.producers.values() {
-        if !lossy && life != Life::Compacted {
+        if !lossy && life != Retention::Compacted {
             logs.hold_acknowledged(producer)?;
         }
         failed_for_time(producer, lossy)?;
         failed_for_cause(&producer.name, &producer.thrown)?;
     }
     logs.are_sent_and_in_order(&stage.watch, lossy)?;
-    if !lossy && life == Life::Kept {
+    if !lossy && life == Retention::Forever {
         let doubtful = stage.watch.may_hang();
         for consumer in clients.consumers.values() {
             logs.hold_delivered(consumer)?;
@@ -132,7 +132,7 @@ pub(super) fn judge(stage: &Stage<'_>) -> Result<u64, Broken> {
     if !stage.watch.may_lose_anything() {
         groups::keep_offsets(&stage.lab, clients)?;
         let taken_back = stage.watch.took_decision_back() || decisions::were_taken_back(&stage.lab);
-        if life == Life::Kept && !taken_back {
+        if life == Retention::Forever && !taken_back {
             transactions::are_whole(&logs, clients)?;
             transactions::are_copied_once(&stage.lab, &logs)?;
         }
@@ -142,23 +142,23 @@ pub(super) fn judge(stage: &Stage<'_>) -> Result<u64, Broken> {
 
 impl Logs {
     /// Reads all replicas of all partitions; they must be the same.
-    fn read(lab: &Lab, life: Life) -> Result<Logs, Broken> {
+    fn read(lab: &Lab, life: Retention) -> Result<Logs, Violation> {
         if let Some(difference) = replicas::metadata_difference(lab) {
-            return Err(Broken::Metadata(difference));
+            return Err(Violation::Metadata(difference));
         }
         let (mut values, mut producers, mut fates) = (Vec::new(), Vec::new(), Vec::new());
         let mut late_begun = Vec::new();
-        for partition in 0..look::partitions(lab) {
-            let difference = if life == Life::Kept { replicas::difference(lab, partition) } else { None };
+        for partition in 0..inspect::partitions(lab) {
+            let difference = if life == Retention::Forever { replicas::difference(lab, partition) } else { None };
             if let Some(difference) = difference {
-                return Err(Broken::Replicas(difference));
+                return Err(Violation::Replicas(difference));
             }
-            let image = look::metadata(lab);
+            let image = inspect::metadata(lab);
             let Some(state) = image.and_then(|image| image.partition(TOPIC, partition)) else { continue };
             // They are all the same.
             let Some(id) = state.replicas.first().copied() else { continue };
             let records = replicas::records(lab, id, (TOPIC, partition))
-                .map_err(|error| Broken::Unreadable(format!("{TOPIC}-{partition} of broker {id}: {error}")))?;
+                .map_err(|error| Violation::Unreadable(format!("{TOPIC}-{partition} of broker {id}: {error}")))?;
             let mut seen = BTreeSet::new();
             let begins = records.iter().filter(|entry| seen.insert(entry.producer));
             late_begun.push(begins.filter(|entry| entry.sequence > 0).map(|entry| entry.producer).collect());
@@ -174,9 +174,9 @@ impl Logs {
     }
 
     /// What became of a record's transaction.
-    fn fate(&self, partition: i32, offset: i64) -> Fate {
+    fn fate(&self, partition: i32, offset: i64) -> TransactionOutcome {
         let fates = usize::try_from(partition).ok().and_then(|n| self.fates.get(n));
-        fates.and_then(|fates| fates.get(&offset)).copied().unwrap_or(Fate::Plain)
+        fates.and_then(|fates| fates.get(&offset)).copied().unwrap_or(TransactionOutcome::Plain)
     }
 
     /// The records of a partition that a reader gets who wants committed ones only, or all.
@@ -190,10 +190,10 @@ impl Logs {
     /// Whether records up to there are gone with old segments; the newest segment always stays.
     fn is_expired(&self, partition: i32, offset: i64) -> bool {
         let log = usize::try_from(partition).ok().and_then(|n| self.values.get(n));
-        self.life == Life::Expiring && log.and_then(|log| log.keys().next()).is_none_or(|first| offset < *first)
+        self.life == Retention::Expiring && log.and_then(|log| log.keys().next()).is_none_or(|first| offset < *first)
     }
 
-    fn hold_acknowledged(&self, producer: &ProducerHistory) -> Result<(), Broken> {
+    fn hold_acknowledged(&self, producer: &ProducerHistory) -> Result<(), Violation> {
         for acked in producer.acked.iter().filter(|acked| producer.acks == -1 && acked.offset >= 0) {
             let value = format!("{}:{}", producer.name, acked.sequence);
             let found = self.at(acked.partition, acked.offset);
@@ -202,13 +202,15 @@ impl Logs {
             }
             if found.is_none_or(|found| found != value.as_bytes()) {
                 let (partition, offset) = (acked.partition, acked.offset);
-                return Err(Broken::Lost(format!("{value} at {TOPIC}-{partition}@{offset}, there is now {found:?}")));
+                return Err(Violation::Lost(format!(
+                    "{value} at {TOPIC}-{partition}@{offset}, there is now {found:?}"
+                )));
             }
         }
         Ok(())
     }
 
-    fn are_sent_and_in_order(&self, watch: &Watch, lossy: bool) -> Result<(), Broken> {
+    fn are_sent_and_in_order(&self, watch: &Watch, lossy: bool) -> Result<(), Violation> {
         let producers = watch.clients().producers.values();
         let producers: BTreeMap<&str, &ProducerHistory> = producers.map(|p| (p.name.as_str(), p)).collect();
         for (((partition, log), written), late) in (0..).zip(&self.values).zip(&self.producers).zip(&self.late_begun) {
@@ -218,7 +220,9 @@ impl Logs {
                 let parsed = text.split_once(':').and_then(|(name, n)| Some((name, n.parse::<u64>().ok()?)));
                 let known = parsed.and_then(|(name, n)| Some((*producers.get(name)?, n)));
                 let Some((producer, n)) = known.filter(|(producer, n)| *n < producer.sent) else {
-                    return Err(Broken::Invented(format!("{TOPIC}-{partition}@{offset} is {text}, which nobody sent")));
+                    return Err(Violation::Invented(format!(
+                        "{TOPIC}-{partition}@{offset} is {text}, which nobody sent"
+                    )));
                 };
                 let order = orders.entry(&producer.name).or_default();
                 let forgotten = |by| {
@@ -230,7 +234,7 @@ impl Logs {
                 if let Some((earlier, at)) = before.filter(|_| producer.idempotent && !lossy) {
                     let name = &producer.name;
                     let text = format!("{TOPIC}-{partition} has {name}:{earlier} at {at} and {text} at {offset}");
-                    return Err(Broken::Order(text));
+                    return Err(Violation::Order(text));
                 }
             }
         }
@@ -238,13 +242,13 @@ impl Logs {
     }
 
     /// What was handed to a consumer is still there.
-    fn hold_delivered(&self, consumer: &ConsumerHistory) -> Result<(), Broken> {
+    fn hold_delivered(&self, consumer: &ConsumerHistory) -> Result<(), Violation> {
         for received in &consumer.received {
             let (partition, offset) = (received.partition, received.offset);
             let found = self.at(partition, offset);
             if found != Some(&received.value) {
                 let (name, value) = (&consumer.name, &received.value);
-                return Err(Broken::ReadUncommitted(format!(
+                return Err(Violation::ReadUncommitted(format!(
                     "{name} got {value:?} at {TOPIC}-{partition}@{offset}, there is now {found:?}"
                 )));
             }
@@ -252,7 +256,7 @@ impl Logs {
             if consumer.committed && !fate.is_visible() {
                 let (name, value) = (&consumer.name, &received.value);
                 let text = format!("{name} got {value:?} at {TOPIC}-{partition}@{offset}, which is {fate:?}");
-                return Err(Broken::Transaction(text));
+                return Err(Violation::Transaction(text));
             }
         }
         Ok(())
@@ -261,7 +265,7 @@ impl Logs {
     /// Every record in the order of the offsets, as far as it came; the one that comes last comes to the end, if `all`. A consumer may begin
     /// anew, as `auto.offset.reset` says, when a broker that has not heard of its fencing still calls itself the leader, with a
     /// shorter log: a client that lost sight of the topic takes its old epoch for the first (`Metadata.updateLatestMetadata`).
-    fn were_read_in_order(&self, consumer: &ConsumerHistory, all: bool) -> Result<(), Broken> {
+    fn were_read_in_order(&self, consumer: &ConsumerHistory, all: bool) -> Result<(), Violation> {
         for partition in (0..).take(self.values.len()) {
             let log = self.readable(partition, consumer.committed);
             let log: Vec<(&i64, &bytes::Bytes)> = log.iter().collect();
@@ -273,7 +277,7 @@ impl Logs {
                     (true, _) => at + 1,
                     (_, true) => 1,
                     _ => {
-                        return Err(Broken::Skipped(format!(
+                        return Err(Violation::Skipped(format!(
                             "{}: after record {at} of the {} in {TOPIC}-{partition} it got {got:?}",
                             consumer.name,
                             log.len(),
@@ -283,14 +287,14 @@ impl Logs {
             }
             if all && LAST.contains(&consumer.name.as_str()) && at > 0 && at < log.len() {
                 let (name, count) = (&consumer.name, log.len());
-                return Err(Broken::Skipped(format!("{name} got {at} of {count} records of {TOPIC}-{partition}")));
+                return Err(Violation::Skipped(format!("{name} got {at} of {count} records of {TOPIC}-{partition}")));
             }
         }
         Ok(())
     }
 
     /// The members of a group got every record between them, some perhaps twice.
-    fn were_read_by<'a>(&self, members: impl Iterator<Item = &'a ConsumerHistory>) -> Result<(), Broken> {
+    fn were_read_by<'a>(&self, members: impl Iterator<Item = &'a ConsumerHistory>) -> Result<(), Violation> {
         let members: Vec<&ConsumerHistory> = members.collect();
         let committed = members.iter().any(|member| member.committed);
         let partitions = (0..).take(self.values.len());
@@ -304,7 +308,7 @@ impl Logs {
         match left {
             None => Ok(()),
             Some((partition, offset, count)) => {
-                Err(Broken::Skipped(format!("no member got {TOPIC}-{partition}@{offset} ({count} such records)")))
+                Err(Violation::Skipped(format!("no member got {TOPIC}-{partition}@{offset} ({count} such records)")))
             }
         }
     }
@@ -314,9 +318,9 @@ impl Logs {
 /// sequences (`adjustSequencesDueToFailedBatch`) and may be taken for what is there already. The program is told, and its transaction
 /// comes to nothing.
 fn may_be_misnumbered(producer: &ProducerHistory, n: u64) -> bool {
-    let was_told = producer.thrown.iter().any(|error| error.is("OutOfOrderSequenceException"));
+    let was_acknowledged = producer.thrown.iter().any(|error| error.is("OutOfOrderSequenceException"));
     let mut all = producer.transactions.iter();
-    was_told
+    was_acknowledged
         && all.any(|transaction| {
             transaction.outcome == Outcome::Aborted && (transaction.first..transaction.next).contains(&n)
         })
@@ -337,20 +341,20 @@ const MAY_FAIL: [&str; 9] = [
 ];
 
 /// A producer gave records up only for want of time; where records were lost its sequence may have a gap.
-fn failed_for_time(producer: &ProducerHistory, lossy: bool) -> Result<(), Broken> {
+fn failed_for_time(producer: &ProducerHistory, lossy: bool) -> Result<(), Violation> {
     let may = |name: &str| MAY_FAIL.contains(&name) || (lossy && name == "OutOfOrderSequenceException");
     let fatal = |class: &str| !class.rsplit('.').next().is_some_and(may);
     match producer.failed.iter().find(|(_, error)| fatal(&error.class)) {
-        Some((n, error)) => Err(Broken::Client(format!("{}:{n} failed with {error}", producer.name))),
+        Some((n, error)) => Err(Violation::Client(format!("{}:{n} failed with {error}", producer.name))),
         None => Ok(()),
     }
 }
 
 /// What no program that calls in the right order may ever be told, whatever is wrong with the cluster.
-fn failed_for_cause(name: &str, thrown: &[ottla_client::JavaError]) -> Result<(), Broken> {
+fn failed_for_cause(name: &str, thrown: &[ottla_client::JavaError]) -> Result<(), Violation> {
     let is_it = |error: &&ottla_client::JavaError| error.is("IllegalStateException") && !risk::is_between_epochs(error);
     match thrown.iter().find(is_it) {
-        Some(error) => Err(Broken::Client(format!("{name} was told {error}"))),
+        Some(error) => Err(Violation::Client(format!("{name} was told {error}"))),
         None => Ok(()),
     }
 }

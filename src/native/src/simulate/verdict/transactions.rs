@@ -3,9 +3,9 @@
 
 use super::Logs;
 use crate::simulate::{
-    broken::Broken,
-    look::{self, COPIES, TOPIC},
-    replicas::{self, Fate},
+    inspect::{self, COPIES, TOPIC},
+    replicas::{self, TransactionOutcome},
+    violation::Violation,
     watch::{Clients, ProducerHistory},
 };
 use ottla_lab::{
@@ -16,16 +16,16 @@ use std::collections::BTreeMap;
 
 /// A committed transaction is there with all its records, an aborted one with none, one whose program does not know with all or
 /// none; and none is open any more.
-pub(super) fn are_whole(logs: &Logs, clients: &Clients) -> Result<(), Broken> {
-    let mut fates: BTreeMap<(&str, u64), Fate> = BTreeMap::new();
+pub(super) fn are_whole(logs: &Logs, clients: &Clients) -> Result<(), Violation> {
+    let mut fates: BTreeMap<(&str, u64), TransactionOutcome> = BTreeMap::new();
     for (partition, log) in (0..).zip(&logs.values) {
         for (offset, value) in log {
             let text = std::str::from_utf8(value).ok().and_then(|text| text.split_once(':'));
             let Some((name, n)) = text.and_then(|(name, n)| Some((name, n.parse().ok()?))) else { continue };
             let fate = logs.fate(partition, *offset);
-            if fate == Fate::Open {
+            if fate == TransactionOutcome::Open {
                 let text = format!("{name}:{n} at {TOPIC}-{partition}@{offset} is neither committed nor aborted");
-                return Err(Broken::Liveness(text));
+                return Err(Violation::Liveness(text));
             }
             fates.insert((name, n), fate);
         }
@@ -41,10 +41,10 @@ pub(super) fn are_whole(logs: &Logs, clients: &Clients) -> Result<(), Broken> {
 fn is_whole(
     producer: &ProducerHistory,
     transaction: Transaction,
-    fate: impl Fn(u64) -> Option<Fate>,
-) -> Result<(), Broken> {
+    fate: impl Fn(u64) -> Option<TransactionOutcome>,
+) -> Result<(), Violation> {
     let Transaction { first, next, outcome } = transaction;
-    let is_seen = |n: &u64| fate(*n) == Some(Fate::Committed);
+    let is_seen = |n: &u64| fate(*n) == Some(TransactionOutcome::Committed);
     let seen = (first..next).filter(is_seen).count() as u64;
     let fits = match outcome {
         Outcome::Committed => seen == next - first,
@@ -56,19 +56,19 @@ fn is_whole(
     }
     let (name, all) = (&producer.name, next - first);
     let text = format!("{name}:{first} to {name}:{}, {outcome:?}: {seen} of {all} records are committed", next - 1);
-    Err(Broken::Transaction(text))
+    Err(Violation::Transaction(text))
 }
 
 /// Each record that a reader of committed records gets was copied once, and nothing else was.
-pub(super) fn are_copied_once(lab: &Lab, logs: &Logs) -> Result<(), Broken> {
-    let Some(copies) = look::metadata(lab).and_then(|image| image.topic(COPIES)) else { return Ok(()) };
+pub(super) fn are_copied_once(lab: &Lab, logs: &Logs) -> Result<(), Violation> {
+    let Some(copies) = inspect::metadata(lab).and_then(|image| image.topic(COPIES)) else { return Ok(()) };
     // Each record, and where its copy is.
     let mut all: BTreeMap<String, Option<String>> = BTreeMap::new();
     for partition in (0..).take(logs.values.len()) {
         all.extend(logs.readable(partition, true).keys().map(|offset| (format!("{partition}@{offset}"), None)));
     }
     for (partition, state) in &copies.partitions {
-        let broken = |error| Broken::Unreadable(format!("{COPIES}-{partition} of broker {}: {error}", state.leader));
+        let broken = |error| Violation::Unreadable(format!("{COPIES}-{partition} of broker {}: {error}", state.leader));
         let records = replicas::records(lab, state.leader, (COPIES, *partition)).map_err(broken)?;
         for entry in records.into_iter().filter(|entry| entry.fate.is_visible()) {
             let of = String::from_utf8_lossy(&entry.value.unwrap_or_default()).into_owned();
@@ -77,15 +77,15 @@ pub(super) fn are_copied_once(lab: &Lab, logs: &Logs) -> Result<(), Broken> {
             match all.get_mut(&of) {
                 Some(place @ None) => *place = Some(copy),
                 Some(Some(first)) => {
-                    return Err(Broken::Copies(format!("{TOPIC}-{of} was copied to {first} and to {copy}")));
+                    return Err(Violation::Copies(format!("{TOPIC}-{of} was copied to {first} and to {copy}")));
                 }
-                None => return Err(Broken::Copies(format!("{copy} is a copy of {of}, which is not there"))),
+                None => return Err(Violation::Copies(format!("{copy} is a copy of {of}, which is not there"))),
             }
         }
     }
     let mut missing = all.iter().filter(|(_, copy)| copy.is_none());
     match missing.next() {
-        Some((of, _)) => Err(Broken::Copies(format!("{TOPIC}-{of} and {} more have no copy", missing.count()))),
+        Some((of, _)) => Err(Violation::Copies(format!("{TOPIC}-{of} and {} more have no copy", missing.count()))),
         None => Ok(()),
     }
 }
@@ -108,7 +108,8 @@ mod tests {
         ];
         for (outcome, committed, fits) in cases {
             let transaction = Transaction { first: 4, next: 7, outcome };
-            let fate = |n| Some(if n < 4 + committed { Fate::Committed } else { Fate::Aborted });
+            let fate =
+                |n| Some(if n < 4 + committed { TransactionOutcome::Committed } else { TransactionOutcome::Aborted });
             let found = is_whole(&ProducerHistory::default(), transaction, fate);
             assert_eq!(found.is_ok(), fits, "{outcome:?} with {committed}");
         }

@@ -1,6 +1,6 @@
 //! What clients were told. Serves the watch and the verdict; invariant: it is kept even if the client is killed.
 
-use crate::simulate::{broken::Broken, risk};
+use crate::simulate::{risk, violation::Violation};
 use ottla_client::JavaError;
 use ottla_lab::load::{Acked, LoadConsumer, LoadProducer, LoadTransactor, Membership, Received, Transaction};
 use ottla_world::Pid;
@@ -60,7 +60,7 @@ impl Clients {
         pid: Pid,
         process: &LoadProducer,
         committed: impl Fn(&str, i32) -> Option<i64>,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), Violation> {
         let known = self.producers.entry(pid).or_insert_with(|| ProducerHistory {
             name: process.load_name().to_owned(),
             topic: process.topic().to_owned(),
@@ -83,7 +83,7 @@ impl Clients {
         pid: Pid,
         process: &LoadTransactor,
         committed: impl Fn(&str, i32) -> Option<i64>,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), Violation> {
         let known = self.producers.entry(pid).or_insert_with(|| ProducerHistory {
             name: process.load_name().to_owned(),
             topic: process.topic().to_owned(),
@@ -101,14 +101,14 @@ impl Clients {
     }
 
     /// A member after an event: nobody else was given its partitions in the same generation.
-    pub(super) fn member(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Broken> {
+    pub(super) fn member(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Violation> {
         let Some(Membership { group, generation, partitions }) = membership else { return Ok(()) };
         for partition in partitions {
             let owner = *self.owners.entry((group.clone(), generation, partition)).or_insert(pid);
             if owner != pid {
                 let text =
                     format!("{name} and process {} have partition {partition} in {generation} of {group}", owner.0);
-                return Err(Broken::Owners(text));
+                return Err(Violation::Owners(text));
             }
         }
         Ok(())
@@ -127,7 +127,7 @@ impl Clients {
         process: &LoadConsumer,
         is_well: impl Fn() -> bool,
         committed: impl Fn(&str, i32) -> Option<i64>,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), Violation> {
         let known = self.consumers.entry(pid).or_insert_with(|| ConsumerHistory {
             name: process.load_name().to_owned(),
             topic: process.topic().to_owned(),
@@ -140,14 +140,14 @@ impl Clients {
             received: Vec::new(),
         });
         if known.is_safe && process.was_thrown_out() {
-            return Err(Broken::ThrownOut(format!("{} of {:?}", known.name, known.group)));
+            return Err(Violation::ThrownOut(format!("{} of {:?}", known.name, known.group)));
         }
         known.was_reset = process.was_reset();
         known.gave_up = risk::has_lost_its_group(process);
         for received in &process.received()[known.received.len()..] {
             let limit = committed(&known.topic, received.partition);
             if let Some(limit) = limit.filter(|limit| received.offset >= *limit) {
-                return Err(Broken::ReadUncommitted(format!(
+                return Err(Violation::ReadUncommitted(format!(
                     "{} got {}-{}@{}, no leader's high watermark was above {limit}",
                     known.name, known.topic, received.partition, received.offset
                 )));
@@ -159,11 +159,11 @@ impl Clients {
 }
 
 impl ProducerHistory {
-    fn take_acked(&mut self, all: &[Acked], committed: impl Fn(&str, i32) -> Option<i64>) -> Result<(), Broken> {
+    fn take_acked(&mut self, all: &[Acked], committed: impl Fn(&str, i32) -> Option<i64>) -> Result<(), Violation> {
         for acked in &all[self.acked.len()..] {
             let limit = committed(&self.topic, acked.partition);
             if let Some(limit) = limit.filter(|limit| self.acks == -1 && acked.offset >= *limit) {
-                return Err(Broken::AckedUncommitted(format!(
+                return Err(Violation::AckedUncommitted(format!(
                     "{}:{} at {}-{}@{}, committed is up to {limit}",
                     self.name, acked.sequence, self.topic, acked.partition, acked.offset
                 )));

@@ -2,16 +2,16 @@
 //! facts that were seen, and after an event only the processes that took part in it are looked at.
 
 mod clients;
-mod place;
+mod partition;
 mod quorum;
 mod replica;
 
 pub(super) use clients::{Clients, ConsumerHistory, ProducerHistory};
 
 use super::{
-    broken::Broken,
-    look::{self, Partitions},
+    inspect::{self, Partitions},
     risk::Dirty,
+    violation::Violation,
 };
 use ottla_broker::BrokerNode;
 use ottla_controller::{ControllerNode, MetadataImage, image::PartitionState};
@@ -22,14 +22,14 @@ use ottla_lab::{
 };
 use ottla_wire::Uuid;
 use ottla_world::Pid;
-use place::Place;
+use partition::PartitionWatch;
 use quorum::QuorumWatch;
 use replica::BrokerMemo;
 use std::{collections::BTreeMap, sync::Arc};
 
 /// What a process is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Seat {
+enum ProcessRole {
     Broker(i32),
     Controller(i32),
     Producer,
@@ -45,9 +45,9 @@ type Key = (Uuid, i32);
 /// The memory of a run.
 #[derive(Debug, Default)]
 pub(super) struct Watch {
-    seats: BTreeMap<Pid, Seat>,
+    seats: BTreeMap<Pid, ProcessRole>,
     brokers: BTreeMap<i32, BrokerMemo>,
-    places: BTreeMap<Key, Place>,
+    places: BTreeMap<Key, PartitionWatch>,
     quorum: QuorumWatch,
     clients: Clients,
     /// The newest committed metadata that any node has replayed.
@@ -77,13 +77,13 @@ impl Watch {
 
     fn grow_lax(&mut self) {
         self.lax = true;
-        self.places.values_mut().for_each(Place::grow_lax);
+        self.places.values_mut().for_each(PartitionWatch::grow_lax);
     }
 
     /// Whether acknowledged records of the topic may be lost.
     pub(super) fn may_lose(&self) -> bool {
-        let unclean = self.image.as_ref().is_some_and(|image| allows_unclean(image, look::TOPIC));
-        self.lax || unclean || self.places.values().any(|place| place.topic == look::TOPIC && place.lax)
+        let unclean = self.image.as_ref().is_some_and(|image| allows_unclean(image, inspect::TOPIC));
+        self.lax || unclean || self.places.values().any(|place| place.topic == inspect::TOPIC && place.lax)
     }
 
     /// Whether anything acknowledged may be lost, as offsets of groups or the ends of transactions.
@@ -95,14 +95,14 @@ impl Watch {
     /// that is sent again it refuses as out of order, and the producer counts anew (`TransactionManager.canRetry`, KIP-360).
     pub(super) fn has_forgotten(&self, partition: i32, producer: (i64, i16)) -> bool {
         let mut places =
-            self.places.values().filter(|place| place.topic == look::TOPIC && place.partition == partition);
+            self.places.values().filter(|place| place.topic == inspect::TOPIC && place.partition == partition);
         places.any(|place| place.forgotten.contains(&producer))
     }
 
     /// Whether a coordinator of transactions went by a decision that was lost with its log's end: it loads all there is, committed or
     /// not (`TransactionStateManager.loadTransactionMetadata`).
     pub(super) fn took_decision_back(&self) -> bool {
-        self.places.values().any(|place| place.topic == look::TRANSACTIONS && place.taken_back)
+        self.places.values().any(|place| place.topic == inspect::TRANSACTIONS && place.taken_back)
     }
 
     /// Whether a transaction may stay open for ever: nobody knows any more that it has to end.
@@ -131,82 +131,82 @@ impl Watch {
     }
 
     /// After each event: whoever took part in it.
-    pub(super) fn after_event(&mut self, lab: &Lab) -> Result<(), Broken> {
+    pub(super) fn after_event(&mut self, lab: &Lab) -> Result<(), Violation> {
         for pid in lab.world().ran() {
             match self.seat(lab, *pid) {
-                Seat::Broker(id) => self.broker(lab, id, *pid)?,
-                Seat::Controller(id) => self.controller(lab, id, *pid)?,
-                Seat::Producer => {
+                ProcessRole::Broker(id) => self.broker(lab, id, *pid)?,
+                ProcessRole::Controller(id) => self.controller(lab, id, *pid)?,
+                ProcessRole::Producer => {
                     if let Some(process) = lab.world().process(*pid) {
                         self.clients
                             .producer(*pid, process, |topic, n| committed(&self.image, &self.places, topic, n))?;
                     }
                 }
-                Seat::Transactor => {
+                ProcessRole::Transactor => {
                     if let Some(process) = lab.world().process(*pid) {
                         self.clients
                             .transactor(*pid, process, |topic, n| committed(&self.image, &self.places, topic, n))?;
                     }
                 }
-                Seat::Consumer => {
+                ProcessRole::Consumer => {
                     if let Some(process) = lab.world().process::<LoadConsumer>(*pid) {
-                        let is_well = || look::why_not_in_sync(lab).is_none();
+                        let is_well = || inspect::why_not_in_sync(lab).is_none();
                         let committed = |topic: &str, n| committed(&self.image, &self.places, topic, n);
                         self.clients.consumer(*pid, process, is_well, committed)?;
                         self.member(*pid, process.load_name(), process.membership())?;
                     }
                 }
-                Seat::Copier => {
+                ProcessRole::Copier => {
                     if let Some(process) = lab.world().process::<LoadCopier>(*pid) {
                         self.member(*pid, process.load_name(), process.membership())?;
                     }
                 }
-                Seat::Other => {}
+                ProcessRole::Other => {}
             }
         }
         Ok(())
     }
 
-    fn member(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Broken> {
+    fn member(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Violation> {
         // What a group forgets it may do again.
         if self.may_lose_anything() { Ok(()) } else { self.clients.member(pid, name, membership) }
     }
 
-    fn seat(&mut self, lab: &Lab, pid: Pid) -> Seat {
+    fn seat(&mut self, lab: &Lab, pid: Pid) -> ProcessRole {
         if let Some(seat) = self.seats.get(&pid) {
             return *seat;
         }
         let is = |id: &i32| lab.cluster().pid(lab.world(), *id) == Some(pid);
         let name = lab.world().process_info(pid).map(|info| info.name.as_str());
         let seat = match name {
-            Some("LoadProducer") => Seat::Producer,
-            Some("LoadConsumer") => Seat::Consumer,
-            Some("LoadTransactor") => Seat::Transactor,
-            Some("LoadCopier") => Seat::Copier,
+            Some("LoadProducer") => ProcessRole::Producer,
+            Some("LoadConsumer") => ProcessRole::Consumer,
+            Some("LoadTransactor") => ProcessRole::Transactor,
+            Some("LoadCopier") => ProcessRole::Copier,
             _ => {
-                let broker = lab.cluster().ids(NodeKind::Broker).find(is).map(Seat::Broker);
-                let controller = || lab.cluster().ids(NodeKind::Controller).find(is).map(Seat::Controller);
-                broker.or_else(controller).unwrap_or(Seat::Other)
+                let broker = lab.cluster().ids(NodeKind::Broker).find(is).map(ProcessRole::Broker);
+                let controller = || lab.cluster().ids(NodeKind::Controller).find(is).map(ProcessRole::Controller);
+                broker.or_else(controller).unwrap_or(ProcessRole::Other)
             }
         };
         self.seats.insert(pid, seat);
         seat
     }
 
-    fn controller(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Broken> {
+    fn controller(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Violation> {
         let Some(node) = lab.world().process::<ControllerNode>(pid) else { return Ok(()) };
         let (Some(raft), Some(host)) = (node.raft(), lab.cluster().host(id)) else { return Ok(()) };
         self.quorum.look(id, pid, raft, lab.world().disk(host))?;
         node.committed().map_or(Ok(()), |image| self.learn_if_new(image))
     }
 
-    fn learn_if_new(&mut self, image: &Arc<MetadataImage>) -> Result<(), Broken> {
+    fn learn_if_new(&mut self, image: &Arc<MetadataImage>) -> Result<(), Violation> {
         let newest = self.image.as_ref().map_or(-1, |image| image.offset());
         if image.offset() > newest { self.learn(image.clone()) } else { Ok(()) }
     }
 
     /// Each controller beside ZooKeeper counts its decisions anew; one that another has followed decides nothing any more.
-    fn learn_decided(&mut self, epoch: i32, image: &Arc<MetadataImage>) -> Result<(), Broken> {
+    fn learn_decided(&mut self, epoch: i32, image: &Arc<MetadataImage>) -> Result<(), Violation> {
         let is_known = self.image.as_ref().is_some_and(|known| Arc::ptr_eq(known, image));
         if epoch < self.controller_epoch || is_known {
             return Ok(());
@@ -239,7 +239,7 @@ impl Watch {
     }
 
     /// The metadata says more than before.
-    fn learn(&mut self, image: Arc<MetadataImage>) -> Result<(), Broken> {
+    fn learn(&mut self, image: Arc<MetadataImage>) -> Result<(), Violation> {
         self.dirty.learn(&image);
         for topic in image.topics() {
             let unclean = allows_unclean(&image, &topic.name);
@@ -262,7 +262,7 @@ impl Watch {
         Ok(())
     }
 
-    fn broker(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Broken> {
+    fn broker(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Violation> {
         let Some(node) = lab.world().process::<BrokerNode>(pid) else {
             let led = self.brokers.get_mut(&id).map(|memo| memo.end(pid)).unwrap_or_default();
             for key in led {
@@ -291,7 +291,7 @@ impl Watch {
         for change in changes {
             let place = self.places.entry(change.key).or_insert_with(|| {
                 let unclean = self.image.as_ref().is_some_and(|image| allows_unclean(image, &change.topic));
-                Place::new(&change.topic, change.key.1, self.lax || unclean)
+                PartitionWatch::new(&change.topic, change.key.1, self.lax || unclean)
             });
             place.forgotten.extend(&change.forgot);
             let moved = place.replica_changed(id, pid, &change, &self.brokers)?;
@@ -322,7 +322,7 @@ fn members(state: &PartitionState) -> impl Iterator<Item = &i32> {
 /// How far a partition is committed, and whether that has to hold.
 fn committed(
     image: &Option<Arc<MetadataImage>>,
-    places: &BTreeMap<Key, Place>,
+    places: &BTreeMap<Key, PartitionWatch>,
     topic: &str,
     partition: i32,
 ) -> Option<i64> {
@@ -332,18 +332,20 @@ fn committed(
 
 /// A member of ISR or ELR has everything that is committed.
 fn caught_up(
-    place: &Place,
+    place: &PartitionWatch,
     key: Key,
     member: i32,
     brokers: &BTreeMap<i32, BrokerMemo>,
     dirty: &Dirty,
-) -> Result<(), Broken> {
+) -> Result<(), Violation> {
     let end = brokers.get(&member).and_then(|memo| memo.end_of(key));
     match end {
-        Some(end) if end < place.high_watermark && !place.lax && !dirty.has(member) => Err(Broken::IsrBehind(format!(
-            "{}-{}: broker {member}'s log ends at {end}, committed is up to {}",
-            place.topic, key.1, place.high_watermark
-        ))),
+        Some(end) if end < place.high_watermark && !place.lax && !dirty.has(member) => {
+            Err(Violation::IsrBehind(format!(
+                "{}-{}: broker {member}'s log ends at {end}, committed is up to {}",
+                place.topic, key.1, place.high_watermark
+            )))
+        }
         _ => Ok(()),
     }
 }

@@ -1,7 +1,7 @@
 //! The metadata quorum as seen so far. Serves the watch; invariant: what any node holds as committed metadata is compared batch
 //! by batch with what the others did.
 
-use crate::simulate::broken::Broken;
+use crate::simulate::violation::Violation;
 use ottla_controller::raft::{Raft, Role};
 use ottla_records::Batches;
 use ottla_world::{Disk, Pid};
@@ -27,7 +27,7 @@ pub(super) struct QuorumWatch {
 
 impl QuorumWatch {
     /// A node of the quorum after an event.
-    pub(super) fn look(&mut self, id: i32, pid: Pid, raft: &Raft, disk: &Disk) -> Result<(), Broken> {
+    pub(super) fn look(&mut self, id: i32, pid: Pid, raft: &Raft, disk: &Disk) -> Result<(), Violation> {
         let leads = matches!(raft.role(), Role::Leader(_)).then(|| raft.epoch());
         let memo = self.nodes.entry(id).or_default();
         if memo.pid != pid {
@@ -42,11 +42,11 @@ impl QuorumWatch {
         if to > from { self.commits(id, raft, disk, from, to) } else { Ok(()) }
     }
 
-    fn leads(&mut self, id: i32, pid: Pid, epoch: i32, raft: &Raft, disk: &Disk) -> Result<(), Broken> {
+    fn leads(&mut self, id: i32, pid: Pid, epoch: i32, raft: &Raft, disk: &Disk) -> Result<(), Violation> {
         let first = *self.active.entry(epoch).or_insert((id, pid));
         if first != (id, pid) {
             let other = first.0;
-            return Err(Broken::TwoLeaders(format!("controllers {other} and {id} in epoch {epoch}")));
+            return Err(Violation::TwoLeaders(format!("controllers {other} and {id} in epoch {epoch}")));
         }
         if self.active.last_key_value().is_some_and(|(last, _)| *last > epoch) {
             // The votes came late: others lead in a later epoch, and need not have asked it before they committed.
@@ -55,7 +55,7 @@ impl QuorumWatch {
         let end = self.committed.last_key_value().map_or(0, |(base, _)| base + 1);
         self.compare(id, raft, disk, 0, end)?;
         match self.committed.last_key_value() {
-            Some((base, _)) if raft.log().end_offset() <= *base => Err(Broken::Metadata(format!(
+            Some((base, _)) if raft.log().end_offset() <= *base => Err(Violation::Metadata(format!(
                 "controller {id} leads in epoch {epoch} with a log up to {}, committed is {base}",
                 raft.log().end_offset()
             ))),
@@ -63,12 +63,12 @@ impl QuorumWatch {
         }
     }
 
-    fn commits(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Broken> {
+    fn commits(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Violation> {
         self.compare(id, raft, disk, from.max(0), to)
     }
 
     /// What a node has in a range is what is known to be committed there; what is new there is committed from now on.
-    fn compare(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Broken> {
+    fn compare(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Violation> {
         // What stands before the log's start is in a snapshot.
         let mut at = from.max(raft.log().start().offset);
         let takes_note = to <= raft.high_watermark();
@@ -88,7 +88,7 @@ impl QuorumWatch {
                     None => continue,
                 };
                 if known != here {
-                    return Err(Broken::Metadata(format!(
+                    return Err(Violation::Metadata(format!(
                         "at offset {base} node {id} has the batch {here:?} (epoch, CRC), committed is {known:?}"
                     )));
                 }

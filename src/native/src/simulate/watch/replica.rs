@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 /// A batch as it lies in a log: enough to tell it from any other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Lain {
+pub(super) struct BatchFingerprint {
     pub(super) epoch: i32,
     pub(super) crc: u32,
     /// The offset behind it.
@@ -26,7 +26,7 @@ pub(super) struct ReplicaMemo {
     start: i64,
     leads: Option<i32>,
     /// By base offset.
-    pub(super) batches: BTreeMap<i64, Lain>,
+    pub(super) batches: BTreeMap<i64, BatchFingerprint>,
 }
 
 impl ReplicaMemo {
@@ -57,7 +57,7 @@ pub(super) struct Change {
     /// Batches are rewritten by compaction.
     pub(super) compacted: bool,
     /// Batches that were not there before, with their base offsets.
-    pub(super) appended: Vec<(i64, Lain)>,
+    pub(super) appended: Vec<(i64, BatchFingerprint)>,
     /// It has just begun to lead and does not know all of the last batches of these producers: id and epoch.
     pub(super) forgot: Vec<(i64, i16)>,
 }
@@ -142,7 +142,7 @@ impl BrokerMemo {
     }
 
     /// A replica's batches.
-    pub(super) fn batches_of(&self, key: Key) -> Option<&BTreeMap<i64, Lain>> {
+    pub(super) fn batches_of(&self, key: Key) -> Option<&BTreeMap<i64, BatchFingerprint>> {
         self.replica(key).map(|memo| &memo.batches)
     }
 }
@@ -179,14 +179,15 @@ fn renew(memo: &mut ReplicaMemo, fresh: bool, marks: &ReplicaMarks<'_>, disk: &D
 }
 
 /// The batches of a log from one offset up to another.
-fn read(log: &PartitionLog, disk: &Disk, mut from: i64, end: i64) -> Vec<(i64, Lain)> {
+fn read(log: &PartitionLog, disk: &Disk, mut from: i64, end: i64) -> Vec<(i64, BatchFingerprint)> {
     let mut all = Vec::new();
     while from < end {
         let Ok(bytes) = log.read(disk, from, 1 << 20, end, true) else { break };
         let before = from;
         for batch in Batches::new(bytes).map_while(Result::ok) {
             let header = &batch.header;
-            let lain = Lain { epoch: header.partition_leader_epoch, crc: header.crc, next: header.next_offset() };
+            let lain =
+                BatchFingerprint { epoch: header.partition_leader_epoch, crc: header.crc, next: header.next_offset() };
             from = from.max(lain.next);
             all.push((header.base_offset, lain));
         }

@@ -4,7 +4,7 @@ use thiserror::Error;
 
 /// A broken guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-pub(crate) enum Broken {
+pub(crate) enum Violation {
     #[error("a committed record is lost: {0}")]
     Lost(String),
     #[error("a producer was told of a record that is not committed: {0}")]
@@ -49,31 +49,31 @@ pub(crate) enum Broken {
     Panic(String),
 }
 
-impl Broken {
+impl Violation {
     /// The guarantee's name, for tables and for telling whether two runs found the same.
     pub(crate) fn name(&self) -> &'static str {
         match self {
-            Broken::Lost(_) => "committed records stay",
-            Broken::AckedUncommitted(_) => "acknowledged is committed",
-            Broken::IsrBehind(_) => "ISR and ELR have what is committed",
-            Broken::LogMatching(_) => "log matching",
-            Broken::Order(_) => "order, once",
-            Broken::Invented(_) => "no invented record",
-            Broken::ReadUncommitted(_) => "no read above the high watermark",
-            Broken::Skipped(_) => "every record read",
-            Broken::Transaction(_) => "all of a transaction or nothing",
-            Broken::Copies(_) => "processed exactly once",
-            Broken::Owners(_) => "one owner a generation",
-            Broken::ThrownOut(_) => "who polls in time stays",
-            Broken::Offsets(_) => "committed offsets stay",
-            Broken::HighWatermark(_) => "monotonic high watermark",
-            Broken::TwoLeaders(_) => "one leader an epoch",
-            Broken::Metadata(_) => "metadata agreement",
-            Broken::Replicas(_) => "replicas converge",
-            Broken::Unreadable(_) => "logs can be read",
-            Broken::Client(_) => "clients fail for want of time only",
-            Broken::Liveness(_) => "progress",
-            Broken::Panic(_) => "the engine's own asserts",
+            Violation::Lost(_) => "committed records stay",
+            Violation::AckedUncommitted(_) => "acknowledged is committed",
+            Violation::IsrBehind(_) => "ISR and ELR have what is committed",
+            Violation::LogMatching(_) => "log matching",
+            Violation::Order(_) => "order, once",
+            Violation::Invented(_) => "no invented record",
+            Violation::ReadUncommitted(_) => "no read above the high watermark",
+            Violation::Skipped(_) => "every record read",
+            Violation::Transaction(_) => "all of a transaction or nothing",
+            Violation::Copies(_) => "processed exactly once",
+            Violation::Owners(_) => "one owner a generation",
+            Violation::ThrownOut(_) => "who polls in time stays",
+            Violation::Offsets(_) => "committed offsets stay",
+            Violation::HighWatermark(_) => "monotonic high watermark",
+            Violation::TwoLeaders(_) => "one leader an epoch",
+            Violation::Metadata(_) => "metadata agreement",
+            Violation::Replicas(_) => "replicas converge",
+            Violation::Unreadable(_) => "logs can be read",
+            Violation::Client(_) => "clients fail for want of time only",
+            Violation::Liveness(_) => "progress",
+            Violation::Panic(_) => "the engine's own asserts",
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Whether a cluster and its clients have come to rest. Serves runs and replays; invariant: reading only.
 
-use super::{broken::Broken, look, risk, stage::Stage};
+use super::{harness::Harness, inspect, risk, violation::Violation};
 use ottla_lab::{
     Lab,
     load::{LoadConsumer, LoadCopier, LoadProducer, LoadTransactor},
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// How long it has to stay at rest, in milliseconds: longer than a follower's fetch waits.
 const REST_MS: u64 = 600;
 /// How often it may turn out not to stay so.
-const MOST_RESTS: u32 = 10;
+const MAX_SETTLE_ATTEMPTS: u32 = 10;
 
 fn loads<'a, T: 'static>(lab: &'a Lab, name: &'static str) -> impl Iterator<Item = &'a T> {
     let all = lab.world().processes().filter(move |info| info.name == name);
@@ -29,7 +29,7 @@ pub(super) fn why_not_drained(lab: &Lab) -> Option<String> {
 /// A leader whose high watermark, or a consumer that is not at the end; where records were lost a consumer may wait beyond it. If
 /// `doubtful`, some need not come there.
 pub(super) fn why_not_caught_up(lab: &Lab, lossy: bool, doubtful: bool) -> Option<String> {
-    let Some(ends) = look::ends(lab) else { return Some("a partition has no leader".into()) };
+    let Some(ends) = inspect::ends(lab) else { return Some("a partition has no leader".into()) };
     if let Some((leader, high_watermark, end)) = ends.iter().find(|(_, hw, end)| hw != end) {
         return Some(format!("leader {leader} has high watermark {high_watermark} and log end {end}"));
     }
@@ -82,25 +82,27 @@ fn lag(positions: &BTreeMap<i32, Option<i64>>, ends: &[(i32, i64, i64)], lossy: 
 
 /// Waits until everything is in sync, answered and read, and still is after a while: elections may follow a restart late, and
 /// followers learn of the last high watermark with one more fetch.
-pub(super) fn come_to_rest(stage: &mut Stage<'_>, limit_ms: u64) -> Result<(), Broken> {
-    let why_not = |stage: &Stage<'_>| {
+pub(super) fn come_to_rest(stage: &mut Harness<'_>, limit_ms: u64) -> Result<(), Violation> {
+    let why_not = |stage: &Harness<'_>| {
         let (lossy, doubtful) = (stage.watch.may_lose(), stage.watch.may_hang());
         let lab = &stage.lab;
-        look::why_not_in_sync(lab).or_else(|| why_not_drained(lab)).or_else(|| why_not_caught_up(lab, lossy, doubtful))
+        inspect::why_not_in_sync(lab)
+            .or_else(|| why_not_drained(lab))
+            .or_else(|| why_not_caught_up(lab, lossy, doubtful))
     };
-    for _ in 0..MOST_RESTS {
+    for _ in 0..MAX_SETTLE_ATTEMPTS {
         stage.wait(limit_ms, |stage| Ok(why_not(stage)))?;
         stage.advance(stage.lab.now().plus_millis(REST_MS))?;
         if why_not(stage).is_none() {
             return Ok(());
         }
     }
-    Err(Broken::Liveness("it does not stay at rest".to_owned()))
+    Err(Violation::Liveness("it does not stay at rest".to_owned()))
 }
 
 /// Keeps these nodes down and starts all others that went down meanwhile: a node that was stopping only now is gone.
-pub(super) fn keep_down(stage: &mut Stage<'_>, nodes: &[Option<i32>]) -> Result<Option<String>, Broken> {
-    for node in look::nodes(&stage.lab) {
+pub(super) fn keep_down(stage: &mut Harness<'_>, nodes: &[Option<i32>]) -> Result<Option<String>, Violation> {
+    for node in inspect::nodes(&stage.lab) {
         let wanted = nodes.contains(&Some(node));
         let down = matches!(stage.lab.cluster().state(stage.lab.world(), node), NodeState::Down | NodeState::NoPower);
         if wanted && !down {

@@ -1,7 +1,7 @@
 //! A lab that is watched. Serves runs and replays; invariant: every event is looked at, and what is done to the lab goes through
 //! its journal.
 
-use super::{broken::Broken, watch::Watch};
+use super::{violation::Violation, watch::Watch};
 use ottla_lab::{
     Lab,
     protocol::{EventLine, LabInput},
@@ -21,31 +21,31 @@ pub(super) struct Tail {
 /// How much of the event log is kept.
 const TAIL_LINES: usize = 40;
 /// So many troubles are explained.
-const TROUBLES: usize = 4;
+const MAX_SYMPTOMS: usize = 4;
 /// How often it is looked whether something has come about, in milliseconds.
 const LOOK_MS: u64 = 40;
 /// What goes on, but slowly, may take so many times as long as what stands still.
-const MOST_LIMITS: u64 = 10;
+const MAX_TIMEOUT_FACTOR: u64 = 10;
 
 /// A lab with its watch.
-pub(super) struct Stage<'a> {
+pub(super) struct Harness<'a> {
     pub(super) lab: Lab,
     pub(super) watch: Watch,
     pub(super) events: u64,
     tail: Option<&'a RefCell<Tail>>,
 }
 
-impl<'a> Stage<'a> {
+impl<'a> Harness<'a> {
     /// A stage; with a tail the event log is kept, which makes it slower.
-    pub(super) fn new(mut lab: Lab, tail: Option<&'a RefCell<Tail>>) -> Stage<'a> {
+    pub(super) fn new(mut lab: Lab, tail: Option<&'a RefCell<Tail>>) -> Harness<'a> {
         if tail.is_some() {
             lab.be_loud();
         }
-        Stage { lab, watch: Watch::default(), events: 0, tail }
+        Harness { lab, watch: Watch::default(), events: 0, tail }
     }
 
     /// Does something to the lab.
-    pub(super) fn apply(&mut self, input: LabInput) -> Result<(), Broken> {
+    pub(super) fn apply(&mut self, input: LabInput) -> Result<(), Violation> {
         // What the last input at this moment has led to comes first, and has to be seen: who was woken may do nothing later.
         self.advance(self.lab.now())?;
         if let Some(tail) = self.tail {
@@ -59,7 +59,7 @@ impl<'a> Stage<'a> {
     }
 
     /// Lets everything happen up to `until`, watching.
-    pub(super) fn advance(&mut self, until: Time) -> Result<(), Broken> {
+    pub(super) fn advance(&mut self, until: Time) -> Result<(), Violation> {
         while self.lab.step(until) {
             self.events += 1;
             if self.tail.is_some() {
@@ -74,17 +74,17 @@ impl<'a> Stage<'a> {
     /// Notes why records and partitions are in trouble, if the event log is kept.
     pub(super) fn explain(&self) {
         let Some(tail) = self.tail else { return };
-        let mut told = Vec::new();
-        for trouble in self.lab.symptoms() {
-            let Some(why) = self.lab.why(&trouble) else { continue };
+        let mut reported = Vec::new();
+        for symptom in self.lab.symptoms() {
+            let Some(why) = self.lab.why(&symptom) else { continue };
             // Partitions whose copies stand on the same brokers have the same troubles.
             let root = why.chain.last().map(|cause| cause.event.id);
-            if told.len() == TROUBLES || told.contains(&root) {
+            if reported.len() == MAX_SYMPTOMS || reported.contains(&root) {
                 continue;
             }
-            told.push(root);
+            reported.push(root);
             let causes = &mut tail.borrow_mut().causes;
-            causes.push(format!("{trouble:?}"));
+            causes.push(format!("{symptom:?}"));
             causes.extend(why.chain.iter().map(|cause| format!("  {}", line(&cause.event))));
         }
     }
@@ -101,8 +101,8 @@ impl<'a> Stage<'a> {
     pub(super) fn wait(
         &mut self,
         limit_ms: u64,
-        mut why_not: impl FnMut(&mut Stage<'a>) -> Result<Option<String>, Broken>,
-    ) -> Result<u64, Broken> {
+        mut why_not: impl FnMut(&mut Harness<'a>) -> Result<Option<String>, Violation>,
+    ) -> Result<u64, Violation> {
         let start = self.lab.now();
         let (mut last, mut since) = (String::new(), start);
         while let Some(reason) = why_not(self)? {
@@ -111,8 +111,8 @@ impl<'a> Stage<'a> {
                 (last, since) = (reason, now);
             }
             let waited_ms = now.millis_since(since);
-            if waited_ms >= limit_ms || now.millis_since(start) >= limit_ms * MOST_LIMITS {
-                return Err(Broken::Liveness(format!("after {waited_ms} ms {last}")));
+            if waited_ms >= limit_ms || now.millis_since(start) >= limit_ms * MAX_TIMEOUT_FACTOR {
+                return Err(Violation::Liveness(format!("after {waited_ms} ms {last}")));
             }
             self.advance(self.lab.now().plus_millis(LOOK_MS))?;
         }
@@ -147,7 +147,7 @@ mod tests {
 
     #[test]
     fn what_an_input_leads_to_is_seen_before_the_next_one_at_the_same_moment() {
-        let mut stage = Stage::new(Lab::new(LabConfig::default()).unwrap(), None);
+        let mut stage = Harness::new(Lab::new(LabConfig::default()).unwrap(), None);
         let until = stage.lab.now().plus_millis(100);
         let settings = [("bootstrap.servers", "localhost:9092"), ("acks", "0")];
         let load = Load::Produce {

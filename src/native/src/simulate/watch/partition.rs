@@ -3,15 +3,15 @@
 
 use super::{
     Key,
-    replica::{BrokerMemo, Change, Lain},
+    replica::{BatchFingerprint, BrokerMemo, Change},
 };
-use crate::simulate::broken::Broken;
+use crate::simulate::violation::Violation;
 use ottla_world::Pid;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Who led in an epoch, and how far its high watermark came.
 #[derive(Clone, Copy, Debug)]
-struct Led {
+struct LeaderTerm {
     broker: i32,
     pid: Pid,
     high_watermark: i64,
@@ -19,7 +19,7 @@ struct Led {
 
 /// A partition.
 #[derive(Debug)]
-pub(super) struct Place {
+pub(super) struct PartitionWatch {
     pub(super) topic: String,
     pub(super) partition: i32,
     /// Producers, by id and epoch, of whose last batches a leader knew some only.
@@ -29,25 +29,25 @@ pub(super) struct Place {
     /// A leader ended in the midst of an event: how far it had committed then was not seen.
     pub(super) unseen: bool,
     /// What the newest leader found in its log when it was elected, and that is not committed since.
-    found: BTreeMap<i64, Lain>,
+    found: BTreeMap<i64, BatchFingerprint>,
     /// A leader lacks what the one before it had found: a coordinator, which goes by all that is in its log, acted on it.
     pub(super) taken_back: bool,
     /// Of the newest metadata.
     pub(super) partition_epoch: i32,
     /// What is committed may be lost: the topic allows unclean elections, or too much has gone wrong.
     pub(super) lax: bool,
-    epochs: BTreeMap<i32, Led>,
+    epochs: BTreeMap<i32, LeaderTerm>,
     /// Leader epochs in which a leader went on after it had lost the end of its log: what it wrote there then is not what others have.
     resumed: BTreeSet<i32>,
     /// Committed batches by base offset.
-    committed: BTreeMap<i64, Lain>,
+    committed: BTreeMap<i64, BatchFingerprint>,
     /// Check sums of the batches of each leader epoch.
     matching: BTreeMap<(i32, i64), u32>,
 }
 
-impl Place {
-    pub(super) fn new(topic: &str, partition: i32, lax: bool) -> Place {
-        Place {
+impl PartitionWatch {
+    pub(super) fn new(topic: &str, partition: i32, lax: bool) -> PartitionWatch {
+        PartitionWatch {
             topic: topic.to_owned(),
             partition,
             forgotten: BTreeSet::new(),
@@ -84,7 +84,7 @@ impl Place {
         pid: Pid,
         change: &Change,
         brokers: &BTreeMap<i32, BrokerMemo>,
-    ) -> Result<bool, Broken> {
+    ) -> Result<bool, Violation> {
         if !change.compacted {
             self.matches(broker, change)?;
         }
@@ -114,12 +114,12 @@ impl Place {
     }
 
     /// What a leader appends in an epoch at an offset is the same in every log.
-    fn matches(&mut self, broker: i32, change: &Change) -> Result<(), Broken> {
+    fn matches(&mut self, broker: i32, change: &Change) -> Result<(), Violation> {
         for (base, lain) in change.appended.iter().filter(|(_, lain)| !self.resumed.contains(&lain.epoch)) {
             let known = *self.matching.entry((lain.epoch, *base)).or_insert(lain.crc);
             if known != lain.crc {
                 let (name, epoch, crc) = (self.name(), lain.epoch, lain.crc);
-                return Err(Broken::LogMatching(format!(
+                return Err(Violation::LogMatching(format!(
                     "{name}@{base} in epoch {epoch}: broker {broker} has a batch with CRC {crc:08x}, another had {known:08x}"
                 )));
             }
@@ -128,24 +128,24 @@ impl Place {
     }
 
     /// Somebody leads; true if it was not seen to lead in this epoch before.
-    fn leads(&mut self, broker: i32, pid: Pid, epoch: i32, high_watermark: i64) -> Result<bool, Broken> {
+    fn leads(&mut self, broker: i32, pid: Pid, epoch: i32, high_watermark: i64) -> Result<bool, Violation> {
         let name = self.name();
         let mut first = false;
         let led = self.epochs.entry(epoch).or_insert_with(|| {
             first = true;
-            Led { broker, pid, high_watermark }
+            LeaderTerm { broker, pid, high_watermark }
         });
         if led.broker != broker {
             let other = led.broker;
-            return Err(Broken::TwoLeaders(format!("brokers {other} and {broker} lead {name} in epoch {epoch}")));
+            return Err(Violation::TwoLeaders(format!("brokers {other} and {broker} lead {name} in epoch {epoch}")));
         }
         if led.pid != pid {
             // Started again, before the controller knows of it: the high watermark is that of its last checkpoint.
-            *led = Led { broker, pid, high_watermark };
+            *led = LeaderTerm { broker, pid, high_watermark };
         }
         if high_watermark < led.high_watermark {
             let before = led.high_watermark;
-            return Err(Broken::HighWatermark(format!(
+            return Err(Violation::HighWatermark(format!(
                 "{name} in epoch {epoch}: from {before} to {high_watermark} on broker {broker}"
             )));
         }
@@ -159,15 +159,15 @@ impl Place {
         broker: i32,
         epoch: i32,
         change: &Change,
-        batches: &BTreeMap<i64, Lain>,
-    ) -> Result<(), Broken> {
+        batches: &BTreeMap<i64, BatchFingerprint>,
+    ) -> Result<(), Violation> {
         if self.lax {
             self.high_watermark = self.high_watermark.min(change.end);
             self.committed.retain(|base, lain| batches.get(base) == Some(lain));
             return Ok(());
         }
         if change.end < self.high_watermark {
-            return Err(Broken::Lost(format!(
+            return Err(Violation::Lost(format!(
                 "{}: broker {broker} leads in epoch {epoch} with a log up to {}, committed is up to {}",
                 self.name(),
                 change.end,
@@ -180,11 +180,16 @@ impl Place {
         self.has_committed(broker, change.start, batches)
     }
 
-    fn has_committed(&self, broker: i32, start: i64, batches: &BTreeMap<i64, Lain>) -> Result<(), Broken> {
-        let lacks = |(base, lain): &(&i64, &Lain)| batches.get(base) != Some(lain);
+    fn has_committed(
+        &self,
+        broker: i32,
+        start: i64,
+        batches: &BTreeMap<i64, BatchFingerprint>,
+    ) -> Result<(), Violation> {
+        let lacks = |(base, lain): &(&i64, &BatchFingerprint)| batches.get(base) != Some(lain);
         match self.committed.range(start..).find(lacks) {
             None => Ok(()),
-            Some((base, lain)) => Err(Broken::Lost(format!(
+            Some((base, lain)) => Err(Violation::Lost(format!(
                 "{}@{base}: committed is {lain:?}, leader {broker} has {:?}",
                 self.name(),
                 batches.range(..=base).next_back()
@@ -193,7 +198,7 @@ impl Place {
     }
 
     /// A leader of old committed something: the newest leader has it too.
-    fn newest_has_it(&self, key: Key, brokers: &BTreeMap<i32, BrokerMemo>) -> Result<(), Broken> {
+    fn newest_has_it(&self, key: Key, brokers: &BTreeMap<i32, BrokerMemo>) -> Result<(), Violation> {
         let Some((_, led)) = self.epochs.last_key_value().filter(|_| !self.lax) else { return Ok(()) };
         let memo = brokers.get(&led.broker);
         let Some(batches) = memo.and_then(|memo| memo.batches_of(key)) else { return Ok(()) };
@@ -210,9 +215,9 @@ mod tests {
     fn logs_match_in_each_epoch_but_one_that_a_leader_resumed() {
         let key = (ottla_wire::Uuid::nil(), 0);
         // Broker 1 has other bytes at the same place as broker 2.
-        let differs_in = |place: &mut Place, epoch| {
+        let differs_in = |place: &mut PartitionWatch, epoch| {
             [1, 2].into_iter().any(|broker| {
-                let lain = Lain { epoch, crc: broker, next: 11 };
+                let lain = BatchFingerprint { epoch, crc: broker, next: 11 };
                 let change = Change {
                     key,
                     topic: "orders".to_owned(),
@@ -227,7 +232,7 @@ mod tests {
                 place.replica_changed(broker as i32, Pid(broker), &change, &BTreeMap::new()).is_err()
             })
         };
-        let mut place = Place::new("orders", 0, false);
+        let mut place = PartitionWatch::new("orders", 0, false);
         place.resume(3);
         assert!(!differs_in(&mut place, 3));
         assert!(differs_in(&mut place, 4));

@@ -9,9 +9,9 @@ const ALL: &str = "all";
 
 /// What one name stands for.
 #[derive(Clone, Debug)]
-pub(crate) struct WrongRules(pub(super) Vec<(&'static str, Mutation)>);
+pub(crate) struct MutationSet(pub(super) Vec<(&'static str, Mutation)>);
 
-impl WrongRules {
+impl MutationSet {
     /// Reads the name of one.
     pub(crate) fn one() -> impl TypedValueParser<Value = Self> {
         PossibleValuesParser::new(names()).map(|name| Self::named(&name))
