@@ -27,7 +27,8 @@ struct Exchange {
 enum Input {
     Line(String),
     Interrupt,
-    EndOfInput,
+    #[serde(rename = "end_of_input")]
+    Eof,
 }
 
 #[derive(Serialize)]
@@ -81,7 +82,7 @@ impl Terminal {
             lab.apply(&match input {
                 Input::Line(text) => LabInput::Type { terminal: 0, text },
                 Input::Interrupt => LabInput::Interrupt { terminal: 0 },
-                Input::EndOfInput => LabInput::EndOfInput { terminal: 0 },
+                Input::Eof => LabInput::EndOfInput { terminal: 0 },
             });
         }
         self.collect(lab);
