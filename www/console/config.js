@@ -49,6 +49,21 @@ async function topicConsequence(page, topic, properties, [name, value]) {
   return undefined;
 }
 
+/**
+ * The value that applies once a property's own value is removed.
+ * Kafka lists no synonym for a topic's `retention.ms` if the brokers set the retention in minutes or hours, as they do by default.
+ * @param {Page} page
+ * @param {Property} property
+ */
+async function inheritedValue(page, { name, overrides }) {
+  const broker = page.cluster.brokers.find(({ state }) => state === 'running');
+  if (overrides || name !== 'retention.ms' || !broker) return overrides?.[1] ?? '';
+  const properties = await page.query('broker_config', { id: broker.id });
+  /** @param {string} unit */
+  const retention = (unit) => properties.find((each) => each.name === `log.retention.${unit}`)?.value;
+  return String(60_000 * Number(retention('minutes') ?? 60 * Number(retention('hours'))));
+}
+
 class ConfigEditor {
   #search = input({ type: 'search', placeholder: t('search-by-name'), 'aria-label': t('search-config') });
   #scope = segments(t('config-scope'), ['common', 'overridden', 'all'].map((each) => [each, t(`config-${each}`)]));
@@ -129,7 +144,8 @@ class ConfigEditor {
   }
 
   /** @param {Property} property */
-  #editor({ name, source, overrides }) {
+  #editor(property) {
+    const { name, source } = property;
     const page = this.#page;
     const value = this.#editing?.value ?? '';
     /** @param {{ target: HTMLInputElement }} event */
@@ -144,7 +160,10 @@ class ConfigEditor {
     };
     const removal = { command: this.#command(...deleteConfig(name)), label: t('config-remove'), onSuccess: () => this.#edit(undefined) };
     const remove = actionButton(page, t('config-remove'), removal, 'quiet');
-    remove.onclick = async () => page.propose({ ...removal, notice: await this.#consequence(name, overrides?.[1] ?? '').catch(() => undefined) });
+    remove.onclick = async () => {
+      const found = await inheritedValue(page, property).then((inherited) => this.#consequence(name, inherited)).catch(() => undefined);
+      page.propose({ ...removal, notice: found });
+    };
     return h('div', { class: 'config-editor' }, input({ value, class: 'mono', 'aria-label': name, oninput, onkeydown }), h('small', {}, readable(name, value)),
       source === SOURCE[this.#type] && remove, h('button', { class: 'quiet', onclick: () => this.#edit(undefined) }, t('cancel')));
   }
