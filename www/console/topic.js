@@ -22,13 +22,15 @@ const TABS = {
  * @param {TopicSummary} topic
  * @returns {Action}
  */
-function deletion(page, { name, messages, messages_per_second: rate }) {
+function deletion(page, { name, messages, offline, messages_per_second: rate }) {
   const behind = groupsOf(page.cluster, name).filter((group) => group.topics[name] > 0);
   const groups = behind.map((group) => t('delete-topic-lag', { count: group.topics[name], group: visible(truncate(group.id, 80)) }));
   const text = [...groups.slice(0, 3), rate > 0 && t('delete-topic-producers'), t(page.canRewind ? 'undo-by-rewind' : 'undo-impossible')];
+  // The message count leaves out offline partitions.
+  const title = offline > 0 ? t('delete-topic-offline', { count: offline, name }) : t('delete-topic-loss', { count: messages, name });
   return {
     command: tool(page.cluster, 'topics', '--delete', topicPattern(name)), label: t('delete-topic'),
-    notice: { level: 'loss', title: t('delete-topic-loss', { count: messages, name }), text: text.filter(Boolean).join(' ') },
+    notice: { level: 'loss', title, text: text.filter(Boolean).join(' ') },
     confirm: page.canRewind ? undefined : name, onSuccess: () => page.go('topics'),
   };
 }

@@ -228,6 +228,10 @@ delete-topic-loss = { $count ->
     [one] { $name } and its { $count } message will be deleted
    *[other] { $name } and its { $count } messages will be deleted
 }
+delete-topic-offline = { $count ->
+    [one] { $name } and all its messages will be deleted, including those in { $count } offline partition
+   *[other] { $name } and all its messages will be deleted, including those in { $count } offline partitions
+}
 delete-topic-lag = Group { $group } has not consumed { $count } of them.
 delete-topic-producers = A producer is active: its sends will fail, or recreate the topic if auto.create.topics.enable is true.
 leader = Leader
