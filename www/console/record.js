@@ -30,7 +30,9 @@ const code = (text) => (text === null ? h('i', {}, 'null') : h('code', {}, visib
  */
 function toDraft(message) {
   const [key, value] = [message.key, message.value].map((field) => field && decode(field));
-  if (key?.isExact === false || value?.isExact === false) return undefined;
+  // Headers arrive as text, in which U+FFFD has replaced the bytes that are not UTF-8.
+  const hasBinaryHeader = message.headers.some((header) => header.join('').includes('\ufffd'));
+  if (key?.isExact === false || value?.isExact === false || hasBinaryHeader) return undefined;
   return { key: key?.text ?? '', value: value?.text ?? null, headers: message.headers.map(([name, text]) => [name, text ?? '']) };
 }
 
