@@ -22,6 +22,12 @@ const COMMON = new Set([
 const display = (name, value) => (value === null ? 'null' : readable(name, value) ?? (visible(truncate(value, 200)) || '""'));
 
 /**
+ * An overridden value. It needs its name if that has another unit, as `log.retention.hours` has for `log.retention.ms`.
+ * @param {[name: string, value: string | null, source: number]} synonym
+ */
+const overridden = ([name, value]) => (/\.(minutes|hours)$/.test(name) ? `${name}=${display(name, value)}` : display(name, value));
+
+/**
  * What a new value of a topic's property would delete or break.
  * @param {Page} page
  * @param {string} topic
@@ -179,7 +185,7 @@ class ConfigEditor {
       name === this.#editing?.name ? this.#editor(property) : property.is_dynamic ? editable : fixed,
       h('div', {}, h('span', { class: `badge ${source === SOURCE[this.#type] ? 'is-own' : ''}` }, t(`source-${source}`)),
         !property.is_dynamic && h('small', {}, ` ${t('config-read-only')}`),
-        overrides && source !== SOURCE.default && h('small', {}, ` ${t('config-overrides', { value: display(overrides[0], overrides[1]) })}`)));
+        overrides && source !== SOURCE.default && h('small', {}, ` ${t('config-overrides', { value: overridden(overrides) })}`)));
   }
 
   #render() {
