@@ -15,10 +15,11 @@ const MAX_GROUPS = 200;
 const name = (text) => visible(truncate(text, 120));
 
 /**
- * A group's lag. Partition leaders load a share group's offsets only while it has members, so it can be unknown.
+ * A group's lag. It is unknown while a partition has no leader, and for a share group without members, whose offsets no leader loads.
  * @param {GroupSummary} group
  */
-const knownLag = ({ kind, topics, lag }) => (kind === 'share' && Object.keys(topics).length === 0 ? t('lag-unknown') : lag);
+const knownLag = ({ kind, topics, lag, is_lag_partial: isPartial }) =>
+  (isPartial || (kind === 'share' && Object.keys(topics).length === 0) ? t('lag-unknown') : lag);
 
 /**
  * @param {Page} page

@@ -11,7 +11,7 @@
  *   under_replicated: number, under_min_isr: number, messages: number, messages_per_second: number, size_bytes: number }} TopicSummary
  * @typedef {[timeUs: number, value: number][]} History
  * @typedef {{ id: string, kind: string, state: string, coordinator: number, members: number, topics: Record<string, number>,
- *   lag: number, history: History }} GroupSummary
+ *   lag: number, is_lag_partial: boolean, history: History }} GroupSummary
  * @typedef {[type: string, name: string | null][]} QuotaEntity
  * @typedef {{ number: number, terminal: number, prefix: string, is_running: boolean, failure: number | null }} LastCommand
  * @typedef {{ now_us: number, wall_ms: number, version: string, has_zookeeper: boolean, brokers: Broker[], controllers: Controller[],

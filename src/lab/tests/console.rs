@@ -176,3 +176,23 @@ fn faults_and_bad_requests_are_reported() {
         assert!(response["error"].as_str().unwrap().contains(message), "{response}");
     }
 }
+
+#[test]
+fn a_dead_leader_makes_counts_partial() {
+    let mut lab = start(KafkaVersion::default(), 2);
+    run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic single --replica-assignment 2"));
+    run(&mut lab, "seq 5 | kcat -P -b localhost:9092 -t single");
+    let reset = "--group g --topic single --reset-offsets --to-earliest --execute";
+    run(&mut lab, &format!("kafka-consumer-groups.sh {SERVER} {reset}"));
+    let state = |lab: &Lab| {
+        let cluster = query(lab, &json!({ "cluster": {} }));
+        json!([cluster["topics"][0]["offline"], cluster["groups"][0]["is_lag_partial"]])
+    };
+    assert_eq!(state(&lab), json!([0, false]));
+    lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
+    // Before and after the controller fences the broker.
+    for ms in [1000, 12_000] {
+        lab.run_for_ms(ms);
+        assert_eq!(state(&lab), json!([1, true]));
+    }
+}

@@ -31,6 +31,8 @@ pub(super) struct Summary {
     /// The lag in each topic that the group reads.
     topics: BTreeMap<String, i64>,
     lag: i64,
+    /// Whether `lag` leaves out a partition because its leader is down.
+    is_lag_partial: bool,
     history: History,
 }
 
@@ -64,7 +66,9 @@ pub(super) fn summaries(lab: &Lab) -> Vec<Summary> {
     let shares = share_partitions(lab, groups.values());
     let summary = |Coordinated { by, is_lost, group }| {
         let mut topics: BTreeMap<String, i64> = BTreeMap::new();
-        for offset in offsets(lab, &group, &shares) {
+        let offsets = offsets(lab, &group, &shares);
+        let is_lag_partial = offsets.iter().any(|offset| offset.committed.is_some() && offset.bounds.is_none());
+        for offset in offsets {
             *topics.entry(offset.topic).or_default() += offset.lag.unwrap_or(0);
         }
         Summary {
@@ -73,6 +77,7 @@ pub(super) fn summaries(lab: &Lab) -> Vec<Summary> {
             coordinator: by,
             members: group.members.len(),
             lag: topics.values().sum(),
+            is_lag_partial,
             topics,
             history: history(lab, &lab.activity.offsets_past(&group.group_id)),
             id: group.group_id,

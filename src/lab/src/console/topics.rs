@@ -84,7 +84,8 @@ pub(super) fn summary(lab: &Lab, topic: &TopicImage) -> Summary {
         summary.partitions += 1;
         summary.replication_factor = summary.replication_factor.max(state.replicas.len());
         let Some(leader) = LeaderLog::find(lab, name, partition).filter(|_| state.has_leader()) else {
-            summary.offline += usize::from(!state.has_leader());
+            // This includes a dead leader that the controller has not fenced yet.
+            summary.offline += 1;
             continue;
         };
         let min_isr = usize::try_from(leader.log.config().min_insync_replicas).unwrap_or(0).min(state.replicas.len());
