@@ -206,7 +206,7 @@ mod tests {
             ("[1]", "no saved state"),
             (&text.replace("\"format\":2", "\"format\":3"), "newer version"),
             (&text.replace("\"brokers\":3", "\"brokers\":3,\"version\":\"5.0\""), "unsupported Kafka version"),
-            (&text.replace("\"brokers\":3", "\"brokers\":3,\"racks\":2"), "racks"),
+            (&text.replace("\"brokers\":3", "\"brokers\":3,\"zones\":2"), "zones"),
             (&text.replace("\"brokers\":3", "\"brokers\":30"), "1 to 9 brokers"),
         ];
         for (text, reason) in cases {
