@@ -240,8 +240,9 @@ const SECOND: &str = "config/server.properties --override broker.id=1 --override
 fn hosts_and_ports_of_old_files_make_listeners() {
     for (settings, printed) in [
         ("port=9093", "localhost:9093"),
-        ("host.name=localhost --override port=9094", "localhost:9094"),
+        ("host.name=127.0.0.1 --override port=9094", "127.0.0.1:9094"),
         ("port=9093 --override advertised.host.name=localhost --override advertised.port=9099", "localhost:9099"),
+        ("port=9093 --override advertised.host.name=kafka", "kafka:9093"),
         ("port=9093 --override listeners=PLAINTEXT://:9095", "localhost:9095"),
     ] {
         let mut lab = with_one_broker();
