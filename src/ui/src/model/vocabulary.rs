@@ -1,5 +1,4 @@
-//! The words that Tab completes. Serves completion and the tappable words on small screens; invariant: words come from the
-//! engine, the options below and the last view, never from guesses.
+//! The word suggestions on touch screens. They come from the engine, the options below and the last view.
 
 use super::density::is_internal;
 use crate::{protocol::CommandName, shared::Shared};
