@@ -104,7 +104,11 @@ async function look(page) {
 
 /// The ways to press a button.
 const PRESS = {
-  mouse: (_, button) => button.click({ timeout: GLANCE }),
+  mouse: async (page, button) => {
+    // New text can appear under the pointer, and a glossary term's definition then covers the button until the pointer moves.
+    await page.mouse.move(0, 0);
+    await button.click({ timeout: GLANCE });
+  },
   touch: (_, button) => button.tap({ timeout: GLANCE }),
   async keyboard(page, button) {
     const isFocused = () => button.evaluate((element) => element === document.activeElement, undefined, { timeout: GLANCE });
