@@ -66,3 +66,19 @@ test('a click counts for a lesson\'s goal', async (t) => {
   await page.getByRole('button', { name: /^Next: Make a prediction/ }).waitFor();
   assert.deepEqual(errors, []);
 });
+
+test('offline, its warnings do not understate what will be lost', async (t) => {
+  const { page } = await open(t, { path: '#/sandbox', serviceWorkers: 'allow' });
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  await page.context().setOffline(true);
+  await type(page, 1, [`kafka-topics.sh ${SERVER} --create --topic large --replica-assignment 2 --config retention.ms=-1`,
+    'seq 5 | kcat -P -b localhost:9092 -t large', catchUp('localhost:9092', 'billing'), 'fault kill 2', 'echo ready-$?'].join('; '));
+  await sees(page, 1, 'ready-0');
+  await viewSwitch(page, 'Console').click();
+  await button(page, 'Consumer groups').click();
+  await button(page, 'billing').click();
+  await shows(page, /total lag unknown$/);
+  await openTopic(page, 'large');
+  await button(page, 'Delete…').click();
+  await shows(page, /1 offline partition/);
+});
