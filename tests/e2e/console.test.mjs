@@ -72,7 +72,7 @@ test('offline, its warnings do not understate what will be lost', async (t) => {
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
   await page.context().setOffline(true);
   await type(page, 1, [`kafka-topics.sh ${SERVER} --create --topic large --replica-assignment 2 --config retention.ms=-1`,
-    'seq 5 | kcat -P -b localhost:9092 -t large', catchUp('localhost:9092', 'billing'), 'fault kill 2', 'echo ready-$?'].join('; '));
+    'seq 5 | kcat -P -b localhost:9092 -t large', catchUp('localhost:9092', 'billing'), 'sleep 2', 'fault kill 2', 'echo ready-$?'].join('; '));
   await sees(page, 1, 'ready-0');
   await viewSwitch(page, 'Console').click();
   await button(page, 'Consumer groups').click();

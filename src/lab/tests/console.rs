@@ -184,9 +184,12 @@ fn a_dead_leader_makes_counts_partial() {
     run(&mut lab, "seq 5 | kcat -P -b localhost:9092 -t single");
     let reset = "--group g --topic single --reset-offsets --to-earliest --execute";
     run(&mut lab, &format!("kafka-consumer-groups.sh {SERVER} {reset}"));
+    // Broker 2 is also the coordinator, and the lab samples a group's last known state periodically.
+    lab.run_for_ms(2000);
     let state = |lab: &Lab| {
         let cluster = query(lab, &json!({ "cluster": {} }));
-        json!([cluster["topics"][0]["offline"], cluster["groups"][0]["is_lag_partial"]])
+        let topic = cluster["topics"].as_array().unwrap().iter().find(|topic| topic["name"] == "single").unwrap();
+        json!([topic["offline"], cluster["groups"][0]["is_lag_partial"]])
     };
     assert_eq!(state(&lab), json!([0, false]));
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
