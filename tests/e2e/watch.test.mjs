@@ -26,6 +26,8 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
 
   await panic(page);
   await page.getByText('The engine crashed and was restarted').waitFor();
+  // The new engine adds a notice, which moves the button; a click at that moment would miss it.
+  await page.getByText('saved disks').first().waitFor();
   const offered = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download failed run' }).click();
   const run = await readFile(await (await offered).path(), 'utf8');
