@@ -276,7 +276,7 @@ fn client(lab: &Lab, which: u64) -> Option<u32> {
     pids.get((which % pids.len().max(1) as u64) as usize).copied()
 }
 
-fn signal_client(signal: &str, pid: u32) -> LabInput {
+pub(super) fn signal_client(signal: &str, pid: u32) -> LabInput {
     LabInput::Run { script: format!("kill -{signal} {pid}"), stdin: None }
 }
 

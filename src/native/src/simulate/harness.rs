@@ -60,15 +60,19 @@ impl<'a> Harness<'a> {
 
     /// Lets everything happen up to `until`, watching.
     pub(super) fn advance(&mut self, until: Time) -> Result<(), Violation> {
-        while self.lab.step(until) {
-            self.events += 1;
-            if self.tail.is_some() {
-                self.take_lines();
-            }
-            self.watch.after_event(&self.lab)?;
-        }
+        while self.step(until)? {}
         self.lab.run_until(until);
         Ok(())
+    }
+
+    /// Runs and checks the next event if it is due by `limit`. Returns `false` if none was.
+    pub(super) fn step(&mut self, limit: Time) -> Result<bool, Violation> {
+        if !self.lab.step(limit) {
+            return Ok(false);
+        }
+        self.events += 1;
+        self.take_lines();
+        self.watch.after_event(&self.lab).map(|()| true)
     }
 
     /// Notes why records and partitions are in trouble, if the event log is kept.

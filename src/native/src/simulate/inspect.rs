@@ -16,6 +16,8 @@ pub(super) const TOPIC: &str = "orders";
 pub(super) const COPIES: &str = "copies";
 /// Where coordinators of transactions keep their decisions.
 pub(super) const TRANSACTIONS: &str = "__transaction_state";
+/// The topic of the group coordinators.
+pub(super) const OFFSETS: &str = "__consumer_offsets";
 
 /// The controllers that have a process.
 pub(super) fn controllers(lab: &Lab) -> impl Iterator<Item = (i32, &ControllerNode)> {

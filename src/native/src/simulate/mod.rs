@@ -6,6 +6,7 @@ mod batch;
 mod check;
 mod class;
 mod faults;
+mod handover;
 mod harness;
 mod inspect;
 mod kinds;
@@ -217,6 +218,21 @@ mod tests {
         }
         mutation::set(None);
         class::forget();
+    }
+
+    #[test]
+    fn lost_and_pending_offsets_are_detected() {
+        // Each search starts at a seed that is known to detect the mutation, so it usually needs one run.
+        let cases = [
+            (Mutation::OffsetsNotLoaded, 56, "committed offsets stay"),
+            (Mutation::PendingOffsetsIgnored, 39, "processed exactly once"),
+        ];
+        for (rule, first_seed, guarantee) in cases {
+            mutation::set(Some(rule));
+            let is_detected = |seed| batch::one(seed, false).0.is_err_and(|broken| broken.name() == guarantee);
+            assert!((first_seed..first_seed + 300).any(is_detected), "{rule:?}");
+        }
+        mutation::set(None);
     }
 
     #[test]

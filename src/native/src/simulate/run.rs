@@ -5,6 +5,7 @@ use super::{
     actions::{self, Actions},
     class,
     faults::{self, Faults},
+    handover,
     harness::{Harness, Tail},
     inspect::{self, COPIES, Partitions, TOPIC},
     knobs::{Knobs, ProducerKnobs},
@@ -81,6 +82,7 @@ impl<'a> Run<'a> {
         self.drain()?;
         self.work()?;
         self.catch_up()?;
+        self.hand_over()?;
         let written = match verdict::judge(&self.stage) {
             Err(Violation::Replicas(_)) if self.only_exempt_logs_differ() => return Ok(self.unjudged(healed_ms)),
             written => written?,
@@ -297,6 +299,17 @@ impl<'a> Run<'a> {
             let settings = [("isolation.level".to_owned(), "read_committed".to_owned())];
             self.start_consumer(committed, settings.into(), (0, Time::ZERO))?;
         }
+        quiescence::come_to_rest(&mut self.stage, READ_LIMIT_MS)
+    }
+
+    /// Produces one more record, and pauses the copier that commits it; see [`handover`].
+    fn hand_over(&mut self) -> Result<(), Violation> {
+        if !handover::is_possible(&self.stage) {
+            return Ok(());
+        }
+        let producer = ProducerKnobs { keys: 0, rate: 1, settings: super::knobs::Settings::new() };
+        self.start_producer("handover", &producer, self.stage.lab.now().plus_millis(500))?;
+        handover::pause_next_commit(&mut self.stage)?;
         quiescence::come_to_rest(&mut self.stage, READ_LIMIT_MS)
     }
 

@@ -1,11 +1,10 @@
-//! Whether committed offsets stay. Serves the verdict; invariant: read from the log of `__consumer_offsets` as it lies on a disk.
+//! Checks that committed offsets are not lost and do not go back, by reading `__consumer_offsets` from the leaders' disks.
 //!
-//! In a new generation no offset may be below what was committed before it began; in a group of the consumer protocol, whose members
-//! go over one by one, once a partition has another owner. Before that, a request that was on its way for long may come after a
-//! later one of the same member, as in Kafka.
+//! In a new generation, no commit may be lower than the last one before it. With the consumer protocol, the same holds once a
+//! partition has a new owner. Until then a delayed request may overwrite a later commit of the same member, as in Kafka.
 
 use crate::simulate::{
-    inspect,
+    inspect::{self, OFFSETS},
     replicas::{self, Entry},
     violation::Violation,
     watch::Clients,
@@ -13,9 +12,7 @@ use crate::simulate::{
 use ottla_lab::Lab;
 use ottla_wire::schema::{CoordinatorLog, coordinator_key, coordinator_value};
 use serde::Deserialize;
-use std::collections::BTreeMap;
-
-const OFFSETS_TOPIC: &str = "__consumer_offsets";
+use std::{collections::BTreeMap, error::Error};
 
 /// What is read of a key or a value; each has some of it.
 #[derive(Debug, Default, Deserialize)]
@@ -63,36 +60,73 @@ impl Group {
     }
 }
 
-/// No group's committed offset went back, unless a consumer had to reset its position.
+/// A decoded record of `__consumer_offsets`.
+struct Record {
+    /// Where it takes effect: at its transaction's marker, or at its own offset.
+    decided_at: i64,
+    key: Fields,
+    value: Option<Fields>,
+}
+
+/// Each coordinator has the offsets of its log, and no committed offset went back unless a consumer had to reset its position.
 pub(super) fn keep_offsets(lab: &Lab, clients: &Clients) -> Result<(), Violation> {
-    let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(OFFSETS_TOPIC)) else { return Ok(()) };
-    if clients.consumers.values().any(|consumer| consumer.grouped && consumer.was_reset) {
-        return Ok(());
-    }
+    let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(OFFSETS)) else { return Ok(()) };
+    let was_reset = clients.consumers.values().any(|consumer| consumer.grouped && consumer.was_reset);
     for (partition, state) in &topic.partitions {
-        let broken = |error| Violation::Unreadable(format!("{OFFSETS_TOPIC}-{partition} of {}: {error}", state.leader));
-        let mut records = replicas::records(lab, state.leader, (OFFSETS_TOPIC, *partition)).map_err(broken)?;
-        // What was committed in a transaction counts from its marker on.
-        records.retain(|entry| entry.fate.is_visible());
-        records.sort_by_key(|entry| (entry.decided_at, entry.offset));
-        went_back(&records).map_or(Ok(()), |text| Err(Violation::Offsets(text)))?;
+        let unreadable = |error| Violation::Unreadable(format!("{OFFSETS}-{partition} of {}: {error}", state.leader));
+        let entries = replicas::records(lab, state.leader, (OFFSETS, *partition)).map_err(unreadable)?;
+        let visible = entries.iter().filter(|entry| entry.fate.is_visible());
+        let records: Result<Vec<_>, _> = visible.filter_map(|entry| decode(entry).transpose()).collect();
+        let mut records = records.map_err(|error| unreadable(error.to_string()))?;
+        check_coordinator(lab, state.leader, &records)?;
+        if !was_reset {
+            records.sort_by_key(|record| record.decided_at);
+            check_commits(records)?;
+        }
     }
     Ok(())
 }
 
-fn went_back(records: &[Entry]) -> Option<String> {
+/// Returns `None` for a type of record that has no schema.
+fn decode(entry: &Entry) -> Result<Option<Record>, Box<dyn Error>> {
+    let key = coordinator_key(CoordinatorLog::Groups, entry.key.as_deref().unwrap_or_default())?;
+    let (kind, Some(key)) = key else { return Ok(None) };
+    let value = entry.value.as_ref().map(|value| coordinator_value(CoordinatorLog::Groups, kind, value)).transpose()?;
+    let value = value.map(|(_, json)| serde_json::from_str(&json)).transpose()?;
+    Ok(Some(Record { decided_at: entry.decided_at, key: serde_json::from_str(&key)?, value }))
+}
+
+/// The coordinator holds the last offset in its log for each group and partition, also if it had to load it after a failover.
+fn check_coordinator(lab: &Lab, id: i32, records: &[Record]) -> Result<(), Violation> {
+    let coordinator = lab.cluster().broker(lab.world(), id);
+    let held: BTreeMap<_, _> = (coordinator.into_iter().flat_map(|broker| broker.committed_offsets()))
+        .map(|(group, (topic, partition), offset)| ((group, topic.as_str(), *partition), offset))
+        .collect();
+    let logged: BTreeMap<_, _> = (records.iter().filter(|record| !record.key.topic.is_empty()))
+        .map(|Record { key, value, .. }| {
+            ((key.group.as_str(), key.topic.as_str(), key.partition), value.as_ref().map(|value| value.offset))
+        })
+        .collect();
+    for (key @ (group, topic, partition), logged) in logged {
+        let held = held.get(&key).copied();
+        if held != logged {
+            return Err(Violation::Offsets(format!(
+                "group {group} has {logged:?} for {topic}-{partition} in the log of broker {id}, but {held:?} in its coordinator"
+            )));
+        }
+    }
+    Ok(())
+}
+
+fn check_commits(records: Vec<Record>) -> Result<(), Violation> {
     let mut groups: BTreeMap<String, Group> = BTreeMap::new();
-    for entry in records {
-        let Ok((kind, Some(key))) = coordinator_key(CoordinatorLog::Groups, entry.key.as_deref()?) else { continue };
-        let key: Fields = serde_json::from_str(&key).ok()?;
+    for Record { key, value, .. } in records {
         let group = groups.entry(key.group.clone()).or_default();
         let place = (key.topic.clone(), key.partition);
-        let Some(value) = &entry.value else {
+        let Some(value) = value else {
             group.offsets.remove(&place);
             continue;
         };
-        let Ok((_, value)) = coordinator_value(CoordinatorLog::Groups, kind, value) else { continue };
-        let value: Fields = serde_json::from_str(&value).ok()?;
         if let Some(generation) = value.generation {
             if generation != group.generation {
                 group.generation = generation;
@@ -111,11 +145,11 @@ fn went_back(records: &[Entry]) -> Option<String> {
         *last = value.offset;
         if value.offset < *before {
             let (topic, partition) = place;
-            return Some(format!(
+            return Err(Violation::Offsets(format!(
                 "group {} was at {before} of {topic}-{partition} before generation {} or its new owner, and committed {} after",
                 key.group, group.generation, value.offset
-            ));
+            )));
         }
     }
-    None
+    Ok(())
 }

@@ -1,0 +1,48 @@
+//! A fault that random timing almost never produces: a copier is paused between `TxnOffsetCommit` and `EndTxn`, until the group gives
+//! its partitions to another copier. The new owner must wait for the pending offsets (KIP-447), or it copies the record again.
+
+use super::{
+    faults::signal_client,
+    harness::Harness,
+    inspect::{self, OFFSETS},
+    replicas::{self, TransactionOutcome},
+    violation::Violation,
+};
+use ottla_lab::{Lab, load::LoadCopier};
+use ottla_world::Pid;
+
+/// How long to wait for a copier to send its offsets.
+const COMMIT_LIMIT_MS: u64 = 3000;
+/// Longer than any session timeout of the copiers, and shorter than their longest `transaction.timeout.ms`.
+const PAUSE_MS: u64 = 4500;
+
+fn copiers(lab: &Lab) -> impl Iterator<Item = (Pid, &LoadCopier)> {
+    lab.world().processes().filter_map(|info| Some((info.pid, lab.world().process(info.pid)?)))
+}
+
+/// Whether the run has a second copier to take over, and still has to copy exactly once.
+pub(super) fn is_possible(harness: &Harness<'_>) -> bool {
+    copiers(&harness.lab).count() > 1 && !harness.watch.may_hang()
+}
+
+/// Pauses the next copier whose offsets reach `__consumer_offsets`, and resumes it after [`PAUSE_MS`].
+pub(super) fn pause_next_commit(harness: &mut Harness<'_>) -> Result<(), Violation> {
+    let limit = harness.lab.now().plus_millis(COMMIT_LIMIT_MS);
+    while harness.step(limit)? {
+        let busy = copiers(&harness.lab).find(|(_, copier)| !copier.is_idle());
+        if let Some((pid, _)) = busy.filter(|_| has_pending_offsets(&harness.lab)) {
+            harness.apply(signal_client("STOP", pid.0))?;
+            harness.advance(harness.lab.now().plus_millis(PAUSE_MS))?;
+            return harness.apply(signal_client("CONT", pid.0));
+        }
+    }
+    Ok(())
+}
+
+/// The final checks report a log that cannot be read.
+fn has_pending_offsets(lab: &Lab) -> bool {
+    let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(OFFSETS)) else { return false };
+    let logs =
+        topic.partitions.iter().flat_map(|(index, state)| replicas::records(lab, state.leader, (OFFSETS, *index)));
+    logs.flatten().any(|entry| entry.fate == TransactionOutcome::Open)
+}
