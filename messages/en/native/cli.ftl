@@ -35,6 +35,7 @@ cli-replay-other-version = { $path }: this run was recorded by Ottla { $version 
 cli-replay-violation = after { $ms } ms: { $violation }
 cli-lesson-paths = Lesson files, or folders that contain them
 cli-lesson-errors = Also compare what the lessons print with this error index, such as lessons/errors.toml
+cli-lesson-quick = Leave out the slow learner, the generated attempts and the wrong solutions in code
 cli-lesson-runs = The most runs of Test under faults that a solution must pass. Wrong solutions still run until they fail
 cli-lesson-test = Run a lesson's Test under faults, and explain the smallest failing run
 cli-lesson-test-lesson = A lesson file, or the ID of a lesson of the course

@@ -22,6 +22,8 @@ pub struct CheckOptions<'a> {
     pub errors: Option<&'a ErrorIndex>,
     /// The most runs of Test under faults that code must pass. Code that must fail is run until it does.
     pub max_runs: Option<u32>,
+    /// Leaves out the slow learner, the generated attempts and the wrong solutions in code, which take most of the time.
+    pub is_quick: bool,
 }
 
 /// The virtual time after each step, during which a learner looks at the result, in milliseconds.
@@ -84,7 +86,7 @@ pub fn check_with_glossary(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
 
 /// As [`check_with_glossary`], and compares what the lesson's tasks print with an error index.
 pub fn check_with_errors(lesson: &Lesson, glossary: &[Term], errors: Option<&ErrorIndex>) -> Vec<Finding> {
-    check_with_options(lesson, glossary, CheckOptions { errors, max_runs: None })
+    check_with_options(lesson, glossary, CheckOptions { errors, ..CheckOptions::default() })
 }
 
 /// As [`check_with_glossary`], with options.
@@ -92,6 +94,9 @@ pub fn check_with_options(lesson: &Lesson, glossary: &[Term], options: CheckOpti
     let mut findings = lint(lesson, glossary);
     let tester = Tester::new(lesson, options.max_runs);
     findings.extend(tester.check());
+    if !options.is_quick {
+        findings.extend(tester.check_wrong_solutions());
+    }
     findings.extend(lesson.lab_config().refused_settings().map(Finding));
     let lab = match open(lesson) {
         Ok(lab) => lab,
@@ -103,12 +108,14 @@ pub fn check_with_options(lesson: &Lesson, glossary: &[Term], options: CheckOpti
     findings.extend(start(lesson, &lab));
     let has_steps = lesson.steps().next().is_some();
     if has_steps {
-        findings.extend(walk(&tester, &lab, options.errors));
+        findings.extend(walk(&tester, &lab, options));
     } else {
         if let Err(missing) = play(lesson, lab.clone(), &lesson.solution) {
             findings.push(Finding(format!("its solution does not win: {missing}")));
         }
-        if let Err(missing) = read_slowly(lesson, lab.clone()) {
+        if !options.is_quick
+            && let Err(missing) = read_slowly(lesson, lab.clone())
+        {
             findings.push(Finding(format!("who reads for a minute before each step does not win: {missing}")));
         }
     }
@@ -123,13 +130,17 @@ pub fn check_with_options(lesson: &Lesson, glossary: &[Term], options: CheckOpti
     findings
 }
 
-fn walk<'l>(tester: &'l Tester<'l>, lab: &Lab, errors: Option<&ErrorIndex>) -> Vec<Finding> {
+fn walk<'l>(tester: &'l Tester<'l>, lab: &Lab, options: CheckOptions<'_>) -> Vec<Finding> {
     let lesson = tester.lesson;
     let mut quick = Walker::quick(tester, lab.clone());
     if let Err(blocked) = quick.finish() {
         return vec![blocked.into()];
     }
-    let indexed = errors.map(|index| index.check(&lesson.id, &terminal_output(&mut quick.lab))).unwrap_or_default();
+    let indexed =
+        options.errors.map(|index| index.check(&lesson.id, &terminal_output(&mut quick.lab))).unwrap_or_default();
+    if options.is_quick {
+        return indexed;
+    }
     let slow = Walker::slow(tester, lab.clone()).finish().err();
     let slow =
         slow.map(|blocked| Finding(format!("with a minute of reading before each task: {}", Finding::from(blocked).0)));

@@ -48,7 +48,7 @@ impl<'l> Tester<'l> {
         }
     }
 
-    /// Checks that the starter fails, that the solution passes, and that each wrong solution fails as the lesson says.
+    /// Checks that the starter fails and that the solution passes.
     pub(crate) fn check(&self) -> Vec<Finding> {
         let (lesson, mut findings) = (self.lesson, Vec::new());
         if lesson.test.is_none() {
@@ -60,6 +60,15 @@ impl<'l> Tester<'l> {
         let solution = lesson.code.version(SOLUTION);
         if let Some(run) = self.find(&solution, None, self.max_runs) {
             findings.push(Finding(format!("the solution fails the test: {}", self.explain(solution, run.seed))));
+        }
+        findings
+    }
+
+    /// Checks that each wrong solution fails as the lesson says.
+    pub(crate) fn check_wrong_solutions(&self) -> Vec<Finding> {
+        let (lesson, mut findings) = (self.lesson, Vec::new());
+        if lesson.test.is_none() {
+            return findings;
         }
         for wrong in &lesson.wrong_code {
             let files = lesson.code.version(&wrong.version());

@@ -1,5 +1,4 @@
-//! `ottla lesson check`: lessons proved. Serves authors and CI; invariant: a lesson that does not do what its text says
-//! fails, with a sentence.
+//! `ottla lesson check`: plays lessons and prints where they do not do what their text says.
 
 use crate::{files, messages::msg};
 use ottla_lesson::{CheckOptions, ErrorIndex, Lesson, check_with_options, glossary, parse_glossary};
@@ -16,6 +15,8 @@ pub struct Options {
     errors: Option<PathBuf>,
     #[arg(long, value_name = "N", value_parser = runs, help = msg!(cli_lesson_runs))]
     runs: Option<u32>,
+    #[arg(long, help = msg!(cli_lesson_quick))]
+    quick: bool,
 }
 
 /// Parses a number of runs, or a seed.
@@ -43,7 +44,8 @@ pub fn main(options: &Options) -> ExitCode {
         }
     };
     let mut failed = 0;
-    let check = |path: &Path| findings(path, CheckOptions { errors: errors.as_ref(), max_runs: options.runs });
+    let check_options = CheckOptions { errors: errors.as_ref(), max_runs: options.runs, is_quick: options.quick };
+    let check = |path: &Path| findings(path, check_options);
     files::each(&lessons, files::processors(), check, |path, findings| {
         println!("{} {}", if findings.is_empty() { "ok  " } else { "FAIL" }, path.display());
         findings.iter().for_each(|finding| println!("       {finding}"));

@@ -126,4 +126,9 @@ fn the_check_runs_every_version() {
         "the test has another result",
     ];
     has_in_order(&findings("check-weak", &changes), &parts);
+
+    let (status, quick) = ottla(&lesson("check-quick", &changes), "lesson check --quick --runs 3 charges.md");
+    assert_eq!(status, 1);
+    has_in_order(&quick, &["the starter passes", "the test has another result"]);
+    assert!(!quick.contains("wrong/no-commit"), "{quick}");
 }
