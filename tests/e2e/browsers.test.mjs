@@ -1,5 +1,5 @@
 // The site opens in every browser: on a first visit, after a reload, from a shared link, offline and after a deployment.
-// CI runs the first test in Firefox and the others in Chromium. `cargo xtask test --all` runs all in those and in WebKitGTK.
+// CI runs the first test in Firefox and the second in Chromium. `cargo xtask test --all` runs all in those and in WebKitGTK.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { buildOf, hasWaitingUpdate, nextBuild, serveUncached } from './browsers/deployment.mjs';
@@ -62,7 +62,7 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
       }
     });
 
-    test(`${name}: lessons work after a deployment has deleted the cached build's files`, async (t) => {
+    test(`${name}: lessons work after a deployment has deleted the cached build's files`, ONLY_WHOLE, async (t) => {
       const { site, tab } = await firstVisit(t, start);
       await waitUntilCached(tab);
       const before = await buildOf(tab);

@@ -2,21 +2,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
-import { open, useSite, violations } from './site.mjs';
+import { looks, open, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
 
 useSite();
 
 const viewSwitch = (page, name) => page.getByRole('group', { name: 'Cluster view' }).getByRole('button', { name });
 
-test('create, produce, search and reset: by mouse, by keyboard and on a phone', async (t) => {
+// `console-serve.test.mjs` uses the mouse.
+const inputs = looks(INPUTS, 'keyboard');
+
+test(`create, produce, search and reset: ${inputs.map(([name]) => name).join(', ')}`, async (t) => {
   const { page, errors } = await open(t, { path: '#/console', hasTouch: true });
   await shows(page, 'The cluster is healthy');
-  const groups = Object.keys(INPUTS).map((group) => catchUp('localhost:9092', group));
+  const groups = inputs.map(([group]) => catchUp('localhost:9092', group));
   await type(page, 1, [`kafka-topics.sh ${SERVER} --create --topic large --partitions 3 --replication-factor 1`,
     `${LINES} | kcat -P -b localhost:9092 -t large -K :`, ...groups, 'echo ready-$?'].join('; '));
   await page.getByRole('log').getByText('ready-0').waitFor({ timeout: 300_000 });
-  for (const [name, { viewport }] of Object.entries(INPUTS)) {
+  for (const [name, { viewport }] of inputs) {
     await page.setViewportSize(viewport);
     await doFourTasks(page, name);
   }

@@ -13,7 +13,7 @@ useSite();
 const SAMPLE = ['broker-dies'];
 const { COURSE = '' } = process.env;
 /// So many of the first lessons are also played on a phone, and without a mouse.
-const FIRST = WHOLE ? 2 : 1;
+const FIRST = WHOLE ? 2 : 0;
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 /// Runs the first command with an unknown option, or with its blank empty. It must be refused, and its task must stay open.

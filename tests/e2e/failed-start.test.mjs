@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildOf, nextBuild } from './browsers/deployment.mjs';
 import { eventually, exists, waitUntilCached } from './browsers/tab.mjs';
-import { DIST, built, open, shot, site, useSite } from './site.mjs';
+import { DIST, built, looks, open, shot, site, useSite } from './site.mjs';
 import { type } from './terminal.mjs';
 
 const LESSON = '#/lesson/first-records';
@@ -24,7 +24,7 @@ const FILES = {
   'worker.js': 'engine', 'engine.js': 'engine', 'engine_bg.wasm': 'engine',
 };
 
-for (const [file, what] of Object.entries(FILES)) {
+for (const [file, what] of looks(FILES, 'boot.js', 'window_bg.wasm', 'worker.js', 'engine_bg.wasm')) {
   test(`a missing ${file} is reported, and Reload starts the page once it is back`, async (t) => {
     const pattern = `**/${await built(file)}*`;
     const prepare = (page) => page.route(pattern, (route) => route.fulfill({ status: 404 }));

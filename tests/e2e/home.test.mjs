@@ -1,7 +1,7 @@
 // The front page: static text, the live diagram, progress, and the way into and out of the lab.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { WIDE, looks, open, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, WIDE, looks, open, shot, useSite, violations } from './site.mjs';
 import { sees, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -40,7 +40,7 @@ test('without JavaScript, the front page leads to the error index, and an error 
   await page.waitForURL(`${url}lesson/record-too-large.html`);
 });
 
-test('the diagram is a real run that ends in the still frame, and stores nothing', async (t) => {
+test('the diagram is a real run that ends in the still frame, and stores nothing', ONLY_WHOLE, async (t) => {
   const { page, errors } = await openHome(t);
   await demoIs(page, 'still');
   assert.equal(page.workers().length, 0, 'with reduced motion, nothing runs until the visitor asks');
@@ -126,7 +126,7 @@ const LOOKS = {
   phone: { viewport: { width: 390, height: 844 } },
 };
 
-for (const [name, options] of looks(LOOKS, 'dark', 'phone')) {
+for (const [name, options] of looks(LOOKS, 'dark')) {
   test(`the front page, search and the static pages have no accessibility violation: ${name}`, async (t) => {
     const { page, errors, url } = await openHome(t, options);
     const check = async (what) => {

@@ -1,7 +1,7 @@
 // The main job, as a person does it: create, produce, consume, kill the leader, see it move, reload, read everything again.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { open, settles, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { storedValue } from './stored.mjs';
 import { hasBrokers, node, output, reopen, sees, topic, type } from './terminal.mjs';
 
@@ -51,7 +51,7 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
   assert.deepEqual(errors, []);
 });
 
-test('the sandbox is made with other numbers of brokers and controllers, and stays so', async (t) => {
+test('the sandbox is made with other numbers of brokers and controllers, and stays so', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });

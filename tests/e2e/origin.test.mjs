@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { serveUncached, temporaryFolder } from './browsers/deployment.mjs';
 import { eventually, textOf, visit, waitFor, waitForOutput, waitUntilCached } from './browsers/tab.mjs';
-import { DIST, open, useSite } from './site.mjs';
+import { DIST, ONLY_WHOLE, open, useSite } from './site.mjs';
 import { SERVER, type } from './terminal.mjs';
 
 /** Labs are saved in the background. */
@@ -45,7 +45,7 @@ async function topicsAt(page, site) {
 
 const cacheNames = (page) => page.evaluate(() => caches.keys());
 
-test('two sites keep separate labs, command histories and caches', async (t) => {
+test('two sites keep separate labs, command histories and caches', ONLY_WHOLE, async (t) => {
   const { server, page, a, b } = await twoSites(t);
   const other = await page.context().newPage();
   // Both are open at once. With a shared lock, the second would not save its lab.

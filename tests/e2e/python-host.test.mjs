@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { eventually } from './browsers/tab.mjs';
-import { built, open, shot, site, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, built, open, shot, site, useSite, violations } from './site.mjs';
 import { saved, storedValue } from './stored.mjs';
 import { hasBrokers, sees, type } from './terminal.mjs';
 
@@ -101,7 +101,7 @@ test('a native run resumes with the same history, after waiting for the interpre
   await sees(page, 2, LAST_OUTPUT);
 });
 
-test('a link with Python opens in the middle of its programs, and plays on', async (t) => {
+test('a link with Python opens in the middle of its programs, and plays on', ONLY_WHOLE, async (t) => {
   const link = gzipSync(`{"at":${END_US - 3_000_000}}\n${JOURNAL}`).toString('base64url');
   const { page, errors } = await open(t, { path: `#/run/1.${link}` });
   await sees(page, 2, /order 11 /);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { open, settles, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
 import * as terminal from './terminal.mjs';
 
@@ -78,7 +78,7 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
   assert.deepEqual(errors, []);
 });
 
-test('after a run that replays differently the step restarts with its programs', async (t) => {
+test('after a run that replays differently the step restarts with its programs', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await secondStep(t);
   await loseRecord(page);
   await saved(page, 'acks');

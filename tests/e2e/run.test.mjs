@@ -1,7 +1,7 @@
 // A run in a learner's hands, with the real engine: a record is lost, its writer goes back and does it differently, sees both, and sends the link.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { WIDE, open, settles, shot, site, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, WIDE, open, settles, shot, site, useSite, violations } from './site.mjs';
 import { hasBrokers, node, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -22,7 +22,7 @@ async function loseOne(page) {
   await type(page, 2, 'fault kill 1');
 }
 
-test('a record is lost, and kept in a second run, which is compared and shared', async (t) => {
+test('a record is lost, and kept in a second run, which is compared and shared', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
   await hasBrokers(page);
   await type(page, 1, write(1));
@@ -70,7 +70,7 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   assert.ok(address.length < 4000 && site.url, address);
 });
 
-test('a run that was left is there again after a reload, and opens', async (t) => {
+test('a run that was left is there again after a reload, and opens', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   await type(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic first --partitions 1 --replication-factor 3');

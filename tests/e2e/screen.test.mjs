@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { learn } from './learner.mjs';
-import { looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, node, output, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -70,7 +70,7 @@ for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
     await check(output(page, 1).locator('.terminal-command'));
   });
 
-  test(`the records that a question is about are visible, at ${viewport.width} px`, async (t) => {
+  test(`the records that a question is about are visible, at ${viewport.width} px`, ONLY_WHOLE, async (t) => {
     const { page } = await open(t, { path: '#/lesson/keys', viewport });
     await hasBrokers(page);
     const question = page.locator('.step.is-open .predict');
@@ -129,7 +129,7 @@ test('a glossary term shows its definition on hover, focus and tap', async (t) =
   assert.deepEqual(await violations(page), []);
 });
 
-test('a lesson labels its replicas and ends with a summary, references and the next lesson', async (t) => {
+test('a lesson labels its replicas and ends with a summary, references and the next lesson', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
   await page.locator('.objective').waitFor();
   const tips = topic(page, 'tips');
@@ -168,7 +168,7 @@ test('the sandbox draws a lost record, positions and committed offsets', async (
   assert.deepEqual([await violations(page), errors], [[], []]);
 });
 
-test('with 9 brokers and 100 partitions, under-replicated partitions are marked and groups are named', async (t) => {
+test('with 9 brokers and 100 partitions, under-replicated partitions are marked and groups are named', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
   await hasBrokers(page);
   await page.locator('.make').getByLabel('Brokers').fill('9');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { learn } from './learner.mjs';
-import { looks, open, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, looks, open, shot, useSite } from './site.mjs';
 import { hasBrokers, node } from './terminal.mjs';
 
 useSite();
@@ -28,7 +28,7 @@ test('a writer that is refused says so itself, also when it has ended of it', as
   assert.deepEqual(errors, []);
 });
 
-test('each job says who has it or did it', async (t) => {
+test('each job says who has it or did it', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/queues' });
   await hasBrokers(page);
   await learn(page, { until: 'Produce six jobs' });
@@ -59,7 +59,7 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
     assert.deepEqual(errors, []);
   });
 
-  test(`all bookings are on the stage, ${name}`, async (t) => {
+  test(`all bookings are on the stage, ${name}`, ONLY_WHOLE, async (t) => {
     const { page, errors } = await open(t, { path: '#/lesson/commits', viewport });
     await hasBrokers(page);
     await learn(page, { until: 'Commit every 5 seconds' });

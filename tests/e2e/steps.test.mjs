@@ -1,7 +1,7 @@
 // A lesson is a row of steps: one that was missed begins again, and after a reload the open one is there as it was.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { hasBrokers, output, sees, topic, type } from './terminal.mjs';
 
@@ -82,7 +82,7 @@ test('what is shown happens in a run of its own', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('the open step and what was done in it are there again after a reload', async (t) => {
+test('the open step and what was done in it are there again after a reload', ONLY_WHOLE, async (t) => {
   const { page, errors, lesson, press, record } = await toSecondStep(t);
   await press(/^Run in terminal 3: fault link/);
   await lesson.getByRole('button', { name: 'Type in terminal 1: two euros' }).waitFor();
