@@ -5,6 +5,7 @@ use std::process::Command;
 
 use crate::{
     clients, compiler,
+    priority::at_lowest_priority,
     process::{Result, WASM, cargo, executable, parallel, root, run, timed},
     scripts, setup,
     site::{self, Profile},
@@ -24,11 +25,11 @@ const SOURCES: &[Step] = &[
     Step { name: "tidy", check: || tidy::command(&root()) },
 ];
 
-/// The checks built into the `ottla` binary. They run beside the native tests, many of which use only one core.
+/// The checks built into the `ottla` binary. They use only virtual time, so they can run at the lowest priority.
 const RUNS: &[Step] = &[
     Step { name: "transcripts", check: || ottla(&["transcript", "check", "tests/transcripts"]) },
-    // Wrong solutions are tested until they fail, whatever the limit. `--all` gives the solutions all their runs.
-    Step { name: "lessons", check: || check_lessons(&["--runs", "10"]) },
+    Step { name: "lessons", check: || check_lessons(&["--runs", "10", "--quick", "lessons"]) },
+    Step { name: "sample lessons", check: || check_lessons(&[&["--runs", "10"], SAMPLE_LESSONS].concat()) },
     Step {
         name: "simulation",
         check: || {
@@ -42,9 +43,9 @@ const RUNS: &[Step] = &[
     },
 ];
 
-/// Tests and lints of the Rust code that runs in the browser.
-const WASM_TESTS: &[Step] =
-    &[Step { name: "wasm tests", check: || browser_tests(&[]) }, Step { name: "wasm lints", check: wasm_lints }];
+/// The lessons that CI checks in full: one for each kind of task. `--all` checks every lesson in full.
+const SAMPLE_LESSONS: &[&str] =
+    &["lessons/first-records.md", "lessons/broker-dies.md", "lessons/groups.md", "lessons/python-commit.md"];
 
 /// Checks of the JavaScript, the Python and shell scripts, the npm package's command and the build tools.
 const SCRIPTS: &[Step] = &[
@@ -58,7 +59,7 @@ const SCRIPTS: &[Step] = &[
 /// The steps that only `--all` runs. It also runs more end-to-end tests; see [`Suite`].
 const SLOW: &[Step] = &[
     Step { name: "a lab on a real broker", check: clients::exported },
-    Step { name: "lessons with all runs", check: || check_lessons(&[]) },
+    Step { name: "lessons in full", check: || check_lessons(&["lessons"]) },
     Step { name: "lesson solutions", check: clients::solutions::everywhere },
     Step { name: "installs", check: installs },
 ];
@@ -82,19 +83,27 @@ pub fn full_suite() -> Result<()> {
     timed("full suite", || run_suite(Suite::Full).and_then(|()| run_steps(SLOW)))
 }
 
-/// Installs and builds the tools, and then runs three lanes in parallel. The client suites and the end-to-end tests depend on real
-/// time, so they run afterwards, alone.
+/// Installs the tools, builds, and runs the tests.
+///
+/// The client suites and the end-to-end tests depend on real time, so nothing may compete with them. They also leave the processors
+/// idle for a quarter of the time, which a lane at the lowest priority uses for work that can wait.
 fn run_suite(suite: Suite) -> Result<()> {
     setup::wasm_target()?;
     let build_tools = || tools::build(Purpose::Tests);
     parallel(vec![Box::new(|| install_browsers(suite)), Box::new(clients::install), Box::new(build_tools)])?;
     // Exactly the published build: the tests check its download size and its lazy chunk, and clippy would optimize differently.
     let site = || site::wasm(Profile::Release).and_then(|()| site::assemble(Profile::Release)).map(drop);
-    // Both builds lock `target/debug`. The native tests come last because they keep all cores busy after the site is done.
-    let rust = || run_steps(SOURCES).and_then(|()| run_steps(WASM_TESTS)).and_then(|()| build_and_test_natively());
-    parallel(vec![Box::new(site), Box::new(rust), Box::new(|| run_steps(SCRIPTS))])?;
-    clients::run_suites()?;
-    run_end_to_end(Profile::Release, suite, &[])
+    let native = || run_steps(SOURCES).and_then(|()| build_natively()).and_then(|()| test_natively());
+    parallel(vec![Box::new(site), Box::new(native), Box::new(|| run_steps(SCRIPTS))])?;
+    let foreground = || {
+        clients::run_suites()?;
+        run_end_to_end(Profile::Release, suite, &[])?;
+        // Cargo's lock makes this wait for the background build.
+        browser_tests(&[])?;
+        lint_wasm_programs()
+    };
+    let background = || build_wasm_tests().and_then(|()| run_steps(RUNS));
+    parallel(vec![Box::new(foreground), Box::new(background)])
 }
 
 /// Installs the browsers of a suite and the npm packages that drive them.
@@ -128,13 +137,16 @@ fn javascript_lints() -> Result<()> {
 /// Runs the steps that need no browser.
 pub fn native() -> Result<()> {
     run_steps(SOURCES)?;
-    build_and_test_natively()
+    build_natively()?;
+    parallel(vec![Box::new(test_natively), Box::new(|| run_steps(RUNS))])
 }
 
-fn build_and_test_natively() -> Result<()> {
-    native_tests("native build, linted", &["--no-run", "--all-targets"])?;
-    let tests = || native_tests("native tests", &["--lib", "--bins", "--tests"]);
-    parallel(vec![Box::new(tests), Box::new(|| run_steps(RUNS))])
+fn build_natively() -> Result<()> {
+    native_tests("native build, linted", &["--no-run", "--all-targets"])
+}
+
+fn test_natively() -> Result<()> {
+    native_tests("native tests", &["--lib", "--bins", "--tests"])
 }
 
 /// Runs the root package's tests in Chromium. `options` are passed to cargo.
@@ -166,6 +178,7 @@ const HOT_CRATES: &[&str] = &[
     "libmimalloc-sys",
     "mimalloc",
     "ottla-broker",
+    "ottla-client",
     "ottla-controller",
     "ottla-fact",
     "ottla-lab",
@@ -175,8 +188,8 @@ const HOT_CRATES: &[&str] = &[
     "ottla-world",
 ];
 
-/// The profile settings of [`HOT_CRATES`]. Ottla's own assertions and the overflow checks stay on; turning off debug assertions
-/// removes only the checks of unsafe code in the standard library.
+/// The profile settings of [`HOT_CRATES`]. `assert!` and the overflow checks stay on. Debug assertions are mostly the standard
+/// library's checks of its unsafe code.
 const HOT_SETTINGS: [&str; 4] = ["opt-level='s'", "codegen-units=1", "debug-assertions=false", "overflow-checks=true"];
 
 /// Runs `cargo test` for the native workspace, with clippy as the compiler.
@@ -196,18 +209,25 @@ fn installs() -> Result<()> {
     run("installs, the long simulation and all mutations", &mut node)
 }
 
-fn check_lessons(options: &[&str]) -> Result<()> {
-    ottla(&[&["lesson", "check", "--errors", "lessons/errors.toml", "lessons"], options].concat())
+fn check_lessons(args: &[&str]) -> Result<()> {
+    ottla(&[&["lesson", "check", "--errors", "lessons/errors.toml"], args].concat())
 }
 
 /// Runs the `ottla` binary that the native tests built. `cargo run` would rebuild the whole engine, because the tests enable other
 /// features of its dependencies.
 fn ottla(args: &[&str]) -> Result<()> {
-    run(&format!("ottla {}", args.join(" ")), Command::new(executable("debug", "ottla")).args(args).current_dir(root()))
+    run(&format!("ottla {}", args.join(" ")), at_lowest_priority(executable("debug", "ottla")).args(args))
+}
+
+/// Builds what [`browser_tests`] runs, with the command that wasm-pack uses.
+fn build_wasm_tests() -> Result<()> {
+    let mut command = at_lowest_priority(cargo(&[]).get_program());
+    command.args(["build", "--quiet", "--locked", "--tests", "--target", WASM]);
+    run("wasm test build, linted", compiler::use_clippy(&mut command)?)
 }
 
 /// Lints the page's two programs. The wasm tests have already compiled and linted the crates that they use.
-fn wasm_lints() -> Result<()> {
+fn lint_wasm_programs() -> Result<()> {
     let mut command = cargo(&["build", "--quiet", "--locked", "--target", WASM, "--bins", "--test", "browser_window"]);
     command.args(["--package", "ottla", "--package", "ottla-window", "--package", "ottla-worker"]);
     run("wasm lints", compiler::use_clippy(&mut command)?)
