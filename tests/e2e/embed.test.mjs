@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
 import { serve } from './server.mjs';
-import { DIST, WIDE, launch, settles, shot } from './site.mjs';
+import { DIST, ONLY_RELEASE, WIDE, launch, settles, shot } from './site.mjs';
 import { hasBrokers, sees, topic, type } from './terminal.mjs';
 
 const CREATE = 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3';
@@ -77,7 +77,7 @@ test('a run stands in a blog, at its moment', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a lab that is removed while it waits for the lazy chunk logs no error', { skip: !process.env.RELEASE && 'needs a release build' }, async (t) => {
+test('a lab that is removed while it waits for the lazy chunk logs no error', ONLY_RELEASE, async (t) => {
   const { page, frame, errors } = await read(t);
   await frame.getByRole('button', { name: 'Share' }).click();
   const link = await frame.locator('.share-link', { hasText: '#/run/' }).innerText();

@@ -1,9 +1,8 @@
 // The engine's lazy chunk (`src/worker/lazy.rules`), and the download size that it keeps within budget.
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { exists, waitFor, waitForOutput } from './browsers/tab.mjs';
-import { DIST, open, site, useSite } from './site.mjs';
+import { ONLY_RELEASE, open, site, useSite } from './site.mjs';
 import { SERVER, type } from './terminal.mjs';
 
 /** The limit for everything downloaded up to the first answered command, compressed with brotli. */
@@ -11,12 +10,9 @@ const MAX_DOWNLOAD_BYTES = 2_000_000;
 const CHUNK = '**/engine_lazy-*.wasm*';
 const LAZY_COMMAND = `seq 6 | awk '{ product = product ? product * $1 : 1 } END { print product }' | jq '. / 16'`;
 
-/** A development build is neither split nor compressed. `RELEASE` comes from xtask, so CI cannot skip these tests by accident. */
-const releaseOnly = { skip: !process.env.RELEASE && !existsSync(`${DIST}/index.html.br`) && 'needs a release build' };
-
 useSite();
 
-test('the first step of the first lesson needs no lazy chunk and stays within the download budget', releaseOnly, async (t) => {
+test('the first step of the first lesson needs no lazy chunk and stays within the download budget', ONLY_RELEASE, async (t) => {
   const blocking = [];
   const prepare = (page) => page.route(CHUNK, (route) => {
     // The background download stays pending. A synchronous request means that the engine has called a lazy function.
@@ -40,7 +36,7 @@ test('the first step of the first lesson needs no lazy chunk and stays within th
   assert.deepEqual([...blocking, ...errors], []);
 });
 
-test('a command that needs the chunk before the window has it is answered', releaseOnly, async (t) => {
+test('a command that needs the chunk before the window has it is answered', ONLY_RELEASE, async (t) => {
   let blocking = 0;
   const prepare = (page) => page.route(CHUNK, (route) => {
     if (route.request().resourceType() === 'fetch') return undefined;
@@ -63,7 +59,7 @@ test('once the window has the chunk, the engine needs no network', async (t) => 
   assert.deepEqual(errors, []);
 });
 
-test('a chunk that cannot be downloaded is reported, and the lab resumes when it arrives', releaseOnly, async (t) => {
+test('a chunk that cannot be downloaded is reported, and the lab resumes when it arrives', ONLY_RELEASE, async (t) => {
   const { page } = await open(t, { path: '#/sandbox', prepare: (page) => page.route(CHUNK, (route) => route.abort()) });
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic precious`);
   await waitForOutput(page, /Created topic precious\./);

@@ -25,6 +25,9 @@ export const WHOLE = process.env.WHOLE === 'yes';
 /** The options of a slow test whose feature a quicker test also covers. */
 export const ONLY_WHOLE = { skip: !WHOLE && 'runs in `cargo xtask test --all`' };
 
+/** The options of a test that needs the split, compressed build. xtask sets `RELEASE`, so CI cannot skip it by accident. */
+export const ONLY_RELEASE = { skip: !process.env.RELEASE && !existsSync(`${DIST}/index.html.br`) && 'needs a release build' };
+
 /// The variants of a test that run: the named ones, or all of them with WHOLE. An unknown name must not switch the test off.
 export function looks(all, ...names) {
   assert.deepEqual(names.filter((name) => !(name in all)), [], 'unknown variants');
