@@ -43,7 +43,7 @@ const RUNS: &[Step] = &[
     },
 ];
 
-/// The lessons that CI checks in full: one for each kind of task. `--all` checks every lesson in full.
+/// The lessons that CI checks in full, chosen to include commands, faults and code. `--all` checks every lesson in full.
 const SAMPLE_LESSONS: &[&str] =
     &["lessons/first-records.md", "lessons/broker-dies.md", "lessons/groups.md", "lessons/python-commit.md"];
 
