@@ -82,6 +82,7 @@ diagram-committed-offset-of = Committed offset of group { $group }: where the gr
 diagram-group = Group { $group }
 diagram-group-empty = Group { $group } has no members. Its committed offset is { $offset }.
 diagram-rebalancing = rebalancing
+diagram-no-coordinator = no coordinator
 
 ## Topics, partitions and replicas
 

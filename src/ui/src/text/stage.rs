@@ -5,7 +5,7 @@ use crate::{
     model::{order::distinct, share_record::ShareRecordStatus},
     state::Inspected,
 };
-use ottla_view::{HostFaults, ZnodeRow};
+use ottla_view::{HostFaults, UNAVAILABLE, ZnodeRow};
 
 /// The heading that replaces "Controllers" in clusters before Kafka 4.0.
 pub const ZOOKEEPER: &str = msg!(diagram_zookeeper);
@@ -20,6 +20,16 @@ fn joined(labels: impl IntoIterator<Item = Option<String>>) -> String {
 
 fn list(numbers: &[i32]) -> String {
     numbers.iter().map(i32::to_string).collect::<Vec<_>>().join(", ")
+}
+
+/// The warning beside the name of a group in this state, if there is one.
+pub fn group_warning(state: &str) -> Option<&'static str> {
+    match state {
+        "Stable" | "Empty" | "Dead" => None,
+        // Members keep their partitions while the coordinator moves, so this is not a rebalance.
+        UNAVAILABLE => Some(msg!(diagram_no_coordinator)),
+        _ => Some(msg!(diagram_rebalancing)),
+    }
 }
 
 /// The name of a client: its terminal for console tools, otherwise its `--id` or its command. Terminals count from 0.
@@ -218,6 +228,15 @@ mod tests {
         assert_eq!(program("kafka-console-producer.sh --topic a", Some(0)), "Terminal 1");
         assert_eq!(program("order-processor --group a --id north", Some(0)), "north");
         assert_eq!(program("kafka-verifiable-producer.sh --topic a", None), "verifiable-producer");
+    }
+
+    #[test]
+    fn a_group_without_a_coordinator_is_not_called_rebalancing() {
+        assert_eq!(group_warning(UNAVAILABLE), Some("no coordinator"));
+        for state in ["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"] {
+            assert_eq!(group_warning(state), Some("rebalancing"));
+        }
+        assert_eq!(["Stable", "Empty", "Dead"].map(group_warning), [None; 3]);
     }
 
     #[test]

@@ -39,7 +39,6 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     let was_here = |pid: &&u32| {
         group.holds.iter().any(|hold| hold.pid == **pid && hold.to_us.is_some_and(|to| to + SPAN_US > now))
     };
-    let is_busy = !matches!(group.state.as_str(), "Stable" | "Empty" | "Dead");
     let recent = s.events.iter().rev().take_while(|event| event.at_us + SPAN_US > now);
     let lost = recent.filter_map(|event| events::lost_reader(&event.what, &group.id)).next();
     let member = |client: &&ClientCard| {
@@ -65,7 +64,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
                 { for members.iter().map(member) }
                 { for gone.filter(was_here).map(ended) }
                 if let Some(why) = lost { <span class="waits">{ why }</span> }
-                if is_busy { <strong class="waits">{ msg!(diagram_rebalancing) }</strong> }
+                if let Some(warning) = words::group_warning(&group.state) { <strong class="waits">{ warning }</strong> }
             </header>
             <div class="time-rows">
                 { for topic.partitions.iter().map(|row| {

@@ -141,7 +141,7 @@ pub fn readers(s: &SceneContext<'_>, topic: &str) -> Html {
             None => html! { <div class="loose">{ cards }</div> },
             Some(group) => html! {
                 <section class="squad" data-place={format!("group:{group}")} aria-label={msg!(diagram_group, group)}>
-                    <h4>{ msg!(diagram_group, group) }{ rebalances(s, group) }</h4><div class="side">{ cards }</div>
+                    <h4>{ msg!(diagram_group, group) }{ group_warning(s, group) }</h4><div class="side">{ cards }</div>
                 </section>
             },
         }
@@ -161,13 +161,9 @@ fn abandoned(group: &GroupRow, topic: &str) -> Option<Html> {
     Some(html! { <p key={group.id.clone()} class="nobody">{ msg!(diagram_group_empty, group = group.id, offset) }</p> })
 }
 
-/// A label shown while a group is rebalancing.
-fn rebalances(s: &SceneContext<'_>, group: &str) -> Html {
-    let is_busy = |group: &GroupRow| !matches!(group.state.as_str(), "Stable" | "Empty" | "Dead");
-    let busy = s.picture.groups.iter().any(|row| row.id == group && is_busy(row));
-    if busy {
-        html! { <span class="waits">{ " " }{ msg!(diagram_rebalancing) }</span> }
-    } else {
-        Html::default()
-    }
+/// A label shown while a group is rebalancing or has no coordinator.
+fn group_warning(s: &SceneContext<'_>, group: &str) -> Html {
+    let row = s.picture.groups.iter().find(|row| row.id == group);
+    let warning = row.and_then(|row| words::group_warning(&row.state));
+    warning.map_or_else(Html::default, |warning| html! { <span class="waits">{ " " }{ warning }</span> })
 }
