@@ -105,7 +105,7 @@ fn wrong_ways(mut walker: Walker<'_>) -> Result<(), Finding> {
         if !says_so || restarted.is_some_and(|step| offered >= step) {
             let reason = Finding::from(blocked).0;
             return Err(Finding(format!(
-                "after wrong attempts the lesson cannot be won and offers no way back: {reason}"
+                "after wrong attempts the lesson cannot be completed, and offers no step to go back to: {reason}"
             )));
         }
         step_starts.truncate(offered + 1);

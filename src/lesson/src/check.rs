@@ -1,7 +1,7 @@
 //! `ottla lesson check`: proves a lesson by playing it with inputs that a learner could give.
 //!
-//! The lesson must start unsolved and be won by its own tasks, also by a learner who reads slowly. Its `[[wrong]]` ways must
-//! lose, and each task must pass the generated attempts. Its code is tested by [`Tester`].
+//! The lesson must start unsolved, and its own tasks must complete it, also for a learner who reads slowly. No `[[wrong]]` sequence
+//! may complete it, and each task must pass the generated attempts. Its code is tested by [`Tester`].
 
 use crate::{
     AutoPause, Block, ErrorIndex, Lesson, PauseReason, Session, Step, Term, attempts::check_attempts,
@@ -40,12 +40,13 @@ pub(crate) const READING_MS: u64 = 60_000;
 pub(crate) fn open(lesson: &Lesson) -> Result<Lab, Finding> {
     let mut lab = Lab::new(lesson.lab_config()).map_err(|e| Finding(e.to_string()))?;
     if !lab.settle() {
-        return Err(Finding("the cluster does not come up".into()));
+        return Err(Finding("the cluster does not start".into()));
     }
     for script in &lesson.setup {
-        let code = run(&mut lab, script);
-        if code != Some(0) {
-            return Err(Finding(format!("setup fails with {code:?}: {script}")));
+        match run(&mut lab, script) {
+            Some(0) => {}
+            Some(code) => return Err(Finding(format!("a setup command exits with status {code}: {script}"))),
+            None => return Err(Finding(format!("a setup command does not finish: {script}"))),
         }
     }
     for (name, text) in lesson.code.version(ottla_prose::STARTER) {
@@ -111,17 +112,17 @@ pub fn check_with_options(lesson: &Lesson, glossary: &[Term], options: CheckOpti
         findings.extend(walk(&tester, &lab, options));
     } else {
         if let Err(missing) = play(lesson, lab.clone(), &lesson.solution) {
-            findings.push(Finding(format!("its solution does not win: {missing}")));
+            findings.push(Finding(format!("the solution does not reach all goals: {missing}")));
         }
         if !options.is_quick
             && let Err(missing) = read_slowly(lesson, lab.clone())
         {
-            findings.push(Finding(format!("who reads for a minute before each step does not win: {missing}")));
+            findings.push(Finding(format!("with a minute of reading before each step, goals are missed: {missing}")));
         }
     }
     for (name, steps) in &lesson.wrong {
         if play(lesson, lab.clone(), steps).is_ok() {
-            findings.push(Finding(format!("the wrong way {name:?} wins")));
+            findings.push(Finding(format!("the [[wrong]] sequence {name:?} completes the lesson")));
         }
     }
     if !has_steps || lesson.predates_checks() {
@@ -161,14 +162,14 @@ fn start(lesson: &Lesson, lab: &Lab) -> Vec<Finding> {
     let (goals, said) = session.look(lab);
     let mut findings = Vec::new();
     if !goals.iter().any(|goal| !goal.done) {
-        findings.push(Finding("it is solved before it begins".into()));
+        findings.push(Finding("all goals are already met at the start".into()));
     }
-    findings.extend(said.into_iter().map(|words| Finding(format!("said before anything was done: {words}"))));
+    findings.extend(said.into_iter().map(|words| Finding(format!("feedback is shown before any input: {words}"))));
     for goal in &lesson.goals {
         (0..3).for_each(|_| session.hint(&goal.id));
     }
     let stuck = session.look(lab).0.into_iter().filter(|goal| goal.more_hints > 0 || goal.hints.len() != 3);
-    findings.extend(stuck.map(|goal| Finding(format!("not every hint of {} can be had", goal.id))));
+    findings.extend(stuck.map(|goal| Finding(format!("the goal {:?} does not have three hints", goal.id))));
     findings
 }
 
@@ -257,7 +258,27 @@ fn prose<'l>(tester: &'l Tester<'l>, lab: Lab) -> Vec<Finding> {
         // An option of an older Kafka is shown on purpose, and our own note follows it.
         let is_old = text.lines().any(|line| line.starts_with("[ottla] --"));
         let error = text.lines().find(|line| !is_old && USAGE_ERRORS.iter().any(|error| line.contains(error)));
-        findings.extend(error.map(|line| Finding(format!("in the prose, {:?} fails: {line}", task.text))));
+        findings.extend(error.map(|line| Finding(format!("the command {:?} fails: {line}", task.text))));
     }
     findings
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_full_check_notices_that_a_slow_learner_misses_a_step() {
+        let mut lesson = Lesson::by_id("acks").unwrap();
+        lesson.waits.clear();
+        let check = |is_quick| {
+            check_with_options(&lesson, &glossary().unwrap(), CheckOptions { is_quick, ..CheckOptions::default() })
+        };
+        assert_eq!(check(true), []);
+        let findings = check(false);
+        assert!(
+            matches!(&findings[..], [Finding(text)] if text.starts_with("with a minute of reading")),
+            "{findings:?}"
+        );
+    }
 }

@@ -13,10 +13,10 @@ pub(crate) fn lint(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     let mut all = place(lesson);
     let minutes = if lesson.files.is_empty() { MINUTES } else { CODE_MINUTES };
     if !minutes.contains(&lesson.minutes) {
-        all.push(format!("it takes {} minutes, not {} to {}", lesson.minutes, minutes.start(), minutes.end()));
+        all.push(format!("minutes is {}, but must be from {} to {}", lesson.minutes, minutes.start(), minutes.end()));
     }
     if lesson.wrong.is_empty() && lesson.wrong_code.is_empty() {
-        all.push("it has no wrong way that must lose".to_owned());
+        all.push("the lesson has no [[wrong]] sequence or wrong solution".to_owned());
     }
     all.extend(steps(lesson));
     all.extend(words(lesson, glossary));
@@ -30,7 +30,12 @@ fn place(lesson: &Lesson) -> Vec<String> {
         return vec![format!("the course has no lesson {}", lesson.id)];
     };
     let late = |need: &&String| !ids[..at].contains(&need.as_str());
-    lesson.needs.iter().filter(late).map(|need| format!("it needs {need}, which does not come before it")).collect()
+    lesson
+        .needs
+        .iter()
+        .filter(late)
+        .map(|need| format!("the prerequisite {need} is not earlier in the course"))
+        .collect()
 }
 
 /// Checks that step names are unique, that steps refer to existing goals, and that each goal ends a step.
@@ -45,14 +50,14 @@ fn steps(lesson: &Lesson) -> Vec<String> {
         steps.iter().filter(|step| named(&step.name) > 1).map(|step| format!("two steps are called {:?}", step.name)),
     );
     let missed = lesson.missed.iter().filter(|missed| named(&missed.step) == 0);
-    all.extend(missed.map(|missed| format!("no step is called {:?}, which could be missed", missed.step)));
+    all.extend(missed.map(|missed| format!("[[missed]] names the unknown step {:?}", missed.step)));
     let ends: Vec<&String> = steps.iter().flat_map(|step| &step.goals).collect();
     let is_goal = |id: &&&String| !lesson.goals.iter().any(|goal| goal.id == ***id);
-    all.extend(ends.iter().filter(is_goal).map(|id| format!("a step ends with {id:?}, which is no goal")));
+    all.extend(ends.iter().filter(is_goal).map(|id| format!("a step lists the unknown goal {id:?}")));
     let loose = lesson.goals.iter().filter(|goal| !ends.contains(&&goal.id));
-    all.extend(loose.map(|goal| format!("no step ends with the goal {:?}", goal.id)));
+    all.extend(loose.map(|goal| format!("no step lists the goal {:?}", goal.id)));
     if !matches!(lesson.blocks.iter().find(|block| !matches!(block, Block::Objective(_))), Some(Block::Step(_))) {
-        all.push("it has steps, and text before the first of them".to_owned());
+        all.push("only :::objective may come before the first :::step".to_owned());
     }
     all
 }
@@ -101,7 +106,7 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
     let said = lesson.goals.iter().map(|goal| &goal.text).chain(lesson.answers.iter().map(|answer| &answer.say));
     all.extend(said.filter_map(|text| shouts(text)));
     if !documented {
-        all.push("its :::reference has no link to Kafka's documentation".to_owned());
+        all.push(":::reference has no link to Kafka's documentation".to_owned());
     }
     all
 }
@@ -110,12 +115,12 @@ fn unknown_terms(html: &str, glossary: &[Term]) -> Vec<String> {
     let emphasised = html.split("<em>").skip(1).filter_map(|rest| rest.split_once("</em>")).map(|(text, _)| text);
     let plain = emphasised.map(|text| text.split_whitespace().collect::<Vec<_>>().join(" "));
     let unknown = plain.filter(|text| !glossary.iter().any(|term| term.is_written(text)));
-    unknown.map(|text| format!("the glossary does not have {text:?} (for stress, use **strong**)")).collect()
+    unknown.map(|text| format!("the glossary does not have {text:?} (for emphasis, use **bold**)")).collect()
 }
 
 fn shouts(text: &str) -> Option<String> {
     let shouted = text.split_whitespace().find(|word| word.ends_with('!') && word.len() > 1)?;
-    Some(format!("an exclamation mark: {shouted}"))
+    Some(format!("remove the exclamation mark: {shouted}"))
 }
 
 #[cfg(test)]
@@ -128,8 +133,8 @@ mod tests {
         let term = Term { name: "batch".into(), also: vec!["batches".into()], lesson: "a".into(), says: "B.".into() };
         let html = "A <em>batch</em>, <em>Batches</em> and a <em>base\noffset</em>.";
         let unknown = unknown_terms(html, std::slice::from_ref(&term));
-        assert_eq!(unknown, ["the glossary does not have \"base offset\" (for stress, use **strong**)"]);
-        assert_eq!(shouts("Look! There"), Some("an exclamation mark: Look!".to_owned()));
+        assert_eq!(unknown, ["the glossary does not have \"base offset\" (for emphasis, use **bold**)"]);
+        assert_eq!(shouts("Look! There"), Some("remove the exclamation mark: Look!".to_owned()));
         assert_eq!(shouts("a != b"), None);
     }
 
@@ -147,9 +152,9 @@ mod tests {
         lesson.needs = vec!["order".into()];
         let found: Vec<String> = lint(&lesson, &glossary().unwrap()).into_iter().map(|f| f.0).collect();
         let expected = [
-            "it needs order, which does not come before it",
-            "it takes 20 minutes, not 3 to 8",
-            "it has no wrong way that must lose",
+            "the prerequisite order is not earlier in the course",
+            "minutes is 20, but must be from 3 to 8",
+            "the lesson has no [[wrong]] sequence or wrong solution",
         ];
         assert_eq!(found, expected);
     }

@@ -108,7 +108,7 @@ impl<'l> Walker<'l> {
                 .filter(|goal| own.contains(&goal.id))
                 .map(|goal| format!("{}: {}", goal.id, goal.missing))
                 .collect();
-            self.blocked(status, &format!("its tasks are done, but not its goals: {}", missing.join("; ")))
+            self.blocked(status, &format!("the tasks are done, but goals are not met: {}", missing.join("; ")))
         })?;
         self.session.open_step(self.steps, &self.lab);
         self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.opened(self.steps, self.lab.now()));
@@ -140,7 +140,7 @@ impl<'l> Walker<'l> {
                 Some(mistake) => format!("{mistake:?}"),
                 None if state.is_running => "it does not finish".to_owned(),
                 None if matches!(task.code(), Some(CodeRequirement::Test(_))) => {
-                    "the test has another result".to_owned()
+                    "the test does not give the expected result".to_owned()
                 }
                 None => "it has no effect".to_owned(),
             };

@@ -123,12 +123,12 @@ fn the_check_runs_every_version() {
         "the starter passes",
         "wrong/no-commit is never reported as \"lost\"",
         "never commits",
-        "the test has another result",
+        "the test does not give the expected result",
     ];
     has_in_order(&findings("check-weak", &changes), &parts);
 
     let (status, quick) = ottla(&lesson("check-quick", &changes), "lesson check --quick --runs 3 charges.md");
     assert_eq!(status, 1);
-    has_in_order(&quick, &["the starter passes", "the test has another result"]);
+    has_in_order(&quick, &["the starter passes", "the test does not give the expected result"]);
     assert!(!quick.contains("wrong/no-commit"), "{quick}");
 }
