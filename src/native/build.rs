@@ -1,5 +1,5 @@
-//! Puts the page into the program if `OTTLA_SITE` names the folder that `cargo xtask build` has made. Serves `ottla page`; invariant: a
-//! build that is not asked for the page neither looks for it nor depends on it.
+//! Embeds the site for `ottla page` if `OTTLA_SITE` names the output folder of `cargo xtask build`. Without that variable, the build
+//! does not depend on the site.
 
 use std::{
     env,

@@ -1,5 +1,7 @@
-//! The `ottla` binary: the lab without a page. Serves CI, authors and those who mend the engine; invariant: it only hosts
-//! (files in, text out) and decides nothing about Kafka.
+//! The `ottla` binary, which runs the engine outside the browser: as a TCP server, a shell, a simulator, and a checker of lessons
+//! and transcripts.
+//!
+//! This crate supplies files, sockets and the clock. Kafka's behaviour is implemented in the engine's crates.
 
 mod export;
 mod files;
@@ -24,12 +26,12 @@ use crate::messages::msg;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
-/// Simulations of many small worlds spend a good part of their time here.
+/// Simulations spend much of their time allocating.
 #[cfg(not(feature = "python"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// It counts only in a child process that runs Python.
+/// Allocations are counted only in a child process that runs Python.
 #[cfg(feature = "python")]
 #[global_allocator]
 static ALLOCATOR: ottla_monty::host::CountingAllocator<mimalloc::MiMalloc> =
@@ -103,11 +105,8 @@ fn main() -> ExitCode {
     }
 }
 
-/// Reads how many of something are wanted where none makes no sense.
-///
-/// # Errors
-/// No number, or 0.
-fn some(text: &str) -> Result<u64, &'static str> {
+/// Parses a count, which must not be 0.
+fn positive_count(text: &str) -> Result<u64, &'static str> {
     text.parse().ok().filter(|&n| n > 0).ok_or(msg!(cli_positive_number))
 }
 
@@ -116,7 +115,7 @@ mod tests {
     use super::*;
     use clap::CommandFactory as _;
 
-    /// What clap finds wrong in the options themselves; and the lines that scripts and docs have.
+    /// Also runs clap's own checks of the option definitions.
     #[test]
     fn documented_lines_are_understood() {
         Ottla::command().debug_assert();

@@ -29,7 +29,7 @@ const SIGN_EVERY: u64 = 100_000;
 /// What was asked for.
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct Options {
-    #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = crate::some, help = msg!(cli_fuzz_runs))]
+    #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = crate::positive_count, help = msg!(cli_fuzz_runs))]
     pub runs: u64,
     #[arg(long, value_name = "S", default_value_t = 1, help = msg!(cli_fuzz_seed))]
     pub seed: u64,

@@ -42,11 +42,11 @@ const RUNS: u64 = 100;
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    #[arg(long, value_name = "N", default_value_t = RUNS, value_parser = crate::some, help = msg!(cli_simulate_runs))]
+    #[arg(long, value_name = "N", default_value_t = RUNS, value_parser = crate::positive_count, help = msg!(cli_simulate_runs))]
     runs: u64,
     #[arg(long, value_name = "S", default_value_t = 1, help = msg!(cli_simulate_seed))]
     seed: u64,
-    #[arg(long, value_name = "M", value_parser = crate::some, help = msg!(cli_simulate_minutes))]
+    #[arg(long, value_name = "M", value_parser = crate::positive_count, help = msg!(cli_simulate_minutes))]
     minutes: Option<u64>,
     #[arg(long, help = msg!(cli_simulate_plain))]
     plain: bool,
