@@ -145,6 +145,7 @@ mod tests {
             variant_names::<HistoryRequest>(),
             variant_names::<InspectRequest>(),
             variant_names::<FilesRequest>(),
+            variant_names::<CodeRequest>(),
         ];
         let updates = [
             variant_names::<SessionUpdate>(),
@@ -154,6 +155,7 @@ mod tests {
             variant_names::<HistoryUpdate>(),
             variant_names::<InspectUpdate>(),
             variant_names::<FilesUpdate>(),
+            variant_names::<CodeUpdate>(),
         ];
         for groups in [requests, updates] {
             let names = groups.concat();

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HistoryRequest {
-    /// Looks at the lab as it was at this time, in microseconds; time stands there. From the newest moment on it is [`HistoryRequest::Now`].
+    /// Rewinds the lab and pauses it. A time at or after the present acts like [`HistoryRequest::Now`].
     Visit {
         /// The virtual time, in microseconds.
         at_us: u64,

@@ -69,7 +69,8 @@ pub enum SessionUpdate {
         /// The lesson's id; `None` is the sandbox.
         lesson: Option<String>,
     },
-    /// New lines of the run's journal; after [`SessionUpdate::Opened`] it begins with its header. An input is told before it is done.
+    /// New lines of the run's journal, starting with the header after [`SessionUpdate::Opened`]. An input is sent before it is
+    /// applied.
     Run(Vec<String>),
     /// The saved labs.
     Labs(Vec<SavedLab>),
