@@ -39,8 +39,8 @@ thread_local! {
     static POOL: RefCell<Pool> = RefCell::default();
 }
 
-/// So many changes before the pool looks for extents that nobody holds any more, and at least.
-const FEWEST_CHANGES: usize = 64;
+/// The minimum number of changes between two searches for unused extents.
+const MIN_CHANGES: usize = 64;
 
 #[derive(Debug, Default)]
 struct Pool {
@@ -62,7 +62,7 @@ impl Pool {
     /// Looks at all only after a quarter as many changes, so that it costs little a change.
     fn changed(&mut self, extents: usize) {
         self.changes += extents;
-        if self.changes >= FEWEST_CHANGES.max(self.all.len() / 4) {
+        if self.changes >= MIN_CHANGES.max(self.all.len() / 4) {
             self.let_go();
         }
     }
@@ -102,7 +102,7 @@ mod tests {
         assert_ne!(one.hash(), other.hash());
         assert_eq!(held(), 2);
         drop((one, same));
-        released(FEWEST_CHANGES);
+        released(MIN_CHANGES);
         assert_eq!(held(), 1);
         drop(other);
         let_go();
