@@ -8,6 +8,7 @@
 
 mod checkpoint;
 mod cleaner;
+mod compat;
 mod config;
 mod epochs;
 mod error;

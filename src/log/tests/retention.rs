@@ -105,11 +105,11 @@ fn files_are_renamed_first_and_a_crash_loses_track_of_none() {
     let mut disk = Disk::default();
     let mut log = filled(&mut disk, &config, 5);
     gone(&mut log, &mut disk, NOW + 200_000);
-    let doomed = log.take_doomed();
+    let doomed = log.take_files_to_delete();
     let zeros = "node-1/orders-0/00000000000000000000";
     assert!(doomed.contains(&format!("{zeros}.log.deleted")) && doomed.contains(&format!("{zeros}.timeindex.deleted")));
     assert!(doomed.iter().all(|path| disk.exists(path)) && !disk.exists(&format!("{zeros}.log")));
-    assert!(!log.has_doomed());
+    assert!(!log.has_files_to_delete());
     let (again, _) = open_after(&mut disk, &config, Shutdown::Unclean);
     assert_eq!((again.log_start_offset(), again.log_end_offset()), (2, 5));
     assert!(doomed.iter().all(|path| !disk.exists(path)));

@@ -32,7 +32,7 @@ pub enum DeletionReason {
 
 impl PartitionLog {
     /// Removes the oldest segments that the log's configs no longer keep. `wall_ms` is the wall clock in milliseconds.
-    /// The files to remove after `file.delete.delay.ms` are in [`Self::take_doomed`] then.
+    /// The files to remove after `file.delete.delay.ms` are in [`Self::take_files_to_delete`] then.
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -119,15 +119,15 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// The files that were renamed to `.deleted` since the last call; whoever takes them removes them when
-    /// `file.delete.delay.ms` is over. After a crash loading removes them.
-    pub fn take_doomed(&mut self) -> Vec<String> {
+    /// Takes the files that were renamed to `.deleted` since the last call. The caller deletes them after
+    /// `file.delete.delay.ms`. After a crash, loading the log deletes them.
+    pub fn take_files_to_delete(&mut self) -> Vec<String> {
         std::mem::take(&mut self.doomed)
     }
 
-    /// Whether [`Self::take_doomed`] has something.
+    /// Whether [`Self::take_files_to_delete`] would return any file.
     #[must_use]
-    pub fn has_doomed(&self) -> bool {
+    pub fn has_files_to_delete(&self) -> bool {
         !self.doomed.is_empty()
     }
 }
