@@ -42,12 +42,12 @@ impl Storage {
     /// The files below a directory; a snapshot is taken after about so many transactions (`snapCount`).
     pub(crate) fn new(data_dir: &str, snap_count: u64, rng: &mut Rng) -> Storage {
         let mut storage = Storage { dir: format!("{data_dir}/version-2"), file: None, count: 0, due: 0, snap_count };
-        storage.count_anew(rng);
+        storage.reset_snapshot_threshold(rng);
         storage
     }
 
     /// Servers that began together do not take their snapshots together.
-    pub(crate) fn count_anew(&mut self, rng: &mut Rng) {
+    pub(crate) fn reset_snapshot_threshold(&mut self, rng: &mut Rng) {
         self.count = 0;
         self.due = self.snap_count / 2 + rng.below(self.snap_count / 2 + 1);
     }

@@ -21,7 +21,7 @@ fn filled(count: usize, snap_count: u64) -> (Storage, Disk, Tree) {
         disk.flush(&path).unwrap();
         tree.apply(&next);
         if storage.is_due() {
-            storage.count_anew(&mut rng);
+            storage.reset_snapshot_threshold(&mut rng);
             storage.snapshot(&mut disk, &tree).unwrap();
         }
     }

@@ -241,7 +241,7 @@ impl Running {
             self.end(cx, client);
         }
         if self.storage.is_due() {
-            self.storage.count_anew(cx.rng());
+            self.storage.reset_snapshot_threshold(cx.rng());
             // Its error, if there is one, is found by the node, which ends.
             drop(self.storage.snapshot(cx.disk(), &self.tree));
         }
