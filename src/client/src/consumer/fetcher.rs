@@ -128,7 +128,7 @@ impl Consumer {
         self.fetching.remove(&node);
         let Outcome::Response(response) = outcome else {
             if let Some(session) = self.sessions.get_mut(&node) {
-                session.begin_anew();
+                session.force_full_fetch();
             }
             for f in from {
                 if let Some(state) = self.subscription.partitions.get_mut(&f.partition) {

@@ -55,8 +55,8 @@ impl FetchSession {
             .with_forgotten_topics_data(forgotten.into_iter().map(forget).collect())
     }
 
-    /// The next fetch is a full one; it ends the session there is.
-    pub(super) fn begin_anew(&mut self) {
+    /// Makes the next fetch a full fetch, which closes the current session.
+    pub(super) fn force_full_fetch(&mut self) {
         self.epoch = 0;
     }
 

@@ -95,7 +95,7 @@ impl IdempotenceState {
         match self.is_transactional {
             _ if !adjust || batch.producer.is_none() => {}
             true => self.close_gap(batch, batches),
-            false => self.count_anew(batch.partition.clone()),
+            false => self.request_epoch_bump_for(batch.partition.clone()),
         }
     }
 
@@ -115,7 +115,7 @@ impl IdempotenceState {
 
     /// The partition's sequences have a gap: they start over in the next epoch
     /// (`TransactionManager.requestIdempotentEpochBumpForPartition`).
-    pub(crate) fn count_anew(&mut self, partition: TopicPartition) {
+    pub(crate) fn request_epoch_bump_for(&mut self, partition: TopicPartition) {
         if !self.is_transactional {
             self.to_rewrite.insert(partition);
         }
@@ -170,7 +170,7 @@ impl IdempotenceState {
                 // Retention took the producer's records and the broker's memory of it.
                 let is_forgotten = entry.map_or(-1, |entry| entry.last_acked_offset) < log_start_offset;
                 match (self.is_transactional, self.producer) {
-                    (false, _) => self.count_anew(partition),
+                    (false, _) => self.request_epoch_bump_for(partition),
                     (true, Some(producer)) if is_forgotten => self.start_over(&partition, producer, batches),
                     _ => return false,
                 }
@@ -183,7 +183,7 @@ impl IdempotenceState {
                     return true;
                 }
                 if !self.is_transactional && unresolved.is_none_or(|behind| behind == sequence) {
-                    self.count_anew(partition);
+                    self.request_epoch_bump_for(partition);
                 }
                 !self.is_transactional
             }

@@ -223,7 +223,7 @@ impl Producer {
                 "The broker returned {error} for topic-partition {partition} with producerId {producer_id}, epoch {epoch}, \
                  and sequence number {sequence}"
             ));
-            identity.count_anew(partition);
+            identity.request_epoch_bump_for(partition);
         }
     }
 
