@@ -60,7 +60,7 @@ impl Broker {
             .with_broker_id(BrokerId(self.config.node_id))
             .with_broker_epoch(self.lifecycle.epoch)
             .with_topics(vec![TopicData::default().with_topic_id(place.0).with_partitions(vec![data])]);
-        let Some(request) = self.propose_beside(now, (place, partition_epoch), request) else { return };
+        let Some(request) = self.propose_isr_in_zk_mode(now, (place, partition_epoch), request) else { return };
         let purpose = Purpose::AlterPartition(place, partition_epoch);
         let body = RequestKind::AlterPartition(request);
         self.uplink.call(now, purpose, ALTER_PARTITION_VERSION, body, TIMEOUT_MS);

@@ -5,6 +5,7 @@
 //! external input causes a panic.
 
 mod build_view;
+mod compat;
 mod config;
 mod connections;
 mod controller_channel;

@@ -175,8 +175,8 @@ impl Lifecycle {
             .with_previous_broker_epoch(self.previous_epoch)
     }
 
-    /// Its node in ZooKeeper was made, by the transaction that is its epoch from now on.
-    pub(crate) fn registered_beside(&mut self, cx: &mut Context<'_>, epoch: i64) {
+    /// Handles the creation of the broker's znode, whose zxid becomes the broker epoch.
+    pub(crate) fn registered_in_zookeeper(&mut self, cx: &mut Context<'_>, epoch: i64) {
         self.epoch = epoch;
         self.register_until = None;
         if self.state == BrokerStateName::Starting {

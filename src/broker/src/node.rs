@@ -149,10 +149,10 @@ impl BrokerNode {
         self.running.as_ref()?.observer.zookeeper()?.decided()
     }
 
-    /// Whether it has a topic deleted as the controller of a cluster with ZooKeeper, and waits for brokers that have replicas of it.
-    pub fn is_doomed(&self, topic_id: &Uuid) -> bool {
+    /// Whether this broker, as the ZooKeeper-mode controller, is waiting for offline replicas to finish deleting a topic.
+    pub fn is_pending_deletion(&self, topic_id: &Uuid) -> bool {
         let beside = || self.running.as_ref()?.observer.zookeeper();
-        beside().is_some_and(|beside| beside.is_doomed(topic_id))
+        beside().is_some_and(|beside| beside.is_pending_deletion(topic_id))
     }
 
     /// What is said of settings that were made while servers ran and ask for something that is not here.
@@ -209,7 +209,7 @@ impl Process for BrokerNode {
             // What the disk refused an earlier life is not this one's business.
             cx.disk().take_refusal();
             let mut running = Box::new(Broker::start(cx, &self.config));
-            running.register_beside(cx);
+            running.register_in_zookeeper(cx);
             self.running = Some(running);
         }
         if let Some(running) = &mut self.running {
@@ -404,7 +404,7 @@ impl Broker {
             return self.end(cx);
         }
         self.observer.poll(cx);
-        self.tend_zookeeper(cx);
+        self.poll_zookeeper(cx);
         if let MetadataSource::ZooKeeper(_) = self.observer {
             self.follow_controller(cx);
             self.round(cx, self.observer.controller());
@@ -467,7 +467,7 @@ impl Broker {
         for purpose in self.poll_uplink(cx, controller) {
             self.given_up(cx, purpose);
         }
-        self.tend_zookeeper(cx);
+        self.poll_zookeeper(cx);
     }
 
     /// Sends what waits for the controller.

@@ -49,7 +49,7 @@ impl MetadataSource {
     pub(crate) fn take_committed(&mut self, cx: &mut Context<'_>) -> MetadataUpdate {
         match self {
             MetadataSource::Quorum(observer) => observer.take_committed(cx),
-            MetadataSource::ZooKeeper(beside) => beside.take_heard(),
+            MetadataSource::ZooKeeper(beside) => beside.take_metadata_update(),
         }
     }
 

@@ -44,8 +44,8 @@ pub(super) struct Outcome {
 }
 
 impl Outcome {
-    /// A member did not do in time what it had to.
-    pub(super) fn put_out(&mut self, group: &str, member: &str, missed: MissedDeadline, allowed_ms: i32) {
+    /// Records that a member missed a deadline.
+    pub(super) fn note_missed_deadline(&mut self, group: &str, member: &str, missed: MissedDeadline, allowed_ms: i32) {
         let allowed_ms = u64::try_from(allowed_ms).unwrap_or(0);
         self.late.push(MemberFact { group: group.to_owned(), member: member.to_owned(), missed, allowed_ms });
     }

@@ -55,7 +55,7 @@ impl Broker {
         let log = &mut partition.log;
         let Some(cleanable) = log.cleanable(wall_ms) else { return false };
         let result = log.clean(cx.disk(), &cleanable, wall_ms, max_keys);
-        let (delay_ms, files) = (log.config().file_delete_delay_ms, log.take_doomed());
+        let (delay_ms, files) = (log.config().file_delete_delay_ms, log.take_files_to_delete());
         self.log_tasks.doom(cx.now(), delay_ms, files);
         match result {
             Ok(cleaned) => {

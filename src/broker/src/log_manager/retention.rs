@@ -25,8 +25,8 @@ impl Broker {
                 }
                 Err(error) => failures.push((name().to_string(), error)),
             }
-            if log.has_doomed() {
-                let (delay_ms, files) = (log.config().file_delete_delay_ms, log.take_doomed());
+            if log.has_files_to_delete() {
+                let (delay_ms, files) = (log.config().file_delete_delay_ms, log.take_files_to_delete());
                 self.log_tasks.doom(now, delay_ms, files);
             }
         }

@@ -155,16 +155,16 @@ impl Metadata {
             Some(_) => return Err(ErrorCode::ProducerFenced),
         };
         let producer = Producer { epoch, ..self.producer };
-        Ok(Metadata { producer, last_epoch, ..self.begun_anew(timeout_ms, wall_ms) })
+        Ok(Metadata { producer, last_epoch, ..self.reinitialized(timeout_ms, wall_ms) })
     }
 
     /// Another producer id, because the epochs of this one are used up (`prepareProducerIdRotation`).
     pub(crate) fn with_producer_id(&self, id: i64, timeout_ms: i32, keeps_last: bool, wall_ms: i64) -> Metadata {
         let last_epoch = if keeps_last { self.producer.epoch } else { -1 };
-        Metadata { producer: Producer { id, epoch: 0 }, last_epoch, ..self.begun_anew(timeout_ms, wall_ms) }
+        Metadata { producer: Producer { id, epoch: 0 }, last_epoch, ..self.reinitialized(timeout_ms, wall_ms) }
     }
 
-    fn begun_anew(&self, timeout_ms: i32, wall_ms: i64) -> Metadata {
+    fn reinitialized(&self, timeout_ms: i32, wall_ms: i64) -> Metadata {
         let next = self.step(TransactionState::Empty, wall_ms);
         Metadata { timeout_ms, partitions: BTreeSet::new(), start_ms: -1, ..next }
     }

@@ -227,7 +227,7 @@ impl Broker {
     }
 
     /// Responds to the requests that have completed or timed out.
-    pub(super) fn tend_tasks(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn poll_admin_tasks(&mut self, cx: &mut Context<'_>) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let (image, now) = (&self.image, cx.now());
         let is_there = |(name, partitions): &(String, usize)| match image.topic(name) {

@@ -135,7 +135,7 @@ impl ZkController {
     }
 
     /// Whether a topic is reported as deleted while some brokers still have its replicas.
-    pub(super) fn is_doomed(&self, topic_id: &Uuid) -> bool {
+    pub(super) fn is_pending_deletion(&self, topic_id: &Uuid) -> bool {
         self.doomed.contains(topic_id)
     }
 
@@ -244,7 +244,7 @@ impl Broker {
         zk_controller.orders.keep(cx, |_| false);
         let step = zk_controller.step.and_then(|step| step.reply).map(|(asker, _)| asker);
         for asker in step.into_iter().chain(zk_controller.queue.into_iter().map(|(asker, _)| asker)) {
-            self.refuse_asker(cx, asker, ErrorCode::NotController);
+            self.reject_request(cx, asker, ErrorCode::NotController);
         }
     }
 
@@ -300,12 +300,14 @@ impl Broker {
                     return true;
                 }
                 zk_controller.is_content = true;
-                if let Some(topic_id) = plan::doomed(controller, &zk_controller.mirror, &zk_controller.doomed) {
+                if let Some(topic_id) =
+                    plan::next_pending_deletion(controller, &zk_controller.mirror, &zk_controller.doomed)
+                {
                     let gone = [MetadataRecord::RemoveTopic { topic_id }];
                     let (before, mut after) = (controller.image().clone(), controller.image().as_ref().clone());
                     after.replay(after.offset(), &gone[0]);
                     let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &gone);
-                    tell(zk_controller, &self.config, &after, requests);
+                    queue_broker_requests(zk_controller, &self.config, &after, requests);
                     zk_controller.doomed.insert(topic_id);
                     return true;
                 }
@@ -338,7 +340,7 @@ impl Broker {
         };
         let brokers: Vec<i32> = image.brokers().keys().copied().collect();
         let requests = greetings(&image, (config.node_id, zk_controller.epoch), &brokers);
-        tell(zk_controller, &self.config, &image, requests);
+        queue_broker_requests(zk_controller, &self.config, &image, requests);
         zk_controller.stage = Stage::Ready(Box::new(Controller::new(&config, Arc::new(image), cx.now())));
     }
 
@@ -354,7 +356,7 @@ impl Broker {
         let (reason, records, reply) = match controller_request {
             ControllerRequest::Stop { broker, epoch } => match controller.check_broker_epoch(*broker, *epoch) {
                 Ok(()) => (Reason::Broker, controller.broker_stops(*broker), Reply::Remaining(*broker)),
-                Err(error) => return self.refuse_asker(cx, asker, error.code),
+                Err(error) => return self.reject_request(cx, asker, error.code),
             },
             ControllerRequest::Kafka(body) => {
                 let decided = match &**body {
@@ -373,7 +375,7 @@ impl Broker {
                         let response = controller.list_reassignments(request);
                         Ok(ottla_controller::controller::ControllerResult::unchanged(response.into()))
                     }
-                    _ => return self.refuse_asker(cx, asker, ErrorCode::UnsupportedVersion),
+                    _ => return self.reject_request(cx, asker, ErrorCode::UnsupportedVersion),
                 };
                 let is_isr = matches!(**body, RequestKind::AlterPartition(_));
                 match decided {
@@ -381,7 +383,7 @@ impl Broker {
                         let reason = if is_isr { Reason::Leader } else { Reason::Client };
                         (reason, controller.with_moves(decided.records), Reply::Kafka(Box::new(decided.response)))
                     }
-                    Err(error) => return self.refuse_asker(cx, asker, error.code),
+                    Err(error) => return self.reject_request(cx, asker, error.code),
                 }
             }
         };
@@ -437,11 +439,11 @@ impl Broker {
         if step.records.iter().any(renews) {
             zk_controller.doomed.clear();
         }
-        tell(zk_controller, &self.config, &after, requests);
+        queue_broker_requests(zk_controller, &self.config, &after, requests);
         let again = zk_controller.mirror.written(step.paths.iter().map(String::as_str));
         self.beside().into_iter().for_each(|beside| beside.ask_all(&PendingRequest::Mirrored, again.clone()));
         match step.reply {
-            Some((asker, Reply::Kafka(response))) => self.answer_asker(cx, &after, asker, *response),
+            Some((asker, Reply::Kafka(response))) => self.respond_to_requester(cx, &after, asker, *response),
             Some((asker, Reply::Remaining(broker))) => {
                 let of = |topic: &ottla_controller::image::TopicImage| {
                     let led = topic.partitions.iter().filter(|(_, state)| state.leader == broker);
@@ -453,7 +455,7 @@ impl Broker {
                     zk::Response::ControlledShutdown(ControlledShutdownResponse { error_code: 0, remaining });
                 match asker {
                     Requester::Broker(to) => self.answer_broker(cx, to, &response),
-                    Requester::Own(purpose) => self.controller_says(cx, purpose, response),
+                    Requester::Own(purpose) => self.handle_controller_response(cx, purpose, response),
                     Requester::Client(_) => {}
                 }
             }
@@ -525,7 +527,7 @@ impl Broker {
             beside.ask_all(&PendingRequest::Mirrored, first.clone());
         });
         if let Some((asker, _)) = step.reply {
-            self.refuse_asker(cx, asker, ErrorCode::RequestTimedOut);
+            self.reject_request(cx, asker, ErrorCode::RequestTimedOut);
         }
     }
 
@@ -551,7 +553,7 @@ impl Broker {
         let asked = controller_request
             .is_some_and(|controller_request| self.submit_to_zk_controller(asker, controller_request));
         if !asked {
-            self.refuse_asker(cx, asker, ErrorCode::NotController);
+            self.reject_request(cx, asker, ErrorCode::NotController);
         }
     }
 
@@ -567,7 +569,13 @@ impl Broker {
     }
 
     /// Sends a response by the route and in the format of its request.
-    fn answer_asker(&mut self, cx: &mut Context<'_>, image: &MetadataImage, asker: Requester, response: ResponseKind) {
+    fn respond_to_requester(
+        &mut self,
+        cx: &mut Context<'_>,
+        image: &MetadataImage,
+        asker: Requester,
+        response: ResponseKind,
+    ) {
         match (asker, response) {
             (Requester::Client(id), response) => self.respond(cx, id, response),
             (Requester::Broker(to), ResponseKind::AlterPartition(response)) => {
@@ -582,7 +590,7 @@ impl Broker {
     }
 
     /// Rejects a request with an error.
-    pub(super) fn refuse_asker(&mut self, cx: &mut Context<'_>, asker: Requester, error: ErrorCode) {
+    pub(super) fn reject_request(&mut self, cx: &mut Context<'_>, asker: Requester, error: ErrorCode) {
         match asker {
             Requester::Client(id) => self.refuse_client(cx, id, error),
             Requester::Own(ControllerCall::Isr(place, at)) => self.proposal_unanswered(cx.now(), place, at),
@@ -620,7 +628,7 @@ impl ZkBroker {
 }
 
 /// Queues the controller's requests. Brokers that are not registered are skipped.
-fn tell(
+fn queue_broker_requests(
     zk_controller: &mut ZkController,
     config: &BrokerConfig,
     image: &MetadataImage,

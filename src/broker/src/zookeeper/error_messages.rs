@@ -60,14 +60,14 @@ pub(super) fn put(
             }
         }
         (_, ResponseKind::IncrementalAlterConfigs(answer)) => {
-            answer.responses.iter_mut().for_each(|row| of_resource(version, row));
+            answer.responses.iter_mut().for_each(|row| add_resource_name(version, row));
         }
         _ => {}
     }
 }
 
 /// Adds the resource to an invalid-value error. Kafka 2.8 reports it as `INVALID_REQUEST`.
-fn of_resource(version: KafkaVersion, row: &mut AlterConfigsResourceResponse) {
+fn add_resource_name(version: KafkaVersion, row: &mut AlterConfigsResourceResponse) {
     let Some(text) = row.error_message.as_deref().filter(|text| text.starts_with("Invalid value ")) else { return };
     let kind = if row.resource_type == TOPIC { "TOPIC" } else { "BROKER" };
     let text =

@@ -122,7 +122,7 @@ impl ZkBroker {
     }
 
     /// Takes the next update, unless its read is still pending.
-    fn next_news(&mut self) -> Option<MetadataChange> {
+    fn next_update(&mut self) -> Option<MetadataChange> {
         self.news.pop_front_if(|news| !matches!(news, MetadataChange::Settings { read: None, .. }))
     }
 
@@ -145,7 +145,7 @@ impl Broker {
     pub(crate) fn follow_controller(&mut self, cx: &mut Context<'_>) -> bool {
         let mut is_news = false;
         while let MetadataSource::ZooKeeper(beside) = &mut self.observer
-            && let Some(news) = beside.next_news()
+            && let Some(news) = beside.next_update()
         {
             let records = match &news {
                 MetadataChange::Leaders(request) => heard_leaders(&self.image, request),

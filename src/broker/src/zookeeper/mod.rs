@@ -165,8 +165,8 @@ impl ZkBroker {
     }
 
     /// Whether this controller has a pending deletion of the topic that is waiting for offline brokers.
-    pub(crate) fn is_doomed(&self, topic_id: &Uuid) -> bool {
-        self.zk_controller.as_ref().is_some_and(|zk_controller| zk_controller.is_doomed(topic_id))
+    pub(crate) fn is_pending_deletion(&self, topic_id: &Uuid) -> bool {
+        self.zk_controller.as_ref().is_some_and(|zk_controller| zk_controller.is_pending_deletion(topic_id))
     }
 
     pub(crate) fn controller(&self) -> Option<ControllerAddress> {
@@ -174,7 +174,7 @@ impl ZkBroker {
     }
 
     /// Takes the pending metadata records, assigning each an offset.
-    pub(crate) fn take_heard(&mut self) -> MetadataUpdate {
+    pub(crate) fn take_metadata_update(&mut self) -> MetadataUpdate {
         let records = std::mem::take(&mut self.heard);
         let first = self.offset + 1;
         self.offset += records.len() as i64;
@@ -214,7 +214,7 @@ impl Broker {
     pub(crate) fn zookeeper_input(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         let MetadataSource::ZooKeeper(beside) = &mut self.observer else { return false };
         if let Some(events) = beside.session.handle(cx, input) {
-            self.session_says(cx, events);
+            self.handle_session_events(cx, events);
             return true;
         }
         if beside.zk_controller.as_mut().is_some_and(|zk_controller| zk_controller.orders.handle(cx, input).is_some()) {
@@ -222,7 +222,9 @@ impl Broker {
         }
         match beside.upward.channels.handle(cx, input) {
             Some(answer) => {
-                answer.into_iter().for_each(|(purpose, response)| self.controller_says(cx, purpose, response));
+                answer
+                    .into_iter()
+                    .for_each(|(purpose, response)| self.handle_controller_response(cx, purpose, response));
                 true
             }
             None => false,
@@ -230,34 +232,34 @@ impl Broker {
     }
 
     /// Runs the due work for the ZooKeeper session and the controller.
-    pub(crate) fn tend_zookeeper(&mut self, cx: &mut Context<'_>) {
+    pub(crate) fn poll_zookeeper(&mut self, cx: &mut Context<'_>) {
         if self.observer.zookeeper().is_none() {
             return;
         }
         self.find_controller();
         self.poll_zk_controller(cx);
-        self.tend_upward(cx);
+        self.poll_controller_link(cx);
         let wanted = self.beside().map(|beside| std::mem::take(&mut beside.wanted)).unwrap_or_default();
         wanted.into_iter().for_each(|request| self.change_cluster(cx, None, &self.image.clone(), request));
-        self.tend_tasks(cx);
+        self.poll_admin_tasks(cx);
         let Some(beside) = self.beside() else { return };
         let events = beside.session.poll(cx);
-        self.session_says(cx, events);
+        self.handle_session_events(cx, events);
     }
 
-    fn session_says(&mut self, cx: &mut Context<'_>, events: Vec<SessionEvent>) {
+    fn handle_session_events(&mut self, cx: &mut Context<'_>, events: Vec<SessionEvent>) {
         match events.contains(&SessionEvent::Expired) {
             // Ignore the other events. Pending work is restarted on the next session.
             true => self.session_over(cx),
-            false => events.into_iter().for_each(|event| self.zookeeper_says(cx, event)),
+            false => events.into_iter().for_each(|event| self.handle_session_event(cx, event)),
         }
     }
 
-    fn zookeeper_says(&mut self, cx: &mut Context<'_>, event: SessionEvent) {
+    fn handle_session_event(&mut self, cx: &mut Context<'_>, event: SessionEvent) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         match event {
             SessionEvent::Connected | SessionEvent::Disconnected | SessionEvent::Closed | SessionEvent::Expired => {}
-            SessionEvent::Watched(event) => self.watch_tells(cx, &event),
+            SessionEvent::Watched(event) => self.handle_watch_event(cx, &event),
             SessionEvent::Answered(id, answer) => {
                 let Some((purpose, request)) = beside.pending.remove(&id) else { return };
                 match answer {
@@ -308,7 +310,7 @@ impl Broker {
         }
     }
 
-    fn watch_tells(&mut self, cx: &mut Context<'_>, event: &WatchedEvent) {
+    fn handle_watch_event(&mut self, cx: &mut Context<'_>, event: &WatchedEvent) {
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         if let Some(zk_controller) = &mut beside.zk_controller {
             let next = zk_controller.watched(event);

@@ -44,7 +44,7 @@ impl Plan {
 /// The next step that ZooKeeper's state requires, if any. `new_id` generates a topic id.
 pub(super) fn next(controller: &Controller, mirror: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
     broker_gone(controller, mirror)
-        .or_else(|| broker_come(controller, mirror))
+        .or_else(|| broker_joined(controller, mirror))
         .or_else(|| Plan::from_records(Reason::SessionOver, controller.forget_the_absent()))
         .or_else(|| Plan::from_records(Reason::Broker, elections(controller, mirror)))
         .or_else(|| deletion(controller, mirror))
@@ -62,7 +62,7 @@ fn broker_gone(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
     Plan::from_records(Reason::SessionOver, controller.broker_went(gone.id))
 }
 
-fn broker_come(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
+fn broker_joined(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
     let new = |(name, (data, stat)): (&str, &super::znode_cache::Node)| {
         let id = name.parse().ok().filter(|id| controller.image().broker(*id).is_none())?;
         Some(BrokerNode::from_json(data)?.registration(id, stat.czxid))
@@ -92,7 +92,11 @@ fn deletion(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
 
 /// Finds a topic that is marked for deletion while some of its brokers are down. Clients see it as deleted immediately,
 /// but it remains in ZooKeeper until those brokers return.
-pub(super) fn doomed(controller: &Controller, mirror: &ZnodeCache, announced: &BTreeSet<Uuid>) -> Option<Uuid> {
+pub(super) fn next_pending_deletion(
+    controller: &Controller,
+    mirror: &ZnodeCache,
+    announced: &BTreeSet<Uuid>,
+) -> Option<Uuid> {
     let known = mirror.names(DELETED_TOPICS).filter_map(|name| controller.image().topic(name));
     known.map(|topic| topic.id).find(|id| !announced.contains(id))
 }

@@ -43,7 +43,7 @@ impl ZkBroker {
 
 impl Broker {
     /// Registers this broker in ZooKeeper. The request is sent once there is a session.
-    pub(crate) fn register_beside(&mut self, cx: &mut Context<'_>) {
+    pub(crate) fn register_in_zookeeper(&mut self, cx: &mut Context<'_>) {
         if let Some(beside) = self.observer.zookeeper_mut() {
             beside.register(&self.config, cx);
         }
@@ -59,7 +59,7 @@ impl Broker {
         beside.session = Session::from_connect_string(beside.connect.clone(), beside.session_ms);
         beside.ask_for_settings_again();
         beside.begin(&self.config);
-        self.register_beside(cx);
+        self.register_in_zookeeper(cx);
         self.fail_tasks(cx);
         self.read_again(cx);
     }
@@ -74,15 +74,15 @@ impl Broker {
         let (session, path) = (beside.session.id(), format!("{BROKER_IDS}/{}", beside.me));
         match (purpose, answer) {
             (PendingRequest::Registered, Ok(Answer::Created { stat: Some(stat), .. })) => {
-                self.registered_beside(cx, stat)
+                self.registered_in_zookeeper(cx, stat)
             }
             (PendingRequest::Registered, Err(ZkError::NodeExists)) => {
                 beside.ask(PendingRequest::RegisteredBefore, Request::get(path, false));
             }
             (PendingRequest::RegisteredBefore, Ok(Answer::Data { stat, .. })) if stat.ephemeral_owner == session => {
-                self.registered_beside(cx, stat);
+                self.registered_in_zookeeper(cx, stat);
             }
-            (PendingRequest::RegisteredBefore, Err(ZkError::NoNode)) => self.register_beside(cx),
+            (PendingRequest::RegisteredBefore, Err(ZkError::NoNode)) => self.register_in_zookeeper(cx),
             (PendingRequest::Registered | PendingRequest::RegisteredBefore, other) => {
                 // The znode belongs to a previous incarnation whose session has not expired yet.
                 if let Ok(Answer::Data { stat, .. }) = &other {
@@ -133,12 +133,12 @@ impl Broker {
         }
     }
 
-    fn registered_beside(&mut self, cx: &mut Context<'_>, stat: Stat) {
+    fn registered_in_zookeeper(&mut self, cx: &mut Context<'_>, stat: Stat) {
         let is_first = self.lifecycle.epoch < 0;
         if let Some(beside) = self.observer.zookeeper_mut() {
             beside.broker_epoch = stat.czxid;
         }
-        self.lifecycle.registered_beside(cx, stat.czxid);
+        self.lifecycle.registered_in_zookeeper(cx, stat.czxid);
         if is_first {
             self.bind_listeners(cx);
         }

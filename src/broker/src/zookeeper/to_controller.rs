@@ -73,7 +73,7 @@ impl ZkBroker {
 impl Broker {
     /// Proposes an ISR to the controller. Returns the request if it should be sent as `AlterPartition`, as in KRaft and
     /// in 3.9.
-    pub(crate) fn propose_beside(
+    pub(crate) fn propose_isr_in_zk_mode(
         &mut self,
         now: Time,
         (place, partition_epoch): (TopicIdPartition, i32),
@@ -102,7 +102,7 @@ impl Broker {
     }
 
     /// Tracks controller changes and sends controlled shutdown requests.
-    pub(super) fn tend_upward(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn poll_controller_link(&mut self, cx: &mut Context<'_>) {
         let (now, stops) = (cx.now(), self.lifecycle.state() == BrokerStateName::ControlledShutdown);
         let Some(beside) = self.observer.zookeeper_mut() else { return };
         let controller = beside.controller;
@@ -136,7 +136,12 @@ impl Broker {
         }
     }
 
-    pub(super) fn controller_says(&mut self, cx: &mut Context<'_>, purpose: ControllerCall, response: Response) {
+    pub(super) fn handle_controller_response(
+        &mut self,
+        cx: &mut Context<'_>,
+        purpose: ControllerCall,
+        response: Response,
+    ) {
         match (purpose, response) {
             (ControllerCall::Isr(place, at), Response::AlterIsr(response)) => {
                 let response = alter_partition_answer(&self.image, &response);

@@ -87,7 +87,7 @@ impl ClassicGroup {
         let missing: Vec<String> = self.members.values().filter(missing).map(|m| m.id.clone()).collect();
         let allowed_ms = self.rebalance_timeout_ms() as i32;
         for id in missing {
-            out.put_out(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
+            out.note_missed_deadline(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
             self.remove(&id);
         }
         if !self.elect_joined_leader() && !self.members.is_empty() {

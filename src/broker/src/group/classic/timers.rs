@@ -35,7 +35,7 @@ impl ClassicGroup {
             let Some(member) = self.members.get_mut(&id).filter(|m| is_late(m.session_ends)) else { continue };
             member.session_ends = None;
             if !member.may_be_silent() && !mutation::is(Mutation::SessionsNeverEnd) {
-                out.put_out(&self.id, &id, MissedDeadline::Heartbeat, member.session_timeout_ms);
+                out.note_missed_deadline(&self.id, &id, MissedDeadline::Heartbeat, member.session_timeout_ms);
                 self.dismiss(&id, out);
                 self.after_loss(clock, delay_ms, true, out);
             }
@@ -67,7 +67,7 @@ impl ClassicGroup {
         }
         let allowed_ms = self.rebalance_timeout_ms() as i32;
         for id in std::mem::take(&mut self.pending_syncs) {
-            out.put_out(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
+            out.note_missed_deadline(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
             self.dismiss(&id, out);
         }
         self.prepare_rebalance(clock, delay_ms, out);

@@ -129,7 +129,7 @@ impl Step<'_> {
                     _ => (MissedDeadline::Rebalance, member.subscription.rebalance_timeout_ms),
                 };
                 let group = self.id.clone();
-                self.out.put_out(&group, id, missed, allowed_ms);
+                self.out.note_missed_deadline(&group, id, missed, allowed_ms);
                 self.fence(partition, &[id.to_owned()]);
             }
         }

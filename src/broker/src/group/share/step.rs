@@ -103,7 +103,7 @@ impl<'a> ShareStep<'a> {
     pub(in crate::group) fn time_is_up(&mut self, id: &str) {
         if self.members.contains_key(id) {
             let allowed_ms = self.setting_ms("share.session.timeout.ms", self.scene.config.share.session_timeout_ms);
-            self.out.put_out(&self.group.id, id, MissedDeadline::Heartbeat, allowed_ms);
+            self.out.note_missed_deadline(&self.group.id, id, MissedDeadline::Heartbeat, allowed_ms);
             self.fence(id);
         }
     }

@@ -61,8 +61,8 @@ pub(super) struct SessionState {
 }
 
 impl SessionState {
-    /// The next fetch is a full one; it ends the session there is.
-    pub(super) fn begin_anew(&mut self) {
+    /// Makes the next fetch a full fetch, which closes the current session.
+    pub(super) fn force_full_fetch(&mut self) {
         self.epoch = 0;
     }
 
@@ -134,7 +134,7 @@ impl Conversation {
         self.open = false;
         self.asked = None;
         self.not_before = Some(until);
-        self.session.begin_anew();
+        self.session.force_full_fetch();
     }
 
     pub(super) fn close(&mut self, cx: &mut Context<'_>) {

@@ -192,7 +192,7 @@ impl Fetchers {
             other => {
                 let error = other.err().map_or_else(|| "an error".to_owned(), |error| error.to_string());
                 cx.note(format!("broker {leader} answered a fetch with {error}"));
-                conversation.session.begin_anew();
+                conversation.session.force_full_fetch();
                 conversation.not_before = Some(until);
                 return;
             }
