@@ -184,8 +184,8 @@ const TOOLS: &[Tool] = &[
     tool("yes", msg!(summary_yes), |_, call| yes::start(call)),
 ];
 
-/// What the shell does by itself and what other programs start, as in `xargs echo`.
-const TWINS: &[Tool] = &[
+/// Builtins that also exist as programs, as in `xargs echo`.
+const BUILTIN_PROGRAMS: &[Tool] = &[
     tool("echo", "", |name, call| one_shot::start(name, printf::echo_program, call)),
     tool("false", "", |name, call| one_shot::start(name, |_, _| 1, call)),
     tool("printf", "", |name, call| one_shot::start(name, printf::printf_program, call)),
@@ -255,7 +255,7 @@ fn manual(name: &str) -> Option<String> {
 
 /// The program of a small tool; `None` if there is none of that name.
 fn program(name: &str, call: &Invocation) -> Option<Program> {
-    let tool = TOOLS.iter().chain(TWINS).find(|tool| tool.info.name == name)?;
+    let tool = TOOLS.iter().chain(BUILTIN_PROGRAMS).find(|tool| tool.info.name == name)?;
     if call.args.first().is_some_and(|arg| arg == "--help") && page_of(name).is_some() {
         return Some(one_shot::start("man", misc::man, &Invocation { args: vec![name.to_owned()], ..call.clone() }));
     }
