@@ -308,7 +308,7 @@ impl Activity {
     }
 
     /// The producers' metrics over time.
-    pub(crate) fn writers(&self) -> Vec<ProducerHistory> {
+    pub(crate) fn producer_histories(&self) -> Vec<ProducerHistory> {
         self.writers.rows()
     }
 
@@ -345,7 +345,7 @@ impl Activity {
     fn poll(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         self.partitions.poll(world, cluster);
         if matches!(event, TraceEvent::Exited { pid, .. } if self.positions.contains_key(pid)) {
-            self.lags.look_now();
+            self.lags.force_sample();
         }
         self.lags.poll(world, cluster, &GroupPositions { groups: &self.groups, positions: &self.positions });
         self.coordinated.poll(world, cluster);
@@ -419,7 +419,7 @@ impl Activity {
         }
         self.events.watch(world, cluster, event);
         let lines = self.events.take();
-        lines.iter().for_each(|line| self.ledger.heard(line));
+        lines.iter().for_each(|line| self.ledger.handle_event(line));
         self.ledger.look(world, cluster, self.partitions.steps());
         lines
     }

@@ -396,7 +396,7 @@ fn texts(why: &Explanation) -> Vec<&str> {
 }
 
 #[test]
-fn each_trouble_began_with_what_was_done() {
+fn each_symptom_is_traced_to_an_input() {
     let mut wrong = Vec::new();
     for case in CASES {
         let mut lab = Lab::new(LabConfig::default()).unwrap();

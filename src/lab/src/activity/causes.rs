@@ -21,7 +21,7 @@ impl Causes {
     pub(super) fn cause_of(&self, line: &EventLine) -> Option<u64> {
         let since_us = line.at_us.saturating_sub(max_cause_age_us(&line.what));
         let mut recent = self.0.iter().rev().take_while(|before| before.at_us >= since_us);
-        recent.find(|before| came_of(line, before)).map(|before| before.id)
+        recent.find(|before| is_caused_by(line, before)).map(|before| before.id)
     }
 
     /// Stores `line` if it can cause later events.
@@ -66,7 +66,7 @@ fn max_cause_age_us(what: &EventKind) -> u64 {
     }
 }
 
-fn came_of(line: &EventLine, before: &EventLine) -> bool {
+fn is_caused_by(line: &EventLine, before: &EventLine) -> bool {
     let is_same_node = line.node.is_some() && line.node == before.node;
     match (&line.what, &before.what) {
         (EventKind::Ended { .. }, EventKind::Failed) => is_same_node,

@@ -344,7 +344,7 @@ impl Activity {
         if !matches!(error, ErrorCode::None | ErrorCode::NotEnoughReplicas) {
             let (topic, error, pid) = (topic.to_owned(), error.name().to_owned(), pid.0);
             let text = msg!(event_produce_rejected, pid, topic, error);
-            self.events.tell_seldom(at, node, EventKind::WriteRefused { topic, pid, error }, text);
+            self.events.add_event_throttled(at, node, EventKind::WriteRefused { topic, pid, error }, text);
         }
     }
 

@@ -121,14 +121,14 @@ impl Activity {
             }
             let group = committing.group.clone();
             let text = msg!(event_offsets_committed, group);
-            self.events.tell_seldom(who.0, None, EventKind::Committed { group }, text);
+            self.events.add_event_throttled(who.0, None, EventKind::Committed { group }, text);
         }
     }
 
     fn joined(&mut self, who: (Time, Pid), generation: i32, assignor: &str) {
         if let Some(group) = self.members.joined(who, generation, assignor) {
             let text = msg!(event_rebalanced, group, generation);
-            self.events.tell(who.0, None, EventKind::Rebalanced { group, generation }, text);
+            self.events.add_event(who.0, None, EventKind::Rebalanced { group, generation }, text);
         }
     }
 }

@@ -13,25 +13,25 @@ const CHANGES: usize = 100;
 /// Converts a fact that a broker or controller reported.
 pub(super) fn from_fact(fact: &Fact) -> EventKind {
     match fact {
-        Fact::Log(name, what) => of_log(name.topic.clone(), name.partition, what),
+        Fact::Log(name, what) => from_log_fact(name.topic.clone(), name.partition, what),
         Fact::Broker(BrokerFact::Registered { .. }) => EventKind::Registered,
         Fact::Broker(BrokerFact::Fenced) => EventKind::Fenced,
         Fact::Broker(BrokerFact::Unfenced) => EventKind::Unfenced,
         Fact::Broker(BrokerFact::NoDirLeft { .. }) | Fact::Fatal(_) => EventKind::Failed,
         Fact::Broker(_) => EventKind::Other,
-        Fact::Member(late) => of_member(late),
+        Fact::Member(late) => from_member_fact(late),
         Fact::Controller(_, ControllerFact::Active { epoch }) => EventKind::ControllerActive { epoch: *epoch },
         Fact::Controller(_, ControllerFact::NoLongerActive) => EventKind::ControllerInactive,
         Fact::Quorum(_, QuorumFact::Role { role, epoch, leader }) => {
-            EventKind::Quorum { role: of_role(*role), epoch: *epoch, leader: *leader }
+            EventKind::Quorum { role: from_role(*role), epoch: *epoch, leader: *leader }
         }
         Fact::Quorum(..) => EventKind::Other,
         Fact::SessionOver { broker, allowed_ms } => EventKind::SessionOver { broker: *broker, allowed_ms: *allowed_ms },
-        Fact::Decided(decision) => of_decision(decision),
+        Fact::Decided(decision) => from_decision(decision),
     }
 }
 
-fn of_log(topic: String, partition: i32, what: &LogFact) -> EventKind {
+fn from_log_fact(topic: String, partition: i32, what: &LogFact) -> EventKind {
     match what {
         LogFact::Leads { epoch } => EventKind::Leads { topic, partition, epoch: *epoch },
         LogFact::InSync { isr } => EventKind::InSync { topic, partition, isr: isr.clone() },
@@ -54,7 +54,7 @@ fn of_log(topic: String, partition: i32, what: &LogFact) -> EventKind {
     }
 }
 
-fn of_member(late: &MemberFact) -> EventKind {
+fn from_member_fact(late: &MemberFact) -> EventKind {
     let missed = match late.missed {
         fact::MissedDeadline::Heartbeat => MissedDeadline::Heartbeat,
         fact::MissedDeadline::Poll => MissedDeadline::Poll,
@@ -64,7 +64,7 @@ fn of_member(late: &MemberFact) -> EventKind {
     EventKind::MemberLate { group, member, missed, allowed_ms: late.allowed_ms }
 }
 
-fn of_role(role: RoleName) -> QuorumRole {
+fn from_role(role: RoleName) -> QuorumRole {
     match role {
         RoleName::Unattached | RoleName::Prospective => QuorumRole::Looking,
         RoleName::Candidate => QuorumRole::Candidate,
@@ -74,7 +74,7 @@ fn of_role(role: RoleName) -> QuorumRole {
     }
 }
 
-fn of_decision(decision: &Decision) -> EventKind {
+fn from_decision(decision: &Decision) -> EventKind {
     let reason = match decision.reason {
         fact::Reason::Own => Reason::Own,
         fact::Reason::Client => Reason::Client,
@@ -84,10 +84,10 @@ fn of_decision(decision: &Decision) -> EventKind {
         fact::Reason::Balance => Reason::Balance,
         fact::Reason::Unclean => Reason::Unclean,
     };
-    EventKind::Decided { reason, changes: decision.changes.iter().take(CHANGES).filter_map(of_change).collect() }
+    EventKind::Decided { reason, changes: decision.changes.iter().take(CHANGES).filter_map(from_change).collect() }
 }
 
-fn of_change(change: &fact::Change) -> Option<Change> {
+fn from_change(change: &fact::Change) -> Option<Change> {
     use fact::BrokerChange;
     Some(match change {
         fact::Change::Broker(id, BrokerChange::Registered(_)) => Change::BrokerRegistered(*id),
@@ -111,7 +111,7 @@ fn of_change(change: &fact::Change) -> Option<Change> {
 }
 
 /// Converts a fault. `node` maps a host to its node; `hit` is the node that a signal was sent to, if any.
-pub(super) fn of_fault(fault: &Fault, hit: Option<i32>, node: impl Fn(HostId) -> i32) -> Done {
+pub(super) fn from_fault(fault: &Fault, hit: Option<i32>, node: impl Fn(HostId) -> i32) -> Done {
     let on = |host: &HostId, what| Done { node: node(*host), pid: None, what };
     match fault {
         Fault::Signal { pid, signal } => {

@@ -50,7 +50,7 @@ impl Events {
     }
 
     /// Logs an event.
-    pub(super) fn tell(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
+    pub(super) fn add_event(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
         let interesting = what.is_interesting();
         let (id, at_us) = (self.next, at.as_micros());
         let mut line = EventLine { id, at_us, node, text, what, because: None, interesting };
@@ -67,7 +67,7 @@ impl Events {
     }
 
     /// Logs an event that clients may cause many times a second. Identical messages are logged at most once a second.
-    pub(super) fn tell_seldom(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
+    pub(super) fn add_event_throttled(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
         if self.last_logged.get(&text).is_some_and(|last| at < last.plus_millis(AGAIN_MS)) {
             return;
         }
@@ -75,7 +75,7 @@ impl Events {
             self.last_logged.clear();
         }
         self.last_logged.insert(text.clone(), at);
-        self.tell(at, node, what, text);
+        self.add_event(at, node, what, text);
     }
 
     /// Logs a trace event if it belongs in the event log.
@@ -84,24 +84,24 @@ impl Events {
             TraceEvent::Note { at, pid, note } if !crate::severity::describes_output(note) => {
                 let what = note.fact::<Fact>().map(event_kind::from_fact).unwrap_or_default();
                 let node = world.process_info(*pid).map(|info| cluster.node_of(info));
-                self.tell(*at, node, what, note.to_string());
+                self.add_event(*at, node, what, note.to_string());
             }
             TraceEvent::Fault { at, fault } => {
                 let hit = match fault {
                     Fault::Signal { pid, .. } => node_running(cluster, *pid),
                     _ => None,
                 };
-                let what = event_kind::of_fault(fault, hit, |host| cluster.node_on(host));
-                self.tell(*at, None, EventKind::Fault(what), describe(world, cluster, fault));
+                let what = event_kind::from_fault(fault, hit, |host| cluster.node_on(host));
+                self.add_event(*at, None, EventKind::Fault(what), describe(world, cluster, fault));
             }
             TraceEvent::Started { at, host, command, .. } if *host != cluster.laptop() => {
-                self.tell(*at, Some(cluster.node_on(*host)), EventKind::Started, msg!(event_started, command));
+                self.add_event(*at, Some(cluster.node_on(*host)), EventKind::Started, msg!(event_started, command));
             }
             TraceEvent::Exited { at, pid, status } => {
                 let Some(node) = node_running(cluster, *pid) else { return };
                 let code = status.map(ottla_world::ExitStatus::shell_code);
                 let text = code.map_or_else(|| msg!(event_lost_power).to_owned(), |code| msg!(event_exited, code));
-                self.tell(*at, Some(node), EventKind::Ended { code }, text);
+                self.add_event(*at, Some(node), EventKind::Ended { code }, text);
             }
             _ => {}
         }
@@ -123,13 +123,13 @@ fn describe(world: &World, cluster: &Cluster, fault: &Fault) -> String {
     match fault {
         Fault::Signal { pid, signal } => {
             let node = node_running(cluster, *pid).map(|id| msg!(event_node, id));
-            let whom = node.unwrap_or_else(|| msg!(event_process, pid = pid.0));
+            let target = node.unwrap_or_else(|| msg!(event_process, pid = pid.0));
             match signal {
-                Signal::Kill => msg!(event_killed, target = whom),
-                Signal::Terminate => msg!(event_terminated, target = whom),
-                Signal::Stop => msg!(event_paused, target = whom),
-                Signal::Continue => msg!(event_resumed, target = whom),
-                other => msg!(event_signalled, target = whom, number = other.number()),
+                Signal::Kill => msg!(event_killed, target),
+                Signal::Terminate => msg!(event_terminated, target),
+                Signal::Stop => msg!(event_paused, target),
+                Signal::Continue => msg!(event_resumed, target),
+                other => msg!(event_signalled, target, number = other.number()),
             }
         }
         Fault::PowerCut { host } => msg!(event_power_cut, host = name(host)),

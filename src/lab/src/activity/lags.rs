@@ -40,7 +40,7 @@ pub(super) struct Lags {
 
 impl Lags {
     /// Makes the next poll take a sample, to capture the final position of a consumer that has exited.
-    pub(super) fn look_now(&mut self) {
+    pub(super) fn force_sample(&mut self) {
         self.look_at = Time::ZERO;
     }
 

@@ -118,7 +118,7 @@ impl ShareHistory {
         self.dealt.get(&place).into_iter().flatten().map(|(offset, dealt)| (*offset, *dealt))
     }
 
-    fn deal(&mut self, place: GroupPartition, offset: i64, dealt: LastDelivery) {
+    fn record_delivery(&mut self, place: GroupPartition, offset: i64, dealt: LastDelivery) {
         let all = Arc::make_mut(&mut self.dealt);
         if all.len() >= PLACES && !all.contains_key(&place) {
             return;
@@ -132,7 +132,7 @@ impl ShareHistory {
 
     pub(super) fn acquire(&mut self, acquired: AcquiredRecord) {
         let place = (acquired.group.clone(), acquired.topic.clone(), acquired.partition);
-        self.deal(place, acquired.offset, LastDelivery { pid: acquired.pid, acknowledge_type: None });
+        self.record_delivery(place, acquired.offset, LastDelivery { pid: acquired.pid, acknowledge_type: None });
         if !self.acquired.is_full() {
             self.acquired.push(acquired);
         }
@@ -148,7 +148,11 @@ impl ShareHistory {
                 _ => continue,
             };
             let place = (first.group.clone(), first.topic.clone(), first.partition);
-            self.deal(place, offset, LastDelivery { pid: first.pid, acknowledge_type: Some(acknowledge_type) });
+            self.record_delivery(
+                place,
+                offset,
+                LastDelivery { pid: first.pid, acknowledge_type: Some(acknowledge_type) },
+            );
             if self.acknowledged.is_full() {
                 continue;
             }

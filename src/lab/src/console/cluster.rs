@@ -75,7 +75,7 @@ pub(super) fn describe(lab: &Lab) -> Cluster {
         version: lab.cluster.version().as_str(),
         has_zookeeper: lab.cluster.version().has_zookeeper(),
         brokers: lab.cluster.ids(NodeKind::Broker).map(|id| broker(lab, &image, id)).collect(),
-        controllers: lab.deciders(),
+        controllers: lab.controller_cards(),
         topics: image.topics_by_name().map(|topic| topics::summary(lab, topic)).collect(),
         groups: groups::summaries(lab),
         quotas: image.quotas().iter().map(quota).collect(),

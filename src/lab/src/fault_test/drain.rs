@@ -13,7 +13,7 @@ const CAUGHT_UP_MS: u64 = 6_000;
 /// How long an idle consumer may take to commit. `auto.commit.interval.ms` is 5 s.
 const IDLE_MS: u64 = 12_000;
 /// Longer than the defaults of `socket.timeout.ms` and `transaction.timeout.ms`, plus the longest backoff.
-const PATIENT_MS: u64 = 75_000;
+const RETRYING_MS: u64 = 75_000;
 
 /// What a run knows at one moment after its faults are healed and its input has arrived.
 #[derive(Clone, Copy, Debug, Default)]
@@ -36,9 +36,9 @@ pub(super) struct Situation {
 
 impl Situation {
     /// For how long nothing must have happened for the run to be over, in milliseconds.
-    pub(super) fn patience_ms(self) -> u64 {
+    pub(super) fn idle_timeout_ms(self) -> u64 {
         match self {
-            Situation { is_waiting: true, .. } => PATIENT_MS,
+            Situation { is_waiting: true, .. } => RETRYING_MS,
             Situation { has_services: false, is_complete: true, .. } => DONE_MS,
             Situation { has_services: false, .. } => DONE_STRICT_MS,
             Situation { is_complete: true, is_strict: true, is_caught_up: false, .. } => IDLE_MS,
@@ -46,7 +46,7 @@ impl Situation {
             Situation { is_complete: true, is_strict: true, .. } => DONE_STRICT_MS,
             Situation { is_complete: true, .. } => DONE_MS,
             Situation { is_caught_up: true, .. } => CAUGHT_UP_MS,
-            Situation { had_cluster_fault: true, .. } => PATIENT_MS,
+            Situation { had_cluster_fault: true, .. } => RETRYING_MS,
             Situation { .. } => IDLE_MS,
         }
     }

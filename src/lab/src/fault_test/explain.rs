@@ -14,7 +14,7 @@ use crate::{
 use ottla_shell::python::{Outcome, Position};
 use ottla_world::Time;
 
-/// The most things that an explanation tells about the programs. Faults are always told.
+/// The maximum number of program events in an explanation. Faults are always included.
 const MAX_MOMENTS: usize = 7;
 /// The most characters that are quoted from an effect.
 const MAX_QUOTE_CHARS: usize = 80;
@@ -95,7 +95,7 @@ fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Accoun
     let (checker, records) = (story.run.checker(story.checkpoint), &story.checkpoint.records);
     let (id, output) = (&records[record].id, output_name(story.spec));
     let topic = story.spec.dead_letters.as_deref().unwrap_or_default();
-    let mut moments = story.of_record(record);
+    let mut moments = story.record_moments(record);
     let conclusion = match violation {
         Violation::Duplicated => {
             // What is committed after the last effect explains nothing.
@@ -105,7 +105,7 @@ fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Accoun
         }
         Violation::Reordered => {
             let other = checker.overtaken_by(record).unwrap_or(record);
-            moments.extend(story.of_record(other));
+            moments.extend(story.record_moments(other));
             moments.retain(|moment| moment.kind == MomentKind::Effect);
             reordering(story, record, other)
         }
@@ -178,7 +178,7 @@ fn stderr(story: Story<'_>, execution: usize) -> String {
 }
 
 fn crash(story: Story<'_>, execution: usize) -> Account {
-    let (process, who) = (&story.run.supervisor.executions[execution], story.who(execution));
+    let (process, who) = (&story.run.supervisor.executions[execution], story.execution_name(execution));
     let ending = process.status.as_ref().and_then(|status| status.ending.as_ref());
     let (at, code) = process.exit.unwrap_or((story.run.lab.now(), 1));
     let line = ending.and_then(|ending| ending.line);
@@ -210,7 +210,7 @@ fn hang(story: Story<'_>) -> Account {
     {
         let sentence = msg!(
             test_still_blocked,
-            who = story.who(execution),
+            who = story.execution_name(execution),
             seconds,
             line = call.line,
             name = call_name(&call.name)

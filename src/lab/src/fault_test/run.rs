@@ -198,7 +198,7 @@ impl Run {
                 .iter()
                 .any(|fault| !fault.plan.action.is_on_program() && fault.plan.action != FaultAction::FreezeLedger),
         };
-        (self.cluster.is_readable && now.millis_since(self.last_activity) >= situation.patience_ms())
+        (self.cluster.is_readable && now.millis_since(self.last_activity) >= situation.idle_timeout_ms())
             .then_some(End::Drained)
     }
 

@@ -42,7 +42,7 @@ impl Moment {
     }
 }
 
-/// A finished run, to be told.
+/// A finished run to explain.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Story<'a> {
     pub(super) run: &'a Run,
@@ -66,7 +66,7 @@ impl<'a> Story<'a> {
     }
 
     /// The name of an execution, at the start of a sentence.
-    pub(super) fn who(self, execution: usize) -> String {
+    pub(super) fn execution_name(self, execution: usize) -> String {
         let all = &self.run.supervisor.executions;
         let (own, file) = (&all[execution], self.file(execution));
         let has_siblings = all.iter().any(|other| other.program == own.program && other.terminal != own.terminal);
@@ -105,19 +105,19 @@ impl<'a> Story<'a> {
     }
 
     /// What the programs did with a record, in no particular order.
-    pub(super) fn of_record(self, record: usize) -> Vec<Moment> {
+    pub(super) fn record_moments(self, record: usize) -> Vec<Moment> {
         let positions = self.positions(record);
         let executions = 0..self.run.supervisor.executions.len();
         let mut moments: Vec<Moment> =
-            executions.flat_map(|execution| self.of_execution(execution, record, &positions)).collect();
+            executions.flat_map(|execution| self.execution_moments(execution, record, &positions)).collect();
         if moments.iter().all(|moment| moment.kind != MomentKind::Commit) {
             moments.extend(self.background_commit(&positions));
         }
         moments
     }
 
-    fn of_execution(self, execution: usize, record: usize, positions: &[Position]) -> Vec<Moment> {
-        let (who, id) = (self.who(execution), &self.checkpoint.records[record].id);
+    fn execution_moments(self, execution: usize, record: usize, positions: &[Position]) -> Vec<Moment> {
+        let (who, id) = (self.execution_name(execution), &self.checkpoint.records[record].id);
         let is_output =
             |name: &str| self.run.effects.output.iter().any(|effect| effect.record == record && effect.name == name);
         let mut moments = Vec::new();
@@ -205,7 +205,8 @@ impl<'a> Story<'a> {
     /// The exit of an execution that left records unsent, or raised an exception.
     fn bad_ending(self, execution: usize) -> Option<Moment> {
         let process = &self.run.supervisor.executions[execution];
-        let (ending, (at, _), who) = (process.status.as_ref()?.ending.as_ref()?, process.exit?, self.who(execution));
+        let (ending, (at, _), who) =
+            (process.status.as_ref()?.ending.as_ref()?, process.exit?, self.execution_name(execution));
         let sentence = match (&ending.error, ending.line) {
             (Some(error), Some(line)) if !process.was_signalled => msg!(test_ends_with_exception, who, line, error),
             _ if ending.unsent > 0 => msg!(test_exits_unsent, who, count = ending.unsent),
@@ -226,7 +227,7 @@ impl<'a> Story<'a> {
         Some(Moment {
             kind: MomentKind::Other,
             at,
-            sentence: msg!(test_all_acknowledged, who = self.who(execution)),
+            sentence: msg!(test_all_acknowledged, who = self.execution_name(execution)),
             place: None,
         })
     }
@@ -254,7 +255,8 @@ impl<'a> Story<'a> {
     }
 
     fn describe(self, fault: &Injection) -> String {
-        let (who, broker, seconds) = (self.who(fault.execution), fault.target, fault.plan.duration_ms / 1000);
+        let (who, broker, seconds) =
+            (self.execution_name(fault.execution), fault.target, fault.plan.duration_ms / 1000);
         let (line, name) = fault.blocked.as_ref().map_or((0, String::new()), |call| (call.line, call_name(&call.name)));
         let request = fault.request.map(|request| ottla_wire::api::api_name(request.api_key));
         match fault.plan.action {

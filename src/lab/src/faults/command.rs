@@ -64,8 +64,8 @@ impl FaultCommand {
         };
         let alone = |order| nothing_more(rest).map(|()| order);
         let node = |action| {
-            let (whom, rest) = whom(rest)?;
-            nothing_more(rest).map(|()| FaultCommand::Node(whom, action))
+            let (target, rest) = parse_target(rest)?;
+            nothing_more(rest).map(|()| FaultCommand::Node(target, action))
         };
         match *action {
             "kill" => node(NodeAction::Kill),
@@ -89,7 +89,7 @@ fn nothing_more(rest: &[&str]) -> Result<(), String> {
     rest.first().map_or(Ok(()), |word| Err(msg!(fault_unexpected_argument, word)))
 }
 
-fn whom<'w, 's>(words: &'w [&'s str]) -> Result<(FaultTarget, &'w [&'s str]), String> {
+fn parse_target<'w, 's>(words: &'w [&'s str]) -> Result<(FaultTarget, &'w [&'s str]), String> {
     match words {
         [] => Err(msg!(fault_missing_node).to_owned()),
         ["controller", rest @ ..] => Ok((FaultTarget::Controller, rest)),
@@ -137,7 +137,7 @@ fn link(words: &[&str]) -> Result<FaultCommand, String> {
 }
 
 fn disk(words: &[&str]) -> Result<FaultCommand, String> {
-    let (whom, rest) = whom(words)?;
+    let (target, rest) = parse_target(words)?;
     let action = match rest {
         ["slow", duration] => NodeAction::SlowDisk(millis(duration, MAX_MS)?),
         ["full"] => NodeAction::FullDisk,
@@ -146,11 +146,11 @@ fn disk(words: &[&str]) -> Result<FaultCommand, String> {
         [] => return Err(msg!(fault_missing_disk_action, actions = DISK_ACTIONS)),
         words => return Err(msg!(fault_unknown_disk_action, action = words.join(" "), actions = DISK_ACTIONS)),
     };
-    Ok(FaultCommand::Node(whom, action))
+    Ok(FaultCommand::Node(target, action))
 }
 
 fn clock(words: &[&str]) -> Result<FaultCommand, String> {
-    let (whom, rest) = whom(words)?;
+    let (target, rest) = parse_target(words)?;
     let [amount] = rest else { return Err(msg!(fault_missing_skew).to_owned()) };
     let skew_ms = match (*amount, amount.strip_prefix('+'), amount.strip_prefix('-')) {
         ("right", ..) => 0,
@@ -158,7 +158,7 @@ fn clock(words: &[&str]) -> Result<FaultCommand, String> {
         (_, _, Some(behind)) => -(millis(behind, MAX_SKEW_MS)? as i64),
         _ => return Err(msg!(fault_unsigned_skew, amount)),
     };
-    Ok(FaultCommand::Node(whom, NodeAction::SkewClock(skew_ms)))
+    Ok(FaultCommand::Node(target, NodeAction::SkewClock(skew_ms)))
 }
 
 /// Parses a duration such as `5s` into milliseconds. Zero needs no unit.

@@ -104,9 +104,9 @@ impl Lab {
                 let ways = [(*from, *to), (*to, *from)].into_iter().take(if *both { 2 } else { 1 });
                 Ok(ways.map(|(from, to)| LabInput::Link { from, to, action: *action }).collect())
             }
-            FaultCommand::Node(whom, action) => {
-                let node = self.find(whom)?;
-                self.check_sense(node, *action)?;
+            FaultCommand::Node(target, action) => {
+                let node = self.find(target)?;
+                self.check_applicable(node, *action)?;
                 Ok(vec![LabInput::Node { node, action: *action }])
             }
         }
@@ -116,8 +116,8 @@ impl Lab {
     ///
     /// # Errors
     /// Fails if there is no such node. The message lists those that exist.
-    pub fn find(&self, whom: &FaultTarget) -> Result<i32, String> {
-        match whom {
+    pub fn find(&self, target: &FaultTarget) -> Result<i32, String> {
+        match target {
             FaultTarget::Node(id) if self.cluster.nodes.contains_key(id) => Ok(*id),
             FaultTarget::Node(id) => Err(self.no_node(*id)),
             FaultTarget::Controller => {
@@ -163,7 +163,7 @@ impl Lab {
         }
     }
 
-    fn check_sense(&self, node: i32, action: NodeAction) -> Result<(), String> {
+    fn check_applicable(&self, node: i32, action: NodeAction) -> Result<(), String> {
         if action == NodeAction::PowerCut && self.cluster.host(node) == Some(self.cluster.laptop()) {
             return Err(msg!(fault_own_machine, node = self.name(node)));
         }

@@ -43,7 +43,7 @@ impl Lab {
         self.record_fault(LabInput::Link { from: from_node, to: to_node, action });
         let faults = match action {
             LinkAction::Cut => vec![Fault::CutLink { from, to }],
-            LinkAction::Heal => self.link_cures(from, to),
+            LinkAction::Heal => self.faults_to_heal_link(from, to),
             LinkAction::Slow(ms) => vec![Fault::SlowLink { from, to, extra_us: ms.saturating_mul(1000) }],
             LinkAction::Lossy(percent) => vec![Fault::LossyLink { from, to, percent }],
             LinkAction::LoseNext(segments) => vec![Fault::LoseNext { from, to, segments }],
@@ -52,7 +52,7 @@ impl Lab {
     }
 
     /// The changes that heal a link. Packet loss ends before the delayed data is released.
-    fn link_cures(&mut self, from: HostId, to: HostId) -> Vec<Fault> {
+    fn faults_to_heal_link(&mut self, from: HostId, to: HostId) -> Vec<Fault> {
         let link = self.world.link(from, to);
         let (lossy, losing) = (link.loss_percent > 0, link.lose_next > 0);
         let mut cures = vec![Fault::SlowLink { from, to, extra_us: 0 }];

@@ -99,7 +99,7 @@ impl Lab {
             self.history.observe(&self.world, &self.shells, &self.xray, &event);
             self.programs.observe(&self.world, &self.cluster, &self.shells, &event);
             self.python_exits.observe(&event);
-            self.take_in(&event, &mut last_note);
+            self.handle_trace_event(&event, &mut last_note);
             let lines = self.activity.observe(&self.world, &self.cluster, &event);
             self.stopped_at_interesting |= lines.iter().any(|line| line.interesting);
             self.events.extend(lines);
@@ -108,7 +108,7 @@ impl Lab {
     }
 
     /// `last_note` holds the previous event if that was a note, which may describe the text printed next.
-    fn take_in(&mut self, event: &TraceEvent, last_note: &mut Option<(Pid, Note)>) {
+    fn handle_trace_event(&mut self, event: &TraceEvent, last_note: &mut Option<(Pid, Note)>) {
         let previous = last_note.take();
         match event {
             TraceEvent::Note { pid, note, .. } => *last_note = Some((*pid, note.clone())),

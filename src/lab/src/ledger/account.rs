@@ -134,11 +134,11 @@ impl Sent {
 }
 
 fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bool) -> EntryEvent {
-    let whom = node.map_or_else(|| msg!(event_unknown_broker).to_owned(), |node| msg!(event_broker, node));
+    let broker = node.map_or_else(|| msg!(event_unknown_broker).to_owned(), |node| msg!(event_broker, node));
     let text = if is_retry {
-        msg!(event_resent, pid = pid.0, count = records, broker = whom)
+        msg!(event_resent, pid = pid.0, count = records, broker)
     } else {
-        msg!(event_sent, pid = pid.0, count = records, broker = whom)
+        msg!(event_sent, pid = pid.0, count = records, broker)
     };
     EntryEvent { at, node: Some(LAPTOP), text, line: None }
 }
@@ -260,7 +260,7 @@ impl Account {
     }
 
     /// Returns the producer of a batch in a log, if known, and whether the batch was acknowledged at that offset.
-    pub(super) fn writer_of(&self, header: &BatchHeader) -> (Option<Pid>, bool) {
+    pub(super) fn producer_of(&self, header: &BatchHeader) -> (Option<Pid>, bool) {
         let mut here = self.promises.range((header.base_offset, 0)..=(header.base_offset, u64::MAX));
         let promise = here.find_map(|(_, promise)| Some(promise).filter(|promise| promise.is_of(header, &self.sent)));
         let sender = || find(&self.sent, header.crc).map(|(_, sent)| sent.pid);

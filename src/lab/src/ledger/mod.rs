@@ -154,13 +154,13 @@ impl Ledger {
 
     /// Returns a function that gives a batch's producer, if known, and whether the batch was acknowledged at its
     /// offset.
-    pub(crate) fn writers_of(
+    pub(crate) fn producers_of(
         &self,
         topic: &str,
         partition: i32,
     ) -> impl Fn(&BatchHeader) -> (Option<Pid>, bool) + use<'_> {
         let account = self.accounts.get(&(topic.to_owned(), partition));
-        move |header| account.map(|account| account.writer_of(header)).unwrap_or_default()
+        move |header| account.map(|account| account.producer_of(header)).unwrap_or_default()
     }
 
     fn accounts_of(&self, topic: &str) -> impl Iterator<Item = &Account> {
@@ -210,7 +210,7 @@ impl Ledger {
     }
 
     /// Processes an event log line.
-    pub(crate) fn heard(&mut self, line: &EventLine) {
+    pub(crate) fn handle_event(&mut self, line: &EventLine) {
         match &line.what {
             EventKind::Leads { topic, partition, epoch } => {
                 let place = (topic.clone(), *partition);

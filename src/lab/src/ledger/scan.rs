@@ -81,7 +81,7 @@ impl Ledger {
             let before = self
                 .lines
                 .iter()
-                .filter(|line| tells_of(&line.what, place, &lost))
+                .filter(|line| explains_loss(&line.what, place, &lost))
                 .map(EntryEvent::from_event)
                 .collect();
             account.describe_losses(lost, election, end, before);
@@ -210,7 +210,7 @@ fn found_again(entries: &mut std::collections::VecDeque<Entry>, base: i64, elect
 
 /// Whether an event may help to explain a loss: a change of this partition, or a fault on a broker that acknowledged
 /// the records.
-fn tells_of(what: &EventKind, place: &Place, lost: &[(i64, AcknowledgedBatch)]) -> bool {
+fn explains_loss(what: &EventKind, place: &Place, lost: &[(i64, AcknowledgedBatch)]) -> bool {
     match what {
         EventKind::Decided { changes, .. } => changes.iter().any(|change| {
             matches!(change, Change::Partition(change) if (&change.topic, change.partition) == (&place.0, place.1))

@@ -100,7 +100,7 @@ impl LoadCopier {
 
     /// Recreates both clients, like an application that restarts after an exception. It resumes from the committed
     /// offsets.
-    fn begin_anew(&mut self, cx: &mut Context<'_>) {
+    fn restart_clients(&mut self, cx: &mut Context<'_>) {
         self.producer.close_now(cx);
         self.consumer.close(cx);
         if let (Ok(consumer), Ok(producer)) = (subscribed(&self.reading, &self.from), Producer::new(&self.writing)) {
@@ -130,7 +130,7 @@ impl LoadCopier {
         for event in self.consumer.take_events() {
             if let ConsumerEvent::Failed { error } = event {
                 self.thrown.push(error);
-                return self.begin_anew(cx);
+                return self.restart_clients(cx);
             }
         }
         let mut events = VecDeque::from(self.producer.take_transaction_events());
@@ -147,7 +147,7 @@ impl LoadCopier {
                 (_, Err(error)) => {
                     // The remaining events belong to the producer that is being closed.
                     self.thrown.push(error);
-                    return self.begin_anew(cx);
+                    return self.restart_clients(cx);
                 }
             }
             // The call above may have completed already, and nothing else would wake the process for it.

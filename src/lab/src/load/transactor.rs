@@ -141,7 +141,7 @@ impl LoadTransactor {
         now >= self.pace.until && self.step == Step::Ready
     }
 
-    fn begin_anew(&mut self, cx: &mut Context<'_>) {
+    fn restart_clients(&mut self, cx: &mut Context<'_>) {
         // Behave like an application that restarts after an exception.
         self.producer.close_now(cx);
         if let Ok(producer) = Producer::new(&self.settings) {
@@ -205,7 +205,7 @@ impl LoadTransactor {
                     self.thrown.push(error);
                     if !goes_on {
                         // The remaining events belong to the producer that is being closed.
-                        return self.begin_anew(cx);
+                        return self.restart_clients(cx);
                     }
                 }
             }

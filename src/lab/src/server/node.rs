@@ -257,7 +257,7 @@ impl ServerNode {
             }
             return waiting.push_back((Role::Controller, Input::Signal(signal)));
         }
-        self.said.goodbye(cx);
+        self.said.app_info_unregistered(cx);
         self.exit(cx, code);
     }
 
@@ -292,7 +292,7 @@ impl ServerNode {
         }
         match discovery.handle(cx, input) {
             Found::Nothing => {}
-            Found::NobodyAt(port) => self.said.nobody_at(cx, port),
+            Found::NobodyAt(port) => self.said.connection_failed(cx, port),
             Found::Voters(voters) => {
                 self.discovery = None;
                 self.start_broker(cx, voters);

@@ -91,7 +91,7 @@ impl ServerLog {
         self.info(cx, &format!("Awaiting socket connections on {address}."), ACCEPTOR);
     }
 
-    pub(super) fn nobody_at(&self, cx: &mut Context<'_>, port: u16) {
+    pub(super) fn connection_failed(&self, cx: &mut Context<'_>, port: u16) {
         let text = format!(
             "[RaftManager id={{id}}] Connection to node -2 (localhost/127.0.0.1:{port}) could not be established. Node may not \
              be available."
@@ -159,7 +159,7 @@ impl ServerLog {
     }
 
     /// Logs that the broker has registered in ZooKeeper, which completes its startup.
-    fn registered_beside(&mut self, cx: &mut Context<'_>, epoch: i64, address: &str) {
+    fn registered_in_zookeeper(&mut self, cx: &mut Context<'_>, epoch: i64, address: &str) {
         let port = address.rsplit_once(':').map_or("", |(_, port)| port);
         let text = format!(
             "Registered broker {{id}} at path /brokers/ids/{{id}} with addresses: PLAINTEXT://localhost:{port}, czxid (broker \
@@ -217,7 +217,7 @@ impl ServerLog {
         self.info(cx, "[ControllerServer id={id}] shutting down", "kafka.server.ControllerServer");
     }
 
-    pub(super) fn goodbye(&self, cx: &mut Context<'_>) {
+    pub(super) fn app_info_unregistered(&self, cx: &mut Context<'_>) {
         self.info(cx, "App info kafka.server for {id} unregistered", PARSER);
     }
 
@@ -225,7 +225,7 @@ impl ServerLog {
     pub(super) fn note(&mut self, cx: &mut Context<'_>, fact: &Fact, address: &str) {
         let (text, logger) = match fact {
             Fact::Broker(BrokerFact::Registered { epoch }) if self.version.has_zookeeper() => {
-                return self.registered_beside(cx, *epoch, address);
+                return self.registered_in_zookeeper(cx, *epoch, address);
             }
             Fact::Controller(_, ControllerFact::Active { epoch }) if self.version.has_zookeeper() => {
                 let text = "[Controller id={id}] {id} successfully elected as the controller. Epoch incremented to";

@@ -56,13 +56,13 @@ impl Lab {
             now_us: self.now().as_micros(),
             wall_ms: self.world.wall_ms(self.cluster.laptop()),
             brokers,
-            controllers: self.deciders(),
+            controllers: self.controller_cards(),
             znodes: zookeeper::znodes(self),
             topics,
             clients: clients::cards(self, image.as_deref()),
             ended: clients::ended(self),
             groups: groups::rows(self),
-            writers: self.activity.writers(),
+            writers: self.activity.producer_histories(),
             flights: self.flight_rows(),
             links: self.link_rows(),
             ledger: self.ledger_row(&views, image.as_deref()),
@@ -116,7 +116,7 @@ impl Lab {
     }
 
     /// The cards of the controllers and ZooKeeper servers.
-    pub(crate) fn deciders(&self) -> Vec<ControllerCard> {
+    pub(crate) fn controller_cards(&self) -> Vec<ControllerCard> {
         let controllers = self.cluster.ids(NodeKind::Controller).map(|id| self.controller_card(id));
         controllers.chain(self.cluster.ids(NodeKind::ZooKeeper).map(|id| zookeeper::card(self, id))).collect()
     }

@@ -15,17 +15,17 @@ const SHOWN: usize = 30;
 impl Lab {
     /// The contents of the ledger service, if it is running.
     pub fn book(&self) -> Option<&OrderLedger> {
-        self.book_server().map(|(_, server)| server.resource())
+        self.ledger_server().map(|(_, server)| server.resource())
     }
 
-    fn book_server(&self) -> Option<(Pid, &LedgerServer)> {
+    fn ledger_server(&self) -> Option<(Pid, &LedgerServer)> {
         let on_laptop = self.world.processes().filter(|info| info.host == self.cluster.laptop());
         on_laptop.filter_map(|info| Some((info.pid, self.world.process::<LedgerServer>(info.pid)?))).next()
     }
 }
 
 pub(super) fn card(lab: &Lab) -> Option<OrderLedgerCard> {
-    let (pid, server) = lab.book_server()?;
+    let (pid, server) = lab.ledger_server()?;
     let book = server.resource();
     let mut times: BTreeMap<&str, u32> = BTreeMap::new();
     let row = |(number, entry): (u64, &ottla_shell::Entry), time| OrderLedgerRow {

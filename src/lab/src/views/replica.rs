@@ -123,7 +123,7 @@ pub(super) fn last(lab: &Lab, place: (&str, i32), log: &StoredLog<'_>, start: i6
 /// Returns the last records of these batches and the markers among them. A record's transaction outcome comes from its
 /// producer's next marker.
 fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: usize) -> Cells {
-    let writer_of = lab.ledger().writers_of(topic, partition);
+    let producer_of = lab.ledger().producers_of(topic, partition);
     let (mut cells, mut markers): Cells = Default::default();
     // The outcome in each producer's next marker.
     let mut fates: BTreeMap<i64, TransactionOutcome> = BTreeMap::new();
@@ -144,7 +144,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
             continue;
         }
         let fate = fates.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
-        let (writer, confirmed) = writer_of(header);
+        let (writer, confirmed) = producer_of(header);
         cells.extend(records.iter().rev().take(max - cells.len()).map(|record| RecordCell {
             offset: record.offset,
             leader_epoch: header.partition_leader_epoch,

@@ -35,11 +35,13 @@ impl<'a> Chain<'a> {
     }
 
     /// Adds an event and its transitive causes.
-    pub(super) fn tell(&mut self, line: &EventLine) {
+    pub(super) fn add_event(&mut self, line: &EventLine) {
         let mut next = Some(line);
         while let Some(line) = next {
             next = line.because.and_then(|id| self.past.line(id));
-            if !is_said_by(line, next) && self.events.iter().all(|event| event.text.is_empty() || event.id != line.id) {
+            if !repeats_cause(line, next)
+                && self.events.iter().all(|event| event.text.is_empty() || event.id != line.id)
+            {
                 let mut line = line.clone();
                 if let (EventKind::Decided { changes, .. }, Some(about)) = (&mut line.what, &self.about) {
                     narrow(changes, about);
@@ -144,7 +146,7 @@ fn narrow(changes: &mut Vec<Change>, (topic, partition): &Place) {
 }
 
 /// Whether an event is redundant because its cause already says the same.
-fn is_said_by(line: &EventLine, cause: Option<&EventLine>) -> bool {
+fn repeats_cause(line: &EventLine, cause: Option<&EventLine>) -> bool {
     match (&line.what, cause.map(|cause| &cause.what)) {
         (EventKind::Leads { .. } | EventKind::InSync { .. }, Some(EventKind::Decided { .. })) => true,
         // A disk fault does not say that the broker exited.

@@ -29,7 +29,7 @@ impl<'a> Chain<'a> {
             return None;
         }
         if let Some(line) = self.shared(&group) {
-            self.tell(line);
+            self.add_event(line);
         }
         self.started(pid);
         self.instead = Self::has_for_all(topics.len(), members);
@@ -39,7 +39,7 @@ impl<'a> Chain<'a> {
                 |what: &EventKind| matches!(what, EventKind::Decided { changes, .. } if changes.contains(&made));
             if let Some(line) = self.past.newest(u64::MAX, |line| is_it(&line.what)) {
                 self.about = Some((name.to_owned(), 0));
-                self.tell(line);
+                self.add_event(line);
             }
         }
         Some(())
@@ -57,11 +57,11 @@ impl<'a> Chain<'a> {
     }
 
     /// Explains a rebalance: a member joined, left or was removed.
-    pub(super) fn shared_out(&mut self, group: &str) -> Option<()> {
+    pub(super) fn explain_rebalance(&mut self, group: &str) -> Option<()> {
         let members = self.lab.activity.members();
         let line = self.shared(group)?;
         if let Some(late) = line.because.and_then(|id| self.past.line(id)) {
-            self.tell(line);
+            self.add_event(line);
             return self.is_late(late);
         }
         let mut rounds = members.generations().iter().rev().filter(|one| one.group == group);
@@ -84,7 +84,7 @@ impl<'a> Chain<'a> {
             _ => None,
         });
         let (pid, has_come) = moved.or(came)?;
-        self.tell(line);
+        self.add_event(line);
         if has_come {
             self.started(pid)
         } else {
@@ -100,7 +100,7 @@ impl<'a> Chain<'a> {
         self.past.newest(until_us, |line| is_it(&line.what))
     }
 
-    pub(super) fn put_out(&mut self, pid: Pid) -> Option<()> {
+    pub(super) fn explain_member_removal(&mut self, pid: Pid) -> Option<()> {
         let late = self.late(pid, u64::MAX)?;
         self.is_late(late)
     }
@@ -108,7 +108,7 @@ impl<'a> Chain<'a> {
     /// Explains a member's missed heartbeat, poll or rebalance deadline.
     pub(super) fn is_late(&mut self, late: &'a EventLine) -> Option<()> {
         let EventKind::MemberLate { group, member, missed, allowed_ms } = &late.what else { return None };
-        self.tell(late);
+        self.add_event(late);
         let pid = self.lab.activity.members().called(member)?;
         let since_us = late.at_us.saturating_sub(allowed_ms * 1000);
         if *missed == MissedDeadline::Poll {
@@ -120,7 +120,7 @@ impl<'a> Chain<'a> {
         if ended.is_some() || self.is_stopped(pid) {
             self.gone(pid);
         } else if let Some(line) = self.past.silence(late.node.unwrap_or(0), 0, since_us, late.at_us) {
-            self.tell(line);
+            self.add_event(line);
         }
         Some(())
     }
@@ -148,7 +148,7 @@ impl<'a> Chain<'a> {
             .past
             .newest(u64::MAX, |line| matches!(&line.what, EventKind::Fault(fault) if fault.pid == Some(pid.0)));
         match (self.ended(pid), kill) {
-            (_, Some(line)) => self.tell(line),
+            (_, Some(line)) => self.add_event(line),
             (Some((at, code)), None) => self.note(at, None, pid, ClientEvent::Ended, ("", code.into())),
             (None, None) if self.is_stopped(pid) => {
                 let heard = self.lab.activity.members().get(pid).and_then(|member| member.heartbeat);
@@ -177,7 +177,7 @@ impl<'a> Chain<'a> {
             return self.leaderless(&place);
         }
         if let Some(line) = self.past.silence(state.leader, 0, self.now_us(), self.now_us()) {
-            self.tell(line);
+            self.add_event(line);
             return Some(());
         }
         let before = holds.next().cloned();

@@ -10,7 +10,7 @@ impl Chain<'_> {
         let out = self
             .past
             .decided(place, u64::MAX, |change| change.isr_before.contains(&broker) && !change.isr.contains(&broker))?;
-        self.tell(out);
+        self.add_event(out);
         Some(())
     }
 
@@ -18,8 +18,8 @@ impl Chain<'_> {
     pub(super) fn leaderless(&mut self, place: &Place) -> Option<()> {
         self.about = Some(place.clone());
         let left = self.past.decided(place, u64::MAX, |change| change.leader.is_none())?;
-        self.tell(left);
-        self.instead = self.keeps_alone(place);
+        self.add_event(left);
+        self.instead = self.suggest_more_replicas(place);
         self.missing(place);
         Some(())
     }
@@ -41,7 +41,7 @@ impl Chain<'_> {
             return self.undecided();
         }
         let line = self.past.silence(node, node, self.now_us(), self.now_us())?;
-        self.tell(line);
+        self.add_event(line);
         Some(())
     }
 
@@ -62,7 +62,7 @@ impl Chain<'_> {
             // If a majority is running, the cause must be the links between them.
             let others = ids.iter().filter(|other| if is_majority { *other != id } else { *other == id });
             for line in others.filter_map(|other| self.past.silence(*id, *other, now_us, now_us)).collect::<Vec<_>>() {
-                self.tell(line);
+                self.add_event(line);
             }
         }
         Some(())

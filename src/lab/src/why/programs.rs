@@ -30,7 +30,7 @@ impl Chain<'_> {
         let (leader, now_us) = (state.leader, self.now_us());
         if let Some(line) = self.past.silence(leader, 0, now_us, now_us) {
             self.unheard(self.lab.now(), pid, &self.lab.activity.unheard(self.lab.now(), pid), leader);
-            self.tell(line);
+            self.add_event(line);
             return Some(());
         }
         if self.refused(pid).is_some() {
@@ -39,7 +39,7 @@ impl Chain<'_> {
         // The write waits for the whole ISR, and one of those replicas is not fetching.
         let silent = |id: &i32| (*id != leader).then(|| self.past.silence(*id, leader, now_us, now_us))?;
         let lines: Vec<&EventLine> = state.isr.iter().filter_map(silent).collect();
-        lines.into_iter().for_each(|line| self.tell(line));
+        lines.into_iter().for_each(|line| self.add_event(line));
         Some(())
     }
 
@@ -69,7 +69,7 @@ impl Chain<'_> {
                 let EventKind::TooFewInSync { partition, .. } = &line.what else { return None };
                 let place = (topic.to_owned(), *partition);
                 self.about = Some(place.clone());
-                self.tell(line);
+                self.add_event(line);
                 self.missing(&place);
             }
             "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED" => {
@@ -78,17 +78,17 @@ impl Chain<'_> {
                 let other = named.iter().rev().find(|one| one.pid != pid && one.id == mine.id && one.at > mine.at)?;
                 let is_it = |what: &EventKind| matches!(what, EventKind::WriteRefused { pid: of, .. } if *of == pid.0);
                 if let Some(line) = self.past.newest(until_us, |line| is_it(&line.what)) {
-                    self.tell(line);
+                    self.add_event(line);
                 }
                 self.note(other.at, None, other.pid, ClientEvent::TookOver, (&other.id, 0));
             }
             "ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "FENCED_MEMBER_EPOCH" => {
-                return self.put_out(pid);
+                return self.explain_member_removal(pid);
             }
             "KAFKA_STORAGE_ERROR" => {
                 let fails = |what: &EventKind| matches!(what, EventKind::Fault(fault) if matches!(fault.what, FaultKind::DiskFails | FaultKind::DiskFull));
                 let line = self.past.newest(until_us, |line| fails(&line.what))?;
-                self.tell(line);
+                self.add_event(line);
             }
             _ => return None,
         }
@@ -118,7 +118,7 @@ impl Chain<'_> {
         let found = silent.iter().filter_map(|(node, _)| Some((*node, self.past.silence(*node, 0, at_us, at_us)?)));
         if let Some((node, line)) = found.max_by_key(|(_, line)| line.id) {
             self.unheard(at, pid, &said.unheard, node);
-            self.tell(line);
+            self.add_event(line);
             return Some(());
         }
         self.no_topic(at, pid)
@@ -144,7 +144,7 @@ impl Chain<'_> {
         let deleted = Change::TopicDeleted(topic);
         let is_it = |what: &EventKind| matches!(what, EventKind::Decided { changes, .. } if changes.contains(&deleted));
         if let Some(line) = self.past.newest(at.as_micros(), |line| is_it(&line.what)) {
-            self.tell(line);
+            self.add_event(line);
         }
         Some(())
     }

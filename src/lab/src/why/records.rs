@@ -25,7 +25,7 @@ impl Chain<'_> {
             (topic, *partition, *of) == (&place.0, place.1, epoch)
         };
         let elected = self.past.newest(u64::MAX, |line| line.node == Some(leader) && is_election(&line.what))?;
-        self.tell(elected);
+        self.add_event(elected);
         self.instead = self.keeps_records(place, known, leader, elected.at_us);
         let (pid, node) = (known.pid?, known.node?);
         // The broker that acknowledged them may have exited since.
@@ -35,7 +35,7 @@ impl Chain<'_> {
                 && matches!(line.what, EventKind::Ended { .. })
         };
         if let Some(ended) = self.past.newest(elected.at_us, ended) {
-            self.tell(ended);
+            self.add_event(ended);
         }
         if node == leader {
             // The same broker lost them, because they were not flushed yet.
@@ -43,7 +43,7 @@ impl Chain<'_> {
         }
         self.note(known.then, Some(node), pid, ClientEvent::Told, (&name(place), known.acks.into()));
         if let Some(line) = self.past.silence(leader, node, known.asked.as_micros(), elected.at_us) {
-            self.tell(line);
+            self.add_event(line);
         }
         Some(())
     }
@@ -54,7 +54,7 @@ impl Chain<'_> {
         self.instead = Some("enable.idempotence=true");
         self.note(known.then, Some(node), pid, ClientEvent::SentAgain, (&name(place), 0));
         let line = self.past.silence(node, 0, known.asked.as_micros(), known.then.as_micros())?;
-        self.tell(line);
+        self.add_event(line);
         Some(())
     }
 }

@@ -26,7 +26,7 @@ impl Chain<'_> {
     ) -> Option<&'static str> {
         let by_all = known.acks == -1;
         if known.node == Some(leader) {
-            return self.keeps_alone(place).filter(|_| by_all);
+            return self.suggest_more_replicas(place).filter(|_| by_all);
         }
         let image = views::metadata(self.lab)?;
         let election = self.change(place, since_us, |change| change.leader == Some(leader))?;
@@ -47,7 +47,7 @@ impl Chain<'_> {
     }
 
     /// Suggests more replicas if the partition has only one and the cluster has enough brokers.
-    pub(super) fn keeps_alone(&self, place: &Place) -> Option<&'static str> {
+    pub(super) fn suggest_more_replicas(&self, place: &Place) -> Option<&'static str> {
         let copies = views::metadata(self.lab)?.partition(&place.0, place.1)?.replicas.len();
         let has_room = self.lab.cluster.ids(NodeKind::Broker).count() >= COPIES;
         (copies == 1 && has_room).then_some("replication-factor=3")

@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_have_twins() {
+    fn commands_have_equivalents() {
         let b = "--bootstrap-server localhost:9092";
         let cases = [
             (format!("kafka-topics.sh {b} --describe --topic orders"), "kcat -L -b localhost:9092 -t orders"),

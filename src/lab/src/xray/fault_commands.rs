@@ -12,8 +12,8 @@ use ottla_world::Time;
 pub(super) fn pressed(lab: &Lab) -> impl Iterator<Item = (Time, String)> {
     lab.entries().iter().map(|entry| (entry.at, &entry.input)).filter_map(|(at, input)| {
         let words = match input {
-            LabInput::Node { node, action } => of_node(&lab.name(*node), *action),
-            LabInput::Link { from, to, action } => of_link((&lab.name(*from), &lab.name(*to)), false, *action),
+            LabInput::Node { node, action } => node_command(&lab.name(*node), *action),
+            LabInput::Link { from, to, action } => link_command((&lab.name(*from), &lab.name(*to)), false, *action),
             LabInput::HealAll => MEND.to_owned(),
             LabInput::KillClient { pid } => msg!(script_kill_client, pid),
             _ => return None,
@@ -29,38 +29,38 @@ const MEND: &str = msg!(script_heal_all);
 pub(super) fn typed(lab: &Lab, text: &str) -> Option<String> {
     let words: Vec<&str> = text.trim().strip_prefix("fault ")?.split_whitespace().collect();
     Some(match FaultCommand::parse(&words).ok()? {
-        FaultCommand::Node(whom, action) => {
-            let whom = match whom {
+        FaultCommand::Node(target, action) => {
+            let target = match target {
                 FaultTarget::Node(id) => lab.name(id),
                 FaultTarget::LeaderOf(topic, partition) => msg!(script_leader, topic, partition),
                 FaultTarget::Controller => msg!(script_controller).to_owned(),
             };
-            of_node(&whom, action)
+            node_command(&target, action)
         }
-        FaultCommand::Link { from, to, action, both } => of_link((&lab.name(from), &lab.name(to)), both, action),
+        FaultCommand::Link { from, to, action, both } => link_command((&lab.name(from), &lab.name(to)), both, action),
         FaultCommand::HealAll => MEND.to_owned(),
         FaultCommand::List | FaultCommand::Help => return None,
     })
 }
 
-fn of_node(whom: &str, action: NodeAction) -> String {
+fn node_command(target: &str, action: NodeAction) -> String {
     match action {
-        NodeAction::Kill => format!("kill -9 {whom}"),
-        NodeAction::Stop => format!("kill -TERM {whom}"),
-        NodeAction::Pause => format!("kill -STOP {whom}"),
-        NodeAction::Resume => format!("kill -CONT {whom}"),
-        NodeAction::Start => msg!(script_start, node = whom),
-        NodeAction::PowerCut => msg!(script_power_cut, node = whom),
-        NodeAction::SlowDisk(ms) => msg!(script_slow_disk, ms, node = whom),
-        NodeAction::FullDisk => msg!(script_full_disk, node = whom),
-        NodeAction::FailDisk => msg!(script_fail_disk, node = whom),
-        NodeAction::HealDisk => msg!(script_heal_disk, node = whom),
-        NodeAction::SkewClock(0) => msg!(script_reset_clock, node = whom),
-        NodeAction::SkewClock(ms) => msg!(script_skew_clock, node = whom, ms),
+        NodeAction::Kill => format!("kill -9 {target}"),
+        NodeAction::Stop => format!("kill -TERM {target}"),
+        NodeAction::Pause => format!("kill -STOP {target}"),
+        NodeAction::Resume => format!("kill -CONT {target}"),
+        NodeAction::Start => msg!(script_start, node = target),
+        NodeAction::PowerCut => msg!(script_power_cut, node = target),
+        NodeAction::SlowDisk(ms) => msg!(script_slow_disk, ms, node = target),
+        NodeAction::FullDisk => msg!(script_full_disk, node = target),
+        NodeAction::FailDisk => msg!(script_fail_disk, node = target),
+        NodeAction::HealDisk => msg!(script_heal_disk, node = target),
+        NodeAction::SkewClock(0) => msg!(script_reset_clock, node = target),
+        NodeAction::SkewClock(ms) => msg!(script_skew_clock, node = target, ms),
     }
 }
 
-fn of_link((from, to): (&str, &str), both_ways: bool, action: LinkAction) -> String {
+fn link_command((from, to): (&str, &str), both_ways: bool, action: LinkAction) -> String {
     let way = if both_ways { msg!(script_both_ways, from, to) } else { msg!(script_one_way, from, to) };
     match action {
         LinkAction::Cut => msg!(script_cut_link, direction = way),
