@@ -38,15 +38,15 @@ pub(crate) fn check_attempts<'l>(tester: &'l Tester<'l>, mut lab: Lab) -> Vec<Fi
         lab.apply(&LabInput::OpenTerminal);
     }
     let mut findings = Vec::new();
-    if let Err(blocked) = own_way(Walker::quick(tester, lab.clone())) {
+    if let Err(blocked) = check_valid_variations(Walker::quick(tester, lab.clone())) {
         let how = "with other terminals, option order, record text and free names";
         findings.push(Finding(format!("{how}: {}", Finding::from(blocked).0)));
     }
-    findings.extend(wrong_ways(Walker::quick(tester, lab)).err());
+    findings.extend(check_wrong_attempts(Walker::quick(tester, lab)).err());
     findings
 }
 
-fn own_way(mut walker: Walker<'_>) -> Result<(), Blocked> {
+fn check_valid_variations(mut walker: Walker<'_>) -> Result<(), Blocked> {
     while let Some((_, task)) = walker.next_task()? {
         let terminal = (task.terminal + OTHER_TERMINALS) % (2 * OTHER_TERMINALS);
         let mut text = task.text.clone();
@@ -80,7 +80,7 @@ fn reorder(part: &str) -> String {
 
 /// Makes wrong attempts before every task. Where they have spoiled the lesson, it must say so, and going back to the step
 /// that it offers must repair it.
-fn wrong_ways(mut walker: Walker<'_>) -> Result<(), Finding> {
+fn check_wrong_attempts(mut walker: Walker<'_>) -> Result<(), Finding> {
     // The learner's state at the start of each step, and the first task whose wrong attempts have not been made yet.
     let mut step_starts: Vec<Walker<'_>> = Vec::new();
     let mut untried = 0;

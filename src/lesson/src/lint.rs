@@ -72,28 +72,29 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
             Block::Reference(reference) => documented |= !reference.docs.is_empty(),
             Block::Prose(html) | Block::Objective(html) | Block::Summary(html) => {
                 all.extend(unknown_terms(html, glossary));
-                all.extend(shouts(html));
+                all.extend(exclamation(html));
             }
             Block::Production(html) => {
                 documented |= html.contains("documentation:");
-                all.extend(shouts(html));
+                all.extend(exclamation(html));
             }
             Block::Predict { question, because, answers, .. } => {
-                all.extend([question, because].into_iter().chain(answers).filter_map(|text| shouts(text)));
+                all.extend([question, because].into_iter().chain(answers).filter_map(|text| exclamation(text)));
             }
-            Block::Remember(text) => all.extend(shouts(text)),
+            Block::Remember(text) => all.extend(exclamation(text)),
             Block::Look { text, .. }
             | Block::Edit { instruction: text, .. }
             | Block::Test { instruction: text, .. } => {
                 all.extend(unknown_terms(text, glossary));
-                all.extend(shouts(text));
+                all.extend(exclamation(text));
             }
-            Block::Step(step) => all
-                .extend([Some(&step.name), step.later.as_ref()].into_iter().flatten().filter_map(|text| shouts(text))),
+            Block::Step(step) => all.extend(
+                [Some(&step.name), step.later.as_ref()].into_iter().flatten().filter_map(|text| exclamation(text)),
+            ),
             Block::Find {
                 given: CommandHint::Words(words) | CommandHint::Blank { instruction: words, .. }, ..
             } => {
-                all.extend(shouts(words));
+                all.extend(exclamation(words));
             }
             Block::Run { .. }
             | Block::Type { .. }
@@ -104,7 +105,7 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
         }
     }
     let said = lesson.goals.iter().map(|goal| &goal.text).chain(lesson.answers.iter().map(|answer| &answer.say));
-    all.extend(said.filter_map(|text| shouts(text)));
+    all.extend(said.filter_map(|text| exclamation(text)));
     if !documented {
         all.push(":::reference has no link to Kafka's documentation".to_owned());
     }
@@ -118,7 +119,7 @@ fn unknown_terms(html: &str, glossary: &[Term]) -> Vec<String> {
     unknown.map(|text| format!("the glossary does not have {text:?} (for emphasis, use **bold**)")).collect()
 }
 
-fn shouts(text: &str) -> Option<String> {
+fn exclamation(text: &str) -> Option<String> {
     let shouted = text.split_whitespace().find(|word| word.ends_with('!') && word.len() > 1)?;
     Some(format!("remove the exclamation mark: {shouted}"))
 }
@@ -129,13 +130,13 @@ mod tests {
     use crate::glossary;
 
     #[test]
-    fn terms_and_shouts() {
+    fn terms_and_exclamations() {
         let term = Term { name: "batch".into(), also: vec!["batches".into()], lesson: "a".into(), says: "B.".into() };
         let html = "A <em>batch</em>, <em>Batches</em> and a <em>base\noffset</em>.";
         let unknown = unknown_terms(html, std::slice::from_ref(&term));
         assert_eq!(unknown, ["the glossary does not have \"base offset\" (for emphasis, use **bold**)"]);
-        assert_eq!(shouts("Look! There"), Some("remove the exclamation mark: Look!".to_owned()));
-        assert_eq!(shouts("a != b"), None);
+        assert_eq!(exclamation("Look! There"), Some("remove the exclamation mark: Look!".to_owned()));
+        assert_eq!(exclamation("a != b"), None);
     }
 
     #[test]

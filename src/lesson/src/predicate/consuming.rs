@@ -90,7 +90,7 @@ impl ConsumingPredicate {
                 facts.booked_again(topic, *orders, *at_least..=*at_most)
             }
             ConsumingPredicate::MostForetold { topic, assignor } => {
-                facts.foretold(topic, assignor, assignor, 2, |now, _| {
+                facts.check_prediction(topic, assignor, assignor, 2, |now, _| {
                     let mut of: BTreeMap<Pid, i64> = BTreeMap::new();
                     now.values().for_each(|pid| *of.entry(*pid).or_default() += 1);
                     of.into_values().max().unwrap_or(0)
@@ -98,7 +98,7 @@ impl ConsumingPredicate {
             }
             ConsumingPredicate::MovesForetold { topic, assignor } => {
                 let name = format!("{assignor} moves");
-                facts.foretold(topic, assignor, &name, 3, |now, before| {
+                facts.check_prediction(topic, assignor, &name, 3, |now, before| {
                     let moved = before.iter().filter(|(place, pid)| now.get(*place).is_some_and(|other| other != *pid));
                     moved.count() as i64
                 })
@@ -145,7 +145,7 @@ impl Facts<'_> {
 
     /// Compares the last prediction under `name` with the actual value for a group that has this assignor and number of
     /// members.
-    fn foretold(
+    fn check_prediction(
         &self,
         topic: &str,
         assignor: &str,

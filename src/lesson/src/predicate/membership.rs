@@ -92,7 +92,9 @@ impl MembershipPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             MembershipPredicate::IdleMember { group, members } => facts.idle_member(group, *members),
-            MembershipPredicate::StoodStill { group, at_least_ms } => facts.stood_still(group, u64::from(*at_least_ms)),
+            MembershipPredicate::StoodStill { group, at_least_ms } => {
+                facts.consumption_paused(group, u64::from(*at_least_ms))
+            }
             MembershipPredicate::MovedWithoutStopping { group } => facts.moved_without_stopping(group),
             MembershipPredicate::TakenOverAfterSession { group } => facts.taken_over_after_session(group),
             MembershipPredicate::TakenOverAtOnce { group } => facts.taken_over_at_once(group),
@@ -162,7 +164,7 @@ impl<'a> Facts<'a> {
         })
     }
 
-    fn stood_still(&self, group: &str, at_least_ms: u64) -> Verdict {
+    fn consumption_paused(&self, group: &str, at_least_ms: u64) -> Verdict {
         let mut by_member: BTreeMap<Pid, Vec<(Time, Time)>> = BTreeMap::new();
         for hold in self.holds(group) {
             by_member.entry(hold.pid).or_default().push((hold.from, hold.to.unwrap_or(Time::MAX)));

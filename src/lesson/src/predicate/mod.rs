@@ -90,7 +90,7 @@ macro_rules! concerns {
         }
 
         /// Parses a predicate, given as a table with its name, using the enum that has a variant of that name.
-        fn of_concern(name: &str, whole: Value) -> Result<Predicate, String> {
+        fn from_named_table(name: &str, whole: Value) -> Result<Predicate, String> {
             $(if names::variants::<$concern>().contains(&name) {
                 return read(whole).map(Predicate::$name);
             })+
@@ -236,7 +236,7 @@ fn named(name: &str, value: Value) -> Result<Predicate, String> {
         _ => {}
     }
     let whole = Value::Object(Map::from_iter([(name.to_owned(), value)]));
-    of_concern(name, whole)
+    from_named_table(name, whole)
 }
 
 fn read<T: DeserializeOwned>(value: Value) -> Result<T, String> {

@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn bookmarks() {
+    fn committed_offsets() {
         let read = "[1] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --group g --from-beginning --max-messages 4";
         let reset = "[1] kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group g --topic t --reset-offsets --to-offset 2 --execute";
         check(

@@ -83,12 +83,14 @@ impl TopicPredicate {
                 })
             }
             TopicPredicate::MadeByWriting { at_least } => {
-                let made = facts.made_by_writing();
+                let made = facts.auto_created_topics();
                 done_if(made >= u64::from(*at_least), || {
                     msg!(goal_topics_auto_created, count = made, wanted = at_least)
                 })
             }
-            TopicPredicate::AskedInVain {} => done_if(facts.asked_in_vain(), || msg!(goal_no_unknown_topic).to_owned()),
+            TopicPredicate::AskedInVain {} => {
+                done_if(facts.requested_missing_topic(), || msg!(goal_no_unknown_topic).to_owned())
+            }
             TopicPredicate::TopicSetting { topic, key, value } => {
                 if facts.topic(topic).is_none() {
                     return Verdict::Missing(no_topic(topic));
@@ -114,7 +116,7 @@ impl Facts<'_> {
         self.view.topics.iter().find(|t| t.name == name)
     }
 
-    fn made_by_writing(&self) -> u64 {
+    fn auto_created_topics(&self) -> u64 {
         let asked = |topic: &str| {
             let mut creations = self.activity.client_history().creations().iter();
             creations.any(|creation| creation.topics.iter().any(|name| name == topic))
@@ -124,7 +126,7 @@ impl Facts<'_> {
         written.len() as u64
     }
 
-    fn asked_in_vain(&self) -> bool {
+    fn requested_missing_topic(&self) -> bool {
         let ended = |pid| self.activity.commands().iter().any(|command| command.pid == pid && command.ended.is_some());
         let mut asked = self.activity.client_history().unknown().iter();
         asked.any(|(pid, topics)| ended(*pid) && topics.iter().any(|topic| self.topic(topic).is_none()))
