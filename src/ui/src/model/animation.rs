@@ -21,11 +21,11 @@ pub struct Motion {
     /// The leader's broker id.
     pub leader: Option<i32>,
     /// The process id of the producer it comes from.
-    pub writer: Option<u32>,
+    pub producer: Option<u32>,
     /// The broker id of the follower it goes to.
     pub to_copy: Option<i32>,
     /// The process id of the consumer it goes to.
-    pub reader: Option<u32>,
+    pub consumer: Option<u32>,
     /// The number of this record's movements that play before this one.
     pub stage: u32,
     /// Its index among the records that move together.
@@ -65,10 +65,10 @@ pub fn journeys(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> 
             let written = new.cells.iter().filter(|cell| cell.offset >= old.log_end_offset);
             let mut fresh: Vec<i64> = written.clone().map(|cell| cell.offset).collect();
             fresh.drain(..fresh.len().saturating_sub(MAX_MOVING));
-            let sole = sole_writer(now, &topic.name);
+            let sole = sole_producer(now, &topic.name);
             for (place, cell) in written.filter(|cell| fresh.contains(&cell.offset)).enumerate() {
-                let writer = cell.writer.or(sole);
-                all.extend(writer.map(|writer| Motion { writer: Some(writer), ..journey(cell.offset, place) }));
+                let producer = cell.writer.or(sole);
+                all.extend(producer.map(|producer| Motion { producer: Some(producer), ..journey(cell.offset, place) }));
             }
             let later = |offset: i64| u32::from(fresh.contains(&offset));
             for id in row.replicas.iter().copied().filter(|id| *id != leader) {
@@ -94,7 +94,7 @@ pub fn journeys(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> 
                 let read =
                     new.cells.iter().filter(|cell| (from..to).contains(&cell.offset)).take(MAX_MOVING).enumerate();
                 all.extend(read.map(|(place, cell)| Motion {
-                    reader: Some(client.pid),
+                    consumer: Some(client.pid),
                     stage: later(cell.offset),
                     ..journey(cell.offset, place)
                 }));
@@ -104,10 +104,10 @@ pub fn journeys(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> 
     all
 }
 
-fn sole_writer(picture: &ClusterSnapshot, topic: &str) -> Option<u32> {
-    let mut writers = picture.clients.iter().filter(|client| client.writes.iter().any(|name| name == topic));
-    let first = writers.next()?;
-    writers.next().is_none().then_some(first.pid)
+fn sole_producer(picture: &ClusterSnapshot, topic: &str) -> Option<u32> {
+    let mut producers = picture.clients.iter().filter(|client| client.writes.iter().any(|name| name == topic));
+    let first = producers.next()?;
+    producers.next().is_none().then_some(first.pid)
 }
 
 #[cfg(test)]
@@ -139,7 +139,7 @@ mod tests {
     fn only_what_is_new_and_can_be_followed_travels() {
         let before = written(0);
         let found = journeys(&before, &written(2));
-        assert_eq!(found.iter().filter(|journey| journey.writer == Some(7)).count(), 2, "{found:?}");
+        assert_eq!(found.iter().filter(|journey| journey.producer == Some(7)).count(), 2, "{found:?}");
         assert_eq!(journeys(&before, &before), []);
         assert_eq!(journeys(&before, &written(50)), []);
         assert_eq!(journeys(&written(2), &before), [], "a lab that went back");

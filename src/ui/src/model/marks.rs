@@ -17,7 +17,7 @@ const LETTERS: usize = 26;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     keys: BTreeMap<String, u64>,
-    readers: Vec<u32>,
+    consumers: Vec<u32>,
 }
 
 /// Whether a client consumes records.
@@ -36,8 +36,8 @@ impl Marks {
         let holds = picture.groups.iter().flat_map(|group| &group.holds).map(|hold| hold.pid);
         let shared = picture.groups.iter().flat_map(|group| &group.shared);
         let dealt = shared.flat_map(|partition| &partition.dealt).map(|dealt| dealt.pid);
-        let readers = distinct(clients.chain(holds).chain(dealt).filter(|pid| !self.readers.contains(pid)));
-        if keys.is_empty() && readers.is_empty() {
+        let consumers = distinct(clients.chain(holds).chain(dealt).filter(|pid| !self.consumers.contains(pid)));
+        if keys.is_empty() && consumers.is_empty() {
             return None;
         }
         let mut marks = self.clone();
@@ -45,7 +45,7 @@ impl Marks {
             let hue = marks.keys.len() as u64 % key_color::HUES;
             marks.keys.entry(key.clone()).or_insert(hue);
         }
-        marks.readers.extend(readers);
+        marks.consumers.extend(consumers);
         Some(marks)
     }
 
@@ -57,7 +57,7 @@ impl Marks {
 
     /// A consumer's letter.
     pub fn letter(&self, pid: u32) -> char {
-        let place = self.readers.iter().position(|reader| *reader == pid).unwrap_or(0) % LETTERS;
+        let place = self.consumers.iter().position(|consumer| *consumer == pid).unwrap_or(0) % LETTERS;
         char::from(b'A' + u8::try_from(place).unwrap_or(0))
     }
 }

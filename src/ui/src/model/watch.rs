@@ -11,8 +11,8 @@ pub fn is_about(what: &EventKind, scene: &Scene) -> bool {
     match what {
         EventKind::Decided { changes, .. } => changes.iter().any(|change| match change {
             Change::Partition(change) => {
-                let is_led_anew = change.leader_before.is_some() && change.leader != change.leader_before;
-                topic(&change.topic) && (is_led_anew || change.isr.len() < change.isr_before.len())
+                let has_new_leader = change.leader_before.is_some() && change.leader != change.leader_before;
+                topic(&change.topic) && (has_new_leader || change.isr.len() < change.isr_before.len())
             }
             _ => false,
         }),

@@ -68,7 +68,7 @@ impl State {
             | Action::Home
             | Action::Travel(_)
             | Action::Differ(_)
-            | Action::Guess(_) => self.go_through_time(action),
+            | Action::Guess(_) => self.handle_history_action(action),
             Action::Speed(speed) => vec![engine(self.run_at(speed))],
             Action::Show(_)
             | Action::Go(_)
@@ -84,7 +84,7 @@ impl State {
             Action::Make(spec) => self.submit_cluster(spec),
             Action::Files(action) => self.file_action(action),
             Action::Dialog(dialog) => self.turn_to(dialog),
-            Action::Inspect(_) | Action::OpenLane(_) => self.look_closer(action),
+            Action::Inspect(_) | Action::OpenLane(_) => self.toggle_details(action),
             Action::Xray(_) | Action::OpenExchange(_) | Action::Script(_) => self.look_back(&action),
             Action::Theme(_) | Action::Keys(_) | Action::Dismiss(_) => self.choose(&action),
             Action::TakeOver
@@ -215,7 +215,7 @@ impl State {
         } else {
             // The cluster pane explains the crash, so no notice is needed.
             self.engine = Engine::Stopped;
-            self.linked.give_up();
+            self.linked.abandon_shared_run();
             self.notices.dismiss_like(&page_notice);
             self.layout.current = Pane::Cluster;
             self.layout.full = None;
@@ -235,12 +235,12 @@ impl State {
             Update::Terminal(update) => self.terminal_update(update),
             Update::Cluster(update) => self.cluster_update(update),
             Update::Lesson(update) => self.lesson_update(update),
-            Update::History(update) => self.hear_of_time(update),
+            Update::History(update) => self.handle_history_update(update),
             Update::Files(update) => self.files_update(update),
             Update::Inspect(update) => self.inspect_update(update),
             Update::Code(update) => {
                 if let CodeUpdate::TestRun(seed) = update {
-                    self.hear_test_run(seed);
+                    self.handle_test_run(seed);
                 }
                 Vec::new()
             }
@@ -268,7 +268,7 @@ impl State {
             }
             SessionUpdate::ClusterChecked(problems) => return self.cluster_checked(problems),
             SessionUpdate::StorageLost => {}
-            SessionUpdate::Notice(notice) => self.hear_notice(notice),
+            SessionUpdate::Notice(notice) => self.handle_notice(notice),
         }
         Vec::new()
     }
@@ -308,7 +308,7 @@ impl State {
 
     fn lesson_update(&mut self, update: LessonUpdate) -> Vec<Effect> {
         match update {
-            LessonUpdate::Progress(status) => return self.hear_progress(*status),
+            LessonUpdate::Progress(status) => return self.handle_progress(*status),
             LessonUpdate::Goals(goals) => return self.goals(goals),
             LessonUpdate::Again { terminals } => return self.step_restarted(terminals),
             LessonUpdate::Missed(missed) => self.missed = missed,
@@ -323,7 +323,7 @@ impl State {
     fn inspect_update(&mut self, update: InspectUpdate) -> Vec<Effect> {
         match update {
             InspectUpdate::Why(why) => self.answer(why),
-            InspectUpdate::Xray { line, view } => self.looked.make_mut().hear(line, view.map(|view| *view)),
+            InspectUpdate::Xray { line, view } => self.looked.make_mut().receive(line, view.map(|view| *view)),
             InspectUpdate::XrayExchange(exchange) => self.looked.make_mut().hear_exchange(*exchange),
             InspectUpdate::Script { terminal, text } if terminal == self.script.terminal => {
                 self.script = Shared::new(Script { terminal, text: Some(text) });
@@ -337,14 +337,14 @@ impl State {
         Vec::new()
     }
 
-    fn hear_notice(&mut self, notice: Notice) {
+    fn handle_notice(&mut self, notice: Notice) {
         match notice {
             Notice::KeepsAgain => self.notices.keeps_again(),
             Notice::Recovered { reason, can_restart_step: false } if self.lesson.is_some() => {
                 self.notices.tell(PageNotice::RecoveredLesson(reason));
             }
             Notice::DamagedRun(_) => {
-                self.linked.give_up();
+                self.linked.abandon_shared_run();
                 self.notices.tell(PageNotice::Engine(notice));
             }
             _ => self.notices.tell(PageNotice::Engine(notice)),
@@ -352,7 +352,7 @@ impl State {
     }
 
     /// Opens or closes the details panel or an expanded partition.
-    fn look_closer(&mut self, action: Action) -> Vec<Effect> {
+    fn toggle_details(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::Inspect(what) => {
                 let closes = what.is_none() && self.inspected.is_some();
@@ -420,8 +420,8 @@ impl State {
         self.trail = Default::default();
         let link = self.link_opens();
         // A new lab starts at its own speed, so none needs to be restored.
-        drop(self.moments_begin_anew());
-        let begun = self.lab_begins(restored);
+        drop(self.reset_event_times());
+        let begun = self.handle_lab_opened(restored);
         let files = self.list_working_directory();
         let first = self.send_starters().into_iter().chain(self.answers());
         first.chain(begun).chain(typed.into_iter().map(lab)).chain(link).chain(files).collect()
@@ -431,7 +431,7 @@ impl State {
         self.vocabulary
             .renew(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::from_view(&view) });
         self.picture.renew(view);
-        self.see_what_came();
+        self.check_outcome();
         if self.line.visit.is_some() {
             return Vec::new();
         }

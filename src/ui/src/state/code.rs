@@ -40,7 +40,7 @@ impl State {
     }
 
     /// The engine is about to switch to a test run, or back from one.
-    pub(super) fn hear_test_run(&mut self, seed: Option<u32>) {
+    pub(super) fn handle_test_run(&mut self, seed: Option<u32>) {
         let (own_events, own_moments) = (self.events.clone(), self.moments);
         self.test_run.get_or_insert(TestRun { seed, own_events, own_moments }).seed = seed;
     }

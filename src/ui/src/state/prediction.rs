@@ -60,7 +60,7 @@ impl State {
     }
 
     /// Stores the engine's question.
-    pub(super) fn hear_question(&mut self, question: Option<Box<Question>>) {
+    pub(super) fn handle_question(&mut self, question: Option<Box<Question>>) {
         let row = question.as_ref().and_then(|question| question.row(&self.picture));
         let in_sync = row.map(|row| row.isr.clone()).unwrap_or_default();
         if let Some(asked) = &mut self.asked {
@@ -69,7 +69,7 @@ impl State {
     }
 
     /// Checks whether the latest view shows the outcome.
-    pub(super) fn see_what_came(&mut self) {
+    pub(super) fn check_outcome(&mut self) {
         let Some(OpenPrediction { question: Some(Some(question)), said, came: came @ None, .. }) = &mut self.asked
         else {
             return;
@@ -96,15 +96,15 @@ mod tests {
     };
     use ottla_view::{AssignmentSpanRow, LabView, LastReader, PredictionKind};
 
-    fn hear(state: &mut State, message: Update) {
+    fn receive(state: &mut State, message: Update) {
         state.apply(Action::Host(WindowEvent::Engine(Box::new(message))));
     }
 
     /// A paused state with an open question whose second answer is correct.
     fn asked(asks: PredictionKind, old: Option<i64>, next: Option<i64>) -> State {
         let mut state = State::new(None, SavedState::default());
-        hear(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into());
-        hear(&mut state, ClusterUpdate::View(Box::new(sample::view())).into());
+        receive(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into());
+        receive(&mut state, ClusterUpdate::View(Box::new(sample::view())).into());
         assert!(!state.can_guess(), "time runs");
         state.clock = Clock { playing: false, ..state.clock };
         assert!(state.can_guess());
@@ -112,7 +112,7 @@ mod tests {
         let (topic, answers) = ("orders".to_owned(), vec![old, next]);
         let reader = Some(LastReader { group: "billing".into(), since_us: 2_000_000, read_to: 2, committed: Some(1) });
         let question = Question { asks, topic, partition: 0, old, answers, right: 1, then_us: 9_000_000, reader };
-        hear(&mut state, HistoryUpdate::Question(Some(Box::new(question))).into());
+        receive(&mut state, HistoryUpdate::Question(Some(Box::new(question))).into());
         state
     }
 
@@ -126,9 +126,9 @@ mod tests {
     fn time_runs_once_something_was_said_and_the_picture_has_the_answer() {
         let mut state = asked(PredictionKind::Leader, Some(1), Some(2));
         assert_eq!(state.apply(Action::Guess(PredictionAction::Say(1)))[0], engine(ClockRequest::Play));
-        hear(&mut state, led_by(1, 6_000_000));
+        receive(&mut state, led_by(1, 6_000_000));
         assert_eq!(state.asked.as_ref().map(|asked| asked.came), Some(None));
-        hear(&mut state, led_by(2, 7_000_000));
+        receive(&mut state, led_by(2, 7_000_000));
         let found = state.asked.as_ref().unwrap();
         assert_eq!((found.said, found.came, found.in_sync.is_empty()), (Some(1), Some(Some(2)), false));
         state.apply(Action::Guess(PredictionAction::Leave));
@@ -138,9 +138,9 @@ mod tests {
     #[test]
     fn who_only_watches_is_told_nothing() {
         let mut state = asked(PredictionKind::Leader, Some(1), Some(2));
-        hear(&mut state, led_by(1, 6_000_000));
+        receive(&mut state, led_by(1, 6_000_000));
         assert!(state.asked.is_some());
-        hear(&mut state, led_by(1, 9_000_000));
+        receive(&mut state, led_by(1, 9_000_000));
         assert_eq!(state.asked, None);
     }
     #[test]
@@ -155,7 +155,7 @@ mod tests {
         {
             let mut state = asked(asks, old, next);
             state.apply(Action::Guess(PredictionAction::Say(1)));
-            hear(&mut state, ClusterUpdate::View(Box::new(view.clone())).into());
+            receive(&mut state, ClusterUpdate::View(Box::new(view.clone())).into());
             assert_eq!(state.asked.as_ref().map(|asked| asked.came), Some(Some(next)), "{asks:?}");
         }
     }
@@ -180,7 +180,7 @@ mod tests {
         ] {
             view.groups[0].holds.push(next);
             view.now_us += 1;
-            hear(&mut state, ClusterUpdate::View(Box::new(view.clone())).into());
+            receive(&mut state, ClusterUpdate::View(Box::new(view.clone())).into());
             assert_eq!(state.asked.as_ref().map(|asked| asked.came), Some(came));
         }
     }

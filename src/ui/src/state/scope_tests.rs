@@ -11,12 +11,12 @@ use ottla_view::{LabInput, RewindPosition, Symptom, TerminalChunk, TerminalStrea
 
 const LESSON: &str = "acks";
 
-fn hear(state: &mut State, message: Update) -> Vec<Effect> {
+fn receive(state: &mut State, message: Update) -> Vec<Effect> {
     state.apply(Action::Host(WindowEvent::Engine(Box::new(message))))
 }
 
 fn open(state: &mut State, lesson: Option<&str>, restored: bool) -> Vec<Effect> {
-    hear(state, SessionUpdate::Opened { lesson: lesson.map(str::to_owned), restored, terminals: 2 }.into())
+    receive(state, SessionUpdate::Opened { lesson: lesson.map(str::to_owned), restored, terminals: 2 }.into())
 }
 
 fn lesson() -> State {
@@ -28,7 +28,7 @@ fn lesson() -> State {
 }
 
 fn visit(state: &mut State) {
-    hear(
+    receive(
         state,
         HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit: RewindPosition { now_us: 9, undone: false } }.into(),
     );
@@ -51,16 +51,16 @@ fn panels_and_notices_end_with_their_run() {
             assert!(state.inspected.is_some(), "the causes link to moments, so the panel stays in the history");
             state.apply(Action::Lab(LabInput::HealAll));
         }),
-        ("other branch", |state| drop(hear(state, HistoryUpdate::GoesOnWith { terminals: 2 }.into()))),
-        ("step restart", |state| drop(hear(state, LessonUpdate::Again { terminals: 2 }.into()))),
+        ("other branch", |state| drop(receive(state, HistoryUpdate::GoesOnWith { terminals: 2 }.into()))),
+        ("step restart", |state| drop(receive(state, LessonUpdate::Again { terminals: 2 }.into()))),
         ("reset", |state| drop(open(state, Some(LESSON), false))),
         ("other lesson", |state| drop(state.apply(Action::Route(Route::Sandbox)))),
     ];
     for (name, change) in changes {
         let mut state = lesson();
         show_me(&mut state);
-        hear(&mut state, SessionUpdate::Notice(recovered(true)).into());
-        hear(&mut state, SessionUpdate::Notice(Notice::StorageFull).into());
+        receive(&mut state, SessionUpdate::Notice(recovered(true)).into());
+        receive(&mut state, SessionUpdate::Notice(Notice::StorageFull).into());
         state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
         state.apply(Action::Xray(3));
         assert_eq!((state.notices.all().len(), state.dialog), (3, Some(Dialog::Xray)));
@@ -74,8 +74,8 @@ fn panels_and_notices_end_with_their_run() {
 #[test]
 fn notices_about_a_lab_outlive_a_branch_but_not_the_lab() {
     let mut state = lesson();
-    hear(&mut state, SessionUpdate::Notice(Notice::DamagedLab("why".into())).into());
-    hear(&mut state, HistoryUpdate::GoesOnWith { terminals: 2 }.into());
+    receive(&mut state, SessionUpdate::Notice(Notice::DamagedLab("why".into())).into());
+    receive(&mut state, HistoryUpdate::GoesOnWith { terminals: 2 }.into());
     assert_eq!(state.notices.all().len(), 1);
     state.apply(Action::Route(Route::Sandbox));
     assert_eq!(state.notices.all(), []);
@@ -104,11 +104,11 @@ fn a_resumed_run_is_not_presented_as_a_restart() {
         line: Some(4),
         severity: None,
     };
-    hear(&mut state, HistoryUpdate::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 }.into());
+    receive(&mut state, HistoryUpdate::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 }.into());
     let block = &state.terminals.all[0].buffer.blocks()[0];
     assert_eq!((block.past, block.lines[0].number, state.begun_us()), (false, Some(4), 2));
     assert!(state.notices.all().is_empty());
-    hear(&mut state, SessionUpdate::Notice(recovered(false)).into());
+    receive(&mut state, SessionUpdate::Notice(recovered(false)).into());
     assert_eq!(state.notices.all(), [PageNotice::RecoveredLesson(RecoveryReason::TooSlow)]);
 }
 
@@ -121,7 +121,7 @@ fn a_link_shows_no_other_lab_until_it_opens_or_fails() {
         assert!(state.linked.is_loading());
         open(&mut state, Some(LESSON), false);
         assert!(state.linked.is_loading());
-        hear(&mut state, end);
+        receive(&mut state, end);
         assert!(!state.linked.is_loading());
     }
 }
@@ -131,7 +131,7 @@ fn going_back_from_a_link_to_the_same_lesson_opens_the_learners_lab() {
     let mut state = lesson();
     state.apply(Action::Route(Route::Run("abc".into())));
     open(&mut state, None, false);
-    hear(&mut state, HistoryUpdate::Linked { says: "Look.".into(), lesson: Some(LESSON.into()) }.into());
+    receive(&mut state, HistoryUpdate::Linked { says: "Look.".into(), lesson: Some(LESSON.into()) }.into());
     let effects = state.apply(Action::Route(Route::Lesson(LESSON.into())));
     let own = SessionRequest::OpenLesson { lesson: Some(LESSON.into()) }.into();
     assert!(effects.contains(&Effect::Host(WindowRequest::Engine(own))), "{effects:?}");

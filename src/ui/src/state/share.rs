@@ -50,7 +50,7 @@ impl SharedRunState {
     }
 
     /// Abandons the requested run.
-    pub(super) fn give_up(&mut self) {
+    pub(super) fn abandon_shared_run(&mut self) {
         (self.waits, self.is_coming, self.is_loading) = (None, false, false);
     }
 }
@@ -93,7 +93,7 @@ impl State {
     /// Called when a lab opens. Gives a shared run its own progress, and opens any link that was waiting.
     pub(super) fn link_opens(&mut self) -> Vec<Effect> {
         if std::mem::take(&mut self.linked.is_coming) {
-            self.begin_theirs();
+            self.reset_shared_progress();
         } else {
             // The user has navigated elsewhere.
             (self.linked.says, self.linked.is_shown) = (None, false);
@@ -101,7 +101,7 @@ impl State {
         self.linked.waits.take().map(|link| self.open_link(&link)).unwrap_or_default()
     }
 
-    fn begin_theirs(&mut self) {
+    fn reset_shared_progress(&mut self) {
         let mut progress = self.progress.clone();
         if let Some(lesson) = &self.lesson {
             *progress.make_mut().lesson_mut(lesson) = LessonProgress::default();
@@ -115,7 +115,7 @@ impl State {
         (self.linked.says, self.linked.is_loading, self.linked.is_shown) = (Some(says), false, true);
         self.lesson = lesson.filter(|id| Stored::by_id(id).is_some());
         let text = self.read_lesson();
-        self.begin_theirs();
+        self.reset_shared_progress();
         // A shared run has no tasks for its recipient, so show all steps.
         self.all_steps = true;
         text.into_iter().collect()
@@ -127,7 +127,7 @@ impl State {
     }
 
     /// Dismisses the sender's message when the recipient continues.
-    pub(super) fn go_on(&mut self) {
+    pub(super) fn dismiss_shared_message(&mut self) {
         if self.linked.says.take().is_some() {
             self.notices.tell(PageNotice::Theirs);
         }
@@ -137,7 +137,7 @@ impl State {
     pub(super) fn replay(&mut self) -> Vec<Effect> {
         /// The number of markers to go back.
         const BEFORE: usize = 6;
-        self.go_on();
+        self.dismiss_shared_message();
         let past = self.line.marks.partition_point(|mark| mark.at_us <= self.at_us());
         let from_us = past.checked_sub(BEFORE).map_or(self.first_us(), |at| self.line.marks[at].at_us);
         let mut effects = self.travel(TimelineAction::To(from_us));

@@ -59,7 +59,7 @@ impl State {
     }
 
     /// A lab has opened. A new one starts at the first step, and a restored one where the engine says.
-    pub(super) fn lab_begins(&mut self, restored: bool) -> Vec<Effect> {
+    pub(super) fn handle_lab_opened(&mut self, restored: bool) -> Vec<Effect> {
         let Some(lesson) = self.lesson.clone() else { return Vec::new() };
         // A learner who went on while the cluster was starting stays where they are.
         let has_gone_on = std::mem::take(&mut self.has_gone_on);
@@ -87,7 +87,7 @@ impl State {
     }
 
     /// Applies the engine's progress report.
-    pub(super) fn hear_progress(&mut self, status: LessonStatus) -> Vec<Effect> {
+    pub(super) fn handle_progress(&mut self, status: LessonStatus) -> Vec<Effect> {
         // A verdict that crossed the request for another step or lab is out of date.
         let is_current = !self.is_leaving && self.requested_step.is_none_or(|step| step == status.step);
         let Some(lesson) = self.lesson.clone().filter(|_| is_current) else { return Vec::new() };
@@ -144,7 +144,7 @@ impl State {
         self.goals = Shared::default();
         self.missed.clear();
         self.editing.clear();
-        self.moments_begin_anew()
+        self.reset_event_times()
     }
 
     /// Resends the submitted answers, so that the engine does not pause for those questions.
@@ -171,10 +171,10 @@ impl State {
 
     /// The learner's displayed progress in the open lesson.
     pub fn stand(&self) -> StepProgress<'_> {
-        self.stand_of(self.course_seen())
+        self.step_progress_in(self.course_seen())
     }
 
-    pub(super) fn stand_of<'s>(&'s self, progress: &'s Progress) -> StepProgress<'s> {
+    pub(super) fn step_progress_in<'s>(&'s self, progress: &'s Progress) -> StepProgress<'s> {
         let progress = self.lesson.as_ref().and_then(|lesson| progress.lessons.get(lesson));
         StepProgress { progress, goals: &self.goals }
     }

@@ -14,7 +14,7 @@ impl State {
     /// Sets the playback speed. Returns the message for the engine.
     pub(super) fn run_at(&mut self, speed: u32) -> Request {
         self.clock.speed = speed;
-        self.watch_no_more();
+        self.cancel_slowdown();
         ClockRequest::Speed(speed).into()
     }
 

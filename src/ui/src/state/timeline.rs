@@ -102,7 +102,7 @@ impl State {
         first.min(self.begun_us()).min(self.at_us())
     }
 
-    pub(super) fn go_through_time(&mut self, action: Action) -> Vec<Effect> {
+    pub(super) fn handle_history_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::Share(says, with_lesson) => self.share(says, with_lesson),
             Action::Replay => self.replay(),
@@ -115,22 +115,22 @@ impl State {
     }
 
     /// Handles engine messages about history, other runs and links.
-    pub(super) fn hear_of_time(&mut self, message: HistoryUpdate) -> Vec<Effect> {
+    pub(super) fn handle_history_update(&mut self, message: HistoryUpdate) -> Vec<Effect> {
         match message {
             HistoryUpdate::Visiting { terminals, at_us, visit } => return self.visiting(terminals, at_us, visit),
             HistoryUpdate::Resumed { terminals, began_us, last_input_us } => {
                 self.terminals.restore(terminals);
                 self.moments_resume(began_us, last_input_us);
             }
-            HistoryUpdate::BackNow => return self.back_now(),
+            HistoryUpdate::BackNow => return self.return_to_present(),
             HistoryUpdate::Begun => return self.begin_run(),
-            HistoryUpdate::GoesOnWith { terminals } => return self.go_on_with(terminals),
+            HistoryUpdate::GoesOnWith { terminals } => return self.switch_run(terminals),
             HistoryUpdate::Linked { says, lesson } => return self.linked(says, lesson),
-            HistoryUpdate::Line { anew, moments } => self.hear_line(anew, moments),
-            HistoryUpdate::OtherRuns(runs) => return self.hear_runs(runs),
+            HistoryUpdate::Line { anew, moments } => self.add_timeline_entries(anew, moments),
+            HistoryUpdate::OtherRuns(runs) => return self.handle_other_runs(runs),
             HistoryUpdate::Compared(both) => self.compared(both),
-            HistoryUpdate::Question(question) => self.hear_question(question),
-            HistoryUpdate::Beside(view) => self.see_beside(*view),
+            HistoryUpdate::Question(question) => self.handle_question(question),
+            HistoryUpdate::Beside(view) => self.set_compared_view(*view),
             HistoryUpdate::Link(link) => self.sharing.make_mut().link = Some(link),
         }
         Vec::new()
@@ -191,17 +191,17 @@ impl State {
         self.trail.enter_history(&self.progress);
         self.requested_step = None;
         if visit.undone {
-            self.lay_back(at_us, true);
+            self.restore_undone_line(at_us, true);
         }
         self.arrive()
     }
 
     /// Handles the engine returning to the present.
-    pub(super) fn back_now(&mut self) -> Vec<Effect> {
+    pub(super) fn return_to_present(&mut self) -> Vec<Effect> {
         if let (Some(left), Some(visit)) = (self.line.left.take(), self.line.visit.take()) {
             self.terminals = left;
             if visit.undone {
-                self.lay_back(self.picture.now_us, false);
+                self.restore_undone_line(self.picture.now_us, false);
             }
             self.picture.turn_to(visit.now_us);
         }
@@ -210,7 +210,7 @@ impl State {
     }
 
     /// Handles the engine switching to another run.
-    pub(super) fn go_on_with(&mut self, terminals: u32) -> Vec<Effect> {
+    pub(super) fn switch_run(&mut self, terminals: u32) -> Vec<Effect> {
         drop(self.terminals.turn_back(terminals));
         self.terminals.look_back(false);
         (self.line.left, self.line.visit) = (None, None);
@@ -246,7 +246,7 @@ impl State {
     }
 
     /// Puts an undone line back at its prompt, or removes it from there.
-    fn lay_back(&mut self, at_us: u64, stands: bool) {
+    fn restore_undone_line(&mut self, at_us: u64, stands: bool) {
         let undone = self.line.moments.iter().find_map(|moment| match &moment.what {
             TimelineEvent::Did { input: LabInput::Type { terminal, text }, .. } if moment.at_us >= at_us => {
                 Some((*terminal, text.clone()))
@@ -271,8 +271,8 @@ impl State {
         self.line.moments.retain(|moment| moment.at_us <= now_us);
         self.line.hidden = None;
         self.trail.branch(&mut self.progress);
-        self.moments_begin_at(now_us);
-        self.go_on();
+        self.rebase_event_times(now_us);
+        self.dismiss_shared_message();
         if self.trail.theirs.is_none() {
             self.announce_fork(Notice::SecondRun);
         }
@@ -291,14 +291,14 @@ impl State {
     }
 
     /// Stores the list of other runs.
-    pub(super) fn hear_runs(&mut self, runs: Vec<Branch>) -> Vec<Effect> {
+    pub(super) fn handle_other_runs(&mut self, runs: Vec<Branch>) -> Vec<Effect> {
         let made = self.made(&runs);
         self.line.others = Shared::new(runs);
         made
     }
 
     /// Inserts new timeline entries.
-    pub(super) fn hear_line(&mut self, anew: bool, moments: Vec<TimelineEntry>) {
+    pub(super) fn add_timeline_entries(&mut self, anew: bool, moments: Vec<TimelineEntry>) {
         if anew {
             self.line.moments.clear();
         }
@@ -320,7 +320,7 @@ impl State {
                     TimelineEvent::Happened(event) => matches!(event.what, EventKind::Fault(_)),
                     _ => false,
                 };
-                hidden.tells(moment.at_us, is_done)
+                hidden.shows_event(moment.at_us, is_done)
             };
             self.line.marks = Shared::new(marks(&self.line.moments, &is_visible));
             self.line.hidden = Some(hidden);

@@ -37,7 +37,7 @@ pub(super) struct HiddenEvents {
 
 impl HiddenEvents {
     /// Whether an event at this time is shown. `is_done` marks an injected fault, which never gives away an answer.
-    pub(super) fn tells(&self, at_us: u64, is_done: bool) -> bool {
+    pub(super) fn shows_event(&self, at_us: u64, is_done: bool) -> bool {
         match self.begun_us {
             Some(begun_us) if is_done => at_us > begun_us,
             _ => is_done || self.did_us.is_none_or(|did_us| at_us <= did_us),
@@ -52,7 +52,7 @@ impl State {
         let step = self.step_of(course);
         let has_text = self.lesson.is_none() || !self.blocks.is_empty();
         let is_open = !has_text || step < self.steps.steps.len();
-        let asks = self.steps.asks_next(step, self.stand_of(course));
+        let asks = self.steps.asks_next(step, self.step_progress_in(course));
         if self.is_theirs() || self.test_run.is_some() {
             return HiddenEvents { begun_us: None, did_us: None };
         }
@@ -61,7 +61,7 @@ impl State {
     }
 
     /// Adjusts the times after branching from an earlier time.
-    pub(super) fn moments_begin_at(&mut self, now_us: u64) {
+    pub(super) fn rebase_event_times(&mut self, now_us: u64) {
         self.moments.did_us = self.moments.did_us.min(now_us);
     }
 
@@ -80,7 +80,7 @@ impl State {
         let hidden = self.hidden_events();
         let until_us = if self.line.visit.is_some() { self.picture.now_us } else { u64::MAX };
         let is_visible = |event: &&EventLine| {
-            event.at_us <= until_us && hidden.tells(event.at_us, matches!(event.what, EventKind::Fault(_)))
+            event.at_us <= until_us && hidden.shows_event(event.at_us, matches!(event.what, EventKind::Fault(_)))
         };
         if self.events.iter().all(|event| is_visible(&event)) {
             return self.events.clone();
@@ -130,19 +130,19 @@ impl State {
     }
 
     /// Cancels any current or pending slowdown, as when the user chooses a speed.
-    pub(super) fn watch_no_more(&mut self) {
+    pub(super) fn cancel_slowdown(&mut self) {
         (self.moments.slow_until_us, self.moments.is_news) = (None, false);
     }
 
     /// Ends any slowdown and restores the normal speed.
     pub(super) fn watch_ends(&mut self) -> Vec<Effect> {
         let was_slow = self.watches();
-        self.watch_no_more();
+        self.cancel_slowdown();
         if was_slow { vec![engine(ClockRequest::Speed(REAL_TIME))] } else { Vec::new() }
     }
 
     /// Resets the times for a new lab or a restarted step.
-    pub(super) fn moments_begin_anew(&mut self) -> Vec<Effect> {
+    pub(super) fn reset_event_times(&mut self) -> Vec<Effect> {
         let effects = self.watch_ends();
         self.asked = None;
         self.moments = Moments::default();

@@ -83,7 +83,7 @@ impl State {
     }
 
     /// Updates the other run's view.
-    pub(super) fn see_beside(&mut self, view: LabView) {
+    pub(super) fn set_compared_view(&mut self, view: LabView) {
         self.what_if.beside.renew(view);
     }
 
@@ -111,13 +111,13 @@ mod tests {
             moments: Vec::new(),
         };
         let mut state = State::new(None, SavedState::default());
-        state.hear_runs(vec![run(1)]);
+        state.handle_other_runs(vec![run(1)]);
         let with = || WhatIfAction::With(Box::new(Variation::Chance { seed: 1 }));
         state.differ(with());
-        assert_eq!(state.hear_runs(vec![run(1)]), []);
+        assert_eq!(state.handle_other_runs(vec![run(1)]), []);
         assert!(state.what_if.chooses && !state.what_if.plays);
         state.differ(with());
-        assert_eq!(state.hear_runs(vec![run(1), run(2)]), [engine(HistoryRequest::Compare { run: Some(2) })]);
+        assert_eq!(state.handle_other_runs(vec![run(1), run(2)]), [engine(HistoryRequest::Compare { run: Some(2) })]);
         state.compared(None);
         assert!(!state.what_if.is_open());
     }

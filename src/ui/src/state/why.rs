@@ -35,7 +35,7 @@ impl State {
         let hidden = self.hidden_events();
         let Some(Inspected::Why(symptom, answer)) = &mut self.inspected else { return };
         let Explanation { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
-        let is_visible = |event: &EventLine| hidden.tells(event.at_us, matches!(event.what, EventKind::Fault(_)));
+        let is_visible = |event: &EventLine| hidden.shows_event(event.at_us, matches!(event.what, EventKind::Fault(_)));
         // The suggested fix would give away a hidden cause.
         let instead = instead.filter(|_| chain.iter().all(|cause| is_visible(&cause.event)));
         let until_us = until(&chain);

@@ -23,7 +23,7 @@ impl OpenXray {
     }
 
     /// Stores a trace from the engine.
-    pub fn hear(&mut self, line: u64, view: Option<XrayView>) {
+    pub fn receive(&mut self, line: u64, view: Option<XrayView>) {
         if line == self.line {
             (self.gone, self.view) = (view.is_none(), view);
         }
@@ -53,10 +53,10 @@ mod tests {
     #[test]
     fn old_answers_are_passed_over() {
         let mut looked = OpenXray::at(5);
-        looked.hear(4, Some(XrayView::default()));
+        looked.receive(4, Some(XrayView::default()));
         looked.hear_exchange(OpenedExchange { line: 4, ..OpenedExchange::default() });
         assert_eq!(looked, OpenXray::at(5));
-        looked.hear(5, None);
+        looked.receive(5, None);
         looked.hear_exchange(OpenedExchange { line: 5, ..OpenedExchange::default() });
         assert!(looked.gone && looked.opened.len() == 1);
     }

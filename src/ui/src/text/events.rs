@@ -184,7 +184,7 @@ fn rejected(topic: &str, error: &str) -> String {
 }
 
 /// Describes the event if it is the removal of a member from `group`.
-pub fn lost_reader(what: &EventKind, group: &str) -> Option<String> {
+pub fn member_removal(what: &EventKind, group: &str) -> Option<String> {
     match what {
         EventKind::MemberLate { group: of, missed, allowed_ms, .. } if of == group => {
             Some(member_removed(group, *missed, *allowed_ms))

@@ -10,7 +10,7 @@ use super::{
     rewind_banner::past,
     terminal::Editor,
     timeline::timeline,
-    what_if::twin,
+    what_if::what_if_view,
 };
 use crate::{
     course,
@@ -109,7 +109,7 @@ impl Component for App {
         let effects = self.meant(action).map(|action| self.state.apply(action));
         let acts = effects.is_some();
         for effect in effects.unwrap_or_default() {
-            self.carry_out(cx, effect);
+            self.run_effect(cx, effect);
         }
         let turns = matches!(self.shortcut(ESCAPE), Some(Action::PageKeys(_)));
         self.keys.follow(self.state.page_keys, turns, was_escape);
@@ -145,7 +145,7 @@ impl Component for App {
                 })}>{ text::SKIP }</a> }
                 { top_bar(state, &self.act) }
                 { notice_list(&state.notices, &self.act) }
-                if state.what_if.is_open() { { twin(state, &self.act) } } else { { past(state, &self.act) }{ guess(state, &self.act) }{ panes(state, &self.act) } }
+                if state.what_if.is_open() { { what_if_view(state, &self.act) } } else { { past(state, &self.act) }{ guess(state, &self.act) }{ panes(state, &self.act) } }
                 { timeline(state, &self.act) }
                 { dialogs(state, &self.act) }
                 if state.page_keys { { page_keys() } }
@@ -214,7 +214,7 @@ impl App {
         }
     }
 
-    fn carry_out(&mut self, cx: &Context<Self>, effect: Effect) {
+    fn run_effect(&mut self, cx: &Context<Self>, effect: Effect) {
         let state = &self.state;
         match effect {
             Effect::Focus(_) | Effect::FocusTerminal(_) | Effect::FocusBack => self.focus = Some(effect),

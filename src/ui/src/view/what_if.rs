@@ -20,7 +20,7 @@ use yew::prelude::*;
 const OTHER_SEED: u64 = 7_919;
 
 /// The what-if view, which replaces the panes.
-pub fn twin(state: &State, act: &Callback<Action>) -> Html {
+pub fn what_if_view(state: &State, act: &Callback<Action>) -> Html {
     let outcomes = state.what_if.both.as_ref().map(|both| (both.this, both.other));
     let other = state.what_if.both.as_ref().and_then(|both| state.line.others.iter().find(|run| run.id == both.run));
     let name = other.map(|run| timeline::run(run, &state.line.marks)).unwrap_or_default();

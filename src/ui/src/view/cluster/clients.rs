@@ -1,6 +1,6 @@
 //! Cards for client programs: each one's kind, terminal and progress.
 
-use super::producer::{holding, writers};
+use super::producer::{holding, producers};
 use crate::{
     model::time::grouped,
     shared::Shared,
@@ -23,7 +23,7 @@ pub fn clients(clients: &[Shared<ClientCard>], past: &Shared<Vec<ProducerHistory
                     html! { <ClientView key={card.pid} card={card.clone()} {now_us} /> }
                 }) }
             </div>
-            { writers(past, now_us) }
+            { producers(past, now_us) }
         </>
     }
 }

@@ -53,19 +53,20 @@ fn batches(partitions: &[ProducerPartitionRow]) -> Html {
 type Points = Vec<(u64, Option<i64>)>;
 
 /// Plots of each producer's metrics over time, for comparing successive producers.
-pub fn writers(writers: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
-    if writers.is_empty() {
+pub fn producers(producers: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
+    if producers.is_empty() {
         return Html::default();
     }
     let plot = |(title, unit): (&'static str, &'static str), line: fn(&ProducerHistory) -> &Points| {
-        let series = writers.iter().map(|writer| Series { name: writer.name.clone(), points: line(writer).clone() });
+        let series =
+            producers.iter().map(|producer| Series { name: producer.name.clone(), points: line(producer).clone() });
         html! { <Plot {title} {unit} now_us={now_us} series={series.collect::<Vec<_>>()} /> }
     };
     html! {
         <section aria-label={words::OVER_TIME} class="writers">
-            { plot(words::REQUESTS, |writer| &writer.requests) }
-            { plot(words::BYTES, |writer| &writer.bytes) }
-            { plot(words::LATENCY, |writer| &writer.latency_ms) }
+            { plot(words::REQUESTS, |producer| &producer.requests) }
+            { plot(words::BYTES, |producer| &producer.bytes) }
+            { plot(words::LATENCY, |producer| &producer.latency_ms) }
         </section>
     }
 }

@@ -64,13 +64,13 @@ fn fly(air: &NodeRef, journey: &Motion) -> Option<()> {
     };
     let program = |pid: u32| stage.query_selector(&format!("[data-pid='{pid}']")).ok().flatten();
     let (from, to, arrives) = match *journey {
-        Motion { writer: Some(writer), to_copy: None, .. } => (program(writer)?, record(journey.leader)?, true),
+        Motion { producer: Some(producer), to_copy: None, .. } => (program(producer)?, record(journey.leader)?, true),
         Motion { to_copy: Some(copy), .. } => (
             record(journey.leader)?,
             record(Some(copy)).filter(|to| to.closest("[data-copy]").ok().flatten().is_some())?,
             true,
         ),
-        Motion { reader: Some(reader), .. } => (record(journey.leader)?, program(reader)?, false),
+        Motion { consumer: Some(consumer), .. } => (record(journey.leader)?, program(consumer)?, false),
         _ => return None,
     };
     let (corner, from, goal) =

@@ -82,7 +82,7 @@ impl<'a> SceneContext<'a> {
     }
 
     /// A topic's producers.
-    pub fn writers(&self, topic: &str) -> Vec<&'a ClientCard> {
+    pub fn producers(&self, topic: &str) -> Vec<&'a ClientCard> {
         let writes = |client: &&ClientCard| {
             client.writes.iter().any(|name| name == topic) || written(client).any(|name| name == topic)
         };
@@ -101,7 +101,7 @@ impl<'a> SceneContext<'a> {
     }
 
     /// A topic's consumers.
-    pub fn readers(&self, topic: &str) -> Vec<&'a ClientCard> {
+    pub fn consumers(&self, topic: &str) -> Vec<&'a ClientCard> {
         let reads = |client: &&ClientCard| {
             client.reads.iter().any(|name| name == topic) || client.positions.iter().any(|row| row.topic == topic)
         };

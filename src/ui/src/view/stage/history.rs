@@ -5,7 +5,7 @@ use super::{
     SceneContext,
     kit::{flag, inspect, name, partition_name, program_places, token},
     lanes::standing,
-    program::writers,
+    program::producers,
 };
 use crate::model::decimal::{Decimal, whole};
 use crate::model::order::in_order;
@@ -40,7 +40,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
         group.holds.iter().any(|hold| hold.pid == **pid && hold.to_us.is_some_and(|to| to + SPAN_US > now))
     };
     let recent = s.events.iter().rev().take_while(|event| event.at_us + SPAN_US > now);
-    let lost = recent.filter_map(|event| events::lost_reader(&event.what, &group.id)).next();
+    let lost = recent.filter_map(|event| events::member_removal(&event.what, &group.id)).next();
     let member = |client: &&ClientCard| {
         let idle = client.positions.is_empty() && group.state == "Stable" && group.members.len() > 1;
         let place = format!("{}{}", program_places("reader", client), if idle { " mark:idle" } else { "" });
@@ -140,7 +140,7 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
         let groups = in_order(s.groups().filter(reads), |a, b| place(a) > place(b));
         html! {
             <div class="part" key={topic.name.clone()}>
-                { writers(s, &topic.name, |_| true) }
+                { producers(s, &topic.name, |_| true) }
                 { slim(s, topic) }
                 { for groups.into_iter().map(|group| chart(s, group, topic)) }
             </div>

@@ -4,7 +4,7 @@ use super::{
     SceneContext,
     kit::{inspect, partition_name},
     lanes::{standing, whereabouts},
-    program::{readers, writers},
+    program::{consumers, producers},
 };
 use crate::{
     messages::msg,
@@ -82,14 +82,14 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
         let past_of = |partition: i32| pasts.iter().copied().find(|past| past.partition == partition);
         html! {
             <div class="part" key={topic.name.clone()}>
-                { writers(s, &topic.name, |_| true) }
+                { producers(s, &topic.name, |_| true) }
                 <section class="topic show-lag" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
                     <header class="lag-head"><h3>{ &topic.name }</h3>
                         <strong>{ group.map_or_else(|| msg!(diagram_no_group).to_owned(), |group| msg!(diagram_group_lag, group = group.id, count = short(u64::try_from(total).unwrap_or(0)))) }</strong>
                     </header>
                     { for topic.partitions.iter().map(|one| row(s, &topic.name, one, past_of(one.partition), scale)) }
                 </section>
-                { readers(s, &topic.name) }
+                { consumers(s, &topic.name) }
             </div>
         }
     };

@@ -5,7 +5,7 @@
 use super::{
     SceneContext,
     kit::{Look, cell, flag, inspect, partition_name, token},
-    program::{readers, writers},
+    program::{consumers, producers},
     replicas::{has_lost_record, replicas},
 };
 use crate::model::order::{distinct, in_order};
@@ -219,9 +219,9 @@ pub fn standing(s: &SceneContext<'_>, topic: &str, partition: i32, is_here: impl
 pub fn part(s: &SceneContext<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
     html! {
         <div class="part" key={topic.name.clone()}>
-            { writers(s, &topic.name, |_| true) }
+            { producers(s, &topic.name, |_| true) }
             { board(s, topic, class, body) }
-            { readers(s, &topic.name) }
+            { consumers(s, &topic.name) }
         </div>
     }
 }

@@ -7,7 +7,7 @@ use super::{
     SceneContext,
     kit::{Look, cell, flag, inspect, name, partition_name, program_places},
     lanes::{board, lane},
-    program::{reader, refusal, writers},
+    program::{consumer_card, producers, refusal},
 };
 use crate::{
     messages::msg,
@@ -43,14 +43,14 @@ fn lanes_of(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
 pub fn transactions(s: &SceneContext<'_>) -> Html {
     let topics = s.topics();
     let (Some(from), Some(to)) = (topics.first(), topics.get(1)) else { return super::lanes::draw(s) };
-    let reads = s.readers(&from.name);
-    let writes = s.writers(&to.name);
+    let reads = s.consumers(&from.name);
+    let writes = s.producers(&to.name);
     let program = reads.iter().find(|client| writes.iter().any(|other| other.pid == client.pid)).copied();
     let others =
-        s.readers(&to.name).into_iter().filter(|client| Some(client.pid) != program.map(|program| program.pid));
+        s.consumers(&to.name).into_iter().filter(|client| Some(client.pid) != program.map(|program| program.pid));
     html! {
         <div class="parts is-wide"><div class="part chain">
-            { writers(s, &from.name, |client| !is_reader(client)) }
+            { producers(s, &from.name, |client| !is_reader(client)) }
             { lanes_of(s, from) }
             <div class="side">
                 if let Some(client) = program {
@@ -60,7 +60,7 @@ pub fn transactions(s: &SceneContext<'_>) -> Html {
                 }
             </div>
             { lanes_of(s, to) }
-            <div class="side readers">{ for others.map(|client| reader(s, client, Some(&to.name))) }</div>
+            <div class="side readers">{ for others.map(|client| consumer_card(s, client, Some(&to.name))) }</div>
             { for topics.iter().skip(2).map(|topic| lanes_of(s, topic)) }
         </div></div>
     }
@@ -134,7 +134,7 @@ pub fn outside(s: &SceneContext<'_>) -> Html {
         false => msg!(diagram_processor_ledger, from),
     };
     let part = |topic: &TopicRow| {
-        let programs = s.readers(&topic.name);
+        let programs = s.consumers(&topic.name);
         let book = s.picture.book.as_ref().map(|book| {
             let rows = topic.partitions.iter().map(|row| booked(s, &topic.name, row)).collect();
             let never = |row: &PartitionRow| {
@@ -147,7 +147,7 @@ pub fn outside(s: &SceneContext<'_>) -> Html {
         });
         html! {
             <div class="part chain" key={topic.name.clone()}>
-                { writers(s, &topic.name, |client| !is_reader(client)) }
+                { producers(s, &topic.name, |client| !is_reader(client)) }
                 { lanes_of(s, topic) }
                 <div class="side">{ for programs.into_iter().map(|client| between(s, client, flow(&topic.name))) }</div>
                 { for book }

@@ -21,7 +21,7 @@ fn waiting(client: &ClientCard) -> u64 {
 }
 
 /// The `transactional.id` that a client shares with another running client, if any.
-fn twin<'a>(s: &SceneContext<'a>, pid: u32, command: &str) -> Option<&'a str> {
+fn shared_transactional_id<'a>(s: &SceneContext<'a>, pid: u32, command: &str) -> Option<&'a str> {
     let mut others = s.clients().filter(|other| other.pid != pid).filter_map(|other| other.producer.as_ref());
     others.find_map(|producer| {
         let (id, _) = producer.transaction.as_ref()?;
@@ -33,7 +33,7 @@ fn twin<'a>(s: &SceneContext<'a>, pid: u32, command: &str) -> Option<&'a str> {
 /// The error with which brokers are rejecting a client's records, if any.
 pub fn refusal(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     let Some(error) = &client.refused else { return Html::default() };
-    html! { <span class="refused" data-place="mark:refused">{ words::refused(error, twin(s, client.pid, &client.command)) }</span> }
+    html! { <span class="refused" data-place="mark:refused">{ words::refused(error, shared_transactional_id(s, client.pid, &client.command)) }</span> }
 }
 
 /// A producer that exited because its records were rejected.
@@ -42,23 +42,23 @@ fn ended(s: &SceneContext<'_>, client: &EndedClient) -> Html {
     html! {
         <div key={client.pid} class="program is-ended">
             <strong>{ msg!(diagram_producer_stopped, name = words::program(&client.command, client.terminal)) }</strong>
-            <span class="refused" data-place="mark:refused">{ words::refused(error, twin(s, client.pid, &client.command)) }</span>
+            <span class="refused" data-place="mark:refused">{ words::refused(error, shared_transactional_id(s, client.pid, &client.command)) }</span>
         </div>
     }
 }
 
 /// A topic's producers that `is_wanted` accepts, and those that exited after being rejected.
-pub fn writers(s: &SceneContext<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> bool) -> Html {
+pub fn producers(s: &SceneContext<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> bool) -> Html {
     html! {
         <div class="side writers">
-            { for s.writers(topic).into_iter().filter(|client| is_wanted(client)).map(|client| writer(s, client)) }
+            { for s.producers(topic).into_iter().filter(|client| is_wanted(client)).map(|client| producer_card(s, client)) }
             { for s.refused(topic).map(|client| ended(s, client)) }
         </div>
     }
 }
 
 /// A producer's card.
-pub fn writer(s: &SceneContext<'_>, client: &ClientCard) -> Html {
+pub fn producer_card(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     let waits = waiting(client);
     let mut place = program_places("writer", client);
     if waits > 0 {
@@ -81,7 +81,7 @@ pub fn writer(s: &SceneContext<'_>, client: &ClientCard) -> Html {
 }
 
 /// A consumer's card.
-pub fn reader(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
+pub fn consumer_card(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
     let group = s.picture.groups.iter().find(|group| Some(&group.id) == client.group.as_ref());
     let mine: Vec<i32> = client
         .positions
@@ -120,8 +120,8 @@ pub fn reader(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) ->
 }
 
 /// A topic's consumers, by group.
-pub fn readers(s: &SceneContext<'_>, topic: &str) -> Html {
-    let mut clients = s.readers(topic);
+pub fn consumers(s: &SceneContext<'_>, topic: &str) -> Html {
+    let mut clients = s.consumers(topic);
     // If each consumer has one partition, sort them by position so that their arrows do not cross.
     if clients.iter().all(|client| client.positions.len() < 2) {
         let place = |client: &ClientCard| client.positions.first().and_then(|row| row.position).unwrap_or(0);
@@ -136,7 +136,7 @@ pub fn readers(s: &SceneContext<'_>, topic: &str) -> Html {
         }
     }
     let group = |(group, members): &(Option<&str>, Vec<&ClientCard>)| {
-        let cards: Html = members.iter().map(|client| reader(s, client, Some(topic))).collect();
+        let cards: Html = members.iter().map(|client| consumer_card(s, client, Some(topic))).collect();
         match group {
             None => html! { <div class="loose">{ cards }</div> },
             Some(group) => html! {

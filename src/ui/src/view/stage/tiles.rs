@@ -100,7 +100,7 @@ pub fn board(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
     let opened = rows().find(|row| s.open == Some(format!("{}-{}", topic.name, row.partition).as_str()));
     let under_replicated = rows().filter(|row| is_under_replicated(row)).count();
     let offline = rows().filter(|row| row.leader.is_none()).count();
-    let (producers, consumers) = (s.writers(&topic.name), s.readers(&topic.name));
+    let (producers, consumers) = (s.producers(&topic.name), s.consumers(&topic.name));
     let ungrouped: Vec<_> = consumers.iter().copied().filter(|client| is_alone(client.group.as_deref())).collect();
     let strong = |text: String| html! { <strong>{ text }</strong> };
     html! {
