@@ -69,7 +69,7 @@ struct Window {
     /// The engine crashed repeatedly, so no lab is opened until the user asks for one.
     given_up: Cell<bool>,
     /// The current worker has sent at least one message.
-    heard: Cell<bool>,
+    has_responded: Cell<bool>,
     /// The site has been updated, so the page must reload before it can start an engine.
     outdated: Cell<bool>,
     persistence_requested: Cell<bool>,
@@ -186,10 +186,11 @@ fn spawn_engine() {
     // Terminate the old worker first, so that two engines never write to the same storage.
     WINDOW.with(|window| {
         window.engine.borrow_mut().take();
-        window.heard.set(false);
+        window.has_responded.set(false);
     });
     // Handle a crash in a separate task: the worker's handlers must not be dropped while one of them is running.
-    let spawned = Client::spawn(&worker_address(), "engine", heard, |death| spawn_local(async move { died(death) }));
+    let spawned =
+        Client::spawn(&worker_address(), "engine", handle_update, |death| spawn_local(async move { died(death) }));
     match spawned {
         Ok(client) => {
             client.hand(engine_module());
@@ -203,9 +204,9 @@ fn spawn_engine() {
     }
 }
 
-fn heard(message: Update) {
+fn handle_update(message: Update) {
     WINDOW.with(|window| {
-        window.heard.set(true);
+        window.has_responded.set(true);
         window.run.borrow_mut().record(&message);
     });
     match &message {
@@ -252,7 +253,7 @@ fn died(death: WorkerFailure) {
         let is_hopeless = window.given_up.get() || window.outdated.get();
         let restarting = !is_hopeless && window.failures.borrow_mut().died(now_ms());
         window.given_up.set(!restarting);
-        (run, restarting, window.heard.get())
+        (run, restarting, window.has_responded.get())
     });
     if restarting {
         spawn_engine();
