@@ -43,14 +43,15 @@ impl Engine {
         } else {
             self.auto_pause.pass(&mut self.lab, until, |lab, until| clock::pass(lab, playback, until, &mut on_input));
         }
-        self.pass_times();
+        self.checkpoint_if_due();
     }
 
     /// Returns to the present when playback of the history reaches it. A comparison pauses there instead.
     pub(super) fn arrive(&mut self) -> Option<Vec<Update>> {
         let is_there = self.clock.is_playing() && self.times.until()? <= self.lab.now();
-        is_there
-            .then(|| if self.times.is_compared() { self.set_clock(false, self.clock.speed()) } else { self.back_now() })
+        is_there.then(|| {
+            if self.times.is_compared() { self.set_clock(false, self.clock.speed()) } else { self.return_to_present() }
+        })
     }
 
     /// Reports the real time that the lab took to start. A line typed meanwhile gets its response as if there had been

@@ -99,7 +99,7 @@ impl Engine {
 
     /// The initial messages for a page that has just opened this lab.
     pub fn initial_updates(&mut self) -> Vec<Update> {
-        self.begin_times();
+        self.start_history();
         let lesson = self.session.as_ref().map(|s| s.lesson().id.clone());
         let (restored, terminals) = (self.restored, self.terminals);
         let mut all = vec![SessionUpdate::Opened { lesson, restored, terminals }.into(), self.clock_message()];

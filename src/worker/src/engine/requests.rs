@@ -25,7 +25,7 @@ impl Engine {
             Request::Input(request) => self.handle_input(request),
             Request::Clock(request) => self.handle_clock(request),
             Request::Lesson(request) => self.handle_lesson(request),
-            Request::History(request) => self.go_through_time(request),
+            Request::History(request) => self.handle_history(request),
             Request::Inspect(request) => self.handle_inspect(request),
             Request::Files(request) => vec![self.handle_files(request).into()],
             Request::Code(request) => self.handle_code(request),
@@ -119,7 +119,7 @@ impl Engine {
         updates
     }
 
-    /// Somebody does something to the lab.
+    /// Applies a user's input to the lab.
     fn input(&mut self, input: &LabInput) -> Vec<Update> {
         let mut all = self.prepare_input(input);
         if *input == LabInput::OpenTerminal {

@@ -81,7 +81,7 @@ impl Screen {
     }
 
     /// Appends terminal output.
-    pub(super) fn hear(&mut self, chunks: &[TerminalChunk]) {
+    pub(super) fn record_output(&mut self, chunks: &[TerminalChunk]) {
         for chunk in chunks {
             let Ok(index) = usize::try_from(chunk.terminal) else { continue };
             if self.terminals.len() <= index {
@@ -212,7 +212,7 @@ mod tests {
         let warning = TerminalChunk { severity: Some(Severity::LogWarn), ..chunk("b\n") };
         let chunks = [chunk("a\n"), warning, chunk("c\n")];
         let mut screen = Screen::default();
-        screen.hear(&chunks);
+        screen.record_output(&chunks);
         let Some(StoreOp::Put { value, .. }) = screen.take_op(&place, 5000) else { panic!("nothing to store") };
         assert_eq!(Screen::read(&value, &place).unwrap().chunks(), chunks);
         let format_2 = r#"{"version":1,"lab":3,"terminals":[[],[{"stream":"out","text":"a\n"}]],"moved":[]}"#;
@@ -224,17 +224,17 @@ mod tests {
         let place = StorageSlot::fresh(3, "acks");
         let mut screen = Screen::default();
         assert_eq!(screen.take_op(&place, 5000), None);
-        (0..1000).for_each(|line| screen.hear(&[chunk(&format!("{line}\n"))]));
+        (0..1000).for_each(|line| screen.record_output(&[chunk(&format!("{line}\n"))]));
         let Some(StoreOp::Put { key, value }) = screen.take_op(&place, 5000) else { panic!("nothing to store") };
         assert_eq!((key.as_str(), screen.take_op(&place, 9000)), ("screen:acks", None));
         let chunks = Screen::read(&value, &place).unwrap().chunks();
         assert!(chunks[0].text.starts_with("800\n") && chunks[0].text.ends_with("999\n"), "{}", chunks[0].text);
         assert_eq!(Screen::read(&value, &StorageSlot::fresh(4, "acks")), None);
-        screen.hear(&[chunk("done\n"), chunk("$ ")]);
+        screen.record_output(&[chunk("done\n"), chunk("$ ")]);
         let Some(StoreOp::Put { value, .. }) = screen.take_op(&place, 9000) else { panic!("nothing to store") };
         assert!(Screen::read(&value, &place).unwrap().chunks()[0].text.ends_with("done\n"), "without the prompt");
         assert_eq!(Screen::read("{}", &StorageSlot::fresh(0, "acks")), Some(Screen::default()));
-        screen.hear(&[chunk(&"é".repeat(100_000))]);
+        screen.record_output(&[chunk(&"é".repeat(100_000))]);
         assert!(screen.chunks()[0].text.len() <= MAX_BYTES);
     }
 }

@@ -26,11 +26,11 @@ impl Snapshot {
         for entry in inputs {
             self.lab.run_until(entry.at);
             self.lab.apply(&entry.input);
-            self.hear();
+            self.record_output();
         }
         self.terminals = self.terminals.max(self.lab.running().len() as u32);
         self.lab.run_until(until);
-        self.hear();
+        self.record_output();
         if let Some(session) = &mut self.session {
             drop(session.look(&self.lab));
         }
@@ -43,12 +43,12 @@ impl Snapshot {
             self.playback.apply_due(&mut self.lab, |_, _| {});
         }
         self.lab.run_until(until);
-        self.hear();
+        self.record_output();
     }
 
     /// Records terminal output and discards the other output, which was sent when it first happened.
-    fn hear(&mut self) {
-        self.screen.hear(&self.lab.take_chunks());
+    fn record_output(&mut self) {
+        self.screen.record_output(&self.lab.take_chunks());
         self.screen.mark(&self.lab.take_marks());
         drop((self.lab.take_events(), self.lab.take_editing()));
     }
@@ -90,7 +90,7 @@ impl Engine {
     }
 
     /// Makes the next batch store everything, because the stored data belongs to another run.
-    pub(super) fn keep_anew(&mut self) {
+    pub(super) fn force_full_save(&mut self) {
         self.switch_workspace();
         self.run_writer.start_over();
         match &mut self.keeper {

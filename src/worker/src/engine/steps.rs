@@ -36,7 +36,7 @@ impl Engine {
         let mut all = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
         all.extend(self.screen.messages());
         all.push(self.journal_update());
-        all.extend(self.tell_runs());
+        all.extend(self.run_updates());
         all.extend(self.news(AT_ONCE));
         all
     }

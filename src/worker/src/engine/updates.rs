@@ -19,7 +19,7 @@ impl Engine {
         }
         let chunks = self.lab.take_chunks();
         if !chunks.is_empty() {
-            self.screen.hear(&chunks);
+            self.screen.record_output(&chunks);
             self.times.printed(self.lab.now(), &chunks);
             all.push(TerminalUpdate::Output(chunks).into());
         }

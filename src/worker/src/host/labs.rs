@@ -86,13 +86,13 @@ async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
 
 async fn try_again(shared: &Shared, key: &str) -> Result<(), StoreError> {
     if let Some(open_request) = exchange(shared, &known(key)?).await? {
-        go_and_open(shared, open_request);
+        navigate_and_open(shared, open_request);
     }
     Ok(())
 }
 
 /// Opens a lab that may belong to another lesson than the one the window shows.
-fn go_and_open(shared: &Shared, open_request: OpenRequest) {
+fn navigate_and_open(shared: &Shared, open_request: OpenRequest) {
     shared.borrow().port.post(&SessionUpdate::GoesTo { lesson: open_request.lesson.clone() }.into());
     opening::open(shared, open_request);
 }
@@ -143,7 +143,10 @@ pub(super) fn open_file(host: &Shared, file: File) {
                 let owns_storage =
                     shared.borrow().open_request.as_ref().is_none_or(|open_request| open_request.owns_storage);
                 let lesson = (lab != "sandbox").then_some(lab);
-                go_and_open(&shared, OpenRequest { given: Some(stored), ..OpenRequest::new(lesson, owns_storage) });
+                navigate_and_open(
+                    &shared,
+                    OpenRequest { given: Some(stored), ..OpenRequest::new(lesson, owns_storage) },
+                );
             }
             Err(reason) => shared.borrow().notice(Notice::DamagedFile(reason)),
         }

@@ -197,14 +197,14 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
                 return;
             }
             StoreError::Quota => {
-                give_up(&mut host, list, false);
+                discard_queue(&mut host, list, false);
                 record_failure(&mut host, Notice::StorageFull, 0.0);
                 host.keeping.last_keep_ms = now_ms() + RETRY_FULL_MS;
                 return;
             }
             StoreError::Emptied => {
                 host.keeping.writer = None;
-                give_up(&mut host, list, true);
+                discard_queue(&mut host, list, true);
                 0
             }
             error => {
@@ -222,7 +222,7 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
 }
 
 /// Discards the queue, so that the next batch stores the full state. `all` means that the stored chunks are lost too.
-fn give_up(host: &mut Host, list: Vec<StoreOp>, all: bool) {
+fn discard_queue(host: &mut Host, list: Vec<StoreOp>, all: bool) {
     let lists: Vec<_> = std::mem::take(&mut host.keeping.waiting).into_iter().map(|(_, list)| list).collect();
     if let Some(engine) = &mut host.engine {
         engine.writes_failed(std::iter::once(&list).chain(&lists).flatten(), all);

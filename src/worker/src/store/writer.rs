@@ -98,7 +98,7 @@ impl LabWriter {
             return None;
         }
         let mut lists = Vec::new();
-        let base = match self.base.filter(|_| !self.is_worn(lab, &changes)) {
+        let base = match self.base.filter(|_| !self.needs_compaction(lab, &changes)) {
             Some(base) => {
                 self.append(&changes, &mut lists);
                 base
@@ -114,7 +114,7 @@ impl LabWriter {
     }
 
     /// Whether the blocks should be compacted and unused chunks deleted.
-    fn is_worn(&self, lab: &Lab, changes: &[HostChange]) -> bool {
+    fn needs_compaction(&self, lab: &Lab, changes: &[HostChange]) -> bool {
         if self.block_bytes > SPARE_BYTES + 2 * self.base_bytes {
             return true;
         }

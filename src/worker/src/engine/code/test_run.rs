@@ -24,7 +24,7 @@ pub(super) fn open(own: &mut Engine) -> Option<Vec<Update>> {
 
     let mut all: Vec<Update> = own.close_test_run();
     all.extend(own.leave_what_if());
-    all.extend(own.back_now());
+    all.extend(own.return_to_present());
     own.update_sessions(|session| session.record_run_opened(&report));
     all.push(CodeUpdate::TestRun(Some(failure.seed)).into());
     all.extend(engine.all_updates());
@@ -93,7 +93,7 @@ impl Engine {
         let mut all = vec![HistoryUpdate::GoesOnWith { terminals: self.terminals }.into()];
         all.extend(self.screen.messages());
         all.push(self.journal_update());
-        all.extend(self.tell_runs());
+        all.extend(self.run_updates());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));
         all

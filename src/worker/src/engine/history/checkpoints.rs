@@ -15,11 +15,11 @@ const MAX_CHECKPOINTS: usize = 150;
 const MAX_BRANCH_CHECKPOINTS: usize = 16;
 /// The memory size, in bytes, above which each further growth thins out the checkpoints, and the number at which that
 /// stops.
-const ROOM_BYTES: usize = 128 << 20;
-const FEWEST: usize = 24;
+const SOFT_LIMIT_BYTES: usize = 128 << 20;
+const REDUCED_CHECKPOINTS: usize = 24;
 /// The memory budget for a day of use, in bytes, and the number of checkpoints that remain above it.
 const BUDGET_BYTES: usize = 192 << 20;
-const LAST_FEW: usize = 8;
+const MIN_CHECKPOINTS: usize = 8;
 /// The virtual time above which a replay from a checkpoint creates intermediate ones, in milliseconds.
 const LONG_MS: u64 = 60_000;
 /// The speed, in thousandths of real time, above which checkpoints are spaced further apart, and the maximum factor.
@@ -63,8 +63,8 @@ impl Checkpoints {
 
     /// Thins out the checkpoints if the worker's memory has grown beyond its limit.
     pub(super) fn grew(&mut self, bytes: usize) {
-        if bytes > ROOM_BYTES {
-            let fewest = if bytes > BUDGET_BYTES { LAST_FEW } else { FEWEST };
+        if bytes > SOFT_LIMIT_BYTES {
+            let fewest = if bytes > BUDGET_BYTES { MIN_CHECKPOINTS } else { REDUCED_CHECKPOINTS };
             self.max = (self.all.len() * 7 / 8).max(fewest);
             self.thin(self.max);
         }
@@ -102,19 +102,19 @@ impl Checkpoints {
         while at.millis_since(moment.lab.now()) > LONG_MS {
             let half = Time::from_micros(moment.lab.now().as_micros().midpoint(at.as_micros()));
             let done = newest.entries()[..inputs].partition_point(|entry| entry.at <= half);
-            go_on(&mut moment, newest, half, done);
+            replay_until(&mut moment, newest, half, done);
             way.push(Rc::new(moment.clone()));
         }
         if !way.is_empty() {
             self.way = way;
         }
-        go_on(&mut moment, newest, at, inputs);
+        replay_until(&mut moment, newest, at, inputs);
         moment.playback.go_on_with(&newest.entries()[inputs..]);
         Some(moment)
     }
 
     /// Retains only the checkpoints that are in this lab's history.
-    pub(super) fn keep_those_of(&mut self, lab: &Lab) {
+    pub(super) fn retain_history_of(&mut self, lab: &Lab) {
         self.way.clear();
         self.all.retain(|one| one.lab.now() <= lab.now() && lab.entries().starts_with(one.lab.entries()));
         self.step_starts.retain(|(start, _)| start.position.is_none_or(|at| at.is_in(lab.entries(), lab.now())));
@@ -122,7 +122,7 @@ impl Checkpoints {
 }
 
 /// Replays a snapshot up to time `at` with `inputs` inputs applied.
-fn go_on(moment: &mut Snapshot, newest: &Lab, at: Time, inputs: usize) {
+fn replay_until(moment: &mut Snapshot, newest: &Lab, at: Time, inputs: usize) {
     let done = moment.lab.entries().len();
     moment.follow(&newest.entries()[done..inputs], at);
 }
@@ -156,14 +156,14 @@ mod tests {
             (0..MAX_CHECKPOINTS).for_each(|_| checkpoints.add(engine.snapshot()));
             checkpoints.all.len()
         };
-        checkpoints.grew(ROOM_BYTES);
+        checkpoints.grew(SOFT_LIMIT_BYTES);
         assert_eq!(add(&mut checkpoints), MAX_CHECKPOINTS);
-        checkpoints.grew(ROOM_BYTES + 1);
+        checkpoints.grew(SOFT_LIMIT_BYTES + 1);
         assert_eq!((checkpoints.all.len(), add(&mut checkpoints)), (MAX_CHECKPOINTS * 7 / 8, MAX_CHECKPOINTS * 7 / 8));
         (0..MAX_CHECKPOINTS).for_each(|_| checkpoints.grew(BUDGET_BYTES));
-        assert_eq!(add(&mut checkpoints), FEWEST);
+        assert_eq!(add(&mut checkpoints), REDUCED_CHECKPOINTS);
         (0..MAX_CHECKPOINTS).for_each(|more| checkpoints.grew(BUDGET_BYTES + 1 + more));
-        assert_eq!(add(&mut checkpoints), LAST_FEW);
+        assert_eq!(add(&mut checkpoints), MIN_CHECKPOINTS);
     }
 
     #[test]

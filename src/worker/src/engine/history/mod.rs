@@ -111,11 +111,11 @@ impl History {
 
 impl Engine {
     /// Handles the page's messages about history, branches, predictions and sharing.
-    pub(super) fn go_through_time(&mut self, message: &HistoryRequest) -> Vec<Update> {
+    pub(super) fn handle_history(&mut self, message: &HistoryRequest) -> Vec<Update> {
         match message {
             HistoryRequest::Visit { at_us } => self.visit(*at_us),
             HistoryRequest::Now if self.times.is_compared() => self.visit(u64::MAX),
-            HistoryRequest::Now => self.back_now(),
+            HistoryRequest::Now => self.return_to_present(),
             HistoryRequest::Undo => self.undo(),
             HistoryRequest::Part => self.part(),
             HistoryRequest::GoOnWith { run } => self.go_on_with(*run),
@@ -129,7 +129,7 @@ impl Engine {
 
     /// Starts the history at the current state, so that earlier events do not appear. A replayed run already has its
     /// history.
-    pub(super) fn begin_times(&mut self) {
+    pub(super) fn start_history(&mut self) {
         if self.times.checkpoints.begin().is_some() {
             return;
         }
@@ -145,7 +145,7 @@ impl Engine {
     }
 
     /// Takes a checkpoint if one is due.
-    pub(super) fn pass_times(&mut self) {
+    pub(super) fn checkpoint_if_due(&mut self) {
         if !self.times.is_away() && self.times.checkpoints.is_due(&self.lab, self.clock.speed()) {
             self.times.checkpoints.add(self.snapshot());
         }
@@ -186,7 +186,7 @@ impl Engine {
         let at = Time::from_micros(at_us).max(begin);
         let newest = self.newest();
         if at >= newest.now() && self.times.what_if.is_none() {
-            return self.back_now();
+            return self.return_to_present();
         }
         let at = at.min(newest.now());
         let inputs = newest.entries().partition_point(|entry| entry.at <= at);
@@ -230,7 +230,7 @@ impl Engine {
     }
 
     /// Returns to the newest state of the open run.
-    pub(super) fn back_now(&mut self) -> Vec<Update> {
+    pub(super) fn return_to_present(&mut self) -> Vec<Update> {
         let Some(away) = self.times.away.take() else { return Vec::new() };
         drop(self.show(*away.newest));
         self.clock.set(away.is_playing, self.clock.speed());
@@ -264,7 +264,7 @@ impl Engine {
             .into_iter()
             .chain([Update::History(HistoryUpdate::Begun), self.journal_update()])
             .collect();
-        all.extend(self.tell_runs());
+        all.extend(self.run_updates());
         all.push(self.clock_message());
         all
     }
@@ -278,14 +278,14 @@ impl Engine {
     pub(super) fn leave_run(&mut self, newest: Snapshot) {
         let (checkpoints, line) = (self.times.checkpoints.clone(), self.times.line.clone());
         self.times.others.add(newest, checkpoints, line);
-        self.times.checkpoints.keep_those_of(&self.lab);
+        self.times.checkpoints.retain_history_of(&self.lab);
         self.times.line.cut(self.lab.now(), self.lab.entries());
-        self.keep_anew();
+        self.force_full_save();
     }
 
     /// The messages with the whole timeline and the list of other branches.
-    pub(super) fn tell_runs(&mut self) -> Vec<Update> {
-        self.times.line.tell_anew();
+    pub(super) fn run_updates(&mut self) -> Vec<Update> {
+        self.times.line.resend_all();
         let line = self.times.line.news();
         line.into_iter().chain([self.other_runs()]).collect()
     }
@@ -299,18 +299,18 @@ impl Engine {
         self.wake(run, Time::MAX);
         let Some(other) = self.times.others.take(run) else { return Vec::new() };
         let compared = self.leave_what_if();
-        drop(self.back_now());
+        drop(self.return_to_present());
         let left = self.show(other.newest);
         let checkpoints = std::mem::replace(&mut self.times.checkpoints, other.checkpoints);
         let line = std::mem::replace(&mut self.times.line, other.line);
         self.times.others.add(left, checkpoints, line);
         self.expect_step_start();
-        self.keep_anew();
+        self.force_full_save();
         let mut all: Vec<Update> = compared.into_iter().collect();
         all.push(HistoryUpdate::GoesOnWith { terminals: self.terminals }.into());
         all.extend(self.screen.messages());
         all.push(self.journal_update());
-        all.extend(self.tell_runs());
+        all.extend(self.run_updates());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));
         // The branch may have been saved by another version and replayed by this one.

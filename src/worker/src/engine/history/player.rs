@@ -144,7 +144,7 @@ impl Player {
     fn look(&mut self, is_end: bool) {
         let lab = &mut self.moment.lab;
         let (chunks, events) = (lab.take_chunks(), lab.take_events());
-        self.moment.screen.hear(&chunks);
+        self.moment.screen.record_output(&chunks);
         self.moment.screen.mark(&lab.take_marks());
         self.line.printed(lab.now(), &chunks);
         self.line.happened(&events);

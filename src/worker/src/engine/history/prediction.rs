@@ -33,7 +33,7 @@ fn question(lab: &Lab) -> Option<Question> {
     answered(orphan(&view))
         .or_else(|| answered(headless(&view)))
         .or_else(|| answered(held_back(&view)))
-        .or_else(|| answered(deserted(lab, &view)))
+        .or_else(|| answered(uncommitted_question(lab, &view)))
 }
 
 /// Adds the correct answer and alternatives to a question. Returns `None` if nothing happens soon.
@@ -89,7 +89,7 @@ fn held_back(view: &LabView) -> Option<Question> {
 }
 
 /// Asks about a partition whose consumer is ahead of the committed offset and has left or is about to.
-fn deserted(lab: &Lab, view: &LabView) -> Option<Question> {
+fn uncommitted_question(lab: &Lab, view: &LabView) -> Option<Question> {
     let groups = view.groups.iter().flat_map(|group| group.past.iter().map(move |past| (group, past)));
     groups.filter_map(|(group, past)| left_behind(group, past)).find_map(|(hold, reader)| {
         if !is_leaving(lab, view, hold) {

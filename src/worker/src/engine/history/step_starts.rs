@@ -98,7 +98,7 @@ impl Engine {
                 None => return false,
             },
         };
-        drop(self.back_now());
+        drop(self.return_to_present());
         let left = self.show(snapshot);
         self.leave_run(left);
         self.times.checkpoints.step_starts.truncate(index + 1);

@@ -109,7 +109,7 @@ fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
     assert_eq!(left.did, Some(LabInput::Type { terminal: 0, text: "echo otherwise".into() }));
     engine.handle_request(&HistoryRequest::GoOnWith { run: left.id }.into());
     assert_eq!(engine.lab().state_hash(), begun_hash);
-    let run = others(&engine.tell_runs())[0].id;
+    let run = others(&engine.run_updates())[0].id;
     assert_eq!(
         engine.handle_request(&HistoryRequest::Drop { run }.into()),
         [Update::History(HistoryUpdate::OtherRuns(Vec::new()))]
@@ -149,7 +149,7 @@ fn other_runs_are_there_again_after_a_reload() {
             if let Update::History(HistoryUpdate::OtherRuns(rows)) = m { Some(rows.clone()) } else { None }
         })
     };
-    let [before] = runs(&engine.tell_runs()).unwrap().try_into().unwrap();
+    let [before] = runs(&engine.run_updates()).unwrap().try_into().unwrap();
     engine.sync();
     store.take(engine.take_batch(3_000));
 
@@ -191,7 +191,7 @@ fn other_runs_are_there_again_after_a_reload() {
 }
 
 #[test]
-fn the_last_deed_is_taken_back_and_the_one_before_it() {
+fn undo_removes_the_last_input_and_then_the_one_before() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
     pass(&mut engine, 300);
@@ -219,7 +219,7 @@ fn the_last_deed_is_taken_back_and_the_one_before_it() {
 #[test]
 fn the_line_tells_what_was_done_and_what_was_lost() {
     let (mut engine, moments) = played(7);
-    let all = engine.tell_runs();
+    let all = engine.run_updates();
     let Some(Update::History(HistoryUpdate::Line { anew: true, moments: line })) = all.first() else {
         panic!("{all:?}")
     };

@@ -156,7 +156,7 @@ impl Timeline {
     }
 
     /// Makes the next update send the whole timeline.
-    pub(super) fn tell_anew(&mut self) {
+    pub(super) fn resend_all(&mut self) {
         self.anew = true;
     }
 

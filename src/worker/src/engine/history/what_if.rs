@@ -72,17 +72,17 @@ impl Engine {
             Variation::Setting { key, value } => {
                 let lab = newest.again(|config| drop(config.settings.insert(key.clone(), value.clone())));
                 entries.iter_mut().for_each(|entry| set_in(&mut entry.input, key, value));
-                return self.anew_with(lab.ok()?, &entries);
+                return self.replay_on(lab.ok()?, &entries);
             }
             Variation::Chance { seed } => {
-                return self.anew_with(newest.again(|config| config.seed = *seed).ok()?, &entries);
+                return self.replay_on(newest.again(|config| config.seed = *seed).ok()?, &entries);
             }
         };
         let at = entries.get(from).map_or(newest.now(), |entry| entry.at);
         let mut player = Player::new(self.times.checkpoints.before(at, from)?.clone());
         let done = player.moment.lab.entries().len();
         player.checkpoints = self.times.checkpoints.clone();
-        player.checkpoints.keep_those_of(&player.moment.lab);
+        player.checkpoints.retain_history_of(&player.moment.lab);
         player.line = self.times.line.clone();
         player.line.cut(player.moment.lab.now(), player.moment.lab.entries());
         player.follow(&entries[done..], newest.now());
@@ -90,7 +90,7 @@ impl Engine {
     }
 
     /// Replays the run on a lab with a different initial state, starting with the same setup.
-    fn anew_with(&self, lab: Lab, entries: &[JournalEntry<LabInput>]) -> Option<Player> {
+    fn replay_on(&self, lab: Lab, entries: &[JournalEntry<LabInput>]) -> Option<Player> {
         let begin = self.times.checkpoints.begin()?;
         let before = entries.partition_point(|entry| entry.at <= begin && !is_user_input(&entry.input));
         let first = self.times.checkpoints.before(begin, before)?;
@@ -117,7 +117,7 @@ impl Engine {
         let Some((what_if, comparison)) = both else {
             // Respond even if the branch no longer exists, so that the page stops waiting.
             let mut all = vec![HistoryUpdate::Compared(None).into()];
-            all.extend(self.back_now());
+            all.extend(self.return_to_present());
             return all;
         };
         self.times.what_if = Some(what_if);
