@@ -87,7 +87,7 @@ impl DataDir {
         if is_new {
             let stored = StoredCluster { format: 1, cluster: config.clone() };
             let text = serde_json::to_string_pretty(&stored).expect("settings have string keys only");
-            at(&file, replace_for_good(&file, text.as_bytes(), File::sync_all))?;
+            at(&file, replace_durably(&file, text.as_bytes(), File::sync_all))?;
         }
         // Network file systems lock only what is open for writing.
         let lock = at(&file, OpenOptions::new().read(true).write(true).open(&file))?;
@@ -230,7 +230,7 @@ fn replace(file: &Path, data: &[u8]) -> io::Result<()> {
 }
 
 /// The same for whoever looks after the machine has lost its power. `sync` brings to its disk what an open file or folder holds.
-fn replace_for_good(file: &Path, data: &[u8], sync: impl Fn(&File) -> io::Result<()>) -> io::Result<()> {
+fn replace_durably(file: &Path, data: &[u8], sync: impl Fn(&File) -> io::Result<()>) -> io::Result<()> {
     let unfinished = unfinished(file);
     let mut new = File::create(&unfinished)?;
     new.write_all(data)?;
@@ -273,7 +273,7 @@ mod tests {
             seen.borrow_mut().push((synced.metadata()?.len(), synced.metadata()?.is_dir(), fs::read_to_string(&file)?));
             Ok(())
         };
-        replace_for_good(&file, b"newer", sync).unwrap();
+        replace_durably(&file, b"newer", sync).unwrap();
         let seen = seen.into_inner();
         assert_eq!(seen[0], (5, false, "old".to_owned()));
         assert!(cfg!(windows) || seen[1].1 && seen[1].2 == "newer");

@@ -130,7 +130,7 @@ thread_local! {
 }
 
 /// Panics are kept instead of printed.
-pub(super) fn keep_panics() {
+pub(super) fn capture_panics() {
     panic::set_hook(Box::new(|info| PANIC.with_borrow_mut(|text| *text = info.to_string())));
 }
 

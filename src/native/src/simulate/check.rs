@@ -41,7 +41,7 @@ fn run(stage: &mut Harness<'_>, journal: &LabJournal) -> Result<(), Violation> {
     if !loaded || !is_healed(&stage.lab) {
         return Ok(());
     }
-    quiescence::come_to_rest(stage, REST_LIMIT_MS)?;
+    quiescence::wait_for_quiescence(stage, REST_LIMIT_MS)?;
     verdict::judge(stage).map(|_| ())
 }
 

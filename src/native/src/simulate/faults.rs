@@ -142,7 +142,7 @@ impl Faults {
         let ms = self.rng.between(span.0, span.1);
         let (which, other) = (self.rng.next_u64(), self.rng.next_u64());
         let extra_ms = self.rng.between(knobs.slow_ms.0, knobs.slow_ms.1);
-        let (broker, controller) = (Some(NodeKind::Broker), Some(inspect::keepers(lab)));
+        let (broker, controller) = (Some(NodeKind::Broker), Some(inspect::metadata_node_kind(lab)));
         let (of, action) = match kind {
             K::KillBroker => (broker, NodeAction::Kill),
             K::StopBroker => (broker, NodeAction::Stop),

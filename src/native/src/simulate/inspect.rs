@@ -26,13 +26,13 @@ pub(super) fn controllers(lab: &Lab) -> impl Iterator<Item = (i32, &ControllerNo
 }
 
 /// The nodes beside the brokers that the metadata need.
-pub(super) fn keepers(lab: &Lab) -> NodeKind {
+pub(super) fn metadata_node_kind(lab: &Lab) -> NodeKind {
     if lab.cluster().version().has_zookeeper() { NodeKind::ZooKeeper } else { NodeKind::Controller }
 }
 
 /// All nodes, brokers first.
 pub(super) fn nodes(lab: &Lab) -> Vec<i32> {
-    lab.cluster().ids(NodeKind::Broker).chain(lab.cluster().ids(keepers(lab))).collect()
+    lab.cluster().ids(NodeKind::Broker).chain(lab.cluster().ids(metadata_node_kind(lab))).collect()
 }
 
 /// The newest committed metadata that any running controller has replayed; beside ZooKeeper, what the newest controller has decided.
@@ -84,7 +84,7 @@ pub(super) fn why_not_serving(lab: &Lab, min_isr: usize, down: Option<i32>, exem
         let Some(image) = image else { return Some("there is no active controller".to_owned()) };
         // A topic that is to go waits for all who have it, and is no more till then.
         let brokers = || lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
-        let goes = |topic: &Uuid| brokers().any(|broker| broker.is_doomed(topic));
+        let goes = |topic: &Uuid| brokers().any(|broker| broker.is_pending_deletion(topic));
         why_not(image, exempt, goes, |state| (state.has_leader() && state.isr.len() >= min_isr) || waits(state))
     })
 }

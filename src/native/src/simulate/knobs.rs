@@ -115,7 +115,9 @@ impl Knobs {
         }
         if class::version().has_zookeeper() {
             let copiers = self.transactions.copiers.iter_mut().map(|(reading, _)| reading);
-            copiers.chain(self.work.workers.iter_mut().map(|worker| &mut worker.settings)).for_each(speak_classic);
+            copiers
+                .chain(self.work.workers.iter_mut().map(|worker| &mut worker.settings))
+                .for_each(use_classic_protocol);
         }
         self
     }
@@ -133,7 +135,7 @@ impl Knobs {
 
 /// Brokers beside ZooKeeper speak no consumer protocol: a member of it would end as soon as it begins. The session is as long as brokers allow
 /// members of that protocol at the most.
-fn speak_classic(member: &mut Settings) {
+fn use_classic_protocol(member: &mut Settings) {
     if member.remove("group.protocol").is_some() {
         member.insert("session.timeout.ms".to_owned(), "3000".to_owned());
         member.insert("heartbeat.interval.ms".to_owned(), "200".to_owned());

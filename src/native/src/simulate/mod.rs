@@ -63,7 +63,7 @@ pub struct Options {
 }
 
 pub fn main(options: Options) -> ExitCode {
-    batch::keep_panics();
+    batch::capture_panics();
     match simulate(options) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,

@@ -82,7 +82,7 @@ fn lag(positions: &BTreeMap<i32, Option<i64>>, ends: &[(i32, i64, i64)], lossy: 
 
 /// Waits until everything is in sync, answered and read, and still is after a while: elections may follow a restart late, and
 /// followers learn of the last high watermark with one more fetch.
-pub(super) fn come_to_rest(stage: &mut Harness<'_>, limit_ms: u64) -> Result<(), Violation> {
+pub(super) fn wait_for_quiescence(stage: &mut Harness<'_>, limit_ms: u64) -> Result<(), Violation> {
     let why_not = |stage: &Harness<'_>| {
         let (lossy, doubtful) = (stage.watch.may_lose(), stage.watch.may_hang());
         let lab = &stage.lab;

@@ -249,7 +249,7 @@ impl<'a> Run<'a> {
             states.all(|state| state.isr.iter().any(|other| other != id && runs(other)))
         };
         let broker = lab.cluster().ids(NodeKind::Broker).find(spare);
-        let controllers: Vec<i32> = lab.cluster().ids(inspect::keepers(lab)).collect();
+        let controllers: Vec<i32> = lab.cluster().ids(inspect::metadata_node_kind(lab)).collect();
         let controller = controllers.last().copied().filter(|_| controllers.len() > 2);
         Some((broker, controller))
     }
@@ -299,7 +299,7 @@ impl<'a> Run<'a> {
             let settings = [("isolation.level".to_owned(), "read_committed".to_owned())];
             self.start_consumer(committed, settings.into(), (0, Time::ZERO))?;
         }
-        quiescence::come_to_rest(&mut self.stage, READ_LIMIT_MS)
+        quiescence::wait_for_quiescence(&mut self.stage, READ_LIMIT_MS)
     }
 
     /// Produces one more record, and pauses the copier that commits it; see [`handover`].
@@ -310,7 +310,7 @@ impl<'a> Run<'a> {
         let producer = ProducerKnobs { keys: 0, rate: 1, settings: super::knobs::Settings::new() };
         self.start_producer("handover", &producer, self.stage.lab.now().plus_millis(500))?;
         handover::pause_next_commit(&mut self.stage)?;
-        quiescence::come_to_rest(&mut self.stage, READ_LIMIT_MS)
+        quiescence::wait_for_quiescence(&mut self.stage, READ_LIMIT_MS)
     }
 
     fn unjudged(&self, healed_ms: u64) -> Tally {

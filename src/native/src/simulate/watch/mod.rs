@@ -66,7 +66,7 @@ impl Watch {
     /// Before an input takes effect.
     pub(super) fn input(&mut self, lab: &Lab, input: &LabInput) {
         if self.dirty.note(lab, input) {
-            self.grow_lax();
+            self.allow_data_loss();
         }
         let signals = |script: &str| script.starts_with("kill ");
         if matches!(input, LabInput::Node { .. } | LabInput::Link { .. } | LabInput::HealAll)
@@ -76,9 +76,9 @@ impl Watch {
         }
     }
 
-    fn grow_lax(&mut self) {
+    fn allow_data_loss(&mut self) {
         self.lax = true;
-        self.places.values_mut().for_each(PartitionWatch::grow_lax);
+        self.places.values_mut().for_each(PartitionWatch::allow_data_loss);
     }
 
     /// Whether acknowledged records of the topic may be lost.
@@ -230,7 +230,7 @@ impl Watch {
                 }
                 let Some(place) = self.places.get_mut(&(topic.id, *partition)) else { continue };
                 if has_lost {
-                    place.grow_lax();
+                    place.allow_data_loss();
                 }
                 if resumes {
                     place.resume(state.leader_epoch);
@@ -249,7 +249,7 @@ impl Watch {
                 let Some(place) = self.places.get_mut(&key) else { continue };
                 // Elected without being in sync: by the topic's setting, or the last known leader with ISR and ELR empty.
                 if unclean || (state.leader_recovery_state == 1 && self.dirty.had(state.leader)) {
-                    place.grow_lax();
+                    place.allow_data_loss();
                 }
                 if place.partition_epoch != state.partition_epoch {
                     place.partition_epoch = state.partition_epoch;

@@ -64,7 +64,7 @@ impl PartitionWatch {
         }
     }
 
-    pub(super) fn grow_lax(&mut self) {
+    pub(super) fn allow_data_loss(&mut self) {
         self.lax = true;
     }
 
