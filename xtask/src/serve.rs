@@ -1,7 +1,6 @@
 //! `cargo xtask serve`: builds the site and serves it.
 //!
-//! It serves whoever tries or changes the page. It says at once what will happen and how long that takes; whoever opens the address
-//! earlier is answered when the site is there.
+//! The port is bound before the build starts, so a browser that connects early waits for the site.
 use std::{
     path::PathBuf,
     sync::{Arc, mpsc},
@@ -21,17 +20,15 @@ pub fn serve(address: &str, profile: Profile, watch: bool) -> Result<()> {
     let url = format!("http://{}/", listener.local_addr()?);
     let is_first = !target_dir().join(WASM).join(profile.name()).exists();
     let time = match (is_first, profile) {
-        (false, _) => "Only what has changed since the last time is built.",
-        (true, Profile::Page) => {
-            "The first time all is compiled: about 5 minutes on two processors; after that, what has changed."
-        }
-        (true, _) => "The first time all is compiled and made small: 15 to 20 minutes on two processors.",
+        (false, _) => "Only changed crates are rebuilt.",
+        (true, Profile::Page) => "The first build takes up to 6 minutes on 2 cores.",
+        (true, _) => "The first release build takes up to 20 minutes on 2 cores.",
     };
-    eprintln!("Ottla is built and then served at {url}\n{time}");
+    eprintln!("Building the site. It will be served at {url}\n{time}");
     let sources = sources();
     let build = builder(profile);
     let dir = build()?;
-    println!("Ottla: {url} (Ctrl-C ends it)");
+    println!("Ottla: {url} (press Ctrl-C to stop)");
     let audience = match (watch, profile) {
         (true, _) => {
             let builds = Arc::new(Builds::default());

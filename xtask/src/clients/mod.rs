@@ -192,5 +192,5 @@ fn report(all: &[Verdicts]) -> Result<()> {
     }
     let count = |failed| all.iter().flat_map(BTreeMap::values).filter(|why| why.is_some() == failed).count();
     println!("{} passed, {} failed", count(false), count(true));
-    if count(true) == 0 { Ok(()) } else { Err("real clients can't do what they should".into()) }
+    if count(true) == 0 { Ok(()) } else { Err("some checks with real clients failed".into()) }
 }

@@ -46,9 +46,7 @@ pub fn listen(address: &str) -> Result<TcpListener> {
             format!("{address} is in use by another program. Choose another port: cargo xtask serve 127.0.0.1:8081")
                 .into()
         }
-        _ => {
-            format!("{address} can't be listened at ({error}). An address is a host and a port: 127.0.0.1:8081").into()
-        }
+        _ => format!("Cannot listen on {address}: {error}. Use HOST:PORT, such as 127.0.0.1:8081").into(),
     })
 }
 

@@ -36,18 +36,18 @@ pub fn check(source: &Source) -> Vec<Finding> {
     let mut findings = Vec::new();
     let first = source.text.lines().next().unwrap_or("");
     if !first.starts_with("//!") {
-        findings.push(source.finding(1, "a file opens with //!: what it is, whom it serves"));
+        findings.push(source.finding(1, "start the file with a //! comment that says what it contains"));
     }
     let code = code_only(&source.text);
     let lines: Vec<&str> = code.lines().collect();
     if !first.contains(GENERATED) {
         if lines.len() > MAX_FILE_LINES {
-            let rule = format!("{} lines, {MAX_FILE_LINES} at most", lines.len());
+            let rule = format!("the file has {} lines; the limit is {MAX_FILE_LINES}", lines.len());
             findings.push(source.finding(0, rule));
         }
         findings.extend(long_functions(source, &lines));
     }
-    findings.extend(words(source, &lines, UNFINISHED, "not to be merged"));
+    findings.extend(words(source, &lines, UNFINISHED, "remove it before merging"));
     if is_engine(&source.path) {
         let why = "the engine reads no clock and no hash order";
         findings.extend(words(source, &lines, UNREPEATABLE, why));
@@ -92,7 +92,7 @@ fn long_functions(source: &Source, lines: &[&str]) -> Vec<Finding> {
         let indent = line.len() - line.trim_start().len();
         let length = function_length(&lines[start..], indent);
         if length > MAX_FUNCTION_LINES {
-            let rule = format!("a function of {length} lines, {MAX_FUNCTION_LINES} at most");
+            let rule = format!("the function has {length} lines; the limit is {MAX_FUNCTION_LINES}");
             findings.push(source.finding(start + 1, rule));
         }
     }

@@ -18,10 +18,10 @@ pub fn check(sources: &[Source]) -> Vec<Finding> {
             let says = |test| manifest.text.contains(&format!("{{ name = \"{name}\", test = {test} }}"));
             let rule = match is_part {
                 true if !says(false) => format!("runs twice: `test = false` is missing in {}", manifest.path),
-                false if says(false) => format!("never runs: it is no module of {folder}{ALL}"),
+                false if says(false) => format!("never runs: add a `mod` line for it to {folder}{ALL}"),
                 false if suites.len() > 1 && !says(true) => {
                     format!(
-                        "linked by itself: make it a module of {folder}{ALL}, or say `test = true` in {}",
+                        "linked by itself: make it a module of {folder}{ALL}, or set `test = true` in {}",
                         manifest.path
                     )
                 }

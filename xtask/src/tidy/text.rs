@@ -15,7 +15,7 @@ pub fn check(source: &Source) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (index, line) in source.text.lines().enumerate() {
         for path in MACHINE.iter().filter(|path| starts_a_path(line, path)) {
-            findings.push(source.finding(index + 1, format!("`{path}` is on one machine only")));
+            findings.push(source.finding(index + 1, format!("`{path}` is a machine-specific path")));
         }
     }
     findings
