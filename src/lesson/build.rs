@@ -29,7 +29,7 @@ fn main() {
 /// Extracts the front matter and the blocks that involve the lab: commands and predictions.
 fn parts(text: &str) -> Result<(String, String), String> {
     let text = ottla_text::plain(text);
-    let (head, body) = halves(&text).ok_or("no head between two lines of +++")?;
+    let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
     let mut head: toml::Table = toml::from_str(head).map_err(|error| error.to_string())?;
     // Only the check needs these, and it reads the original file.
     for checked in ["wrong", "solution"] {

@@ -17,7 +17,7 @@ use thiserror::Error;
 #[derive(Debug, Error)]
 pub enum LessonError {
     /// The front matter is missing.
-    #[error("a lesson begins with a TOML head between two lines of +++")]
+    #[error("a lesson must start with a TOML header between two +++ lines")]
     NoHead,
     /// The front matter is invalid.
     #[error("head: {0}")]
@@ -250,13 +250,13 @@ impl Lesson {
             return missing(":::edit and :::test need a :::step");
         }
         if self.goals.is_empty() || (self.solution.is_empty() && !has_code_tasks) {
-            return missing("a lesson has at least one goal and a solution");
+            return missing("a lesson needs at least one goal and a solution");
         }
         if self.goals.iter().any(|g| g.hints.len() != 3) {
-            return missing("each goal has three hints: a nudge, the command's shape, the command");
+            return missing("each goal needs three hints: a clue, the command's syntax and the full command");
         }
         if !self.blocks.iter().any(|b| matches!(b, Block::Predict { .. })) {
-            return missing("a lesson asks for a prediction");
+            return missing("a lesson needs a prediction (:::predict)");
         }
         if !self.blocks.iter().any(|b| matches!(b, Block::Remember(_) | Block::Summary(_))) {
             return missing("a lesson needs a :::summary");

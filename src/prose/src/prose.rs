@@ -46,7 +46,7 @@ impl Prose {
     /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Prose, String> {
         let text = ottla_text::plain(text);
-        let (head, body) = halves(&text).ok_or("no head between two lines of +++")?;
+        let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
         let Head { id, title, minutes, file } = toml::from_str(head).map_err(|error| error.to_string())?;
         let mut blocks = blocks(body)?;
         let code = LessonCode::take(&mut blocks);

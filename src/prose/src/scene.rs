@@ -124,7 +124,7 @@ impl fmt::Display for PlaceError {
         let kinds: Vec<String> = PLACES.iter().map(|(kind, which)| format!("{kind}:{which}")).collect();
         write!(
             f,
-            "{:?} is no place in the picture; places are {}; marks are {}",
+            "{:?} is not a place in the diagram; places are {}; marks are {}",
             self.0,
             kinds.join(", "),
             MARKS.join(", ")
