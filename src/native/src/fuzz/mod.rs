@@ -49,11 +49,11 @@ pub fn main(order: Options) -> ExitCode {
     )]
     let start = std::time::Instant::now();
     let harm = on_a_stack_of_its_own(order);
-    println!("{} lines, seed {}, {} s: {harm} did harm", order.runs, order.seed, start.elapsed().as_secs());
+    println!("{} lines, seed {}, {} s: {harm} failed", order.runs, order.seed, start.elapsed().as_secs());
     if harm == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// Runs the lines; how many did harm.
+/// Runs the lines and returns how many failed.
 fn on_a_stack_of_its_own(order: Options) -> u64 {
     let at = Arc::new(AtomicU64::new(order.from));
     let seen = at.clone();

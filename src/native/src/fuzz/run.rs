@@ -86,7 +86,7 @@ impl Bench {
             at_once = if world.now() == at { at_once + 1 } else { 0 };
             at = world.now();
             if at_once > MAX_AT_ONCE {
-                return Err("time stands still".to_owned());
+                return Err("virtual time does not advance".to_owned());
             }
         }
         Ok(())
@@ -155,7 +155,7 @@ fn pass(lab: &mut Lab, ms: u64) -> Result<(), String> {
         at_once = if lab.now() == at { at_once + 1 } else { 0 };
         at = lab.now();
         if at_once > 10 * MAX_AT_ONCE {
-            return Err(format!("time stands still; {}", running(lab)));
+            return Err(format!("virtual time does not advance; {}", running(lab)));
         }
     }
     lab.run_until(end);

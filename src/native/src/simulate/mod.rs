@@ -82,7 +82,7 @@ fn simulate(options: Options) -> Result<bool, String> {
     class::beside(options.version);
     if let (Some(seed), Some(out)) = (options.shrink, &options.out) {
         if options.mutation.as_ref().is_some_and(|MutationSet(rules)| rules.len() > 1) {
-            return Err("--shrink wants one wrong rule, not all".to_owned());
+            return Err("--shrink needs a single mutation, not --mutation all".to_owned());
         }
         mutation::set(options.mutation.as_ref().and_then(MutationSet::first));
         return shrink_seed(seed, out);
@@ -99,10 +99,10 @@ fn simulate(options: Options) -> Result<bool, String> {
     Ok(sum.failed.is_empty() && !sum.has_too_many_unjudged())
 }
 
-/// Runs with one rule wrong at a time, until something is broken: the table of what saw it, and when.
+/// Runs each mutation until a check fails, and prints which check detected it in which run.
 fn table(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
     let mut missed = 0;
-    println!("| wrong rule | caught by | in run |\n|---|---|---|");
+    println!("| mutation | detected by | in run |\n|---|---|---|");
     for (name, mutation) in mutations {
         let sum = Batch { mutation: Some(*mutation), ..batch }.run();
         match sum.failed.first() {
@@ -117,7 +117,7 @@ fn table(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
             }
             None => {
                 missed += 1;
-                println!("| {name} | not seen | more than {} |", sum.runs());
+                println!("| {name} | not detected | more than {} |", sum.runs());
             }
         }
     }
@@ -224,7 +224,7 @@ mod tests {
     fn lost_and_pending_offsets_are_detected() {
         // Each search starts at a seed that is known to detect the mutation, so it usually needs one run.
         let cases = [
-            (Mutation::OffsetsNotLoaded, 56, "committed offsets stay"),
+            (Mutation::OffsetsNotLoaded, 56, "offset durability"),
             (Mutation::PendingOffsetsIgnored, 39, "processed exactly once"),
         ];
         for (rule, first_seed, guarantee) in cases {

@@ -1,4 +1,4 @@
-//! What a run can find wrong. Serves the simulation; invariant: a variant names a guarantee of Kafka, its text the proof.
+//! Violations of Kafka's guarantees. Each variant names a guarantee and holds the evidence.
 
 use thiserror::Error;
 
@@ -7,31 +7,31 @@ use thiserror::Error;
 pub(crate) enum Violation {
     #[error("a committed record is lost: {0}")]
     Lost(String),
-    #[error("a producer was told of a record that is not committed: {0}")]
+    #[error("an acknowledged record is not committed: {0}")]
     AckedUncommitted(String),
     #[error("a member of ISR or ELR lacks committed records: {0}")]
     IsrBehind(String),
     #[error("replicas differ within a leader epoch: {0}")]
     LogMatching(String),
-    #[error("records of one producer are out of order or twice in a partition: {0}")]
+    #[error("records of one producer are reordered or duplicated in a partition: {0}")]
     Order(String),
-    #[error("a record that nobody sent: {0}")]
+    #[error("the log has a record that no producer sent: {0}")]
     Invented(String),
     #[error("a consumer read above the high watermark: {0}")]
     ReadUncommitted(String),
-    #[error("a consumer left records out: {0}")]
+    #[error("a consumer skipped records: {0}")]
     Skipped(String),
-    #[error("a transaction is seen in part, or not as it ended: {0}")]
+    #[error("a transaction is partly visible or has the wrong outcome: {0}")]
     Transaction(String),
     #[error("a record was not processed exactly once: {0}")]
     Copies(String),
     #[error("a partition has two owners in one generation: {0}")]
     Owners(String),
-    #[error("a member that polls in time was thrown out of its group, and nothing was wrong: {0}")]
+    #[error("a healthy member was removed from its group: {0}")]
     ThrownOut(String),
-    #[error("a committed offset went back: {0}")]
+    #[error("a committed offset decreased: {0}")]
     Offsets(String),
-    #[error("a high watermark went back: {0}")]
+    #[error("a high watermark decreased: {0}")]
     HighWatermark(String),
     #[error("two leaders of one epoch: {0}")]
     TwoLeaders(String),
@@ -39,15 +39,15 @@ pub(crate) enum Violation {
     Metadata(String),
     #[error("the metadata quorum relies on data that is not flushed: {0}")]
     Unflushed(String),
-    #[error("replicas differ at rest: {0}")]
+    #[error("replicas did not converge: {0}")]
     Replicas(String),
     #[error("a log can't be read: {0}")]
     Unreadable(String),
-    #[error("a client failed that should not: {0}")]
+    #[error("a client failed unexpectedly: {0}")]
     Client(String),
     #[error("no progress: {0}")]
     Liveness(String),
-    #[error("the engine stopped at a broken invariant of its own: {0}")]
+    #[error("the engine panicked: {0}")]
     Panic(String),
 }
 
@@ -55,28 +55,28 @@ impl Violation {
     /// The guarantee's name, for tables and for telling whether two runs found the same.
     pub(crate) fn name(&self) -> &'static str {
         match self {
-            Violation::Lost(_) => "committed records stay",
+            Violation::Lost(_) => "record durability",
             Violation::AckedUncommitted(_) => "acknowledged is committed",
-            Violation::IsrBehind(_) => "ISR and ELR have what is committed",
+            Violation::IsrBehind(_) => "ISR and ELR completeness",
             Violation::LogMatching(_) => "log matching",
-            Violation::Order(_) => "order, once",
+            Violation::Order(_) => "ordering and idempotence",
             Violation::Invented(_) => "no invented record",
             Violation::ReadUncommitted(_) => "no read above the high watermark",
             Violation::Skipped(_) => "every record read",
-            Violation::Transaction(_) => "all of a transaction or nothing",
+            Violation::Transaction(_) => "transaction atomicity",
             Violation::Copies(_) => "processed exactly once",
-            Violation::Owners(_) => "one owner a generation",
-            Violation::ThrownOut(_) => "who polls in time stays",
-            Violation::Offsets(_) => "committed offsets stay",
+            Violation::Owners(_) => "one owner per generation",
+            Violation::ThrownOut(_) => "stable group membership",
+            Violation::Offsets(_) => "offset durability",
             Violation::HighWatermark(_) => "monotonic high watermark",
-            Violation::TwoLeaders(_) => "one leader an epoch",
+            Violation::TwoLeaders(_) => "one leader per epoch",
             Violation::Metadata(_) => "metadata agreement",
             Violation::Unflushed(_) => "metadata durability",
             Violation::Replicas(_) => "replicas converge",
             Violation::Unreadable(_) => "logs can be read",
-            Violation::Client(_) => "clients fail for want of time only",
+            Violation::Client(_) => "no unexpected client error",
             Violation::Liveness(_) => "progress",
-            Violation::Panic(_) => "the engine's own asserts",
+            Violation::Panic(_) => "engine assertions",
         }
     }
 }

@@ -76,7 +76,7 @@ fn check_all(paths: &[PathBuf], known: &Known, tools: Option<&Path>, strict: boo
         }
         (None, Some(_)) => {
             failed += 1;
-            println!("FAIL  {}: it passes: take it off the list of known failures", path.display());
+            println!("FAIL  {}: it passes, so remove it from the known failures", path.display());
         }
         (Some(_), Some(reason)) => {
             expected += 1;
@@ -87,7 +87,7 @@ fn check_all(paths: &[PathBuf], known: &Known, tools: Option<&Path>, strict: boo
             println!("FAIL  {}\n{diff}", path.display());
         }
     });
-    println!("{expected} known not to be supported yet");
+    println!("{expected} known failures");
     println!("{passed} passed, {failed} failed");
     Ok(failed)
 }
