@@ -1,5 +1,4 @@
-//! `ottla serve`: the same brokers for real Kafka clients, over TCP. Serves tests with such clients, and whoever wants a small
-//! cluster without Java; invariant: the host moves bytes and time and decides nothing.
+//! `ottla serve`: serves a lab's brokers to real Kafka clients over TCP.
 
 #![allow(
     clippy::disallowed_methods,
@@ -10,6 +9,7 @@
 mod clock;
 mod connection;
 mod data;
+mod listener;
 mod options;
 mod output;
 mod server;

@@ -1,10 +1,12 @@
-//! The loop of `ottla serve`: sockets on one side, the lab on the other. Invariant: the lab's time follows the machine's, and what
-//! came first is handed over first; a port is open exactly while its node takes connections.
+//! The event loop of `ottla serve`, which passes frames between sockets and the lab in the order they arrive.
+//!
+//! Virtual time follows the machine's clock, and a port is open only while its node accepts connections.
 
 use super::{
     clock::Clock,
     connection::{ClientConnection, ConnectionEvent, Port},
     data::{DataDir, DataError},
+    listener::Listener,
     output,
     web::{Job, LabHandle, Terminal},
 };
@@ -17,43 +19,41 @@ use ottla_world::{ConnectionId, Input, Time};
 use std::{
     collections::BTreeMap,
     io::{self, BufRead as _},
-    net::{Ipv4Addr, Ipv6Addr},
     thread,
     time::{Duration, Instant},
 };
 use thiserror::Error;
 use tokio::{
-    net::{TcpListener, TcpStream},
+    net::TcpStream,
     sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel},
-    task::JoinHandle,
 };
 
-/// The longest stretch of virtual time without a look at the sockets, in microseconds.
-const STRETCH_US: u64 = 20_000;
-/// Timers of the machine are no finer than this, so the lab is let so far ahead, in microseconds.
+/// The maximum virtual time between two polls of the sockets, in microseconds.
+const MAX_STEP_US: u64 = 20_000;
+/// How far the lab may run ahead of the clock, in microseconds. This is the resolution of Tokio's timers.
 const AHEAD_US: u64 = 1000;
-/// The longest time without a look at the clocks.
-const LONGEST_WAIT: Duration = Duration::from_secs(1);
+/// The maximum time between two checks of the machine's clocks.
+const MAX_WAIT: Duration = Duration::from_secs(1);
 /// How long nodes may take to stop.
-const STOP_LIMIT: Duration = Duration::from_secs(30);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Why serving ended.
 #[derive(Debug, Error)]
 pub enum ServeError {
-    /// A port can't be had.
+    /// A port cannot be bound.
     #[error("{}", msg!(cli_serve_port, port = _0, error = _1))]
     Port(u16, io::Error),
-    /// The data can't be kept any more.
+    /// The data directory cannot be written.
     #[error(transparent)]
     Data(#[from] DataError),
 }
 
-/// What the machine tells the server.
+/// An input of the event loop.
 #[derive(Debug)]
 enum Event {
     Connected(u16, TcpStream),
     Connection(ConnectionId, ConnectionEvent),
-    Order(String),
+    Fault(String),
     Job(Job),
     Interrupt,
 }
@@ -63,18 +63,17 @@ pub struct Server {
     lab: Lab,
     data: Option<DataDir>,
     clock: Clock,
-    guests: BTreeMap<ConnectionId, ClientConnection>,
-    /// A task for each address on which a port is open.
-    ports: BTreeMap<u16, Vec<JoinHandle<()>>>,
+    connections: BTreeMap<ConnectionId, ClientConnection>,
+    ports: BTreeMap<u16, Listener>,
     events: UnboundedReceiver<Event>,
-    to_self: UnboundedSender<Event>,
+    sender: UnboundedSender<Event>,
     is_ready: bool,
     is_verbose: bool,
     terminal: Terminal,
     stopping: Option<Stopping>,
 }
 
-/// The way to the end: brokers first, for they need their controllers to hand over.
+/// The current phase of shutdown. Brokers stop first, because controlled shutdown needs a controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Stopping {
     kind: NodeKind,
@@ -86,17 +85,17 @@ impl Server {
         if data.is_some() {
             lab.track_disks();
         }
-        let (to_self, events) = unbounded_channel();
-        let (clock, guests, ports) = (Clock::new(lab.now()), BTreeMap::new(), BTreeMap::new());
+        let (sender, events) = unbounded_channel();
+        let (clock, connections, ports) = (Clock::new(lab.now()), BTreeMap::new(), BTreeMap::new());
         let terminal = Terminal::default();
         Server {
             lab,
             data,
             clock,
-            guests,
+            connections,
             ports,
             events,
-            to_self,
+            sender,
             is_ready: false,
             is_verbose,
             terminal,
@@ -111,41 +110,41 @@ impl Server {
 
     /// Access to the lab for other threads.
     pub fn lab_handle(&self) -> LabHandle {
-        let events = self.to_self.clone();
+        let events = self.sender.clone();
         LabHandle::new(move |job| drop(events.send(Event::Job(job))))
     }
 
-    /// Serves until it is told to end.
+    /// Serves until Ctrl-C or SIGTERM.
     ///
     /// # Errors
     /// A port that is taken, or a directory that can't be written.
     pub async fn run(mut self) -> Result<(), ServeError> {
-        self.listen_to_person();
+        self.watch_stdin_and_signals();
         loop {
             self.advance()?;
-            self.mind_ports().await?;
-            self.greet();
+            self.update_listeners().await?;
+            self.announce_ready();
             if self.has_ended() {
-                return self.keep_all();
+                return self.flush_and_save();
             }
-            self.hurry();
+            self.skip_shutdown_waits();
             self.wait().await;
         }
     }
 
-    /// Who told the cluster to stop does not wait for what it waits for: the last broker beside ZooKeeper asks for 15 seconds to whom it can hand over
-    /// (`controlled.shutdown.max.retries`), as Kafka's does.
-    fn hurry(&mut self) {
+    /// Skips idle time during shutdown. As in Kafka, the last ZooKeeper-mode broker retries its controlled shutdown for 15 seconds
+    /// (`controlled.shutdown.max.retries`).
+    fn skip_shutdown_waits(&mut self) {
         if let (Some(_), Some(next)) = (self.stopping, self.lab.next_event_at()) {
             self.clock.skip_to(next);
         }
     }
 
-    /// Lets the lab catch up with the clock, and carries out what came of it.
+    /// Runs the lab up to the current time, saves its disk changes and sends its responses.
     fn advance(&mut self) -> Result<(), ServeError> {
         self.pass_idle_time();
         let now = self.clock.now() + AHEAD_US;
-        self.lab.run_until(now.min(self.lab.now() + STRETCH_US));
+        self.lab.run_until(now.min(self.lab.now() + MAX_STEP_US));
         if let Some(data) = &self.data {
             data.keep(self.lab.take_disk_changes())?;
         }
@@ -161,24 +160,24 @@ impl Server {
         for input in self.lab.take_outside() {
             match input {
                 Input::Frame { connection, frame } => {
-                    if let Some(guest) = self.guests.get(&connection) {
-                        guest.send(frame);
+                    if let Some(client) = self.connections.get(&connection) {
+                        client.send(frame);
                     }
                 }
                 Input::Closed { connection } | Input::ConnectFailed { connection, .. } => {
-                    self.guests.remove(&connection);
+                    self.connections.remove(&connection);
                 }
                 _ => {}
             }
         }
-        for (connection, guest) in self.guests.iter_mut().filter(|(_, guest)| guest.has_unread()) {
-            guest.make_room(self.lab.unread_outside(*connection));
+        for (connection, client) in self.connections.iter_mut().filter(|(_, client)| client.has_unread()) {
+            client.make_room(self.lab.unread_outside(*connection));
         }
         Ok(())
     }
 
-    /// What was written and not flushed is there after an end, as it is on a machine that goes on.
-    fn keep_all(&mut self) -> Result<(), ServeError> {
+    /// Saves unflushed writes too, because the page cache survives a process's exit.
+    fn flush_and_save(&mut self) -> Result<(), ServeError> {
         self.lab.apply(&LabInput::Sync);
         match &self.data {
             Some(data) => Ok(data.keep(self.lab.take_disk_changes())?),
@@ -186,10 +185,10 @@ impl Server {
         }
     }
 
-    /// Brings the lab's clock up to the machine's, or to the next event, so that what comes now is not taken for older.
+    /// Advances virtual time to the present or to the next event, so that new input gets the right timestamp.
     fn pass_idle_time(&mut self) {
         let jump_ms = self.clock.jump_ms(self.lab.now(), self.lab.world().true_wall_ms());
-        // While it hurries to its end, it is ahead of the machine's clock.
+        // During shutdown, virtual time is ahead of the machine's clock.
         if let Some(ms) = jump_ms.filter(|_| self.stopping.is_none()) {
             self.lab.apply(&LabInput::Slept { ms });
         }
@@ -200,51 +199,51 @@ impl Server {
 
     /// Sleeps until something is due in the lab or something happens outside.
     async fn wait(&mut self) {
-        // Readers and writers get their turn even when the lab is late.
+        // The socket tasks must run even when the lab is behind.
         tokio::task::yield_now().await;
-        let look = Instant::now() + LONGEST_WAIT;
-        let due = self.lab.next_event_at().map_or(look, |at| self.clock.instant(at).min(look));
+        let latest = Instant::now() + MAX_WAIT;
+        let due = self.lab.next_event_at().map_or(latest, |at| self.clock.instant(at).min(latest));
         let first = tokio::select! {
             biased;
             event = self.events.recv() => event,
             () = tokio::time::sleep_until(due.into()) => None,
         };
         self.pass_idle_time();
-        first.into_iter().for_each(|event| self.take(event));
+        first.into_iter().for_each(|event| self.handle(event));
         while let Ok(event) = self.events.try_recv() {
-            self.take(event);
+            self.handle(event);
         }
     }
 
-    fn take(&mut self, event: Event) {
+    fn handle(&mut self, event: Event) {
         match event {
             Event::Connected(port, stream) => {
-                let takes =
+                let limits =
                     Port { max_bytes: self.lab.largest_request_at(port), takes_words: self.lab.takes_words_at(port) };
                 let connection = self.lab.connect_outside(port);
-                let guest = ClientConnection::new(stream, connection, takes, self.to_self.clone(), Event::Connection);
-                self.guests.insert(connection, guest);
+                let client = ClientConnection::new(stream, connection, limits, self.sender.clone(), Event::Connection);
+                self.connections.insert(connection, client);
             }
             Event::Connection(connection, ConnectionEvent::Frame(frame)) => {
-                if let Some(guest) = self.guests.get_mut(&connection) {
-                    guest.took_one();
+                if let Some(client) = self.connections.get_mut(&connection) {
+                    client.took_one();
                     self.lab.send_outside(connection, frame);
                 }
             }
-            // The next look makes room.
+            // The next `advance` resumes reading.
             Event::Connection(_, ConnectionEvent::Drained) => {}
             Event::Connection(connection, ConnectionEvent::Gone) => {
-                self.guests.remove(&connection);
+                self.connections.remove(&connection);
                 self.lab.close_outside(connection);
             }
-            Event::Order(line) => self.obey(&line),
+            Event::Fault(line) => self.inject_fault(&line),
             Event::Job(job) => job.run(&mut self.lab),
             Event::Interrupt => self.stop(),
         }
     }
 
-    /// Does what a person typed: the words of the `fault` command.
-    fn obey(&mut self, line: &str) {
+    /// Runs a line of standard input as the arguments of the `fault` command.
+    fn inject_fault(&mut self, line: &str) {
         let words: Vec<&str> = line.split_whitespace().collect();
         match self.lab.fault(&words) {
             _ if words.is_empty() => {}
@@ -253,15 +252,13 @@ impl Server {
         }
     }
 
-    /// Opens the ports of nodes that take connections, and closes the others.
-    async fn mind_ports(&mut self) -> Result<(), ServeError> {
+    /// Opens the ports of nodes that accept connections, and closes the others.
+    async fn update_listeners(&mut self) -> Result<(), ServeError> {
         let wanted: BTreeMap<u16, i32> = self.lab.listening_nodes().map(|(id, port)| (port, id)).collect();
         let unwanted: Vec<u16> = self.ports.keys().copied().filter(|port| !wanted.contains_key(port)).collect();
         for port in unwanted {
-            for task in self.ports.remove(&port).unwrap_or_default() {
-                task.abort();
-                // Only then the port is free again.
-                task.await.ok();
+            if let Some(listener) = self.ports.remove(&port) {
+                listener.close().await;
             }
             output::status(msg!(cli_serve_port_closed, port));
         }
@@ -269,19 +266,16 @@ impl Server {
             if self.ports.contains_key(&port) {
                 continue;
             }
-            let (old, new) = (
-                TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await,
-                TcpListener::bind((Ipv6Addr::LOCALHOST, port)).await,
-            );
-            let listeners = both(old, new).map_err(|e| ServeError::Port(port, e))?;
-            let accept = |listener| tokio::spawn(accept(listener, port, self.to_self.clone()));
-            self.ports.insert(port, listeners.map(accept).collect());
+            let events = self.sender.clone();
+            let on_accept = move |stream| drop(events.send(Event::Connected(port, stream)));
+            let listener = Listener::bind(port, on_accept).await.map_err(|error| ServeError::Port(port, error))?;
+            self.ports.insert(port, listener);
             output::status(msg!(cli_serve_port_open, port, id));
         }
         Ok(())
     }
 
-    fn greet(&mut self) {
+    fn announce_ready(&mut self) {
         if !self.is_ready && self.lab.is_ready() {
             self.is_ready = true;
             self.lab.notices().iter().for_each(output::log);
@@ -289,7 +283,7 @@ impl Server {
         }
     }
 
-    /// Tells the nodes to stop; the second time, does not wait for them.
+    /// Starts a controlled shutdown. A second call exits immediately.
     fn stop(&mut self) {
         if self.stopping.is_some() {
             std::process::exit(130);
@@ -301,7 +295,7 @@ impl Server {
     fn stop_all(&mut self, kind: NodeKind) {
         let nodes: Vec<i32> = self.lab.cluster().ids(kind).collect();
         for node in nodes {
-            // Who is paused can't hear it.
+            // A paused process cannot handle SIGTERM.
             for action in [NodeAction::Resume, NodeAction::Stop] {
                 self.lab.apply(&LabInput::Node { node, action });
             }
@@ -311,10 +305,9 @@ impl Server {
 
     fn has_ended(&mut self) -> bool {
         let Some(Stopping { kind, since }) = self.stopping else { return false };
-        if !self.lab.all_down(kind) && since.elapsed() < STOP_LIMIT {
+        if !self.lab.all_down(kind) && since.elapsed() < SHUTDOWN_TIMEOUT {
             return false;
         }
-        // Brokers take their leave of those that keep the metadata, who go last.
         if kind == NodeKind::Broker {
             let has_zookeeper = self.lab.config().version.has_zookeeper();
             self.stop_all(if has_zookeeper { NodeKind::ZooKeeper } else { NodeKind::Controller });
@@ -322,42 +315,15 @@ impl Server {
         kind != NodeKind::Broker
     }
 
-    fn listen_to_person(&self) {
-        let orders = self.to_self.clone();
-        // A read of standard input can't be broken off: this thread ends with the program.
+    fn watch_stdin_and_signals(&self) {
+        let faults = self.sender.clone();
+        // Reading standard input cannot be cancelled, so this thread runs until the process exits.
         thread::spawn(move || {
             let lines = io::stdin().lock().lines().map_while(Result::ok);
-            lines.map(Event::Order).try_for_each(|order| orders.send(order))
+            lines.map(Event::Fault).try_for_each(|fault| faults.send(fault))
         });
-        let interrupts = self.to_self.clone();
+        let interrupts = self.sender.clone();
         tokio::spawn(async move { while interrupted().await.is_ok() && interrupts.send(Event::Interrupt).is_ok() {} });
-    }
-}
-
-/// What `localhost` may mean to a client: the address of version 4, and that of version 6 where the machine has one.
-///
-/// # Errors
-/// No listener there, or another program's in our place, which a client would take for us.
-fn both<T>(old: io::Result<T>, new: io::Result<T>) -> io::Result<impl Iterator<Item = T>> {
-    // A machine can lack version 6 in several ways, each with an error of its own.
-    let new = match new {
-        Err(error) if error.kind() == io::ErrorKind::AddrInUse => return Err(error),
-        other => other.ok(),
-    };
-    Ok([Some(old?), new].into_iter().flatten())
-}
-
-async fn accept(listener: TcpListener, port: u16, events: UnboundedSender<Event>) {
-    loop {
-        match listener.accept().await {
-            Ok((stream, _)) => {
-                if events.send(Event::Connected(port, stream)).is_err() {
-                    return;
-                }
-            }
-            // Such as too many open files: others may close theirs.
-            Err(_) => tokio::time::sleep(Duration::from_millis(100)).await,
-        }
     }
 }
 
@@ -374,25 +340,4 @@ async fn interrupted() -> io::Result<()> {
 #[cfg(not(unix))]
 async fn interrupted() -> io::Result<()> {
     tokio::signal::ctrl_c().await
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn localhost_is_both_addresses_where_there_are_two() {
-        let taken = || Err(io::ErrorKind::AddrInUse.into());
-        let none = || Err(io::ErrorKind::AddrNotAvailable.into());
-        let unknown = || Err(io::Error::other("address family not supported"));
-        for (old, new, expected) in [
-            (Ok(4), Ok(6), Some(vec![4, 6])),
-            (Ok(4), none(), Some(vec![4])),
-            (Ok(4), unknown(), Some(vec![4])),
-            (Ok(4), taken(), None),
-            (taken(), Ok(6), None),
-        ] {
-            assert_eq!(both(old, new).ok().map(Iterator::collect), expected);
-        }
-    }
 }

@@ -1,0 +1,79 @@
+//! Accepts TCP connections on a port of `localhost`, over IPv4 and IPv6.
+
+use std::{
+    io,
+    net::{Ipv4Addr, Ipv6Addr},
+    time::Duration,
+};
+use tokio::{
+    net::{TcpListener, TcpStream},
+    task::JoinHandle,
+};
+
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
+
+/// An open port, with one task per address.
+pub(super) struct Listener(Vec<JoinHandle<()>>);
+
+impl Listener {
+    /// Binds the port, and passes each new connection to `on_accept`.
+    pub(super) async fn bind(
+        port: u16,
+        on_accept: impl Fn(TcpStream) + Clone + Send + 'static,
+    ) -> io::Result<Listener> {
+        let v4 = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
+        let v6 = TcpListener::bind((Ipv6Addr::LOCALHOST, port)).await;
+        Ok(Listener(available(v4, v6)?.map(|socket| tokio::spawn(accept(socket, on_accept.clone()))).collect()))
+    }
+
+    /// Stops accepting connections, and returns once the port can be bound again.
+    pub(super) async fn close(self) {
+        for task in self.0 {
+            task.abort();
+            task.await.ok();
+        }
+    }
+}
+
+/// The IPv4 socket, and the IPv6 socket if the machine has IPv6.
+///
+/// Fails if either address is in use, because a client of `localhost` could then reach the other program.
+fn available<T>(v4: io::Result<T>, v6: io::Result<T>) -> io::Result<impl Iterator<Item = T>> {
+    // The error for missing IPv6 support differs between systems.
+    let v6 = match v6 {
+        Err(error) if error.kind() == io::ErrorKind::AddrInUse => return Err(error),
+        other => other.ok(),
+    };
+    Ok([Some(v4?), v6].into_iter().flatten())
+}
+
+async fn accept(socket: TcpListener, on_accept: impl Fn(TcpStream)) {
+    loop {
+        match socket.accept().await {
+            Ok((stream, _)) => on_accept(stream),
+            // Errors such as "too many open files" are transient.
+            Err(_) => tokio::time::sleep(ACCEPT_BACKOFF).await,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn localhost_is_both_addresses_where_there_are_two() {
+        let taken = || Err(io::ErrorKind::AddrInUse.into());
+        let none = || Err(io::ErrorKind::AddrNotAvailable.into());
+        let unknown = || Err(io::Error::other("address family not supported"));
+        for (v4, v6, expected) in [
+            (Ok(4), Ok(6), Some(vec![4, 6])),
+            (Ok(4), none(), Some(vec![4])),
+            (Ok(4), unknown(), Some(vec![4])),
+            (Ok(4), taken(), None),
+            (taken(), Ok(6), None),
+        ] {
+            assert_eq!(available(v4, v6).ok().map(Iterator::collect), expected);
+        }
+    }
+}
