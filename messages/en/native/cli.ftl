@@ -109,6 +109,7 @@ cli-data-in-use = { $directory } is in use by another server
 cli-data-no-lock = cannot lock { $dir } ({ $error }); make sure that no other server uses it at the same time
 cli-data-format = format { $format } is not supported
 cli-serve-port = cannot listen on port { $port }: { $error }
+cli-serve-node-port = node { $id } stopped because it cannot listen on port { $port }: { $error }. Free the port, then type: start { $id }
 cli-serve-port-closed = localhost:{ $port } is closed
 cli-serve-port-open = localhost:{ $port } is node { $id }
 cli-serve-stopping = shutting down; press Ctrl-C again to exit immediately

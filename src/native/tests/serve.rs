@@ -18,8 +18,7 @@ use std::{
 struct Server {
     child: Child,
     port: u16,
-    /// Open as long as the server writes.
-    _said: BufReader<ChildStdout>,
+    stdout: BufReader<ChildStdout>,
 }
 
 fn command(port: u16, dir: Option<&Path>) -> Command {
@@ -43,12 +42,19 @@ impl Server {
     fn start_as(args: &[&str], dir: Option<&Path>) -> Server {
         let port = free_port();
         let mut child = command(port, dir).args(args).spawn().unwrap();
-        let (mut said, mut line) = (BufReader::new(child.stdout.take().unwrap()), String::new());
-        while line != "ready\n" {
-            line.clear();
-            assert_ne!(said.read_line(&mut line).unwrap(), 0, "it ended before it was ready");
-        }
-        Server { child, port, _said: said }
+        let stdout = BufReader::new(child.stdout.take().unwrap());
+        let mut server = Server { child, port, stdout };
+        server.wait_for("ready");
+        server
+    }
+
+    fn wait_for(&mut self, expected: &str) {
+        let mut lines = (&mut self.stdout).lines();
+        assert!(lines.any(|line| line.unwrap() == expected), "the server exited before it printed {expected:?}");
+    }
+
+    fn fault(&mut self, command: &str) {
+        writeln!(self.child.stdin.as_mut().unwrap(), "{command}").unwrap();
     }
 
     fn connect(&self) -> TcpStream {
@@ -97,6 +103,33 @@ fn a_server_outlives_the_readers_of_its_output() {
     drop((lines, child.stderr.take()));
     Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
     assert!(child.wait().unwrap().success());
+}
+
+#[test]
+fn a_port_in_use_at_startup_is_an_error() {
+    let port = free_port();
+    let _other_program = TcpListener::bind(("127.0.0.1", port)).unwrap();
+    let output = command(port, None).output().unwrap();
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains(&format!("cannot listen on port {port}")), "{output:?}");
+}
+
+#[test]
+fn a_port_in_use_at_a_restart_stops_only_that_broker() {
+    let mut server = Server::start(None);
+    let port = server.port;
+    server.fault("kill 1");
+    server.wait_for(&format!("localhost:{port} is closed"));
+    let other_program = TcpListener::bind(("127.0.0.1", port)).unwrap();
+    server.fault("start 1");
+    let error = BufReader::new(server.child.stderr.take().unwrap()).lines().next().unwrap().unwrap();
+    assert!(error.starts_with(&format!("node 1 stopped because it cannot listen on port {port}")), "{error}");
+
+    drop(other_program);
+    server.fault("start 1");
+    server.wait_for(&format!("localhost:{port} is node 1"));
+    assert!(matches!(server.ask(0, ApiVersionsRequest::default()), ResponseKind::ApiVersions(_)));
+    assert!(server.stop());
 }
 
 #[test]

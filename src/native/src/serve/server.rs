@@ -117,7 +117,7 @@ impl Server {
     /// Serves until Ctrl-C or SIGTERM.
     ///
     /// # Errors
-    /// A port that is taken, or a directory that can't be written.
+    /// Fails if a port is in use at startup, or if the data directory cannot be written.
     pub async fn run(mut self) -> Result<(), ServeError> {
         self.watch_stdin_and_signals();
         loop {
@@ -268,9 +268,19 @@ impl Server {
             }
             let events = self.sender.clone();
             let on_accept = move |stream| drop(events.send(Event::Connected(port, stream)));
-            let listener = Listener::bind(port, on_accept).await.map_err(|error| ServeError::Port(port, error))?;
-            self.ports.insert(port, listener);
-            output::status(msg!(cli_serve_port_open, port, id));
+            match Listener::bind(port, on_accept).await {
+                Ok(listener) => {
+                    self.ports.insert(port, listener);
+                    output::status(msg!(cli_serve_port_open, port, id));
+                }
+                // As in Kafka, only this node exits. Ending the process would lose the whole cluster's data.
+                Err(error) if self.is_ready => {
+                    self.lab.apply(&LabInput::Node { node: id, action: NodeAction::Kill });
+                    output::log(msg!(cli_serve_node_port, id, port, error));
+                    break;
+                }
+                Err(error) => return Err(ServeError::Port(port, error)),
+            }
         }
         Ok(())
     }
