@@ -38,6 +38,11 @@ impl Lab {
         i32::try_from(bytes).unwrap_or(i32::MAX)
     }
 
+    /// Gives the network the latency of a cluster on one machine. This is not recorded in the journal.
+    pub fn use_loopback_latency(&mut self) {
+        self.world.use_loopback_latency();
+    }
+
     /// Opens a connection to a port from outside; see [`ottla_world::World::connect_outside`].
     pub fn connect_outside(&mut self, port: u16) -> ConnectionId {
         self.world.connect_outside(self.cluster.laptop(), port)

@@ -58,6 +58,8 @@ fn run(options: &Options) -> Result<(), String> {
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::restore(config, &disks, start).map_err(|e| e.to_string())?;
     lab.set_disk_budget(None);
+    // A broker handles one request per connection at a time, so a simulated LAN's round trips would cap acks=all throughput.
+    lab.use_loopback_latency();
     drop(disks);
     // The console shows terminal output and lag history, which a quiet lab does not record.
     if !options.verbose && !options.console {

@@ -10,7 +10,10 @@ use crate::{ConnectError, ConnectionId, HostId, Input, Link, Pid, Rng, Time, Tra
 use bytes::Bytes;
 use std::collections::VecDeque;
 
-/// What travels on a connection.
+/// The latency between two processes on one host, in microseconds.
+const LOOPBACK_LATENCY_US: u64 = 20;
+
+/// A TCP segment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Segment {
     /// The client asks for a connection.
@@ -71,7 +74,7 @@ impl World {
     /// The link from one host to another, to look at or to change.
     pub fn link(&mut self, from: HostId, to: HostId) -> &mut Link {
         let (seed, local) = (self.config.seed, from == to);
-        let latency_us = if local { 20 } else { self.config.latency_us };
+        let latency_us = if local { LOOPBACK_LATENCY_US } else { self.config.latency_us };
         let jitter_us = if local { 0 } else { self.config.jitter_us };
         self.links.entry((from, to)).or_insert_with(|| Link {
             latency_us,
@@ -82,6 +85,14 @@ impl World {
             cut: false,
             rng: Rng::stream(seed, "link", (u64::from(from.0) << 32) | u64::from(to.0)),
         })
+    }
+
+    /// Makes every link as fast as a host's loopback interface. Faults on links still apply.
+    pub fn use_loopback_latency(&mut self) {
+        (self.config.latency_us, self.config.jitter_us) = (LOOPBACK_LATENCY_US, 0);
+        for link in self.links.values_mut() {
+            (link.latency_us, link.jitter_us) = (LOOPBACK_LATENCY_US, 0);
+        }
     }
 
     /// The links that were used or changed so far, to look at.

@@ -338,3 +338,22 @@ fn the_outside_is_served_as_a_process_is_and_its_unread_frames_are_counted() {
     b.until_ms(40);
     assert_eq!(b.world.take_outside(), [Input::Closed { connection: guest }]);
 }
+
+#[test]
+fn loopback_latency_applies_to_existing_and_new_links_and_keeps_faults() {
+    let mut b = bench(false);
+    b.until_ms(1);
+    b.world.link(b.hosts[1], b.hosts[0]).extra_us = 500;
+    b.world.use_loopback_latency();
+    let new_host = b.world.add_host("new");
+    for (from, start_ms, round_trip_us) in [(b.hosts[1], 10, 540), (new_host, 20, 40)] {
+        let connection = b.world.connect_outside(from, 9092);
+        b.until_ms(start_ms);
+        assert_eq!(b.world.take_outside(), [Input::Connected { connection }]);
+        b.world.send_outside(connection, "ping".into());
+        b.world.run_until(Time::from_millis(start_ms) + (round_trip_us - 1));
+        assert_eq!(b.world.take_outside(), []);
+        b.world.run_until(Time::from_millis(start_ms) + round_trip_us);
+        assert_eq!(b.world.take_outside(), [Input::Frame { connection, frame: "ping".into() }]);
+    }
+}
