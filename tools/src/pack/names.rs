@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::ensure;
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use sha2::{Digest as _, Sha256};
 
 /// What browsers and people ask for by name.
@@ -106,24 +107,12 @@ fn list_for_worker(files: &[File]) -> String {
         let entries = files.iter().filter(is_listed).map(|file| {
             // Some servers send whoever asks for `index.html` on to the folder, and such an answer opens no page.
             let path = if file.path == "index.html" { "" } else { &file.path };
-            format!("['./{path}','sha256-{}']", base64(&file.hash))
+            format!("['./{path}','sha256-{}']", BASE64_STANDARD.encode(file.hash))
         });
         entries.collect::<Vec<_>>().join(",")
     };
     let groups = ON_DEMAND.map(|start| format!("'{start}':[{}]", list(Some(start)))).join(",");
     format!("self.SITE={{build:'{}',files:[{}],onDemand:{{{groups}}}}};\n", build(files), list(None))
-}
-
-fn base64(bytes: &[u8]) -> String {
-    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let letters = bytes.chunks(3).flat_map(|chunk| {
-        let bits = chunk.iter().enumerate().fold(0, |bits, (at, byte)| bits | u32::from(*byte) << (16 - 8 * at));
-        (0..4).map(move |at| {
-            let letter = LETTERS[(bits >> (18 - 6 * at) & 63) as usize];
-            if at <= chunk.len() { char::from(letter) } else { '=' }
-        })
-    });
-    letters.collect()
 }
 
 /// A place in a text that names a file.
