@@ -62,6 +62,19 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
       }
     });
 
+    test(`${name}: the lab works after leaving the page and going back`, ONLY_WHOLE, async (t) => {
+      const { tab } = await firstVisit(t, start);
+      await waitUntilCached(tab);
+      await run(tab, "echo 6 > number; jq '. * 70707' number; sleep 3; jq '. * 111' number", /424242\s+666/);
+      await tab.goto('about:blank');
+      await tab.evaluate(() => { setTimeout(() => history.back()); });
+      // A page from the back/forward cache is shown for a moment before it reloads.
+      await eventually('the page has loaded again', () => tab.evaluate(() => {
+        return location.protocol === 'http:' && performance.getEntriesByType('navigation')[0].type !== 'navigate';
+      }));
+      await run(tab, "jq '. * 10101' number", /60606/);
+    });
+
     test(`${name}: lessons work after a deployment has deleted the cached build's files`, ONLY_WHOLE, async (t) => {
       const { site, tab } = await firstVisit(t, start);
       await waitUntilCached(tab);

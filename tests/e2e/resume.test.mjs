@@ -151,3 +151,29 @@ test('a link shows no lesson before its run, and a moment within that run', asyn
   await shot(page, 'resume-link');
   assert.deepEqual(errors, []);
 });
+
+// The events are simulated, because Playwright disables the cache. `browsers.test.mjs` uses the real one in WebKitGTK.
+test('only the owner of the storage stops in the back/forward cache, and it resumes without a prompt', async (t) => {
+  const fire = (tab, name) => tab.evaluate((name) => { dispatchEvent(new PageTransitionEvent(name, { persisted: true })); }, name);
+  const { page, errors } = await open(t, { path: '#/sandbox' });
+  page.on('dialog', (dialog) => { errors.push(dialog.type()); return dialog.accept(); });
+  await type(page, 1, 'echo $((6 * 70707)); sleep 600');
+  await sees(page, 1, '424242');
+  await saved(page, 'sandbox');
+
+  const second = await page.context().newPage();
+  await second.goto(page.url());
+  await type(second, 1, 'n=7; echo $((n * 111))');
+  await sees(second, 1, '777');
+  await fire(second, 'pagehide');
+  await fire(second, 'pageshow');
+  await type(second, 1, 'echo $((n * 10101))');
+  await sees(second, 1, '70707');
+  await second.close();
+
+  await fire(page, 'pagehide');
+  await settles(page, () => page.workers().length, 0);
+  await Promise.all([page.waitForEvent('load'), fire(page, 'pageshow')]);
+  await sees(page, 1, '424242');
+  assert.deepEqual(errors, []);
+});

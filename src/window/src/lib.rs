@@ -18,6 +18,8 @@ mod messages {
 #[cfg(target_arch = "wasm32")]
 pub mod page;
 #[cfg(target_arch = "wasm32")]
+mod page_cache;
+#[cfg(target_arch = "wasm32")]
 mod persistence;
 #[cfg(target_arch = "wasm32")]
 pub mod tab_lock;

@@ -26,7 +26,7 @@ use crate::{
     framed,
     last_run::LastRun,
     messages::msg,
-    persistence, queries,
+    page_cache, persistence, queries,
     tab_lock::{self, Claim, TabLock},
     update, visibility,
 };
@@ -84,6 +84,7 @@ pub fn start() {
     let root = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
     let Some(root) = root else { return };
     spawn_engine();
+    page_cache::watch(stop_if_owner);
     let page = Page::start(root, asked);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
     visibility::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
@@ -164,6 +165,15 @@ fn lost() {
         send(&SessionRequest::Release.into());
         tell(WindowEvent::Storage { owned: false });
     }
+}
+
+/// Terminates the worker and releases the lock, if this tab owns the storage. Another tab's lab exists only in its worker.
+fn stop_if_owner() -> bool {
+    WINDOW.with(|window| {
+        let Some(_lock) = window.lock.take() else { return false };
+        window.engine.take();
+        true
+    })
 }
 
 /// Starts a new worker and opens the lesson in it.
