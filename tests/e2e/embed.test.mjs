@@ -29,9 +29,10 @@ after(async () => {
   blog?.closeAllConnections();
 });
 
-async function read(t) {
+async function read(t, initScript) {
   const context = await browser.newContext({ viewport: WIDE, colorScheme: 'light' });
   t.after(() => context.close());
+  if (initScript) await context.addInitScript(initScript);
   const page = await context.newPage();
   page.setDefaultTimeout(60_000);
   const errors = [];
@@ -57,6 +58,14 @@ test('a lesson in a blog tells its goals, and nothing that was typed', async (t)
   await shot(page, 'embedded');
   const heard = await page.evaluate(() => globalThis.heard);
   assert.ok(heard.length > 0 && heard.every((message) => !message.includes('secret')));
+  assert.deepEqual(errors, []);
+});
+
+test('the theme attribute works when third-party storage is blocked', async (t) => {
+  const { frame, errors } = await read(t, () => {
+    Object.defineProperty(globalThis, 'localStorage', { get() { throw new DOMException('Access is denied', 'SecurityError'); } });
+  });
+  assert.equal(await frame.locator('html').getAttribute('data-theme'), 'dark');
   assert.deepEqual(errors, []);
 });
 
