@@ -167,7 +167,8 @@ fn lost() {
     }
 }
 
-/// Terminates the worker and releases the lock, if this tab owns the storage. Another tab's lab exists only in its worker.
+/// Terminates the worker and releases the lock, if this tab owns the storage. Otherwise the worker must survive,
+/// because its lab is not saved.
 fn stop_if_owner() -> bool {
     WINDOW.with(|window| {
         let Some(_lock) = window.lock.take() else { return false };

@@ -144,7 +144,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
             continue;
         }
         let fate = fates.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
-        let (writer, confirmed) = producer_of(header);
+        let (producer, is_acknowledged) = producer_of(header);
         cells.extend(records.iter().rev().take(max - cells.len()).map(|record| RecordCell {
             offset: record.offset,
             leader_epoch: header.partition_leader_epoch,
@@ -152,8 +152,8 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
             value: record.value.as_ref().map(text),
             fate: header.is_transactional().then_some(fate),
             timestamp_ms: record.timestamp,
-            writer: writer.map(|pid| pid.0),
-            confirmed,
+            writer: producer.map(|pid| pid.0),
+            confirmed: is_acknowledged,
         }));
     }
     cells.reverse();

@@ -6,7 +6,7 @@ use ottla_view::envelope::decode;
 use serde::{Serialize, de::DeserializeOwned};
 use web_sys::Storage;
 
-/// The storage key for the theme. `www/boot.js` reads it too.
+/// The storage key for the theme. `www/theme.js` reads it too.
 pub const THEME: &str = "ottla-theme";
 /// The storage key for the layout.
 pub const LAYOUT: &str = "ottla-layout";
@@ -21,7 +21,7 @@ pub const HISTORY: &str = "ottla-history";
 pub fn load_saved() -> SavedState {
     let mut saved =
         SavedState { layout: read(LAYOUT), settings: read(SETTINGS), progress: read(PROGRESS), history: read(HISTORY) };
-    // An embedding page can choose the theme in the URL. `www/boot.js` follows the same rule.
+    // An embedding page can choose the theme in the URL. `www/theme.js` follows the same rule.
     let theme =
         super::asked("theme").or_else(|| storage().and_then(|storage| storage.get_item(&storage_name(THEME)).ok()?));
     saved.settings.theme = Theme::from_name(theme.as_deref());

@@ -298,8 +298,8 @@ impl State {
     }
 
     /// Inserts new timeline entries.
-    pub(super) fn add_timeline_entries(&mut self, anew: bool, moments: Vec<TimelineEntry>) {
-        if anew {
+    pub(super) fn add_timeline_entries(&mut self, replace: bool, moments: Vec<TimelineEntry>) {
+        if replace {
             self.line.moments.clear();
         }
         for moment in moments {

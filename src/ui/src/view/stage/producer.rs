@@ -72,9 +72,9 @@ fn opened(s: &SceneContext<'_>, client: &ClientCard, producer: &ProducerRow) -> 
 /// The producer scene.
 pub fn draw(s: &SceneContext<'_>) -> Html {
     let part = |topic: &TopicRow| {
-        let writers =
+        let producers =
             s.producers(&topic.name).into_iter().filter_map(|client| Some((client, client.producer.as_ref()?)));
-        html! { <div class="part" key={topic.name.clone()}>{ for writers.map(|(client, producer)| opened(s, client, producer)) }{ slim(s, topic) }</div> }
+        html! { <div class="part" key={topic.name.clone()}>{ for producers.map(|(client, producer)| opened(s, client, producer)) }{ slim(s, topic) }</div> }
     };
     html! { <div class="parts is-wide">{ for s.topics().into_iter().map(part) }</div> }
 }
