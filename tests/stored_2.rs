@@ -21,8 +21,8 @@ fn sample(name: &str) -> String {
 }
 
 /// The page's IndexedDB.
-fn database() -> MemoryStore {
-    let page: Value = serde_json::from_str(&sample("page-2.json")).unwrap();
+fn database(page: &str) -> MemoryStore {
+    let page: Value = serde_json::from_str(&sample(page)).unwrap();
     let rows = |store: &str| page["stores"][store].as_array().unwrap().iter().map(|row| (&row[0], &row[1]));
     let number = |value: &Value| u32::try_from(value.as_u64().unwrap()).unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
@@ -38,8 +38,8 @@ fn database() -> MemoryStore {
 }
 
 /// Reopens a lab, by replay or from its disks, and returns the engine with its greeting.
-fn reopen(lesson: Option<&str>, replays: bool) -> (Engine, Vec<Update>) {
-    let (store, lab) = (database(), lesson.unwrap_or("sandbox"));
+fn reopen(page: &str, lesson: Option<&str>, replays: bool) -> (Engine, Vec<Update>) {
+    let (store, lab) = (database(page), lesson.unwrap_or("sandbox"));
     let (place, kept) = store.open(lab).unwrap();
     let values = RunValues::read(lab, |key| store.values.get(&key).cloned());
     let mut engine = Engine::reopen(lesson, &kept, place, &values, Replay::Until(&mut || !replays)).unwrap();
@@ -62,7 +62,7 @@ fn records(lab: &Lab, topic: &str) -> String {
 #[test]
 fn the_sandbox_has_its_records_offsets_and_branch() {
     for replays in [true, false] {
-        let (mut engine, greeting) = reopen(None, replays);
+        let (mut engine, greeting) = reopen("page-2.json", None, replays);
         let orders = records(engine.lab(), "orders");
         assert!(orders.lines().count() == 600 && orders.contains("order 600 x"), "{orders}");
         let describe = format!("kafka-consumer-groups.sh {SERVER} --describe --group billing");
@@ -79,7 +79,7 @@ fn the_sandbox_has_its_records_offsets_and_branch() {
 #[test]
 fn the_lesson_has_its_records_goals_and_terminals() {
     for replays in [true, false] {
-        let (engine, greeting) = reopen(Some("acks"), replays);
+        let (engine, greeting) = reopen("page-2.json", Some("acks"), replays);
         assert_eq!(records(engine.lab(), "payments"), "table four\ntable five\n");
         let goals = greeting
             .iter()
@@ -112,6 +112,53 @@ fn the_journal_and_the_link_lose_the_same_record() {
     for lab in [&journal, engine.lab()] {
         assert_eq!((lab.view().ledger.lost, records(lab, "tips").as_str()), (1, "one euro\n"));
     }
+}
+
+/// Checks the records and the committed offset of the sandbox run in `be6cb7cc/`.
+fn assert_orders(lab: &Lab) {
+    let orders: String = (1..=5).map(|number| format!("Zoë's order {number}\n")).collect();
+    assert_eq!(records(lab, "orders"), orders + "after\n");
+    let describe = format!("kafka-consumer-groups.sh {SERVER} --describe --group billing");
+    assert_eq!(output(lab, &format!("{describe} | awk '/orders/ {{ print $4, $5 }}'")), "3 6\n");
+}
+
+/// Checks what only a replay of that run restores: its loss, its dead broker and its running consumer.
+fn assert_replayed(lab: &Lab) {
+    let ledger = lab.view().ledger;
+    assert_eq!((ledger.acknowledged, ledger.lost), (7, 1));
+    assert_eq!((lab.node_is_alive(1), lab.running().iter().flatten().count()), (false, 1));
+}
+
+fn has_notice(updates: &[Update]) -> bool {
+    updates.iter().any(|update| matches!(update, Update::Session(SessionUpdate::Notice(_))))
+}
+
+#[test]
+fn labs_with_a_stored_history_hash_resume_without_a_recovery() {
+    let (sandbox, updates) = reopen("be6cb7cc/page.json", None, true);
+    assert!(!has_notice(&updates));
+    assert_orders(sandbox.lab());
+    assert_replayed(sandbox.lab());
+
+    let (lesson, updates) = reopen("be6cb7cc/page.json", Some("first-records"), true);
+    assert!(!has_notice(&updates));
+    assert_eq!(records(lesson.lab(), "greetings"), "hello\n");
+    assert!(lesson.lab().running()[0].is_some(), "the producer is still running");
+}
+
+#[test]
+fn a_lab_with_a_stored_history_hash_also_recovers_from_its_disks() {
+    let (sandbox, updates) = reopen("be6cb7cc/page.json", None, false);
+    assert!(has_notice(&updates));
+    assert_orders(sandbox.lab());
+}
+
+#[test]
+fn a_link_without_a_history_hash_has_its_recorded_outcome() {
+    let (mut engine, target) = Engine::open_link(sample("be6cb7cc/link.txt").split_once("#/run/").unwrap().1).unwrap();
+    assert!(!has_notice(&[engine.initial_updates(), engine.link_updates(target)].concat()));
+    assert_orders(engine.lab());
+    assert_replayed(engine.lab());
 }
 
 #[test]

@@ -122,6 +122,24 @@ fn the_pinned_journal_ends_in_the_pinned_state_in_child_processes_too() {
 }
 
 #[test]
+fn a_stored_journal_has_its_recorded_outcome() {
+    ottla_interpreter::register(&InProcess);
+    let text = fs::read_to_string(journal_file("../stored/be6cb7cc/python.journal")).unwrap();
+    let mut lab = Lab::replay(&LabJournal::parse(&text).unwrap()).unwrap();
+    let ledger = lab.view().ledger;
+    assert_eq!((ledger.acknowledged, ledger.lost), (12, 0));
+    let printed: String = lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
+    for number in 0..12 {
+        assert_eq!(printed.matches(&format!("order {number} ")).count(), 1, "{printed}");
+    }
+    let script = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group billing \
+                  | awk '/orders/ { committed += $4; end += $5 } END { print committed, end }'";
+    let spawned = lab.spawn_script(script, None);
+    lab.run_for_ms(10_000);
+    assert_eq!(lab.take_output(&spawned).0, "12 12\n");
+}
+
+#[test]
 fn a_clone_continues_like_its_original_and_does_not_disturb_it() {
     let expected = hashes(&run(|_| {}));
     assert_eq!(hashes(&run(|lab| *lab = lab.clone())), expected);
