@@ -35,16 +35,19 @@ fn main() -> Result<(), Box<dyn Error>> {
     embed_console()
 }
 
-/// Lists the files of `ottla serve --console`. They need no build step, so every binary has them.
+/// Lists the files of `ottla serve --console`. They need no wasm build, so every binary has them.
 fn embed_console() -> Result<(), Box<dyn Error>> {
     let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..");
     let scripts = root.join("www/console");
     println!("cargo::rerun-if-changed={}", scripts.display());
+    let messages = Path::new(&env::var("OUT_DIR")?).join("messages.js");
+    fs::write(&messages, ottla_catalog::javascript_module(&root.join("messages"), "console")?)?;
     let mut sources = vec![
         ("index.html".to_owned(), root.join("src/native/src/serve/web/index.html")),
         ("icon.svg".to_owned(), root.join("www/icon.svg")),
         ("styles/tokens.css".to_owned(), root.join("www/styles/tokens.css")),
-        ("console/messages.ftl".to_owned(), root.join("messages/en/console/console.ftl")),
+        ("translate.js".to_owned(), root.join("www/translate.js")),
+        ("console/messages.js".to_owned(), messages),
     ];
     for file in files(&scripts)? {
         sources.push((format!("console/{}", file.strip_prefix(&scripts)?.to_string_lossy().replace('\\', "/")), file));
@@ -57,14 +60,14 @@ fn embed_console() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// All files but the compressed ones that stand beside others.
+/// All files except compressed copies and TypeScript declarations.
 fn files(folder: &Path) -> Result<Vec<PathBuf>, Box<dyn Error>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
         if path.is_dir() {
             found.extend(files(&path)?);
-        } else if !path.extension().is_some_and(|ending| ending == "gz" || ending == "br") {
+        } else if !path.extension().is_some_and(|ending| ending == "gz" || ending == "br" || ending == "ts") {
             found.push(path);
         }
     }

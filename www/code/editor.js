@@ -1,6 +1,6 @@
 // The text editor: CodeMirror, with one undo history per file and highlighted lines.
 import { h } from '../console/dom.js';
-import { t } from '../console/messages.js';
+import { t } from './messages.js';
 import {
   Decoration, EditorState, EditorView, HighlightStyle, StateEffect, StateField, WidgetType, bracketMatching, defaultKeymap, history,
   historyKeymap, indentOnInput, indentUnit, indentWithTab, isolateHistory, javaLanguage, keymap, lineNumbers, pythonLanguage,

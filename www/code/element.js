@@ -1,10 +1,8 @@
 // The element `<ottla-code>`, which `src/ui/src/view/lazy_view.rs` renders.
-import { loadMessages } from '../console/messages.js';
 import { CodeView } from './view.js';
 
 /** Defines the element. There is one view, so it keeps its open file and undo history while another view is shown. */
-export async function defineCode() {
-  await loadMessages(new URL('./messages.ftl', import.meta.url));
+export function defineCode() {
   const view = new CodeView();
   customElements.define('ottla-code', class extends HTMLElement {
     connectedCallback() {

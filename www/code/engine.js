@@ -6,7 +6,7 @@ import { queryWorker } from '../query.js';
 const TIMEOUT_MS = 5_000;
 
 /**
- * @param {string | object} request
+ * @param {import('../types/worker.js').Query} request
  * @returns {Promise<any>} The response; `{ error: 'timeout' }` if there was none.
  */
 export async function query(request) {
@@ -30,7 +30,7 @@ export function run(path, isAtHome) {
 
 /**
  * Sends Ctrl-C to a program's terminal, or kills the program if `isForced` is set or it runs in the background.
- * @param {import('./types.js').Program} program
+ * @param {import('../types/worker.js').Program} program
  * @param {boolean} isForced
  */
 export function stop({ terminal, pid }, isForced) {

@@ -6,7 +6,8 @@ import { stored } from '../dom.js';
 import { query } from './engine.js';
 
 /**
- * @typedef {import('./types.js').LabFile} LabFile
+ * @typedef {import('../types/worker.js').LabFile} LabFile
+ * @typedef {import('./types.js').Problem} Problem
  * @typedef {{ text: string, version: number }} Edit `version` is that of the file that was edited.
  */
 
@@ -26,12 +27,12 @@ export class Files {
   #pending = new Map();
   /** @type {Map<string, Edit>} */
   #backup = new Map();
-  /** @type {Map<string, string>} */
+  /** @type {Map<string, Problem>} */
   #refusals = new Map();
   /** @type {Promise<void> | undefined} */
   #sending;
 
-  /** @param {import('./types.js').State} state The lab's first state, with its files. */
+  /** @param {import('../types/worker.js').State} state The lab's first state, with its files. */
   constructor(state) {
     this.#state = state;
     this.update(state);
@@ -74,7 +75,7 @@ export class Files {
   /**
    * Why a file cannot be edited or saved: the end of a message id.
    * @param {string} path
-   * @returns {string | undefined}
+   * @returns {Problem | undefined}
    */
   problem(path) {
     const unreadable = this.isSent(path) && this.#files.get(path)?.error;
@@ -82,7 +83,7 @@ export class Files {
     return this.#refusals.get(path) ?? (unreadable ? `unreadable_${unreadable}` : unwritable);
   }
 
-  /** @param {import('./types.js').State} state */
+  /** @param {import('../types/worker.js').State} state */
   update(state) {
     this.#state = state;
     if (state.files) this.#files = new Map(state.files.map((file) => [file.path, file]));
@@ -107,7 +108,7 @@ export class Files {
    * Creates a file.
    * @param {string} path
    * @param {string} text
-   * @returns {Promise<string | null>} Why that failed, if it did.
+   * @returns {Promise<Problem | null>} Why that failed, if it did.
    */
   async create(path, text) {
     if (this.paths.includes(path)) return 'exists';
@@ -129,6 +130,7 @@ export class Files {
       const isTooLarge = new Blob([edit.text]).size > this.#state.max_bytes;
       // JSON cannot carry half of a surrogate pair to the worker.
       const text = edit.text.replace(/\p{Surrogate}/gu, '\ufffd');
+      /** @type {{ error: import('./types.js').EditError | null }} */
       const { error } = isTooLarge ? { error: 'too_large' } : await query({ edit: { lab: this.#state.lab, path, text } });
       if (error === 'timeout' || error === 'other_lab') return;
       if (this.#pending.get(path) !== edit) continue;

@@ -1,6 +1,8 @@
 // The form that asks for the name of a new file.
 import { h } from '../console/dom.js';
-import { t } from '../console/messages.js';
+import { t } from './messages.js';
+
+/** @import { Problem } from './types.js' */
 import { button } from './controls.js';
 
 /** A new file starts as a program that runs. */
@@ -18,7 +20,7 @@ export class NewFileForm {
   node = h('form', { class: 'new-file', hidden: true });
 
   /**
-   * @param {(path: string) => Promise<string | null>} create Returns why the file was not created, if it was not.
+   * @param {(path: string) => Promise<Problem | null>} create Returns why the file was not created, if it was not.
    * @param {() => void} onCancel
    */
   constructor(create, onCancel) {
@@ -50,7 +52,7 @@ export class NewFileForm {
 
 /**
  * The message for a reason from the worker, such as `too_large`.
- * @param {string} problem
+ * @param {Problem} problem
  * @param {number} [maxBytes]
  */
-export const describeProblem = (problem, maxBytes = 0) => t(`code-problem-${problem.replaceAll('_', '-')}`, { limit: maxBytes / 1000 });
+export const describeProblem = (problem, maxBytes = 0) => t(`code-problem-${problem}`, { limit: maxBytes / 1000 });

@@ -1,13 +1,13 @@
 // The progress and the result of Test under faults.
 import { h, patch } from '../console/dom.js';
-import { t } from '../console/messages.js';
+import { t } from './messages.js';
 import { button } from './controls.js';
 import { formatTime } from './status.js';
 
 /**
- * @typedef {import('./types.js').FailingRun} FailingRun
+ * @typedef {import('../types/view.js').FailingRun} FailingRun
  * @typedef {import('./types.js').Outcome} Outcome
- * @typedef {import('./types.js').State} State
+ * @typedef {import('../types/worker.js').State} State
  * @typedef {{ cancel: () => void, close: () => void, openRun: () => void, goTo: (file: string, line: number) => void }} Actions
  */
 

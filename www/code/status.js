@@ -1,9 +1,9 @@
 // What the Code view says about a file's program: the highlighted lines and the status in the footer.
-import { t } from '../console/messages.js';
+import { t } from './messages.js';
 
 /**
  * @typedef {import('./types.js').Mark} Mark
- * @typedef {import('./types.js').State} State
+ * @typedef {import('../types/worker.js').State} State
  * @typedef {{ marks: Mark[], text: string, kind?: Mark['kind'] }} Status
  */
 
@@ -49,7 +49,7 @@ function describe({ call, since_us }, state) {
 
 /**
  * The lines of a file that the failing run's explanation refers to. The line of the fault is last.
- * @param {import('./types.js').FailingRun} failure
+ * @param {import('../types/view.js').FailingRun} failure
  * @param {string} path
  * @returns {Mark[]}
  */

@@ -1,6 +1,6 @@
 // The Code view: the editor with its file tabs and buttons, and the results of Test under faults. It polls the worker while it is open.
 import { h, patch } from '../console/dom.js';
-import { t } from '../console/messages.js';
+import { t } from './messages.js';
 import { textOf } from '../texts.js';
 import { button } from './controls.js';
 import { download } from './download.js';
@@ -12,8 +12,8 @@ import { ReportPanel } from './report.js';
 import { failureMarks, programStatus } from './status.js';
 
 /**
- * @typedef {import('./types.js').LessonFile} LessonFile
- * @typedef {import('./types.js').State} State
+ * @typedef {import('../types/prose.js').CodeFile} LessonFile
+ * @typedef {import('../types/worker.js').State} State
  */
 
 const POLL_MS = 120;
@@ -132,7 +132,7 @@ export class CodeView {
     return true;
   }
 
-  /** @param {string} request */
+  /** @param {import('../types/worker.js').Query} request */
   async #ask(request) {
     await query(request);
     await this.#poll();
@@ -302,7 +302,7 @@ export class CodeView {
         hasText && button(t('code-download'), () => this.#download(), { class: 'is-quiet' })));
   }
 
-  /** @param {string | undefined} problem */
+  /** @param {import('./types.js').Problem | undefined} problem */
   #renderNotice(problem) {
     const { text, previous } = problem ? { text: describeProblem(problem, this.#state.max_bytes), previous: undefined } : this.#message ?? {};
     const undo = () => {

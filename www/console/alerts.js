@@ -3,9 +3,10 @@ import { describeQuorum } from './commands.js';
 import { h } from './dom.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
-import { actionButton } from './widgets.js';
+import { actionButton, titled } from './widgets.js';
 
-/** @import { Broker, GroupSummary, Page } from './types.js' */
+/** @import { Broker, GroupSummary } from '../types/lab.js' */
+/** @import { Page, TitledMessages } from './types.js' */
 /** @typedef {{ level: 'bad' | 'warn', title: string, text: string, button?: () => HTMLElement }} Alert */
 
 /** A group is behind from this lag on. Automatic commits alone cause a small lag. */
@@ -27,13 +28,14 @@ export function lagTrend({ history }, nowUs) {
 }
 
 /**
+ * @template {keyof TitledMessages} Id
  * @param {Alert['level']} level
- * @param {string} id
- * @param {Record<string, string | number>} values
+ * @param {Id} id
+ * @param {import('../translate.js').Arguments<TitledMessages[Id]>[0]} values
  * @param {Alert['button']} [button]
  * @returns {Alert}
  */
-const alert = (level, id, values, button) => ({ level, title: t(id, values), text: t(`${id}-text`, values), button });
+const alert = (level, id, values, button) => ({ level, ...titled(id, values), button });
 
 /**
  * @param {Page} page
@@ -45,7 +47,7 @@ const goTo = (page, text, ...route) => () => h('button', { class: 'button', oncl
 /**
  * @param {Page} page
  * @param {Alert['level']} level
- * @param {string} id
+ * @param {'alert-offline' | 'alert-under-min-isr' | 'alert-under-replicated'} id
  * @param {'offline' | 'under_min_isr' | 'under_replicated'} counter
  */
 function partitionAlert(page, level, id, counter) {
@@ -62,7 +64,7 @@ function partitionAlert(page, level, id, counter) {
  */
 function brokerAlerts(page, { id, state, faults, is_ready: isReady }) {
   const values = { id: String(id), state: t(`state-${state}`) };
-  /** @type {(label: string, ...words: string[]) => Alert['button']} */
+  /** @type {(label: 'heal-disk' | 'resume-broker' | 'start-broker', ...words: string[]) => Alert['button']} */
   const fix = (label, ...words) => () => actionButton(page, t(label, values), { command: ['fault', ...words], label: t(label, values) });
   const found = [];
   if (faults.disk_full || faults.disk_failing) {

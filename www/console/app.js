@@ -4,7 +4,7 @@ import { CommandBar } from './bar.js';
 import { brokerView } from './config.js';
 import { h, patch } from './dom.js';
 import { groupView, groupsView } from './groups.js';
-import { loadMessages, t } from './messages.js';
+import { t } from './messages.js';
 import { metricsView } from './metrics.js';
 import { overviewView } from './overview.js';
 import { quotasView } from './quotas.js';
@@ -12,13 +12,14 @@ import { topicView } from './topic.js';
 import { createTopicView, topicsView } from './topics.js';
 import { empty, input } from './widgets.js';
 
-/** @import { Backend, Cluster, Page, View } from './types.js' */
+/** @import { Cluster } from '../types/lab.js' */
+/** @import { Backend, Page, View } from './types.js' */
 
 const POLL_MS = 400;
 const STYLES = [
   new URL('./console.css', import.meta.url), new URL('./views.css', import.meta.url), new URL('./records.css', import.meta.url),
 ];
-const SECTIONS = ['overview', 'topics', 'groups', 'metrics', 'quotas'];
+const SECTIONS = /** @type {const} */ (['overview', 'topics', 'groups', 'metrics', 'quotas']);
 const MAX_SUGGESTIONS = 20;
 /** @type {Record<string, [section: string, create: (page: Page, ...args: string[]) => View]>} */
 const VIEWS = {
@@ -32,8 +33,7 @@ const VIEWS = {
  * @param {Backend} backend
  * @param {string[]} route
  */
-export async function createConsole(backend, route) {
-  await loadMessages();
+export function createConsole(backend, route) {
   return new Console(backend, route);
 }
 
@@ -117,6 +117,7 @@ class Console {
 
   /** @type {Page['query']} */
   #query = async (name, args) => {
+    /** @type {import('../types/lab.js').Response<any>} */
     const response = JSON.parse(await this.#backend.query(JSON.stringify({ [name]: args })));
     if ('error' in response) throw new Error(response.error);
     return response.ok;

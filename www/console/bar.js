@@ -3,7 +3,8 @@ import { h, patch } from './dom.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
 
-/** @import { Action, Backend, Command, LastCommand, Notice } from './types.js' */
+/** @import { LastCommand } from '../types/lab.js' */
+/** @import { Action, Backend, Command, Notice } from './types.js' */
 
 /** How much of one word is displayed. The whole command is copied and run. */
 const MAX_PART_LENGTH = 400;

@@ -9,7 +9,8 @@ import { VirtualTable } from './table.js';
 import { empty, field, input, notice, options, segments } from './widgets.js';
 
 /** @import { Selection } from './scan.js' */
-/** @import { Page, Row, View } from './types.js' */
+/** @import { Row } from '../types/lab.js' */
+/** @import { Page, View } from './types.js' */
 
 /** A list this short reloads by itself when messages arrive. A longer one offers a button, so that rows stay under the pointer. */
 const AUTO_RELOAD_ROWS = 20;
@@ -21,7 +22,7 @@ const COMMAND_TAIL = 50;
  * @param {() => void} onChange
  */
 function filterForm(page, onChange) {
-  const from = segments(t('start-from'), ['newest', 'live', 'offset', 'timestamp'].map((each) => [each, t(`from-${each}`)]));
+  const from = segments(t('start-from'), /** @type {const} */ (['newest', 'live', 'offset', 'timestamp']).map((each) => [each, t(`from-${each}`)]));
   const offset = input({ type: 'number', min: 0, value: 0, class: 'is-short' });
   const timestamp = input({ value: dateTime(page.cluster.wall_ms - 60_000).slice(0, 19), class: 'is-time' });
   const partition = h('select');
@@ -186,7 +187,7 @@ class MessageBrowser {
   #render(prepended) {
     const scan = this.#scan;
     if (!scan) return;
-    /** @type {(id: string, onclick: () => void) => HTMLElement} */
+    /** @type {(id: 'scan-stop' | 'scan-resume' | 'messages-new', onclick: () => void) => HTMLElement} */
     const button = (id, onclick) => h('button', { class: 'link', onclick }, t(id, { count: this.#arrived }));
     const isSearch = hasFilter(scan.selection.filter) && scan.remaining > 0 && scan.rows.length < MAX_ROWS;
     patch(this.#status, scan.error ? h('span', { class: 'bad', role: 'alert' }, visible(scan.error.split('\n')[0])) : [

@@ -1,7 +1,8 @@
 // The CLI command behind each view and button, for the cluster's Kafka version.
 import { option, printf, quote } from './quote.js';
 
-/** @import { Cluster, Command, Draft, Filter, QuotaEntity } from './types.js' */
+/** @import { Cluster, Filter } from '../types/lab.js' */
+/** @import { Command, Draft, QuotaEntity } from './types.js' */
 
 /** Characters that can separate records, or a key from its value, in the order of preference. */
 const KEY_SEPARATORS = [':', '|', '\t', '\x1f'];

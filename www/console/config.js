@@ -5,7 +5,8 @@ import { readable, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { actionButton, empty, input, notice, segments } from './widgets.js';
 
-/** @import { Notice, Page, Property, View } from './types.js' */
+/** @import { Property } from '../types/lab.js' */
+/** @import { Notice, Page, View } from './types.js' */
 
 /** Kafka's `ConfigSource` ids. */
 const SOURCE = { topics: 1, brokers: 2, default: 5 };
@@ -72,7 +73,7 @@ async function inheritedValue(page, { name, overrides }) {
 
 class ConfigEditor {
   #search = input({ type: 'search', placeholder: t('search-by-name'), 'aria-label': t('search-config') });
-  #scope = segments(t('config-scope'), ['common', 'overridden', 'all'].map((each) => [each, t(`config-${each}`)]));
+  #scope = segments(t('config-scope'), /** @type {const} */ (['common', 'overridden', 'all']).map((each) => [each, t(`config-${each}`)]));
   #body = h('div', { class: 'scrolls', tabindex: -1 });
   /** @type {Property[]} */
   #properties = [];

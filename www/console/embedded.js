@@ -16,8 +16,8 @@ async function query(request) {
 }
 
 /** Defines the element. There is one console, so it reopens on the view that was open last. */
-export async function defineConsole() {
-  const app = await createConsole({
+export function defineConsole() {
+  const app = createConsole({
     query,
     run: async (detail) => { dispatchEvent(new CustomEvent('ottla-console-run', { detail })); },
     canRewind: true,

@@ -76,8 +76,7 @@ export function readable(name, value) {
   if (value === '9223372036854775807' || (value === '-1' && /retention\.(ms|bytes)$/.test(name))) return t('unit-unlimited');
   const amount = Number(value);
   if (/(\.bytes|byte_rate)$/.test(name) && amount >= 1024) return bytes(amount);
-  /** @type {[number, string][]} */
-  const units = [[86_400_000, 'unit-days'], [3_600_000, 'unit-hours'], [60_000, 'unit-minutes'], [1000, 'unit-seconds']];
+  const units = /** @type {const} */ ([[86_400_000, 'unit-days'], [3_600_000, 'unit-hours'], [60_000, 'unit-minutes'], [1000, 'unit-seconds']]);
   const unit = name.endsWith('.ms') && amount > 0 && units.find(([ms]) => amount % ms === 0);
   return unit ? t(unit[1], { count: amount / unit[0] }) : undefined;
 }

@@ -7,7 +7,8 @@ import { t } from './messages.js';
 import { resetView } from './reset.js';
 import { actionButton, empty, lagPlot, link, list, notice, tabs } from './widgets.js';
 
-/** @import { Action, Group, GroupSummary, Page, View } from './types.js' */
+/** @import { Group, GroupSummary } from '../types/lab.js' */
+/** @import { Action, Page, View } from './types.js' */
 
 const MAX_GROUPS = 200;
 
@@ -107,7 +108,7 @@ function membersTable({ members }) {
 export function groupView(page, id = '', tab = 'offsets') {
   const [summary, actions, body] = [h('p', { class: 'muted' }), h('span', { class: 'title-actions' }), h('div', { class: 'tab-body' })];
   const table = h('div', { class: 'scrolls', tabindex: 0, role: 'group', 'aria-label': t('tab-offsets') });
-  const nav = h('div', { class: 'tabs' }, tabs(page, ['group', id], tab, ['offsets', 'members', 'reset'].map((each) => [each, t(`tab-${each}`)])));
+  const nav = h('div', { class: 'tabs' }, tabs(page, ['group', id], tab, /** @type {const} */ (['offsets', 'members', 'reset']).map((each) => [each, t(`tab-${each}`)])));
   /** @type {View | undefined} */
   let reset;
   const update = async () => {

@@ -4,7 +4,8 @@ import { bytes, number, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { PLOT_US, actionButton, empty, input, plot, segments } from './widgets.js';
 
-/** @import { Metric, Metrics, Page, Series, View } from './types.js' */
+/** @import { Metric, Metrics, Series } from '../types/lab.js' */
+/** @import { Page, View } from './types.js' */
 /** @typedef {{ from: number, to: number, baselineUs: number | undefined, faults: Metrics['faults'] }} Range */
 
 /** A value has changed if it differs from its baseline by more than this share. */

@@ -9,7 +9,8 @@ import { partitionsCell } from './topics.js';
 import { actionButton, empty, lagPlot, link, list, nodeBadge } from './widgets.js';
 
 /** @import { Child } from './dom.js' */
-/** @import { Broker, Page, View } from './types.js' */
+/** @import { Broker } from '../types/lab.js' */
+/** @import { Page, View } from './types.js' */
 
 const PANEL_ROWS = 5;
 const MAX_ALERTS = 12;

@@ -7,13 +7,13 @@ import { actionButton, empty, field, form, input, list, notice, options } from '
 
 /** @import { Page, QuotaEntity, View } from './types.js' */
 
-const QUOTAS = ['producer_byte_rate', 'consumer_byte_rate', 'request_percentage', 'controller_mutation_rate'];
+const QUOTAS = /** @type {const} */ (['producer_byte_rate', 'consumer_byte_rate', 'request_percentage', 'controller_mutation_rate']);
 /** @type {Record<string, string>} The names of the entity types in `kafka-configs.sh`. */
 const ENTITY_TYPES = { 'client-id': 'clients', user: 'users', ip: 'ips' };
 
 /**
  * @param {Page} page
- * @param {{ entity: QuotaEntity, values: Record<string, number> }} quota
+ * @param {import('../types/lab.js').Quota} quota
  */
 function rows(page, { entity, values }) {
   const name = entity.map(([type, each]) => `${type} ${each === null ? t('quota-default') : visible(truncate(each, 80))}`).join(', ');
@@ -39,7 +39,7 @@ export function quotasView(page) {
     const { cluster } = page;
     const all = cluster.quotas.flatMap((quota) => rows(page, quota));
     patch(table, all.length > 0 ? list([t('quota-entity'), t('quota'), t('quota-limit'), ''], all) : empty(t('no-quotas'), t('no-quotas-text')));
-    patch(meaning, t(`quota-${key.value.replaceAll('_', '-')}`));
+    patch(meaning, t(`quota-${QUOTAS[key.selectedIndex]}`));
     if (limit.value === '') return page.show({ command: tool(cluster, 'configs', `--entity-type ${type.value}`, '--describe') });
     return page.show({
       command: configs(cluster, [[type.value, name.value || null]], ...setConfig(key.value, limit.value)), label: t('quota-set'),

@@ -8,7 +8,8 @@ import { decode, valueViewer } from './value.js';
 import { actionButton } from './widgets.js';
 
 /** @import { Child } from './dom.js' */
-/** @import { Draft, Message, Page, Row } from './types.js' */
+/** @import { Message, Row } from '../types/lab.js' */
+/** @import { Draft, Page } from './types.js' */
 
 const MAX_TEXT_LENGTH = 1000;
 const MAX_HEADERS = 100;

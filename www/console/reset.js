@@ -6,7 +6,8 @@ import { t } from './messages.js';
 import { option } from './quote.js';
 import { empty, field, form, input, list, notice, options, segments } from './widgets.js';
 
-/** @import { Bounds, GroupSummary, Page, View } from './types.js' */
+/** @import { Bounds, GroupSummary } from '../types/lab.js' */
+/** @import { Page, View } from './types.js' */
 /** @typedef {{ name: string, bounds: Bounds | null, current: number | null, target: number | null }} Move */
 
 /**
@@ -65,7 +66,9 @@ function consequence({ id, kind, members }, moves) {
  * @returns {View}
  */
 export function resetView(page, { id, kind }) {
-  const ways = ['earliest', 'latest', 'timestamp', ...(kind === 'share' ? [] : ['offset', 'shift'])];
+  /** @type {('earliest' | 'latest' | 'timestamp' | 'offset' | 'shift')[]} */
+  const ways = ['earliest', 'latest', 'timestamp'];
+  if (kind !== 'share') ways.push('offset', 'shift');
   const way = segments(t('reset-to'), ways.map((each) => [each, t(`reset-${each}`)]));
   const topic = h('select');
   const time = input({ value: dateTime(page.cluster.wall_ms - 60_000).slice(0, 19), class: 'is-time' });

@@ -1,6 +1,7 @@
 // Loads the messages of a topic in slices, so that neither the page nor the engine is blocked, and follows new ones.
 
-/** @import { Filter, OffsetRange, Page, Partition, Row } from './types.js' */
+/** @import { Filter, OffsetRange, Partition, Row } from '../types/lab.js' */
+/** @import { Page } from './types.js' */
 /**
  * @typedef {object} Selection
  * @property {string} from `newest`, `live`, `offset` or `timestamp`.

@@ -2,9 +2,9 @@
 import { createConsole } from './app.js';
 import { h } from './dom.js';
 import { visible } from './format.js';
-import { loadMessages, t } from './messages.js';
+import { t } from './messages.js';
 
-/** @typedef {{ line: string } | 'interrupt' | 'end_of_input'} Input */
+/** @import { Exchange, Input, Output } from '../types/native.js' */
 
 const POLL_MS = 200;
 const MAX_OUTPUT_CHUNKS = 1000;
@@ -74,8 +74,10 @@ class Terminal {
   /** @param {Input} [input] */
   #exchange(input) {
     const exchange = async () => {
-      /** @type {{ chunks: { text: string, stream: string }[], next: number, running: object | null }} */
-      const { chunks, next, running } = JSON.parse(await post('./api/terminal', JSON.stringify({ since: this.#next, input })));
+      /** @type {Exchange} */
+      const request = { since: this.#next, input: input ?? null };
+      /** @type {Output} */
+      const { chunks, next, running } = JSON.parse(await post('./api/terminal', JSON.stringify(request)));
       this.#next = next;
       this.#isBusy = running !== null;
       const output = this.#output;
@@ -98,11 +100,10 @@ function routeInAddress() {
   }
 }
 
-async function main() {
-  await loadMessages();
+function main() {
   document.title = t('page-title');
   const terminal = new Terminal();
-  const app = await createConsole({
+  const app = createConsole({
     query: (request) => post('./api/query', request),
     run: (command) => terminal.run(command),
     canRewind: false,

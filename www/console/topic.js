@@ -10,9 +10,10 @@ import { option } from './quote.js';
 import { groupsOf } from './topics.js';
 import { actionButton, empty, field, form, input, list, nodeBadge, notice, tabs } from './widgets.js';
 
-/** @import { Action, Page, Partition, TopicSummary, View } from './types.js' */
+/** @import { Partition, TopicSummary } from '../types/lab.js' */
+/** @import { Action, Page, View } from './types.js' */
 
-/** @type {Record<string, (page: Page, topic: string) => View>} */
+/** @satisfies {Record<string, (page: Page, topic: string) => View>} */
 const TABS = {
   messages: messagesView, produce: produceView, configuration: (page, topic) => configView(page, 'topics', topic), partitions: partitionsView,
 };
@@ -42,9 +43,10 @@ function deletion(page, { name, messages, offline, messages_per_second: rate }) 
  * @returns {View}
  */
 export function topicView(page, name = '', asked = 'messages') {
-  const tab = Object.hasOwn(TABS, asked) ? asked : 'messages';
+  const names = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS));
+  const tab = names.find((each) => each === asked) ?? 'messages';
   const [summary, actions, body] = [h('p', { class: 'muted' }), h('span', { class: 'title-actions' }), h('div', { class: 'tab-body' })];
-  const nav = h('div', { class: 'tabs' }, tabs(page, ['topic', name], tab, Object.keys(TABS).map((each) => [each, t(`tab-${each}`)])));
+  const nav = h('div', { class: 'tabs' }, tabs(page, ['topic', name], tab, names.map((each) => [each, t(`tab-${each}`)])));
   /** @type {View | undefined} */
   let view;
   const update = () => {

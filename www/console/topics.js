@@ -7,7 +7,8 @@ import { option } from './quote.js';
 import { VirtualTable } from './table.js';
 import { empty, field, form, input, notice } from './widgets.js';
 
-/** @import { Cluster, Page, TopicSummary, View } from './types.js' */
+/** @import { Cluster, TopicSummary } from '../types/lab.js' */
+/** @import { Page, View } from './types.js' */
 
 /** @param {TopicSummary} topic */
 export const partitionsCell = ({ partitions, offline }) =>

@@ -4,7 +4,7 @@ import { bytes, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { segments } from './widgets.js';
 
-/** @import { Field } from './types.js' */
+/** @import { Field } from '../types/lab.js' */
 
 /** How much is shown at first. Each "Show more" adds four times as much as the previous one. */
 const TEXT_STEP = 4096;
@@ -118,6 +118,7 @@ export function valueViewer(field) {
   const { data, text, isExact } = decode(field);
   const json = parseJson(text);
   const isBinary = !isExact && data.length === field.size;
+  /** @type {('hex' | 'json' | 'text')[]} */
   const formats = json === undefined ? (isBinary ? ['hex', 'text'] : ['text', 'hex'])
     : (field.size > MAX_AUTO_JSON_BYTES ? ['text', 'json', 'hex'] : ['json', 'text', 'hex']);
   const format = segments(t('value-format'), formats.map((each) => [each, t(`format-${each}`)]));

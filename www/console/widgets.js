@@ -2,8 +2,9 @@
 import { h, svg } from './dom.js';
 import { t } from './messages.js';
 
+/** @import { Arguments, Values } from '../translate.js' */
 /** @import { Child } from './dom.js' */
-/** @import { Action, History, Notice, Page, Points } from './types.js' */
+/** @import { Action, History, Notice, Page, Points, TitledMessages } from './types.js' */
 
 /** The time that a plot covers, in microseconds. */
 export const PLOT_US = 60e6;
@@ -29,13 +30,24 @@ export function actionButton(page, text, action, style = 'button') {
 }
 
 /**
+ * The messages `ID` and `ID-text`. Callers check the variables, which TypeScript cannot do for a generic id.
+ * @param {keyof TitledMessages} id
+ * @param {Values} [values]
+ */
+export function titled(id, values) {
+  const variables = /** @type {Record<TitledMessages[typeof id], string | number>} */ (values);
+  return { title: t(id, variables), text: t(`${id}-text`, variables) };
+}
+
+/**
  * A notice from the messages `ID` and `ID-text`.
+ * @template {keyof TitledMessages} Id
  * @param {Notice['level']} level
- * @param {string} id
- * @param {Record<string, string | number>} [values]
+ * @param {Id} id
+ * @param {Arguments<TitledMessages[Id]>} values
  * @returns {Notice}
  */
-export const notice = (level, id, values) => ({ level, title: t(id, values), text: t(`${id}-text`, values) });
+export const notice = (level, id, ...values) => ({ level, ...titled(id, values[0]) });
 
 /**
  * A short table whose first column names the row.

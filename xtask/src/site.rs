@@ -166,14 +166,15 @@ pub fn build_section(build: &str) -> Vec<u8> {
     [&[0, 22, 5], b"build".as_slice(), build.as_bytes()].concat()
 }
 
+/// Copies a folder without its TypeScript declarations.
 fn copy_tree(from: &Path, to: &Path) -> Result<()> {
-    fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;
         let target = to.join(entry.file_name());
         if entry.file_type()?.is_dir() {
             copy_tree(&entry.path(), &target)?;
-        } else {
+        } else if target.extension().is_none_or(|extension| extension != "ts") {
+            fs::create_dir_all(to)?;
             fs::copy(entry.path(), target)?;
         }
     }

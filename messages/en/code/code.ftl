@@ -1,4 +1,4 @@
-# The Code view. `www/console/messages.js` reads this file, and supports only variables and one plural selector per message.
+# The Code view. After changing an id or a variable, run `UPDATE_TYPES=1 cargo test -p ottla-catalog`.
 
 ## The editor
 
@@ -43,15 +43,15 @@ code-error = Error on line { $line }
 ## Files that cannot be created, edited or saved
 
 code-problem-exists = A file with this name already exists.
-code-problem-invalid-name = A file cannot be created at this path. Use a name such as consumer.py.
-code-problem-too-many-files = The editor has reached its limit of files. Delete one in a terminal, with rm.
-code-problem-too-large = This text exceeds the limit of { $limit } KB, so the lab cannot save or run it. Shorten it, undo the change, or download it.
+code-problem-invalid_name = A file cannot be created at this path. Use a name such as consumer.py.
+code-problem-too_many_files = The editor has reached its limit of files. Delete one in a terminal, with rm.
+code-problem-too_large = This text exceeds the limit of { $limit } KB, so the lab cannot save or run it. Shorten it, undo the change, or download it.
 code-problem-unwritable = The lab cannot write this file: this run has reached its limit of uploads, or a directory has the same name. Restart the lab to run it. Your code is saved.
-code-problem-unreadable-too-large = This file exceeds the editor's limit of { $limit } KB.
-code-problem-unreadable-encoding = This file is not UTF-8. Save it as UTF-8 and upload it again.
-code-problem-other-lab = Another lab has opened. Try again.
+code-problem-unreadable_too_large = This file exceeds the editor's limit of { $limit } KB.
+code-problem-unreadable_encoding = This file is not UTF-8. Save it as UTF-8 and upload it again.
+code-problem-other_lab = Another lab has opened. Try again.
 code-problem-timeout = The engine did not respond. Try again.
-code-problem-invalid-query = The engine could not read this text.
+code-problem-invalid_query = The engine could not read this text.
 
 ## Test under faults
 

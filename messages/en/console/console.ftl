@@ -1,4 +1,4 @@
-# The console. `www/console/messages.js` reads this file in the browser: a message is one line, or one plural selector.
+# The console. After changing an id or a variable, run `UPDATE_TYPES=1 cargo test -p ottla-catalog`.
 
 ## Frame
 
@@ -472,10 +472,10 @@ quota-set = Set quota
 quota-remove = Remove quota
 quota-removal = { $key } of { $name } will be removed
 quota-removal-text = A default quota applies instead. If there is none, the clients are not throttled.
-quota-producer-byte-rate = The bytes per second that the clients may produce to each broker. The broker throttles clients above it.
-quota-consumer-byte-rate = The bytes per second that the clients may fetch from each broker. The broker throttles clients above it.
-quota-request-percentage = The request handler and network thread time that the clients may use on each broker, as a percentage of one thread.
-quota-controller-mutation-rate = The partitions per second that the clients may create or delete.
+quota-producer_byte_rate = The bytes per second that the clients may produce to each broker. The broker throttles clients above it.
+quota-consumer_byte_rate = The bytes per second that the clients may fetch from each broker. The broker throttles clients above it.
+quota-request_percentage = The request handler and network thread time that the clients may use on each broker, as a percentage of one thread.
+quota-controller_mutation_rate = The partitions per second that the clients may create or delete.
 no-quotas = No quotas
 no-quotas-text = Clients are not throttled. Enter a limit above to set a quota.
 

@@ -32,7 +32,8 @@ fn selects(value: &dyn std::fmt::Display, key: &str, plurals: &[u8; 200]) -> boo
 
 /// The source of a crate's `messages` module.
 pub(crate) fn module(english: &[File], language: &str, translated: &[File]) -> Result<String, CatalogError> {
-    let (english, mut translated) = (parse(english)?, parse(translated)?);
+    let identifier = |id: &str| id.replace('-', "_");
+    let (english, mut translated) = (parse(english, identifier)?, parse(translated, identifier)?);
     let mut code = PRELUDE.to_owned() + &plurals("ENGLISH", ENGLISH)? + &plurals("TRANSLATED", language)?;
     for (id, original) in &english {
         let invalid = |reason: String| CatalogError::Message(id.clone(), reason);
@@ -65,8 +66,11 @@ pub(crate) fn module(english: &[File], language: &str, translated: &[File]) -> R
     }
 }
 
-/// The messages of some files, by their Rust identifier.
-fn parse(files: &[File]) -> Result<BTreeMap<String, Pattern<&str>>, CatalogError> {
+/// The messages of some files, by their id as `spell` writes it.
+pub(crate) fn parse(
+    files: &[File],
+    spell: fn(&str) -> String,
+) -> Result<BTreeMap<String, Pattern<&str>>, CatalogError> {
     let mut messages = BTreeMap::new();
     for (file, text) in files {
         let resource = parser::parse(text.as_str()).map_err(|(_, errors)| {
@@ -78,7 +82,7 @@ fn parse(files: &[File]) -> Result<BTreeMap<String, Pattern<&str>>, CatalogError
             let invalid = |reason: &str| CatalogError::Message(message.id.name.to_owned(), reason.to_owned());
             let value = message.value.filter(|_| message.attributes.is_empty());
             let value = value.ok_or_else(|| invalid("attributes are not supported"))?;
-            if messages.insert(message.id.name.replace('-', "_"), value).is_some() {
+            if messages.insert(spell(message.id.name), value).is_some() {
                 return Err(invalid("it is defined twice"));
             }
         }

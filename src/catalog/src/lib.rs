@@ -13,10 +13,13 @@
 //! `why-idle = Why is { $consumer } idle?` is `msg!(why_idle, consumer = name)`, a `String`. A placeholder takes any
 //! `Display` value, and `msg!(why_idle, consumer)` is short for `consumer = consumer`.
 //!
+//! [`javascript_module`] compiles the catalogues of the console and the Code view.
+//!
 //! The supported subset of Fluent is text, string literals, variables and selectors on a variable. `OTTLA_LANGUAGE` selects
 //! a folder of `messages/`; a message that it lacks stays English.
 
 mod code;
+mod javascript;
 
 use std::{
     env, fs, io,
@@ -71,22 +74,44 @@ pub fn generate_for_module(name: &str, module: &str) {
     }
 }
 
+/// Compiles `<messages>/<language>/<name>/*.ftl` into the site's module `<name>/messages.js`, which exports `t(id, values)`.
+///
+/// # Errors
+/// The catalogue cannot be read or compiled.
+pub fn javascript_module(messages: &Path, name: &str) -> Result<String, CatalogError> {
+    let language = language();
+    let (english, translated) = read_catalogue(messages, name, &language)?;
+    javascript::module(&english, &language, &translated)
+}
+
 fn write(name: &str, module: &str) -> Result<(), CatalogError> {
     let folder = |variable: &str| PathBuf::from(env::var_os(variable).expect("cargo sets it for build scripts"));
     let messages = folder("CARGO_MANIFEST_DIR").join("../../messages");
     println!("cargo::rerun-if-env-changed=OTTLA_LANGUAGE");
-    let language = env::var("OTTLA_LANGUAGE").unwrap_or_else(|_| ENGLISH.to_owned());
-    let english = read(&messages.join(ENGLISH).join(name))?;
-    let translated = messages.join(&language).join(name);
-    let translated = if language != ENGLISH && translated.is_dir() { read(&translated)? } else { Vec::new() };
+    let language = language();
+    let (english, translated) = read_catalogue(&messages, name, &language)?;
     let out = folder("OUT_DIR").join("messages.rs");
     let code =
         code::module(&english, &language, &translated)?.replace("$crate::messages", &format!("$crate::{module}"));
     fs::write(&out, code).map_err(|error| CatalogError::Io(out, error))
 }
 
+fn language() -> String {
+    env::var("OTTLA_LANGUAGE").unwrap_or_else(|_| ENGLISH.to_owned())
+}
+
+/// The English files of a catalogue, and its translated files if there are any.
+fn read_catalogue(messages: &Path, name: &str, language: &str) -> Result<(Vec<File>, Vec<File>), CatalogError> {
+    let translated = messages.join(language).join(name);
+    let translated = if language != ENGLISH && translated.is_dir() { read(&translated)? } else { Vec::new() };
+    Ok((read(&messages.join(ENGLISH).join(name))?, translated))
+}
+
 fn read(folder: &Path) -> Result<Vec<File>, CatalogError> {
-    println!("cargo::rerun-if-changed={}", folder.display());
+    let is_build_script = env::var_os("OUT_DIR").is_some();
+    if is_build_script {
+        println!("cargo::rerun-if-changed={}", folder.display());
+    }
     let failed = |path: &Path, error| CatalogError::Io(path.to_owned(), error);
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).map_err(|error| failed(folder, error))? {

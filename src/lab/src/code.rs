@@ -14,6 +14,7 @@ pub const MAX_EDITED_FILES: usize = 50;
 /// Why the Code view cannot edit a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum SourceError {
     /// It exceeds [`MAX_EDITED_BYTES`].
     TooLarge,

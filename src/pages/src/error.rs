@@ -17,6 +17,9 @@ pub enum Error {
     /// A template is malformed or uses a value that does not exist.
     #[error("{0:#}")]
     Template(#[from] minijinja::Error),
+    /// A message catalogue cannot be compiled.
+    #[error(transparent)]
+    Catalog(#[from] ottla_catalog::CatalogError),
     /// The site's address is not usable.
     #[error("OTTLA_SITE_URL must be an address such as https://example.org/ottla/, but is {0}")]
     SiteUrl(String),

@@ -2,6 +2,8 @@
 //!
 //! The templates are `ROOT/index.html` and the files in `ROOT/messages/en/pages`. If `OTTLA_SITE_URL` is set to the site's
 //! public address, the pages also get canonical links and preview images, and `sitemap.xml` is written.
+//!
+//! It also compiles the messages of the console and the Code view.
 
 mod course;
 mod error;
@@ -35,9 +37,7 @@ fn generate(root: &Path, out: &Path) -> Result<(), Error> {
     let mut files = render::pages(root, &course, site_url.as_deref())?;
     files.insert("search/index.json".to_owned(), search::index(&course).to_string());
     for view in ["console", "code"] {
-        let path = root.join(format!("messages/en/{view}/{view}.ftl"));
-        let catalogue = fs::read_to_string(&path).map_err(|source| Error::Io { path, source })?;
-        files.insert(format!("{view}/messages.ftl"), catalogue);
+        files.insert(format!("{view}/messages.js"), ottla_catalog::javascript_module(&root.join("messages"), view)?);
     }
     for (name, text) in files {
         let path = out.join(name);

@@ -28,6 +28,7 @@ pub struct LessonFile {
 
 /// A file of a lesson, as the page needs it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CodeFile {
     /// Its path in the lab.
     pub name: String,
@@ -44,6 +45,7 @@ pub struct CodeFile {
 
 /// A program for the official Java client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct JavaFile {
     /// Its file name.
     pub name: String,
@@ -182,6 +184,11 @@ mod tests {
     const BODY: &str = ":::edit a.py\nFix *it*.\n:::\n:::test fails lost\n:::\n:::test open\n:::\n\
                         :::file starter/a.py\nx = '''a  \n'''\n:::\n:::file starter/b.txt\nb\n:::\n\
                         :::file solution/b.txt\nc\n:::\n:::file wrong/w/a.py\nw\n:::\n:::file java/A.java\nclass A {}\n:::\n";
+
+    #[test]
+    fn typescript_declarations_are_current() {
+        ottla_typescript::assert_current("www/types/prose.d.ts", &ottla_typescript::declarations::<CodeFile>());
+    }
 
     #[test]
     fn versions_fall_back_on_the_solution_and_the_starter() {

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 /// The state of a node's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum NodeState {
     /// The process is running.
     Running,
@@ -21,6 +22,7 @@ pub enum NodeState {
 
 /// Disk and clock faults on a node's host.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct HostFaults {
     /// Extra flush latency, in milliseconds.
     pub disk_extra_ms: u64,
@@ -207,6 +209,7 @@ pub struct RecordCell {
 
 /// A controller.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ControllerCard {
     /// Node id.
     pub id: i32,
@@ -250,6 +253,7 @@ pub struct ZnodeRow {
 
 /// A replica of the metadata log, as tracked by the active controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct QuorumRow {
     /// Node id.
     pub id: i32,

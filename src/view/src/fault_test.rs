@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 /// Why a run failed. If a run has several violations, the first in this order names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Violation {
     /// A setup script failed, so no program ran.
     SetupFailed,
@@ -30,6 +31,7 @@ pub enum Violation {
 
 /// The state of a running test.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TestProgress {
     /// The number of planned runs.
     pub runs: u32,
@@ -41,6 +43,7 @@ pub struct TestProgress {
 
 /// The result of a finished test.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TestReport {
     /// A digest of the files that were tested.
     pub code: u32,
@@ -74,6 +77,7 @@ impl TestReport {
 
 /// A failing run with its explanation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FailingRun {
     /// Its seed, from 1.
     pub seed: u32,
@@ -97,6 +101,7 @@ pub struct FailingRun {
 
 /// The line that a running program is on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CodePlace {
     /// The program's path.
     pub file: String,
@@ -110,6 +115,7 @@ pub struct CodePlace {
 
 /// A remark on a line of a program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LineNote {
     /// The program's path.
     pub file: String,

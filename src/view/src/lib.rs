@@ -71,3 +71,14 @@ pub use crate::compat::{
     MOST_STRIPS, Missed, Moment, Offers, OffsetsPast, OtherRun, Seen, SharedPartition, SharedRun, SharedState,
     SharedVerdict, Told, Trouble, Unlike, Visit, Why, WriterPast, WritingRow,
 };
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn typescript_declarations_are_current() {
+        type Shared = (ControllerCard, HostFaults, NodeState, Running, TerminalChunk, TestProgress, TestReport);
+        ottla_typescript::assert_current("www/types/view.d.ts", &ottla_typescript::declarations::<Shared>());
+    }
+}

@@ -15,6 +15,7 @@ pub struct EditRequest {
 
 /// A terminal's foreground command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Running {
     /// The first line of the command, as typed.
     pub command: String,
@@ -37,6 +38,7 @@ pub struct Completions {
 
 /// A chunk of terminal output.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TerminalChunk {
     /// The zero-based terminal index.
     pub terminal: u32,
@@ -55,6 +57,7 @@ pub struct TerminalChunk {
 /// The kind of a warning or error in a terminal. It is stored with the terminal's text, so the names are fixed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Severity {
     /// A log line at level WARN.
     LogWarn,
@@ -74,6 +77,7 @@ impl Severity {
 /// The source of a terminal's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum TerminalStream {
     /// Input typed by the user.
     Typed,

@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 const LINE_PREFIX: usize = 60;
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Cluster {
     now_us: u64,
     wall_ms: i64,
@@ -21,6 +22,7 @@ pub(super) struct Cluster {
     has_zookeeper: bool,
     brokers: Vec<Broker>,
     /// KRaft controllers, or ZooKeeper servers.
+    #[cfg_attr(test, ts(type = "import('./view.js').ControllerCard[]"))]
     controllers: Vec<ControllerCard>,
     topics: Vec<topics::Summary>,
     groups: Vec<groups::Summary>,
@@ -29,10 +31,13 @@ pub(super) struct Cluster {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Broker {
     id: i32,
     port: u16,
+    #[cfg_attr(test, ts(type = "import('./view.js').NodeState"))]
     state: NodeState,
+    #[cfg_attr(test, ts(type = "import('./view.js').HostFaults"))]
     faults: HostFaults,
     /// Registered and not fenced.
     is_ready: bool,
@@ -46,6 +51,7 @@ struct Broker {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Quota {
     /// Entity types with their names. No name means the default entity.
     entity: Vec<(String, Option<String>)>,
@@ -54,6 +60,7 @@ struct Quota {
 
 /// The line that was typed last, in any terminal.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct LastCommand {
     number: u64,
     terminal: u32,

@@ -17,11 +17,13 @@ use ottla_wire::{
 use serde::Serialize;
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Property {
     name: String,
     value: Option<String>,
     description: String,
     /// Kafka's `ConfigSource` id: 1 topic, 2 broker, 3 cluster-wide default, 4 `server.properties`, 5 built-in default.
+    #[cfg_attr(test, ts(type = "1 | 2 | 3 | 4 | 5"))]
     source: i8,
     /// The name, value and source of what applies if this value is removed.
     overrides: Option<(String, Option<String>, i8)>,

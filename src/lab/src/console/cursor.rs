@@ -10,6 +10,7 @@ const MAX_SPAN: i64 = 4096;
 
 /// The offsets `from..to` of a partition.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OffsetRange"))]
 pub(super) struct Range {
     pub(super) partition: i32,
     pub(super) from: i64,

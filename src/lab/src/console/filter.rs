@@ -7,6 +7,7 @@ use serde::Deserialize;
 
 /// What a record must match. An empty field matches every record.
 #[derive(Debug, Default, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 pub(super) struct Filter {
     /// The whole key.

@@ -21,6 +21,7 @@ const STEP_US: u64 = 1_000_000;
 type History = Vec<(u64, i64)>;
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "GroupSummary"))]
 pub(super) struct Summary {
     id: String,
     /// `classic`, `consumer` or `share`.
@@ -37,12 +38,14 @@ pub(super) struct Summary {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Group {
     members: Vec<Member>,
     offsets: Vec<Offset>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Member {
     member_id: String,
     client_id: String,
@@ -51,6 +54,7 @@ struct Member {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "GroupOffset"))]
 struct Offset {
     topic: String,
     partition: i32,

@@ -27,6 +27,7 @@ const PREVIEW_BYTES: usize = 240;
 const MAX_FIELD_BYTES: usize = 4 << 20;
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub(super) struct Scan {
     topic: String,
@@ -39,6 +40,7 @@ pub(super) struct Scan {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Slice {
     rows: Vec<Row>,
     /// The ranges of the next slice; empty when the scan is complete.
@@ -46,6 +48,7 @@ pub(super) struct Slice {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Row {
     partition: i32,
     offset: i64,
@@ -58,6 +61,7 @@ struct Row {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 enum Transaction {
     Committed,
@@ -67,6 +71,7 @@ enum Transaction {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Message {
     timestamp: i64,
     is_append_time: bool,
@@ -78,6 +83,7 @@ pub(super) struct Message {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Field {
     /// The first [`MAX_FIELD_BYTES`].
     base64: String,

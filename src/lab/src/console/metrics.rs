@@ -7,12 +7,14 @@ use crate::{
 use serde::Serialize;
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Metrics {
     metrics: Vec<Metric>,
     faults: Vec<Fault>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Metric {
     name: &'static str,
     bean: &'static str,
@@ -24,6 +26,7 @@ struct Metric {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Series {
     node: Option<i32>,
     client: Option<String>,
@@ -33,6 +36,7 @@ struct Series {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Fault {
     at_us: u64,
     text: String,

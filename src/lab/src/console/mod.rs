@@ -1,6 +1,6 @@
 //! The queries of the console, the web UI for the cluster. They are read-only, and both the worker and `ottla serve` answer them.
 //!
-//! Requests and responses are JSON, because the console is written in JavaScript. `www/console/types.js` has the same types.
+//! Requests and responses are JSON, because the console is written in JavaScript. `www/types/lab.d.ts` is generated from their types.
 
 mod cluster;
 mod config;
@@ -10,6 +10,8 @@ mod groups;
 mod messages;
 mod metrics;
 mod topics;
+#[cfg(test)]
+mod typescript;
 
 use crate::{Lab, messages::msg};
 use serde::{Deserialize, Serialize};
@@ -17,6 +19,7 @@ use thiserror::Error;
 
 /// A request of the console.
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 enum Query {
     /// Nodes, quotas and a summary of each topic and group.
@@ -63,6 +66,7 @@ enum QueryError {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 enum Response<T> {
     Ok(T),

@@ -41,12 +41,14 @@ impl<'a> LeaderLog<'a> {
 
 /// The log start offset and the high watermark.
 #[derive(Clone, Copy, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Bounds {
     pub(super) start: i64,
     pub(super) end: i64,
 }
 
 #[derive(Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TopicSummary"))]
 pub(super) struct Summary {
     name: String,
     is_internal: bool,
@@ -62,6 +64,7 @@ pub(super) struct Summary {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Partition {
     partition: i32,
     leader: Option<i32>,

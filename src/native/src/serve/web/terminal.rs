@@ -15,6 +15,7 @@ const MAX_CHUNKS: usize = 1000;
 const MAX_CHUNK_BYTES: usize = 16 << 10;
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 struct Exchange {
     /// The number of the first chunk that the page does not have.
@@ -23,6 +24,7 @@ struct Exchange {
 }
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 enum Input {
     Line(String),
@@ -32,9 +34,12 @@ enum Input {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Output<'a> {
+    #[cfg_attr(test, ts(type = "import('./view.js').TerminalChunk[]"))]
     chunks: Vec<&'a TerminalChunk>,
     next: u64,
+    #[cfg_attr(test, ts(type = "import('./view.js').Running | null"))]
     running: Option<Running>,
 }
 
@@ -97,5 +102,18 @@ impl Terminal {
 
     fn lock(&self) -> MutexGuard<'_, Scrollback> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn typescript_declarations_are_current() {
+        ottla_typescript::assert_current(
+            "www/types/native.d.ts",
+            &ottla_typescript::declarations::<(Exchange, Output)>(),
+        );
     }
 }

@@ -3,10 +3,11 @@
 use super::{Engine, check_write, state, test_run};
 use ottla_lab::{MAX_EDITED_BYTES, MAX_EDITED_FILES, fault_test::FaultTest};
 use ottla_view::{FileError, messages::Update};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 enum Query {
     /// Asks for the current state. The files are left out if they still have this digest.
@@ -25,47 +26,61 @@ enum Query {
     CloseTestRun,
 }
 
+/// Why a query was refused.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+enum Refusal {
+    InvalidName,
+    InvalidQuery,
+    NoRun,
+    NoTest,
+    OtherLab,
+    TooLarge,
+    TooManyFiles,
+}
+
 /// The response to a query, and the updates for the rest of the page. A refused query gets `{"error": reason}`.
 pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<Update>) {
     let result = match serde_json::from_str(query) {
         Ok(Query::State { digest }) => return (state::to_json(engine, &digest), Vec::new()),
-        Ok(Query::Edit { lab, .. }) if lab != engine.code.lab => Err("other_lab"),
+        Ok(Query::Edit { lab, .. }) if lab != engine.code.lab => Err(Refusal::OtherLab),
         Ok(Query::Edit { path, text, .. }) => edit(engine, &path, text),
         Ok(Query::StartTest) => start_test(engine),
         Ok(Query::CancelTest) => {
             engine.code.test = None;
             Ok(Vec::new())
         }
-        Ok(Query::OpenTestRun) => test_run::open(engine).ok_or("no_run"),
+        Ok(Query::OpenTestRun) => test_run::open(engine).ok_or(Refusal::NoRun),
         Ok(Query::CloseTestRun) => Ok(engine.close_test_run()),
-        Err(_) => Err("invalid_query"),
+        Err(_) => Err(Refusal::InvalidQuery),
     };
     (json!({ "error": result.as_ref().err() }).to_string(), result.unwrap_or_default())
 }
 
-fn edit(engine: &mut Engine, path: &str, text: String) -> Result<Vec<Update>, &'static str> {
+fn edit(engine: &mut Engine, path: &str, text: String) -> Result<Vec<Update>, Refusal> {
     if text.len() > MAX_EDITED_BYTES {
-        return Err("too_large");
+        return Err(Refusal::TooLarge);
     }
     let files = engine.code.workspace.files();
     if !files.contains_key(path) {
         if files.len() >= MAX_EDITED_FILES {
-            return Err("too_many_files");
+            return Err(Refusal::TooManyFiles);
         }
         let is_allowed = path.ends_with(".py") || engine.lesson_files().iter().any(|name| name == path);
         let is_plain = !path.split('/').any(|name| matches!(name, "" | "." | ".."));
         let target = check_write(engine.newest(), path, "");
         if !is_allowed || !is_plain || !(target.as_deref() == Ok(path) || target == Err(FileError::RunLimit)) {
-            return Err("invalid_name");
+            return Err(Refusal::InvalidName);
         }
     }
     engine.code.workspace.edit(path, text);
     Ok(engine.code_verdict())
 }
 
-fn start_test(engine: &mut Engine) -> Result<Vec<Update>, &'static str> {
+fn start_test(engine: &mut Engine) -> Result<Vec<Update>, Refusal> {
     engine.share_drafts();
-    let plan = engine.session.as_ref().and_then(|session| session.test_plan(&engine.lab)).ok_or("no_test")?;
+    let plan = engine.session.as_ref().and_then(|session| session.test_plan(&engine.lab)).ok_or(Refusal::NoTest)?;
     engine.code.test = Some(Box::new(FaultTest::new(plan)));
     Ok(engine.close_test_run())
 }
@@ -82,5 +97,18 @@ impl Engine {
         self.update_sessions(|session| session.record_test(&report));
         (self.code.test, self.code.report) = (None, Some(report));
         self.code_verdict()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn typescript_declarations_are_current() {
+        ottla_typescript::assert_current(
+            "www/types/worker.d.ts",
+            &ottla_typescript::declarations::<(Query, Refusal, state::State)>(),
+        );
     }
 }

@@ -1,10 +1,84 @@
-//! What the Code view displays, as JSON. `www/code/types.js` describes the same fields.
+//! What the Code view displays, as JSON. Lines are counted from 1.
 
 use super::{Engine, check_write, workspace::Workspace};
-use ottla_lab::{Lab, MAX_EDITED_BYTES};
-use ottla_view::TestReport;
-use serde_json::{Value, json};
+use ottla_lab::{Lab, MAX_EDITED_BYTES, SourceError};
+use ottla_view::{TestProgress, TestReport};
+use serde::Serialize;
 use std::hash::{DefaultHasher, Hash, Hasher};
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct State<'a> {
+    /// The lesson's id or `sandbox`. A shared or recorded run has none.
+    lab: Option<&'a str>,
+    lesson: Option<&'a str>,
+    /// Whether this tab saves the lab.
+    is_stored: bool,
+    /// The size limit of a file.
+    max_bytes: usize,
+    /// Identifies `files`.
+    digest: String,
+    /// Sent only if they have changed.
+    files: Option<Vec<LabFile<'a>>>,
+    /// The files whose latest text the lab's disk would refuse.
+    unwritable: Vec<&'a str>,
+    /// Whether all terminals are in the home directory.
+    is_at_home: bool,
+    is_paused: bool,
+    now_us: u64,
+    programs: Vec<Program<'a>>,
+    exits: Vec<Exit<'a>>,
+    has_test: bool,
+    #[cfg_attr(test, ts(type = "import('./view.js').TestProgress | null"))]
+    progress: Option<TestProgress>,
+    #[cfg_attr(test, ts(type = "import('./view.js').TestReport | null"))]
+    report: Option<TestReport>,
+    /// Whether the report is about the current code.
+    is_report_current: bool,
+    /// Whether the failing run is shown instead of the learner's own.
+    is_test_run: bool,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct LabFile<'a> {
+    path: &'a str,
+    text: Option<&'a str>,
+    /// Why there is no text.
+    #[cfg_attr(test, ts(type = "import('./lab.js').SourceError | null"))]
+    error: Option<&'a SourceError>,
+    /// Counts the changes that did not come from the editor.
+    version: u32,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct Program<'a> {
+    path: &'a str,
+    pid: u32,
+    /// A background program has none.
+    terminal: Option<u32>,
+    /// Whether it runs the file's current text.
+    is_current: bool,
+    blocked: Option<BlockedCall<'a>>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct BlockedCall<'a> {
+    call: &'a str,
+    line: u32,
+    since_us: u64,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct Exit<'a> {
+    path: &'a str,
+    code: u8,
+    line: Option<u32>,
+    error: Option<&'a str>,
+}
 
 /// The state of the Code view. `known_digest` identifies the files that it already has.
 pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
@@ -12,32 +86,31 @@ pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
     let (code, workspace) = (&engine.code, &engine.code.workspace);
     let shown = code.test_run.as_ref().map_or(&*engine, |run| &run.engine);
     let digest = digest(workspace);
-    let file = |(path, file): (&String, &super::workspace::SourceFile)| json!({ "path": path, "text": file.text.as_ref().ok(), "error": file.text.as_ref().err(), "version": file.version });
-    let files = (digest != known_digest).then(|| workspace.files().iter().map(file).collect::<Vec<_>>());
+    let files = (digest != known_digest).then(|| files(workspace));
     let unwritable = workspace.drafts().filter(|(path, text)| check_write(engine.newest(), path, text).is_err());
     let session = engine.session.as_ref();
     let is_current =
         |report: &TestReport| session.is_some_and(|session| session.code_digest(&engine.lab) == report.code);
-    json!({
-        "lab": code.lab,
-        "lesson": session.map(|session| &session.lesson().id),
-        "is_stored": engine.keeper.is_some(),
-        "max_bytes": MAX_EDITED_BYTES,
-        "digest": digest,
-        "files": files,
-        "unwritable": unwritable.map(|(path, _)| path).collect::<Vec<_>>(),
-        "is_at_home": (0..engine.terminals).all(|terminal| engine.lab.working_directory(terminal).is_empty()),
-        "is_paused": !shown.clock.is_playing() || shown.waits.is_some(),
-        "now_us": shown.lab.now().as_micros(),
-        "programs": programs(&shown.lab, workspace),
-        "exits": exits(&shown.lab, workspace),
-        "has_test": session.is_some_and(|session| session.lesson().test.is_some()),
-        "progress": code.test.as_ref().map(|test| test.progress()),
-        "report": code.report.as_ref().map(without_journal),
-        "is_report_current": code.report.as_ref().is_some_and(is_current),
-        "is_test_run": code.test_run.is_some(),
-    })
-    .to_string()
+    let state = State {
+        lab: code.lab.as_deref(),
+        lesson: session.map(|session| session.lesson().id.as_str()),
+        is_stored: engine.keeper.is_some(),
+        max_bytes: MAX_EDITED_BYTES,
+        digest,
+        files,
+        unwritable: unwritable.map(|(path, _)| path).collect(),
+        is_at_home: (0..engine.terminals).all(|terminal| engine.lab.working_directory(terminal).is_empty()),
+        is_paused: !shown.clock.is_playing() || shown.waits.is_some(),
+        now_us: shown.lab.now().as_micros(),
+        programs: programs(&shown.lab, workspace),
+        exits: exits(&shown.lab, workspace),
+        has_test: session.is_some_and(|session| session.lesson().test.is_some()),
+        progress: code.test.as_ref().map(|test| test.progress()),
+        report: code.report.as_ref().map(without_journal),
+        is_report_current: code.report.as_ref().is_some_and(is_current),
+        is_test_run: code.test_run.is_some(),
+    };
+    serde_json::to_string(&state).expect("the state has no maps")
 }
 
 fn digest(workspace: &Workspace) -> String {
@@ -46,26 +119,40 @@ fn digest(workspace: &Workspace) -> String {
     hasher.finish().to_string()
 }
 
-fn programs(lab: &Lab, workspace: &Workspace) -> Vec<Value> {
+fn files(workspace: &Workspace) -> Vec<LabFile<'_>> {
+    let rows = workspace.files().iter().map(|(path, file)| LabFile {
+        path,
+        text: file.text.as_deref().ok(),
+        error: file.text.as_ref().err(),
+        version: file.version,
+    });
+    rows.collect()
+}
+
+fn programs<'a>(lab: &'a Lab, workspace: &Workspace) -> Vec<Program<'a>> {
     let rows = lab.python_programs().map(|program| {
         let (status, blocked) = (program.status, program.status.blocked.as_ref());
-        json!({
-            "path": status.path,
-            "pid": program.pid,
-            "terminal": program.terminal,
-            "is_current": workspace.text(&status.path) == Some(&status.source),
-            "blocked": blocked.map(|call| json!({ "call": call.name, "line": call.line, "since_us": call.since.as_micros() })),
-        })
+        Program {
+            path: &status.path,
+            pid: program.pid,
+            terminal: program.terminal,
+            is_current: workspace.text(&status.path) == Some(&status.source),
+            blocked: blocked.map(|call| BlockedCall {
+                call: &call.name,
+                line: call.line,
+                since_us: call.since.as_micros(),
+            }),
+        }
     });
     rows.collect()
 }
 
 /// How the last run of each file ended, unless the file has changed since.
-fn exits(lab: &Lab, workspace: &Workspace) -> Vec<Value> {
+fn exits<'a>(lab: &'a Lab, workspace: &Workspace) -> Vec<Exit<'a>> {
     let current = lab.python_exits().filter(|status| workspace.text(&status.path) == Some(&status.source));
     let rows = current.filter_map(|status| {
         let ending = status.ending.as_ref()?;
-        Some(json!({ "path": status.path, "code": ending.code, "line": ending.line, "error": ending.error }))
+        Some(Exit { path: &status.path, code: ending.code, line: ending.line, error: ending.error.as_deref() })
     });
     rows.collect()
 }
