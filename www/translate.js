@@ -14,8 +14,9 @@
 
 /**
  * Returns a message with its variables filled in. Numbers get thousands separators, so pass ids and offsets as strings.
+ * An unknown id makes `Id` the union of all ids. That case needs no values, so that tsc reports the id itself.
  * @template {Record<string, string>} Variables
- * @typedef {<Id extends keyof Variables>(id: Id, ...values: Arguments<Variables[Id]>) => string} Translate
+ * @typedef {<Id extends keyof Variables>(id: Id, ...values: Arguments<keyof Variables extends Id ? never : Variables[Id]>) => string} Translate
  */
 
 /** @type {Record<string, Intl.PluralRules>} */
