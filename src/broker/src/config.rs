@@ -4,10 +4,10 @@ use ottla_wire::{
     KafkaVersion,
     config::{ConfigKind, config_key},
 };
-use std::{collections::BTreeMap, fmt};
+use std::{collections::BTreeMap};
 
 /// A broker to start.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerConfig {
     /// Which Kafka it is. One of a version with ZooKeeper finds it by its setting `zookeeper.connect`, and has no voters.
     pub version: KafkaVersion,
@@ -23,24 +23,6 @@ pub struct BrokerConfig {
     pub log_dir: String,
     /// Settings of `server.properties` that differ from Kafka's defaults.
     pub settings: BTreeMap<String, String>,
-}
-
-/// The version stands there only where it is not the newest: digests of runs are made of these texts.
-impl fmt::Debug for BrokerConfig {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut fields = f.debug_struct("BrokerConfig");
-        if self.version != KafkaVersion::default() {
-            fields.field("version", &self.version);
-        }
-        fields
-            .field("node_id", &self.node_id)
-            .field("port", &self.port)
-            .field("cluster_id", &self.cluster_id)
-            .field("voters", &self.voters)
-            .field("log_dir", &self.log_dir)
-            .field("settings", &self.settings)
-            .finish()
-    }
 }
 
 impl BrokerConfig {

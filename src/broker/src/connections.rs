@@ -28,24 +28,12 @@ pub(crate) struct Waiting {
     pub(crate) size_bytes: u64,
 }
 
-#[derive(Clone, Default)]
+#[derive(Clone, Debug, Default)]
 struct Peer {
     queue: VecDeque<Bytes>,
     busy: Option<RequestId>,
     /// The local port, unless it is the broker's main one.
     other_port: Option<u16>,
-}
-
-/// State hashes are computed from this text, so it omits `other_port` for the main listener.
-impl std::fmt::Debug for Peer {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let mut fields = f.debug_struct("Peer");
-        fields.field("queue", &self.queue).field("busy", &self.busy);
-        if let Some(port) = &self.other_port {
-            fields.field("other_port", port);
-        }
-        fields.finish()
-    }
 }
 
 /// Frames that one connection may have waiting; who sends more is cut off.

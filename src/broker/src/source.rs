@@ -4,23 +4,12 @@
 use crate::zookeeper::ZkBroker;
 use ottla_controller::{ControllerAddress, MetadataImage, MetadataObserver, MetadataUpdate, raft::Raft};
 use ottla_world::{Context, Input, Time};
-use std::fmt;
 
 /// Where records come from.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub(crate) enum MetadataSource {
     Quorum(Box<MetadataObserver>),
     ZooKeeper(Box<ZkBroker>),
-}
-
-/// As what it is: digests of runs are made of these texts.
-impl fmt::Debug for MetadataSource {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            MetadataSource::Quorum(observer) => observer.fmt(f),
-            MetadataSource::ZooKeeper(beside) => beside.fmt(f),
-        }
-    }
 }
 
 impl MetadataSource {

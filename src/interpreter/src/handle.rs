@@ -3,17 +3,12 @@
 use crate::{Failure, Launch, Next, Reply, Request, Turn, pool::Program, protocol};
 use std::{cell::RefCell, fmt, rc::Rc};
 
-/// The parameters of the 64-bit FNV-1a hash.
-const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
-const FNV_PRIME: u64 = 0x100_0000_01b3;
-
 /// A Python program that is blocked on a call. Dropping the handle kills the program.
 ///
 /// A clone is an independent program. Cloning dumps the interpreter at most once between two resumes, and a clone gets an instance
-/// at its first resume. Dumps differ between equal runs, so `Debug` prints a digest of the source, the calls and the replies.
+/// at its first resume.
 pub struct Interpreter {
     program: Rc<RefCell<Program>>,
-    digest: u64,
     /// How the program ended, if it has.
     exit: Option<Next>,
 }
@@ -21,7 +16,7 @@ pub struct Interpreter {
 impl Interpreter {
     /// Starts a program and runs it until its first call or its end.
     pub fn start(launch: Launch) -> (Interpreter, Turn) {
-        let mut interpreter = Interpreter { program: Rc::default(), digest: FNV_OFFSET, exit: None };
+        let mut interpreter = Interpreter { program: Rc::default(), exit: None };
         let turn = interpreter.run(&Request::Start(launch));
         (interpreter, turn)
     }
@@ -43,9 +38,6 @@ impl Interpreter {
             self.program.borrow_mut().fail(failure);
             turn
         });
-        for byte in protocol::append(request, &turn.next) {
-            self.digest = (self.digest ^ u64::from(byte)).wrapping_mul(FNV_PRIME);
-        }
         if matches!(turn.next, Next::Exit { .. }) {
             self.program.borrow_mut().release();
             self.exit = Some(turn.next.clone());
@@ -57,12 +49,12 @@ impl Interpreter {
 impl Clone for Interpreter {
     fn clone(&self) -> Interpreter {
         let program = Rc::new(RefCell::new(self.program.borrow_mut().fork()));
-        Interpreter { program, digest: self.digest, exit: self.exit.clone() }
+        Interpreter { program, exit: self.exit.clone() }
     }
 }
 
 impl fmt::Debug for Interpreter {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "Interpreter({:016x})", self.digest)
+        formatter.debug_struct("Interpreter").field("exit", &self.exit).finish_non_exhaustive()
     }
 }

@@ -53,6 +53,6 @@ pub(crate) fn decode_turn(bytes: &[u8]) -> Option<Turn> {
     postcard::from_bytes(bytes).ok()
 }
 
-pub(crate) fn append(bytes: Vec<u8>, message: &impl Serialize) -> Vec<u8> {
+fn append(bytes: Vec<u8>, message: &impl Serialize) -> Vec<u8> {
     postcard::to_extend(message, bytes).expect("messages are plain data")
 }

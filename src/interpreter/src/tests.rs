@@ -75,18 +75,6 @@ fn clones_share_one_dump_and_load_it_when_resumed() {
 }
 
 #[test]
-fn the_digest_depends_on_source_and_replies_but_not_on_cloning() {
-    let digest = |source, number, is_cloned| {
-        let mut program = if is_cloned { start(source).clone() } else { start(source) };
-        add(&mut program, number);
-        format!("{program:?}")
-    };
-    assert_eq!(digest("a", 1, false), digest("a", 1, true));
-    assert_ne!(digest("a", 1, false), digest("b", 1, false));
-    assert_ne!(digest("a", 1, false), digest("a", 2, false));
-}
-
-#[test]
 fn an_instance_is_reused_after_an_exit_or_a_kill_but_not_after_a_trap() {
     drop(start(""));
     let mut ended = start("");

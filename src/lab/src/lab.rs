@@ -259,8 +259,7 @@ impl Lab {
         LabJournal { header: self.origin.header(), entries }
     }
 
-    /// A hash of the entire state. A replay produces the same hash.
-    #[cfg(feature = "digest")]
+    /// A hash of all events and disks. A replay produces the same hash.
     pub fn state_hash(&self) -> u64 {
         self.world.state_hash()
     }

@@ -4,8 +4,15 @@
 #[deprecated(note = "renamed to `NoteData`")]
 pub use crate::NoteData as Noted;
 
+/// A marker that every type implements.
+#[deprecated(note = "the state hash does not read processes")]
+pub trait ProcessDigest {}
+
+#[allow(deprecated)]
+impl<T: ?Sized> ProcessDigest for T {}
+
 /// The former name of [`ProcessDigest`](crate::ProcessDigest).
-#[deprecated(note = "renamed to `ProcessDigest`")]
+#[allow(deprecated)]
 pub use crate::ProcessDigest as Stated;
 
 impl crate::Extent {

@@ -10,6 +10,7 @@ mod context;
 mod digest;
 mod disk;
 mod fault;
+mod history;
 mod ids;
 mod journal;
 mod link;
@@ -33,7 +34,7 @@ pub use journal::{ENGINE_VERSION, Journal, JournalEntry, JournalError, JournalHe
 pub use link::Link;
 pub use note::{Note, NoteData};
 pub use ottla_text::{TextError, plain, text_of};
-pub use process::{ConnectError, ExitStatus, Input, Process, ProcessDigest, ProcessInfo, ProcessState, Signal};
+pub use process::{ConnectError, ExitStatus, Input, Process, ProcessInfo, ProcessState, Signal};
 pub use rng::Rng;
 pub use stdio::{Fd, Sink, Source, Stdio};
 pub use time::Time;
@@ -41,4 +42,4 @@ pub use trace::TraceEvent;
 pub use world::{Ends, OtherDisks, Terminal, World, WorldConfig};
 
 #[allow(deprecated)]
-pub use crate::compat::{Noted, Stated};
+pub use crate::compat::{Noted, ProcessDigest, Stated};

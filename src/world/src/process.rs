@@ -6,22 +6,7 @@ use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use std::{any::Any, fmt::Debug};
 
-/// What a digest of a run takes from a process: all of its state. Without the feature `digest` nobody asks, and the page does without the
-/// code that writes out every type there is.
-#[cfg(feature = "digest")]
-pub trait ProcessDigest: Debug {}
-
-#[cfg(feature = "digest")]
-impl<T: Debug> ProcessDigest for T {}
-
-/// What a digest of a run takes from a process: nothing, where none is made.
-#[cfg(not(feature = "digest"))]
-pub trait ProcessDigest {}
-
-#[cfg(not(feature = "digest"))]
-impl<T> ProcessDigest for T {}
-
-#[cfg(not(feature = "digest"))]
+/// Prints only the name, so that the site does not link the `Debug` code of every process.
 impl Debug for dyn Process {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(self.name())
@@ -32,7 +17,7 @@ impl Debug for dyn Process {
 ///
 /// `handle` is called with one input at a time and answers through the context. `next_wakeup` is asked after each input:
 /// timers are data of the process, the world only rings once.
-pub trait Process: ProcessDigest {
+pub trait Process {
     /// The name `jps` and `ps` show, such as `Kafka`.
     fn name(&self) -> &str;
     /// Takes one input; all effects go through `cx`.

@@ -30,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use throttle::Throttles;
 
 /// All partitions.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub(crate) struct ReplicaManager {
     pub(crate) me: i32,
     log_dir: String,
@@ -52,41 +52,6 @@ pub(crate) struct ReplicaManager {
     /// Whether an image was applied since the start.
     started: bool,
     pub(crate) meters: BrokerMeters,
-}
-
-/// Leaves out the meters, because the state hash of a run is computed from this text.
-impl std::fmt::Debug for ReplicaManager {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let ReplicaManager {
-            me,
-            log_dir,
-            partitions,
-            checkpoints,
-            doomed,
-            clean,
-            moved,
-            broker_defaults,
-            eligible,
-            throttles,
-            reconfigured,
-            started,
-            meters: _,
-        } = self;
-        f.debug_struct("ReplicaManager")
-            .field("me", me)
-            .field("log_dir", log_dir)
-            .field("partitions", partitions)
-            .field("checkpoints", checkpoints)
-            .field("doomed", doomed)
-            .field("clean", clean)
-            .field("moved", moved)
-            .field("broker_defaults", broker_defaults)
-            .field("eligible", eligible)
-            .field("throttles", throttles)
-            .field("reconfigured", reconfigured)
-            .field("started", started)
-            .finish()
-    }
 }
 
 impl ReplicaManager {

@@ -232,20 +232,13 @@ impl Partition {
 }
 
 /// The brokers whose replicas may be in sync, with their epochs: unfenced and not shutting down.
-#[derive(Clone, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Eligible {
     pub(crate) epochs: BTreeMap<i32, i64>,
     /// `replica.lag.time.max.ms`.
     pub(crate) lag_ms: u64,
     /// By whose rules.
     pub(crate) version: KafkaVersion,
-}
-
-/// Without the version, which the broker's configuration tells: digests of runs are made of these texts.
-impl std::fmt::Debug for Eligible {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Eligible").field("epochs", &self.epochs).field("lag_ms", &self.lag_ms).finish()
-    }
 }
 
 impl Eligible {

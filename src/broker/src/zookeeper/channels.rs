@@ -10,7 +10,6 @@ use ottla_wire::{
 use ottla_world::{ConnectionId, Context, Input, Time};
 use std::{
     collections::{BTreeMap, VecDeque},
-    fmt,
 };
 
 /// The backoff before reconnecting to a broker, in milliseconds.
@@ -25,7 +24,7 @@ struct Call<E> {
     request: Request,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 struct Channel<E> {
     host: String,
     port: u16,
@@ -36,19 +35,6 @@ struct Channel<E> {
     asked: Option<Time>,
     not_before: Option<Time>,
     correlation_id: i32,
-}
-
-/// State hashes are computed from this text, so it omits the usual host.
-impl<E: fmt::Debug> fmt::Debug for Channel<E> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Channel { host, port, connection, open, queue, asked, not_before, correlation_id } = self;
-        let mut fields = f.debug_struct("Channel");
-        if host != "localhost" {
-            fields.field("host", host);
-        }
-        fields.field("port", port).field("connection", connection).field("open", open).field("queue", queue);
-        fields.field("asked", asked).field("not_before", not_before).field("correlation_id", correlation_id).finish()
-    }
 }
 
 /// All channels, by broker.

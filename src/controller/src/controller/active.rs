@@ -8,7 +8,7 @@ use crate::image::MetadataImage;
 use crate::record::MetadataRecord;
 use ottla_wire::KafkaVersion;
 use ottla_world::Time;
-use std::{fmt, sync::Arc};
+use std::{sync::Arc};
 
 /// The settings that decisions depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,24 +30,12 @@ pub struct DecisionSettings {
 }
 
 /// The active controller's state.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct Controller {
     pub(super) image: Arc<MetadataImage>,
     pub(super) heartbeats: BrokerHeartbeats,
     pub(super) settings: DecisionSettings,
     pub(super) version: KafkaVersion,
-}
-
-/// Without the version, which its broker's configuration tells: digests of runs are made of these texts.
-impl fmt::Debug for Controller {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Controller { image, heartbeats, settings, version: _ } = self;
-        f.debug_struct("Controller")
-            .field("image", image)
-            .field("heartbeats", heartbeats)
-            .field("settings", settings)
-            .finish()
-    }
 }
 
 impl Controller {

@@ -26,7 +26,7 @@ use std::sync::Arc;
 const STOP_TIMEOUT_MS: u64 = 300;
 
 /// A started controller.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub(super) struct Running {
     pub(super) config: ControllerConfig,
     pub(super) quorum: Quorum,
@@ -44,38 +44,6 @@ pub(super) struct Running {
     pub(super) unclean_elections: Meter,
     /// The end of the metadata log at the start. Elections before it are not counted again.
     initial_end_offset: i64,
-}
-
-/// Leaves out the metrics, because the state hash of a run is computed from this text.
-impl std::fmt::Debug for Running {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Running {
-            config,
-            quorum,
-            committed,
-            active,
-            loggers,
-            registrar,
-            incarnation_id,
-            mutations,
-            idle,
-            stop,
-            unclean_elections: _,
-            initial_end_offset: _,
-        } = self;
-        f.debug_struct("Running")
-            .field("config", config)
-            .field("quorum", quorum)
-            .field("committed", committed)
-            .field("active", active)
-            .field("loggers", loggers)
-            .field("registrar", registrar)
-            .field("incarnation_id", incarnation_id)
-            .field("mutations", mutations)
-            .field("idle", idle)
-            .field("stop", stop)
-            .finish()
-    }
 }
 
 impl Running {

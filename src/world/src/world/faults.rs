@@ -8,7 +8,7 @@ impl World {
     pub fn cause(&mut self, fault: &Fault) {
         let at = self.now;
         self.record(|| TraceEvent::Fault { at, fault: fault.clone() });
-        self.digest.bytes(format!("{fault:?}").as_bytes());
+        self.digest.fault(fault);
         match *fault {
             Fault::Signal { pid, signal } => self.signal(pid, signal),
             Fault::PowerCut { host } => self.power_cut(host),

@@ -281,7 +281,7 @@ impl World {
         }
     }
 
-    /// A digest of all that happened so far; unlike [`World::state_hash`] it costs nothing.
+    /// A hash of all events so far. Unlike [`World::state_hash`], it takes constant time.
     pub fn history_hash(&self) -> u64 {
         let mut digest = self.digest.clone();
         digest.number(self.now.as_micros());
@@ -330,17 +330,12 @@ impl World {
         self.now = self.now.max(time);
     }
 
-    /// A digest of all that happened and of all that is: clock, disks, process states. Costs a walk over everything.
-    #[cfg(feature = "digest")]
+    /// A hash of all events so far and of every disk. A process's state follows from its inputs, so it is not hashed.
     pub fn state_hash(&self) -> u64 {
         let mut digest = self.digest.clone();
         digest.number(self.now.as_micros());
         for host in &self.hosts {
             host.disk.digest(&mut digest);
-        }
-        for (pid, slot) in &self.slots {
-            digest.number(u64::from(pid.0));
-            digest.bytes(format!("{:?}", slot.process).as_bytes());
         }
         digest.value()
     }

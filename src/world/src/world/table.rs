@@ -146,7 +146,7 @@ impl World {
     }
 
     fn run(&mut self, pid: Pid, input: Input) {
-        self.digest_input(pid, &input);
+        self.digest.input(pid, &input);
         self.outside.was_read(&input);
         self.ran.push(pid);
         let true_wall_ms = self.true_wall_ms();
@@ -199,19 +199,6 @@ impl World {
         if !entry.writeback_due && entry.disk.is_dirty() {
             entry.writeback_due = true;
             self.schedule(due, Event::WriteBack { host });
-        }
-    }
-
-    fn digest_input(&mut self, pid: Pid, input: &Input) {
-        self.digest.number(u64::from(pid.0));
-        match input {
-            Input::Frame { connection, frame } => {
-                self.digest.number(connection.0);
-                self.digest.bytes(frame);
-            }
-            Input::Stdin(data) => self.digest.bytes(data),
-            Input::Wake => self.digest.number(1),
-            other => self.digest.bytes(format!("{other:?}").as_bytes()),
         }
     }
 

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fmt,
 };
 
 /// An effect.
@@ -28,7 +27,7 @@ pub struct Entry {
 }
 
 /// All entries, in order.
-#[derive(Clone, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OrderLedger {
     entries: Vec<Entry>,
     /// How often each order is booked.
@@ -37,18 +36,6 @@ pub struct OrderLedger {
     ignored: BTreeMap<String, u32>,
     /// The idempotency keys that have been used.
     keys: BTreeSet<String>,
-}
-
-/// Omits `keys` while it is empty, because state hashes digest this output.
-impl fmt::Debug for OrderLedger {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut fields = f.debug_struct("OrderLedger");
-        fields.field("entries", &self.entries).field("times", &self.times).field("ignored", &self.ignored);
-        if !self.keys.is_empty() {
-            fields.field("keys", &self.keys);
-        }
-        fields.finish()
-    }
 }
 
 /// A line of the file.
