@@ -32,6 +32,7 @@ cli-export-not-empty = { $folder } contains other files; choose a new or empty f
 cli-replay-path = A journal saved by the web app, `simulate --shrink` or a test, or a share link
 cli-replay-mutation = Inject a deliberate bug, as in `simulate`
 cli-replay-other-version = { $path }: this run was recorded by Ottla { $version }, so the replay may differ
+cli-replay-diverged = The replay differs from the recorded run. Either another version of Ottla recorded it, or it was edited.
 cli-replay-violation = after { $ms } ms: { $violation }
 cli-lesson-paths = Lesson files, or folders that contain them
 cli-lesson-errors = Also compare what the lessons print with this error index, such as lessons/errors.toml

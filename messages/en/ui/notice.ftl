@@ -10,7 +10,7 @@ notice-taken-away = Another tab has taken over your saved lab. This tab now runs
 notice-not-imported = That file is not an Ottla progress file, so your progress is unchanged. Choose a file created with “Export progress”.
 notice-recorded-run = This is a recorded run. Press Play to watch it from the start. If you run a command or inject a fault, the replay ends and you continue from that point. Nothing is saved.
 # The replay of a recording diverged from the original.
-notice-replay-diverged = This run was recorded with another version of Ottla, and the replay differs from the original.
+notice-replay-diverged = This replay differs from the recorded run, probably because another version of Ottla recorded it. The commands and faults are the same, but their timing and results may not be.
 notice-back = Back to my lab
 # Safari evicts a site's storage.
 notice-storage-expires = This browser deletes a site’s data after seven days without a visit. Download any lab that you need for longer.

@@ -4,7 +4,7 @@ use ottla_wire::{
     KafkaVersion,
     config::{ConfigKind, config_key},
 };
-use std::{collections::BTreeMap};
+use std::collections::BTreeMap;
 
 /// A broker to start.
 #[derive(Clone, Debug, PartialEq, Eq)]

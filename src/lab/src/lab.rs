@@ -143,7 +143,7 @@ impl Lab {
         })
     }
 
-    /// Whether a replay has diverged from the original run, which means that another version recorded it.
+    /// Whether a replay has diverged from the recorded run. That is known at a recovery and at the end of the journal.
     pub fn is_astray(&self) -> bool {
         self.is_astray
     }
@@ -252,10 +252,10 @@ impl Lab {
         self.origin.header()
     }
 
-    /// The journal of the run up to the current time.
+    /// The journal of the run up to the current time. Its last entry has the history hash.
     pub fn journal(&self) -> LabJournal {
         let mut entries = self.entries.clone();
-        entries.push(JournalEntry { at: self.now(), input: LabInput::Mark });
+        entries.push(JournalEntry { at: self.now(), input: self.journal_end() });
         LabJournal { header: self.origin.header(), entries }
     }
 

@@ -63,7 +63,7 @@ pub use ottla_shell::{
 };
 pub use ottla_wire::KafkaVersion;
 pub use ottla_world::text_of;
-pub use replay::{ENGINE_VERSION, LabJournal};
+pub use replay::{ENGINE_VERSION, LabJournal, recorded_hash};
 pub use views::{LogRecord, LogSegment};
 pub use xray::CommandLine;
 

@@ -3,7 +3,7 @@
 //!
 //! A link is `1.` followed by URL-safe base64 of gzipped text: one line of JSON metadata, then the journal.
 
-use crate::{Lab, LabJournal, messages::msg};
+use crate::{Lab, LabJournal, messages::msg, protocol::LabInput, recorded_hash};
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use ottla_records::Compression;
 use ottla_world::Time;
@@ -62,6 +62,28 @@ struct LinkMetadata {
     /// The journal of the right-hand run of a comparison. Releases that do not know it open the left-hand run.
     #[serde(skip_serializing_if = "Option::is_none")]
     compared: Option<String>,
+    /// The history hashes of both runs. Earlier releases ignore them here, but would refuse them in a journal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    history_hash: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    compared_history_hash: Option<String>,
+}
+
+fn text_without_hash(journal: &LabJournal) -> String {
+    let mut journal = journal.clone();
+    if let Some(last) = journal.entries.last_mut().filter(|last| matches!(last.input, LabInput::End { .. })) {
+        last.input = LabInput::Mark;
+    }
+    journal.to_text()
+}
+
+fn parse_with_hash(text: &str, history_hash: Option<String>) -> Result<LabJournal, LinkError> {
+    let mut journal = LabJournal::parse(text).map_err(|error| LinkError::Damaged(error.to_string()))?;
+    let mark = journal.entries.last_mut().filter(|last| last.input == LabInput::Mark);
+    if let (Some(last), Some(history_hash)) = (mark, history_hash) {
+        last.input = LabInput::End { history_hash };
+    }
+    Ok(journal)
 }
 
 fn is_too_long(journal: &LabJournal) -> bool {
@@ -86,10 +108,12 @@ impl Link {
             at: self.at_us,
             lesson: self.lesson.clone(),
             says,
-            compared: compared.map(LabJournal::to_text),
+            compared: compared.map(text_without_hash),
+            history_hash: recorded_hash(&self.journal).map(str::to_owned),
+            compared_history_hash: compared.and_then(recorded_hash).map(str::to_owned),
         };
         let about = serde_json::to_string(&about).map_err(|error| LinkError::Damaged(error.to_string()))?;
-        let text = format!("{about}\n{}", self.journal.to_text());
+        let text = format!("{about}\n{}", text_without_hash(&self.journal));
         if text.len() as u64 > MAX_BYTES {
             return Err(LinkError::TooLong);
         }
@@ -127,8 +151,8 @@ impl Link {
         let text = String::from_utf8(bytes).map_err(|_| damaged(msg!(error_link_not_text)))?;
         let (about, journal) = text.split_once('\n').ok_or_else(|| damaged(msg!(error_link_no_run)))?;
         let about: LinkMetadata = serde_json::from_str(about).map_err(|error| LinkError::Damaged(error.to_string()))?;
-        let parse = |text: &str| LabJournal::parse(text).map_err(|error| LinkError::Damaged(error.to_string()));
-        let (journal, compared) = (parse(journal)?, about.compared.as_deref().map(parse).transpose()?);
+        let journal = parse_with_hash(journal, about.history_hash)?;
+        let compared = about.compared.map(|text| parse_with_hash(&text, about.compared_history_hash)).transpose()?;
         if is_too_long(&journal) || compared.as_ref().is_some_and(is_too_long) {
             return Err(LinkError::TooLong);
         }
@@ -167,7 +191,7 @@ impl Lab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{LabConfig, protocol::LabInput};
+    use crate::LabConfig;
 
     #[test]
     fn a_run_comes_back_from_its_link() {
@@ -184,6 +208,22 @@ mod tests {
             (700_000, Some("acks"), "Look: <i>here</i>.")
         );
         assert_eq!(Lab::replay(&link.journal).unwrap().state_hash(), lab.state_hash());
+    }
+
+    #[test]
+    fn the_hashes_are_stored_where_earlier_releases_ignore_them() {
+        let [left, right] = [1, 2].map(|seed| {
+            let mut lab = Lab::new(LabConfig { seed, ..LabConfig::default() }).unwrap();
+            lab.run_for_ms(500);
+            lab
+        });
+        let text = left.comparison_link(Some(&right.journal()), Time::ZERO, None, "").unwrap();
+        let (link, compared) = Link::parse_comparison(&text).unwrap();
+        assert_eq!((link.journal, compared), (left.journal(), Some(right.journal())));
+
+        let packed = URL_SAFE_NO_PAD.decode(&text[FORM.len()..]).unwrap();
+        let plain = String::from_utf8(Compression::Gzip.codec().decompress(&packed, MAX_BYTES).unwrap()).unwrap();
+        assert!(plain.contains(&format!("{:016x}", left.history_hash())) && !plain.contains("\"end"), "{plain}");
     }
 
     #[test]

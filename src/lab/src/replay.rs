@@ -12,6 +12,14 @@ pub use ottla_world::ENGINE_VERSION;
 /// A journal of a lab's inputs.
 pub type LabJournal = Journal<LabInput>;
 
+/// The history hash that a journal ends with. Crash reports and the journals of earlier releases have none.
+pub fn recorded_hash(journal: &LabJournal) -> Option<&str> {
+    match &journal.entries.last()?.input {
+        LabInput::End { history_hash } => Some(history_hash),
+        _ => None,
+    }
+}
+
 /// The maximum size of the disks embedded in a journal, in bytes. A larger file would be too big to open again.
 const MAX_DISK_BYTES: u64 = 24 << 20;
 
@@ -106,6 +114,21 @@ impl StoredOrigin {
 }
 
 impl Lab {
+    /// The hash of all events, including those that are still due at the present instant. A paused lab can be between two of
+    /// them; a replay never is.
+    pub fn history_hash(&self) -> u64 {
+        if self.next_event_at().is_none_or(|at| at > self.now()) {
+            return self.world().history_hash();
+        }
+        let mut copy = self.clone();
+        copy.run_until(self.now());
+        copy.world().history_hash()
+    }
+
+    pub(crate) fn journal_end(&self) -> LabInput {
+        LabInput::End { history_hash: format!("{:016x}", self.history_hash()) }
+    }
+
     /// Creates a lab with the same initial state as this one, after applying `change` to the configuration.
     ///
     /// # Errors

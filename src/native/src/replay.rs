@@ -1,12 +1,11 @@
-//! `ottla replay`: a journal run again. Serves the proof of determinism and reports of violations; invariant: the first line is
-//! one number, the same as the page's.
+//! `ottla replay`: replays a journal or link, and prints its state hash and any guarantee that it violates.
 
 use crate::{
     files,
     messages::msg,
     simulate::{self, MutationSet},
 };
-use ottla_lab::{Lab, LabJournal, Link};
+use ottla_lab::{Lab, LabJournal, Link, recorded_hash};
 use ottla_world::mutation;
 use std::{
     path::{Path, PathBuf},
@@ -50,10 +49,14 @@ fn run(path: &Path) -> Result<bool, String> {
             }
         }
     };
-    if let Some(version) = journal.header.other_version() {
+    if let Some(version) = journal.header.other_version().filter(|_| recorded_hash(&journal).is_none()) {
         eprintln!("{}", msg!(cli_replay_other_version, path = path.display(), version));
     }
-    println!("{:016x}", Lab::replay(&journal).map_err(|e| e.to_string())?.state_hash());
+    let lab = Lab::replay(&journal).map_err(|e| e.to_string())?;
+    if lab.is_astray() {
+        eprintln!("{}", msg!(cli_replay_diverged));
+    }
+    println!("{:016x}", lab.state_hash());
     let found = simulate::check(&journal)?;
     if let Some(found) = &found {
         println!("{}", msg!(cli_replay_violation, ms = found.at.as_millis(), violation = found.broken));

@@ -103,6 +103,11 @@ pub enum LabInput {
         /// The file's bytes.
         content: FileContent,
     },
+    /// Ends a journal. It has no effect, but a replay that arrives here with another hash has diverged.
+    End {
+        /// The hash of all events of the recorded run, in hexadecimal.
+        history_hash: String,
+    },
 }
 
 /// An action on a node.

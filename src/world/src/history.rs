@@ -56,7 +56,9 @@ impl Digest {
         let on = |HostId(host)| format!("host: HostId({host})");
         let link = |HostId(from), HostId(to)| format!("from: HostId({from}), to: HostId({to})");
         let (name, fields) = match *fault {
-            Fault::Signal { pid, signal } => ("Signal", format!("pid: Pid({}), signal: {}", pid.0, signal_name(signal))),
+            Fault::Signal { pid, signal } => {
+                ("Signal", format!("pid: Pid({}), signal: {}", pid.0, signal_name(signal)))
+            }
             Fault::PowerCut { host } => ("PowerCut", on(host)),
             Fault::PowerOn { host } => ("PowerOn", on(host)),
             Fault::CutLink { from, to } => ("CutLink", link(from, to)),
@@ -132,7 +134,9 @@ mod tests {
             Input::PipeClosed { pipe },
             Input::Flushed(FlushId(7)),
             Input::FlushFailed(FlushId(8)),
-            Input::HostAnswered { code: 1, text: ('\0'..='\u{36f}').chain("日本\u{200d}🦦\u{feff}".chars()).collect() },
+            Input::HostAnswered {
+                code: 1, text: ('\0'..='\u{36f}').chain("日本\u{200d}🦦\u{feff}".chars()).collect()
+            },
             Input::ChildExited { pid, status: ExitStatus::Code(2) },
             Input::ChildExited { pid, status: ExitStatus::Signal(Signal::Kill) },
             Input::ChildStopped { pid },

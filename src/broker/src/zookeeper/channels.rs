@@ -8,9 +8,7 @@ use ottla_wire::{
     zk::{self, Request, Response},
 };
 use ottla_world::{ConnectionId, Context, Input, Time};
-use std::{
-    collections::{BTreeMap, VecDeque},
-};
+use std::collections::{BTreeMap, VecDeque};
 
 /// The backoff before reconnecting to a broker, in milliseconds.
 const BACKOFF_MS: u64 = 100;

@@ -8,7 +8,7 @@ use crate::image::MetadataImage;
 use crate::record::MetadataRecord;
 use ottla_wire::KafkaVersion;
 use ottla_world::Time;
-use std::{sync::Arc};
+use std::sync::Arc;
 
 /// The settings that decisions depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]

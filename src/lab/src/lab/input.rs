@@ -15,6 +15,11 @@ impl Lab {
     /// Other events that are due at this instant run first, as in a replay.
     pub fn apply(&mut self, input: &LabInput) -> Option<Spawned> {
         self.run_until(self.world.now());
+        if let LabInput::End { .. } = input {
+            self.is_astray = *input != self.journal_end();
+            // The hash is not copied into this lab's journal, where a what-if run would inherit it.
+            return self.apply(&LabInput::Mark);
+        }
         self.entries.push(JournalEntry { at: self.world.now(), input: input.clone() });
         if *input != LabInput::Mark {
             self.metric_history.wake(self.world.now());
@@ -83,7 +88,7 @@ impl Lab {
             LabInput::Reopened { disks } => self.lose_power_and_start(*disks),
             LabInput::Sync => self.world.sync(),
             LabInput::Upload { path, content } => self.upload(path, content),
-            LabInput::Mark | LabInput::Died { .. } => {}
+            LabInput::Mark | LabInput::End { .. } | LabInput::Died { .. } => {}
         }
         None
     }

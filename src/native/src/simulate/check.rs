@@ -33,7 +33,7 @@ pub(crate) fn check(journal: &LabJournal) -> Result<Option<Found>, String> {
 
 fn run(stage: &mut Harness<'_>, journal: &LabJournal) -> Result<(), Violation> {
     // A mark at the end only says how long the run was.
-    for entry in journal.entries.iter().filter(|entry| entry.input != LabInput::Mark) {
+    for entry in journal.entries.iter().filter(|entry| !matches!(entry.input, LabInput::Mark | LabInput::End { .. })) {
         stage.advance(entry.at)?;
         stage.apply(entry.input.clone())?;
     }

@@ -57,7 +57,7 @@ impl Shrinker {
     fn cut(&mut self, entries: Entries) -> Option<Entries> {
         let at = self.breaks(&entries)?;
         let mut kept: Entries = entries.into_iter().filter(|entry| entry.at <= at).collect();
-        kept.retain(|entry| entry.input != LabInput::Mark);
+        kept.retain(|entry| !matches!(entry.input, LabInput::Mark | LabInput::End { .. }));
         kept.push(JournalEntry { at, input: LabInput::Mark });
         if self.breaks(&kept).is_some() { Some(kept) } else { None }
     }

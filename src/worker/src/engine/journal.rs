@@ -8,7 +8,7 @@ impl Engine {
     /// The journal so far. It is sent after the greeting, because for a reopened lab it contains the disks and would
     /// delay the first view.
     pub fn journal_update(&mut self) -> Update {
-        let header = serde_json::to_string(&self.lab.journal().header).expect("a header has string keys only");
+        let header = serde_json::to_string(&self.lab.header()).expect("a header has string keys only");
         self.reported = Some(0);
         SessionUpdate::Run([vec![header], self.unsent_journal_lines()].concat()).into()
     }

@@ -1,7 +1,7 @@
 //! Creates links to runs and opens them. A link opens in a separate lab, paused at the time that it points to.
 
 use super::{Engine, history::Player, playback::Playback};
-use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput};
+use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput, recorded_hash};
 use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, Update};
 use ottla_world::Time;
 
@@ -63,7 +63,10 @@ impl Engine {
 /// Fails if the lab's configuration is invalid.
 pub(super) fn play(journal: LabJournal, end: Time) -> Result<(Engine, Player), String> {
     let entries = journal.entries.clone();
-    let (lab, playback, terminals) = Playback::from_journal(journal)?;
+    let has_hash = recorded_hash(&journal).is_some();
+    let (lab, mut playback, terminals) = Playback::from_journal(journal)?;
+    // The hash shows whether the replay differs, so there is no need to warn that it may.
+    playback.other_version.take_if(|_| has_hash);
     // The inputs before the first terminal opens are the lab's setup.
     let before = entries.iter().position(|entry| entry.input == LabInput::OpenTerminal).unwrap_or(0);
     let come = entries.get(before).map_or(Time::ZERO, |entry| entry.at);

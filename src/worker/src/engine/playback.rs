@@ -17,6 +17,8 @@ pub(super) struct Playback {
     entries: VecDeque<JournalEntry<LabInput>>,
     /// The engine version that recorded the run, if it is not this one. The run may then diverge.
     pub(super) other_version: Option<String>,
+    /// Whether the playback has ended with another history hash than the recording, until the page is notified.
+    pub(super) has_diverged: bool,
 }
 
 impl Playback {
@@ -46,7 +48,7 @@ impl Playback {
             return Err(msg!(error_too_many_terminals, terminals, limit = MAX_TERMINALS));
         }
         let other_version = journal.header.other_version().map(str::to_owned);
-        Ok((lab, Playback { entries: journal.entries.into(), other_version }, terminals))
+        Ok((lab, Playback { entries: journal.entries.into(), other_version, has_diverged: false }, terminals))
     }
 
     /// When the next input is due.
@@ -59,6 +61,7 @@ impl Playback {
         while let Some(entry) = self.entries.pop_front_if(|entry| entry.at <= lab.now()) {
             on_input(lab, &entry.input);
             lab.apply(&entry.input);
+            self.has_diverged |= matches!(entry.input, LabInput::End { .. }) && lab.is_astray();
         }
     }
 

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::store::{StorageSlot, StoreOp};
 use ottla_lab::{ENGINE_VERSION, Lab};
-use ottla_world::{Journal, JournalHeader, Time};
+use ottla_world::{Journal, JournalHeader};
 use serde::{Deserialize, Serialize};
 
 /// A longer journal is not stored, and the lab reopens from its disks.
@@ -105,7 +105,7 @@ impl RunWriter {
         let hash = lab.world().history_hash();
         let is_unchanged = self.unsettled_hash.replace(hash) == Some(hash) && !has_new_entries;
         let known = self.point.as_ref().filter(|_| is_unchanged).map(|point| point.history_hash);
-        let history_hash = known.unwrap_or_else(|| settled_hash(lab));
+        let history_hash = known.unwrap_or_else(|| lab.history_hash());
         let point = ResumePoint { lab: place.number, now_us: lab.now().as_micros(), history_hash, paused, progress };
         if self.point.as_ref() != Some(&point) {
             ops.extend(serde_json::to_string(&point).map(|value| StoreOp::Put { key: resume_key(&place.lab), value }));
@@ -113,17 +113,6 @@ impl RunWriter {
         }
         ops
     }
-}
-
-/// The history hash after all events of the present instant. A paused lab can be between two of them; a replay never is.
-fn settled_hash(lab: &Lab) -> u64 {
-    let now: Time = lab.now();
-    if lab.next_event_at().is_none_or(|at| at > now) {
-        return lab.world().history_hash();
-    }
-    let mut copy = lab.clone();
-    copy.run_until(now);
-    copy.world().history_hash()
 }
 
 /// The lab's number and its journal, or nothing if the journal is too long.

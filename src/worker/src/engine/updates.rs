@@ -3,7 +3,7 @@
 use super::{Engine, GOALS_EVERY_US, SLOWEST_VIEW_EVERY_US, VIEW_EVERY_US, VIEW_EVERY_US_PER_REPLICA};
 use ottla_lab::protocol::replicas;
 use ottla_lesson::GoalState;
-use ottla_view::messages::{ClusterUpdate, GoalRow, LessonUpdate, SessionUpdate, TerminalUpdate, Update};
+use ottla_view::messages::{ClusterUpdate, GoalRow, LessonUpdate, Notice, SessionUpdate, TerminalUpdate, Update};
 
 impl Engine {
     /// Collects the updates for the page: terminal text immediately, views and goals at intervals.
@@ -11,6 +11,9 @@ impl Engine {
         let is_past = self.times.is_away();
         let lines = if is_past { Vec::new() } else { self.unsent_journal_lines() };
         let mut all = if lines.is_empty() { Vec::new() } else { vec![SessionUpdate::Run(lines).into()] };
+        if std::mem::take(&mut self.playback.has_diverged) {
+            all.push(SessionUpdate::Notice(Notice::Astray).into());
+        }
         // Send this before the text, so that the page knows a typed line's effect when it sees the echo.
         let running = self.lab.running();
         if running != self.last_running {

@@ -6,9 +6,7 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::{
-    collections::{BTreeMap, BTreeSet},
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// An effect.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -296,7 +296,7 @@ impl Engine {
 
     /// Switches to another branch.
     pub(super) fn go_on_with(&mut self, run: u32) -> Vec<Update> {
-        self.wake(run, Time::MAX);
+        let notice = self.wake(run, Time::MAX);
         let Some(other) = self.times.others.take(run) else { return Vec::new() };
         let compared = self.leave_what_if();
         drop(self.return_to_present());
@@ -316,6 +316,7 @@ impl Engine {
         // The branch may have been saved by another version and replayed by this one.
         let other_version = self.playback.other_version.take();
         all.extend(other_version.map(|version| Update::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))));
+        all.extend(notice);
         all
     }
 

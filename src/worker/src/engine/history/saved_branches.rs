@@ -7,9 +7,9 @@ use crate::{
     engine::{history::player::Player, playback::Playback, snapshot::Snapshot},
     store::{StorageSlot, StoreOp},
 };
-use ottla_lab::LabJournal;
+use ottla_lab::{Lab, LabJournal, recorded_hash};
 use ottla_lesson::Session;
-use ottla_view::messages::Update;
+use ottla_view::messages::{Notice, SessionUpdate, Update};
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -90,9 +90,11 @@ impl Engine {
         else {
             return Vec::new();
         };
+        let notice = divergence_notice(journal, &moment.lab);
         let id = self.times.others.add(moment, checkpoints, line);
         let mut all = vec![self.other_runs()];
         all.extend(self.compare(Some(id)));
+        all.extend(notice);
         all
     }
 
@@ -102,13 +104,16 @@ impl Engine {
     }
 
     /// Prepares another branch to be shown from time `from` on. It is replayed if it has only a journal, or no
-    /// checkpoint that early.
-    pub(super) fn wake(&mut self, run: u32, from: Time) {
-        let Some((journal, end, progress)) = self.times.others.unknown(run, from) else { return };
-        match self.played(&journal, end, &progress) {
-            Some(player) => self.times.others.wakes(run, player),
-            None => drop(self.times.others.take(run)),
-        }
+    /// checkpoint that early. Returns a notice if the replay differs from the saved branch.
+    pub(super) fn wake(&mut self, run: u32, from: Time) -> Option<Update> {
+        let (journal, end, progress) = self.times.others.unknown(run, from)?;
+        let Some(player) = self.played(&journal, end, &progress) else {
+            drop(self.times.others.take(run));
+            return None;
+        };
+        let notice = divergence_notice(&journal, &player.moment.lab);
+        self.times.others.wakes(run, player);
+        notice
     }
 
     /// Replays the open run if it has no checkpoint at or before `from`.
@@ -137,4 +142,9 @@ impl Engine {
         let start = Snapshot { lab, session, auto_pause, screen: Default::default(), terminals: 0, playback };
         Player::replay(start, &journal.entries, end, progress, &mut || false)
     }
+}
+
+/// Only a recorded hash counts: a what-if run differs on purpose from the disk digests that it inherits.
+fn divergence_notice(journal: &LabJournal, replay: &Lab) -> Option<Update> {
+    (recorded_hash(journal).is_some() && replay.is_astray()).then(|| SessionUpdate::Notice(Notice::Astray).into())
 }

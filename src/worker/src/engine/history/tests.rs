@@ -171,6 +171,16 @@ fn other_runs_are_there_again_after_a_reload() {
     engine.handle_request(&HistoryRequest::GoOnWith { run: after.id }.into());
     assert_eq!(engine.lab().state_hash(), moments.last().unwrap().1, "it goes on as it was left");
 
+    // A branch that replays differently is reported, whether it is continued or compared.
+    let saved = store.values["left:sandbox"].clone();
+    for (text, differs) in [(saved.replace("fault kill 2", "fault kill 3"), true), (saved, false)] {
+        store.values.insert("left:sandbox".into(), text);
+        for request in [HistoryRequest::GoOnWith { run: after.id }, HistoryRequest::Compare { run: Some(after.id) }] {
+            let updates = open(&store).0.handle_request(&request.into());
+            assert_eq!(updates.contains(&SessionUpdate::Notice(Notice::Astray).into()), differs);
+        }
+    }
+
     // A branch saved by another version may diverge, so the page gets a notice.
     let older = store.values["left:sandbox"].replace(ottla_lab::ENGINE_VERSION, "0.0.9");
     store.values.insert("left:sandbox".into(), older);

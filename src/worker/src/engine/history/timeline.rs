@@ -53,6 +53,7 @@ pub(in crate::engine) fn is_user_input(input: &LabInput) -> bool {
         | LabInput::Reopened { .. }
         | LabInput::Sync
         | LabInput::Mark
+        | LabInput::End { .. }
         | LabInput::Died { .. } => false,
     }
 }

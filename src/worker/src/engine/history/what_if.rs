@@ -105,8 +105,9 @@ impl Engine {
     pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<Update> {
         drop(self.leave_what_if());
         let parted = run.and_then(|id| Some((id, self.times.others.row(id, self.newest())?.from_us)));
+        let mut notice = None;
         if let Some((id, from_us)) = parted {
-            self.wake(id, Time::from_micros(from_us));
+            notice = self.wake(id, Time::from_micros(from_us));
             self.remember(Time::from_micros(from_us));
         }
         let end = self.newest().now();
@@ -123,6 +124,7 @@ impl Engine {
         self.times.what_if = Some(what_if);
         let mut all = vec![HistoryUpdate::Compared(Some(comparison)).into()];
         all.extend(self.visit(end.as_micros()));
+        all.extend(notice);
         all
     }
 
