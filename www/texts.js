@@ -1,7 +1,9 @@
-// The texts of lessons. Each is a file of its own, and is fetched when its lesson is opened.
+// Each lesson is a file that is fetched when the lesson opens. It has the text for the window, and the lab for the worker.
+// @ts-expect-error The build generates this module.
+import { LESSONS as FILES } from './lessons.js';
 
-/** The list is made with the site: the file of each lesson, in the order of the course. */
-const LIST = './lessons.js';
+/** @type {Record<string, string>} The file of each lesson, in the order of the course. */
+const LESSONS = FILES;
 
 /** @type {Map<string, Promise<string>>} */
 const texts = new Map();
@@ -12,19 +14,40 @@ const texts = new Map();
  * @returns {Promise<string>}
  */
 export async function textOf(lesson) {
-  /** @type {{ LESSONS: Record<string, string> }} */
-  const { LESSONS } = await import(LIST);
   const asked = lesson ?? location.hash.replace('#/lesson/', '');
   const id = Object.hasOwn(LESSONS, asked) ? asked : Object.keys(LESSONS)[0] ?? '';
-  const text = texts.get(id) ?? load(LESSONS[id] ?? '');
+  const text = texts.get(id) ?? load(LESSONS[id] ?? '').then(([blocks]) => blocks);
   texts.set(id, text);
   text.catch(() => texts.delete(id)); // who asks again gets another try
   return text;
 }
 
-/** @param {string} file */
+/** @type {Map<string, string | Error | undefined>} The value is undefined during the download. */
+const labs = new Map();
+
+/**
+ * Starts the download of a lesson's lab. Throws if it has failed; the next call then tries again.
+ * @param {string} id
+ * @returns {string | undefined} Undefined until it has arrived, and empty if the course has no such lesson.
+ */
+export function pollLab(id) {
+  if (!Object.hasOwn(LESSONS, id)) return '';
+  if (!labs.has(id)) {
+    labs.set(id, undefined);
+    load(LESSONS[id] ?? '').then(([, json]) => labs.set(id, json), (error) => labs.set(id, error));
+  }
+  const lab = labs.get(id);
+  if (typeof lab !== 'object') return lab;
+  labs.delete(id);
+  throw lab;
+}
+
+/**
+ * @param {string} file
+ * @returns {Promise<[blocks: string, lab: string]>}
+ */
 async function load(file) {
   const response = await fetch(new URL(file, import.meta.url));
   if (!response.ok) throw new Error(`${file}: ${response.status}`);
-  return response.text();
+  return response.json();
 }

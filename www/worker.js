@@ -2,6 +2,7 @@
 import { downloadChunkSync, linkChunk } from './chunk.js';
 import * as python from './interpreter/python.js';
 import { start } from './program.js';
+import { pollLab } from './texts.js';
 
 /**
  * Ends the worker with an error that the window hears of: it hears of none in promises.
@@ -41,7 +42,7 @@ function link(script) {
 addEventListener('message', async ({ data }) => {
   if (data?.chunk) chunk = data.chunk;
   if (!data?.engine) return;
-  Object.assign(globalThis, { ottlaStorageSuffix: data.suffix, ottlaPython: python });
+  Object.assign(globalThis, { ottlaStorageSuffix: data.suffix, ottlaPython: python, ottlaPollLesson: pollLab });
   try {
     await start(data.engine, (script) => Object.assign(globalThis, { ottlaLinkChunk: () => link(script) }));
   } catch (error) {

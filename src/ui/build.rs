@@ -1,9 +1,10 @@
 //! Compiles the UI's message catalogue and the lessons.
 //!
-//! Lesson titles are compiled in. Each lesson's text is written as JSON and fetched when the lesson opens.
+//! Lesson titles are compiled in. Each lesson is written to a file that is fetched when it opens: an array of two JSON
+//! strings, with its text for the window and its lab for the worker.
 //! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`.
 
-use ottla_prose::{Chapter, Definitions, Prose, course, read_lesson};
+use ottla_prose::{Chapter, Definitions, Prose, course, lab_part, read_lesson};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
@@ -32,7 +33,9 @@ fn main() {
         let mut prose = Prose::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         definitions.attach(&mut prose.blocks);
         let blocks = serde_json::to_string(&prose.blocks).expect("blocks are plain data");
-        fs::write(site.join(format!("lessons/{id}.json")), blocks).expect("the site's folder can be written to");
+        let lab = lab_part(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let both = serde_json::to_string(&[blocks, lab]).expect("strings are plain data");
+        fs::write(site.join(format!("lessons/{id}.json")), both).expect("the site's folder can be written to");
         let Prose { title, minutes, .. } = prose;
         writeln!(table, "Stored {{ id: {id:?}, title: {title:?}, minutes: {minutes} }},")
             .expect("a text takes any text");

@@ -5,12 +5,13 @@ use crate::{Lesson, LessonError};
 /// The id and text of each lesson.
 const TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 
-/// The id, front matter and steps of each lesson, which is what its lab needs.
-const PLAYED: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/played.rs"));
-
 /// The text of a lesson file.
 pub fn lesson_text(id: &str) -> Option<&'static str> {
     TEXTS.iter().find(|(name, _)| *name == id).map(|(_, text)| *text)
+}
+
+fn existing_text(id: &str) -> Result<&'static str, LessonError> {
+    lesson_text(id).ok_or_else(|| LessonError::Missing(format!("there is no lesson {id}")))
 }
 
 impl Lesson {
@@ -19,8 +20,7 @@ impl Lesson {
     /// # Errors
     /// Fails if there is no such lesson or its file is invalid.
     pub fn by_id(id: &str) -> Result<Lesson, LessonError> {
-        let text = lesson_text(id).ok_or_else(|| LessonError::Missing(format!("there is no lesson {id}")))?;
-        Lesson::parse(text)
+        Lesson::parse(existing_text(id)?)
     }
 
     /// Loads the part of a lesson that a lab needs: everything except its prose, solution and wrong solutions.
@@ -28,15 +28,16 @@ impl Lesson {
     /// # Errors
     /// Fails if there is no such lesson.
     pub fn played(id: &str) -> Result<Lesson, LessonError> {
-        let (_, head, steps) = PLAYED
-            .iter()
-            .find(|(name, ..)| *name == id)
-            .ok_or_else(|| LessonError::Missing(format!("there is no lesson {id}")))?;
-        let unreadable = |error: serde_json::Error| LessonError::Missing(format!("lesson {id}: {error}"));
-        Lesson::from_parts(
-            serde_json::from_str(head).map_err(unreadable)?,
-            serde_json::from_str(steps).map_err(unreadable)?,
-        )
+        Lesson::from_lab_part(&ottla_prose::lab_part(existing_text(id)?).map_err(LessonError::Missing)?)
+    }
+
+    /// Reads the output of [`ottla_prose::lab_part`].
+    ///
+    /// # Errors
+    /// Fails if the JSON does not describe a valid lesson.
+    pub fn from_lab_part(json: &str) -> Result<Lesson, LessonError> {
+        let (head, steps) = serde_json::from_str(json).map_err(|error| LessonError::Missing(error.to_string()))?;
+        Lesson::from_parts(head, steps)
     }
 }
 

@@ -11,6 +11,7 @@ mod command_name;
 mod compat;
 mod course;
 mod definitions;
+mod lab_part;
 mod prose;
 mod scene;
 
@@ -25,6 +26,7 @@ pub use command_name::does;
 pub use command_name::tool;
 pub use course::{Chapter, LearningPath, course, paths};
 pub use definitions::Definitions;
+pub use lab_part::lab_part;
 pub use prose::{Prose, halves};
 pub use scene::{MARKS, Mark, PLACES, Place, PlaceError, Scene, Show};
 

@@ -37,7 +37,8 @@ impl Stored {
     /// The lesson's JSON, as served by the site.
     #[cfg(test)]
     pub fn text(&self) -> String {
-        std::fs::read_to_string(format!("{}/lessons/{}.json", env!("OTTLA_TEXTS"), self.id)).unwrap()
+        let file = std::fs::read_to_string(format!("{}/lessons/{}.json", env!("OTTLA_TEXTS"), self.id)).unwrap();
+        serde_json::from_str::<(String, String)>(&file).unwrap().0
     }
 }
 

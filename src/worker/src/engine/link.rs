@@ -1,7 +1,8 @@
 //! Creates links to runs and opens them. A link opens in a separate lab, paused at the time that it points to.
 
-use super::{Engine, history::Player, playback::Playback};
+use super::{Engine, history::Player, open::embedded_lesson, playback::Playback};
 use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput, recorded_hash};
+use ottla_lesson::Lesson;
 use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, Update};
 use ottla_world::Time;
 
@@ -32,8 +33,16 @@ impl Engine {
 
     /// Rewinds to the link's time and returns the messages that follow the greeting.
     pub fn link_updates(&mut self, arrival: LinkTarget) -> Vec<Update> {
+        let loaded = embedded_lesson(arrival.lesson.as_deref()).unwrap_or_default();
+        self.show_link(arrival, loaded)
+    }
+
+    /// Like [`Engine::link_updates`], with the link's lesson loaded by the caller.
+    pub(crate) fn show_link(&mut self, arrival: LinkTarget, loaded: Option<Lesson>) -> Vec<Update> {
         let LinkTarget { at_us, says, lesson, compared } = arrival;
-        lesson.iter().for_each(|id| self.attach_lesson(id));
+        if let Some(lesson) = loaded {
+            self.attach_lesson(lesson);
+        }
         let mut all = vec![HistoryUpdate::Linked { says, lesson }.into()];
         all.extend(self.screen.messages());
         if self.newest().is_astray() {

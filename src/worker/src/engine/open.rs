@@ -28,7 +28,15 @@ impl Engine {
     /// # Errors
     /// Fails like [`Engine::open`].
     pub fn open_with(lesson: Option<&str>, stored: Option<&StoredLab>, sandbox: LabConfig) -> Result<Engine, String> {
-        let lesson = lesson.map(Lesson::played).transpose().map_err(|e| e.to_string())?;
+        Engine::open_lesson(embedded_lesson(lesson)?, stored, sandbox)
+    }
+
+    /// Like [`Engine::open_with`], with a lesson that the caller has loaded.
+    pub(crate) fn open_lesson(
+        lesson: Option<Lesson>,
+        stored: Option<&StoredLab>,
+        sandbox: LabConfig,
+    ) -> Result<Engine, String> {
         let lab = match stored {
             // A saved lab uses its saved configuration, even if the lesson has changed since.
             Some(stored) => {
@@ -111,6 +119,11 @@ impl Engine {
         all.extend(other_version.map(|version| Update::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))));
         all
     }
+}
+
+/// Looks a lesson up in the embedded course. The worker must not reach this, or every lesson would be linked into the engine.
+pub(super) fn embedded_lesson(id: Option<&str>) -> Result<Option<Lesson>, String> {
+    id.map(Lesson::played).transpose().map_err(|error| error.to_string())
 }
 
 fn set_up(lab: &mut Lab, lesson: &Lesson) -> Result<(), String> {

@@ -3,12 +3,13 @@
 use super::{
     Engine,
     history::{LessonProgress, Player, is_user_input},
+    open::embedded_lesson,
     run::{self, ResumePoint, RunValues, recovery_key},
     screen::Screen,
     snapshot::Snapshot,
 };
 use crate::store::{StorageSlot, StoreOp, StoredLab};
-use ottla_lab::{DiskContents, Lab, LabJournal, protocol::LabInput};
+use ottla_lab::{DiskContents, Lab, LabConfig, LabJournal, protocol::LabInput};
 use ottla_lesson::{AutoPause, Lesson, Session};
 use ottla_view::messages::{Notice, RecoveryReason, SessionUpdate, Update};
 use ottla_world::{Content, JournalEntry, JournalHeader, Time};
@@ -57,15 +58,24 @@ impl Engine {
         values: &RunValues,
         replay: Replay<'_>,
     ) -> Result<Engine, String> {
+        Engine::reopen_lesson(embedded_lesson(lesson)?, saved, place, values, replay)
+    }
+
+    /// Like [`Engine::reopen`], with a lesson that the caller has loaded.
+    pub(crate) fn reopen_lesson(
+        lesson: Option<Lesson>,
+        saved: &StoredLab,
+        place: StorageSlot,
+        values: &RunValues,
+        replay: Replay<'_>,
+    ) -> Result<Engine, String> {
         let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &place));
         let progress = point.as_ref().map(|point| point.progress.clone()).unwrap_or_default();
         // An older release updates the record but not the resume point.
         point.take_if(|point| point.now_us.checked_sub(saved.meta.now_us).is_none_or(|idle_us| idle_us > MAX_IDLE_US));
         let stored = StoredRun { saved, place: &place, values, point, progress };
         let resumed = match replay {
-            Replay::Until(is_late) => {
-                stored.resume(lesson.map(Lesson::played).transpose().map_err(|error| error.to_string())?, is_late)
-            }
+            Replay::Until(is_late) => stored.resume(lesson.clone(), is_late),
             Replay::AfterCrash => Err(RecoveryReason::Crash),
         };
         let mut engine = resumed.or_else(|reason| stored.recover(lesson, reason))?;
@@ -166,11 +176,11 @@ impl StoredRun<'_> {
     }
 
     /// Starts the cluster from the stored disks, as after a power cut.
-    fn recover(&self, lesson: Option<&str>, reason: RecoveryReason) -> Result<Engine, String> {
+    fn recover(&self, lesson: Option<Lesson>, reason: RecoveryReason) -> Result<Engine, String> {
         let mut saved = self.saved.clone();
         // The record is only written when the disks change, so they are the same at the resume point.
         saved.meta.now_us = self.now_us();
-        let mut engine = Engine::open(lesson, Some(&saved))?;
+        let mut engine = Engine::open_lesson(lesson, Some(&saved), LabConfig::default())?;
         let disk_bytes: u64 = files(&saved.disks).map(|(_, _, content)| content.len()).sum();
         let origin = (disk_bytes <= MAX_RECOVERY_DISK_BYTES).then(|| engine.lab.header());
         engine.keep_at(self.place.clone());

@@ -42,11 +42,8 @@ impl Engine {
     }
 
     /// Shows a lesson beside a shared run. A link has no record of the steps, so they are inferred from what was done.
-    pub(super) fn attach_lesson(&mut self, id: &str) {
-        self.session = Lesson::played(id).ok().map(|lesson| Session::new(lesson, BTreeSet::new()));
-        if let Some(session) = &mut self.session {
-            session.infer_progress(&self.lab);
-        }
+    pub(super) fn attach_lesson(&mut self, lesson: Lesson) {
+        self.session.insert(Session::new(lesson, BTreeSet::new())).infer_progress(&self.lab);
     }
 
     /// The verdict on the moment that is shown, if it has changed.

@@ -5,6 +5,7 @@
 
 mod code;
 mod labs;
+mod lessons;
 mod opening;
 pub mod python;
 mod saving;
@@ -16,6 +17,8 @@ use crate::{
     port::{self, Port},
 };
 use gloo_timers::callback::Interval;
+use ottla_lab::Link;
+use ottla_lesson::Lesson;
 use ottla_view::messages::{
     ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, Request, SessionRequest,
     SessionUpdate, Update,
@@ -179,11 +182,9 @@ fn handle_session(host: &Shared, request: SessionRequest) {
             host.borrow().port.post(&SessionUpdate::Manual(reference::page(&name).map(Box::new)).into());
         }
         SessionRequest::OpenRun(text) => {
-            open_run(host, text, |text| Engine::open_run(text).map(|engine| (engine, None)))
+            open_run(host, text, None, |text| Engine::open_run(text).map(|engine| (engine, None)))
         }
-        SessionRequest::OpenLink(text) => {
-            open_run(host, text, |text| Engine::open_link(text).map(|(engine, arrival)| (engine, Some(arrival))));
-        }
+        SessionRequest::OpenLink(text) => open_link(host, text),
         SessionRequest::Export => export(&host.borrow()),
     }
 }
@@ -226,14 +227,32 @@ fn download(host: &Host, path: String) {
 /// Opens the text of a journal or a link.
 type OpenRun = fn(&str) -> Result<(Engine, Option<LinkTarget>), String>;
 
+/// Opens a link once its lesson has arrived, unless another lab or run is requested first.
+fn open_link(shared: &Shared, text: String) {
+    let open: OpenRun = |text| Engine::open_link(text).map(|(engine, target)| (engine, Some(target)));
+    let Some(id) = Link::parse(&text).ok().and_then(|link| link.lesson) else {
+        return open_run(shared, text, None, open);
+    };
+    shared.borrow_mut().open_count += 1;
+    let (shared, open_count) = (shared.clone(), shared.borrow().open_count);
+    spawn_local(async move {
+        let is_superseded = || shared.borrow().open_count != open_count;
+        // The run does not depend on its lesson, so it also opens if the download fails.
+        let lesson = lessons::download(&id, is_superseded).await.unwrap_or_default();
+        if !is_superseded() {
+            open_run(&shared, text, lesson, open);
+        }
+    });
+}
+
 /// Plays a recorded run in place of the lab. The saved lab is not changed.
-fn open_run(shared: &Shared, text: String, open: OpenRun) {
+fn open_run(shared: &Shared, text: String, lesson: Option<Lesson>, open: OpenRun) {
     saving::flush(shared);
     let opened = python::without_download(|| {
         let (mut engine, arrival) = open(&text)?;
         let mut updates = engine.initial_updates();
         updates.extend([engine.journal_update(), SessionUpdate::Notice(Notice::RecordedRun).into()]);
-        updates.extend(arrival.map(|arrival| engine.link_updates(arrival)).unwrap_or_default());
+        updates.extend(arrival.map(|arrival| engine.show_link(arrival, lesson.clone())).unwrap_or_default());
         Ok((engine, updates))
     });
     let mut host = shared.borrow_mut();
@@ -252,7 +271,7 @@ fn open_run(shared: &Shared, text: String, open: OpenRun) {
                 let is_superseded = || shared.borrow().open_count != open_count;
                 python::ready_unless(is_superseded).await;
                 if !is_superseded() {
-                    open_run(&shared, text, open);
+                    open_run(&shared, text, lesson, open);
                 }
             });
         }

@@ -2,7 +2,7 @@
 //! and nothing is written while the storage itself is failing.
 
 use super::{
-    Host, Shared, now_ms, python,
+    Host, Shared, lessons, now_ms, python,
     saving::{disconnect, flush, store, writer},
 };
 use crate::{
@@ -15,6 +15,7 @@ use crate::{
 };
 use gloo_timers::future::TimeoutFuture;
 use ottla_lab::LabConfig;
+use ottla_lesson::Lesson;
 use ottla_view::messages::Notice;
 use std::{collections::BTreeMap, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
@@ -89,7 +90,7 @@ pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
     }
     let shared = host.clone();
     spawn_local(async move {
-        open_now(&shared, open_request).await;
+        download_and_open(&shared, open_request).await;
         let next = shared.borrow_mut().next.take();
         if let Some(open_request) = next {
             open(&shared, open_request);
@@ -97,7 +98,27 @@ pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
     });
 }
 
-async fn open_now(shared: &Shared, open_request: OpenRequest) {
+/// The storage is not touched before the lesson has arrived, so a failed download cannot set a saved lab aside.
+async fn download_and_open(shared: &Shared, mut open_request: OpenRequest) {
+    let Some(id) = &open_request.lesson else { return open_now(shared, open_request, None).await };
+    let Some(lesson) = lessons::download_with_retries(id, || shared.borrow().next.is_some()).await else {
+        let mut host = shared.borrow_mut();
+        host.opening = false;
+        if host.next.is_none() {
+            host.notice(Notice::DamagedLab(msg!(error_no_lesson).into()));
+        }
+        return;
+    };
+    open_request.owns_storage &= owns_storage(&shared.borrow());
+    open_now(shared, open_request, Some(&lesson)).await;
+}
+
+/// Whether this tab still owns the storage. Another tab may take it over during a download.
+fn owns_storage(host: &Host) -> bool {
+    host.open_request.as_ref().is_some_and(|current| current.owns_storage)
+}
+
+async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Lesson>) {
     let mut found = if open_request.owns_storage {
         settle(shared).await;
         find(shared, &open_request).await
@@ -109,7 +130,9 @@ async fn open_now(shared: &Shared, open_request: OpenRequest) {
     }
     let code = open_request.code.clone().or(found.code.take());
     let after_crash = std::mem::take(&mut shared.borrow_mut().after_crash);
-    let Some(mut opened) = python::without_download(|| open_engine(&open_request, &found, after_crash)) else {
+    let Some(mut opened) =
+        python::without_download(|| open_engine(&open_request, lesson.cloned(), &found, after_crash))
+    else {
         return retry_with_python(shared, open_request).await;
     };
     // Saved branches are replayed later, in a request that cannot wait.
@@ -118,7 +141,7 @@ async fn open_now(shared: &Shared, open_request: OpenRequest) {
     }
     if let (Err(reason), true) = (&opened, found.stored.is_some() && open_request.given.is_none()) {
         found = set_aside_and_begin(shared, &open_request, reason.clone()).await;
-        opened = open_engine(&open_request, &found, after_crash);
+        opened = open_engine(&open_request, lesson.cloned(), &found, after_crash);
     }
     let mut host = shared.borrow_mut();
     host.opening = false;
@@ -138,16 +161,19 @@ async fn open_now(shared: &Shared, open_request: OpenRequest) {
 async fn retry_with_python(shared: &Shared, mut open_request: OpenRequest) {
     python::ready_unless(|| shared.borrow().next.is_some()).await;
     let mut host = shared.borrow_mut();
-    // Another tab may have taken over the storage in the meantime.
-    open_request.owns_storage &= host.open_request.as_ref().is_some_and(|current| current.owns_storage);
+    open_request.owns_storage &= owns_storage(&host);
     host.next.get_or_insert(open_request);
     host.opening = false;
 }
 
-fn open_engine(open_request: &OpenRequest, found: &Found, after_crash: bool) -> Result<Engine, String> {
-    let lesson = open_request.lesson.as_deref();
+fn open_engine(
+    open_request: &OpenRequest,
+    lesson: Option<Lesson>,
+    found: &Found,
+    after_crash: bool,
+) -> Result<Engine, String> {
     let Some(stored) = &found.stored else {
-        let mut engine = Engine::open_with(lesson, None, open_request.sandbox.clone())?;
+        let mut engine = Engine::open_lesson(lesson, None, open_request.sandbox.clone())?;
         if let Some(place) = &found.place {
             engine.keep_at(place.clone());
         }
@@ -161,7 +187,7 @@ fn open_engine(open_request: &OpenRequest, found: &Found, after_crash: bool) -> 
     };
     let replay = if after_crash { Replay::AfterCrash } else { Replay::Until(&mut is_late) };
     let place = found.place.clone().unwrap_or_else(|| StorageSlot::fresh(0, open_request.lab()));
-    let mut engine = Engine::reopen(lesson, stored, place, &found.values, replay)?;
+    let mut engine = Engine::reopen_lesson(lesson, stored, place, &found.values, replay)?;
     // A lab file can be opened in a tab that does not own the storage.
     if found.place.is_none() {
         engine.keep_no_more();

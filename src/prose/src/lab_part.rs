@@ -1,0 +1,48 @@
+//! The part of a lesson that its lab needs, as JSON, so that the site needs no TOML or Markdown parser.
+
+use crate::{Block, CommandHint, blocks, halves};
+
+/// Extracts the front matter and the blocks that involve the lab: commands and predictions. Returns them as a JSON array of two.
+///
+/// # Errors
+/// Fails if the text is not a lesson.
+pub fn lab_part(text: &str) -> Result<String, String> {
+    let text = ottla_text::plain(text);
+    let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
+    let mut head: toml::Table = toml::from_str(head).map_err(|error| error.to_string())?;
+    // Only the check needs these, and it reads the original file.
+    for checked in ["wrong", "solution"] {
+        head.insert(checked.to_owned(), toml::Value::Array(Vec::new()));
+    }
+    head.remove("wrong_code");
+    let is_played = |block: &Block| {
+        matches!(
+            block,
+            Block::Run { .. }
+                | Block::Predict { .. }
+                | Block::Type { .. }
+                | Block::Find { .. }
+                | Block::Edit { .. }
+                | Block::Test { .. }
+                | Block::Step(_)
+                | Block::Check(_)
+                | Block::Remember(_)
+        )
+    };
+    let steps: Vec<Block> = blocks(body)?.into_iter().filter(is_played).map(without_prose).collect();
+    serde_json::to_string(&(head, steps)).map_err(|error| error.to_string())
+}
+
+/// Drops the text that only the window shows.
+fn without_prose(mut block: Block) -> Block {
+    match &mut block {
+        Block::Predict { question, answers, because, .. } => (*question, *answers, *because) = Default::default(),
+        Block::Find { given: CommandHint::Words(text) | CommandHint::Blank { instruction: text, .. }, .. } => {
+            text.clear()
+        }
+        Block::Edit { instruction, .. } | Block::Test { instruction, .. } => instruction.clear(),
+        Block::Step(head) => (head.later, head.scene) = (None, None),
+        _ => {}
+    }
+    block
+}
