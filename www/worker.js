@@ -1,5 +1,5 @@
 // The engine's dedicated worker. The window posts the engine's module as the first message, and the lazy chunk as soon as it has it.
-import { downloadChunkSync, linkChunk } from './chunk.js';
+import { downloadChunkSync, linkChunk, manualText } from './chunk.js';
 import * as python from './interpreter/python.js';
 import { start } from './program.js';
 import { pollLab } from './texts.js';
@@ -20,14 +20,17 @@ addEventListener('unhandledrejection', (event) => {
 
 /** @type {WebAssembly.Module | undefined} */
 let chunk;
+/** @type {WebAssembly.Module | undefined} */
+let linked;
 
 /**
- * Called by the engine before its first lazy function.
+ * Called by the engine before it uses a lazy function or a manual page. Returns the chunk.
  * @param {import('./program.js').Program} script
  */
 function link(script) {
   try {
-    linkChunk(script, chunk ?? downloadChunkSync());
+    linked ??= linkChunk(script, chunk ?? downloadChunkSync());
+    return linked;
   } catch (cause) {
     // The exception abandons the engine in the middle of a call, so the worker must end even if a promise swallows it.
     const reason = `a part of the engine could not be downloaded (${cause})`;
@@ -44,7 +47,10 @@ addEventListener('message', async ({ data }) => {
   if (!data?.engine) return;
   Object.assign(globalThis, { ottlaStorageSuffix: data.suffix, ottlaPython: python, ottlaPollLesson: pollLab });
   try {
-    await start(data.engine, (script) => Object.assign(globalThis, { ottlaLinkChunk: () => link(script) }));
+    await start(data.engine, (script) => Object.assign(globalThis, {
+      ottlaLinkChunk: () => link(script),
+      ottlaManualText: (/** @type {string} */ key) => manualText(link(script), key),
+    }));
   } catch (error) {
     if (error instanceof Error && error.name === 'OtherBuild') postMessage('"OtherBuild"');
     else fail(error);

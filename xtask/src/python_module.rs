@@ -44,7 +44,7 @@ pub fn install(profile: Profile, site: &Path) -> Result<()> {
     let mut hasher = DefaultHasher::new();
     module.hash(&mut hasher);
     let build = format!("{:016x}", hasher.finish());
-    module.extend(site::build_section(&build));
+    module.extend(site::custom_section("build", build.as_bytes()));
     let description = format!("const MODULE = {{ build: '{build}', bytes: {} }};", module.len());
     fs::write(site.join(LOADER), loader.replace(PLACEHOLDER, &description))?;
     Ok(fs::write(site.join(MODULE), module)?)

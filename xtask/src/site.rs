@@ -4,7 +4,7 @@
 use std::{
     fs,
     hash::{DefaultHasher, Hash, Hasher},
-    io::Write,
+    io::{self, Write},
     path::{Path, PathBuf},
     process::Command,
 };
@@ -69,7 +69,7 @@ pub fn wasm(profile: Profile) -> Result<()> {
 fn window_and_engine(profile: Profile) -> Result<()> {
     let mut command = cargo(&["build", "--locked", "--profile", profile.name()]);
     command.args(PROGRAMS.iter().flat_map(|(package, bin)| ["--package", package, "--bin", bin]));
-    command.args(["--target", WASM]).env("OTTLA_TEXTS", texts());
+    command.args(["--target", WASM]).env("OTTLA_TEXTS", texts()).env("OTTLA_MANUAL", manual(profile));
     if profile == Profile::Release {
         command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", RELEASE_RUSTFLAGS);
     }
@@ -79,6 +79,11 @@ fn window_and_engine(profile: Profile) -> Result<()> {
 /// The folder into which the window's build script writes the lesson texts and their index.
 fn texts() -> PathBuf {
     target_dir().join("texts")
+}
+
+/// The folder into which the build scripts write the text of the manual pages, one file per catalogue.
+fn manual(profile: Profile) -> PathBuf {
+    target_dir().join(WASM).join(profile.name()).join("manual")
 }
 
 /// The site's folder.
@@ -132,7 +137,7 @@ fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
     run(&format!("wasm-bindgen {bin}"), Command::new(bindgen).arg(compiled).arg(&dir).args(keep_names))?;
     let mut modules = vec![dir.join(format!("{bin}_bg.wasm"))];
     if bin == ENGINE {
-        // A development build is not split, but loads an empty chunk the same way.
+        // A development build is not split, but loads a chunk without functions the same way.
         let chunk = dir.join("engine_lazy.wasm");
         fs::write(&chunk, EMPTY_MODULE)?;
         modules.push(chunk);
@@ -140,9 +145,26 @@ fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
     if is_split {
         run("splitting the engine", Command::new(split).args(&modules).arg(rules))?;
     }
+    if let [_, chunk] = modules.as_slice() {
+        add_manual(profile, chunk)?;
+    }
     stamp(&dir.join(format!("{bin}.js")), &modules)?;
     fs::write(inputs_file, inputs)?;
     Ok(dir)
+}
+
+/// Appends the manual pages to the lazy chunk, where `www/chunk.js` reads them.
+fn add_manual(profile: Profile, chunk: &Path) -> Result<()> {
+    let mut files = fs::read_dir(manual(profile))?.collect::<io::Result<Vec<_>>>()?;
+    files.sort_by_key(fs::DirEntry::file_name);
+    for file in files {
+        append(chunk, &custom_section(&format!("manual/{}", file.file_name().display()), &fs::read(file.path())?))?;
+    }
+    Ok(())
+}
+
+fn append(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    fs::OpenOptions::new().append(true).open(path)?.write_all(bytes)
 }
 
 /// Writes one build id into a program's script and modules. The loaders in `www/` refuse files whose ids differ.
@@ -153,17 +175,27 @@ fn stamp(script: &Path, modules: &[PathBuf]) -> Result<()> {
         fs::read(module)?.hash(&mut hasher);
     }
     let build = format!("{:016x}", hasher.finish());
-    let append = |path: &Path, bytes: &[u8]| fs::OpenOptions::new().append(true).open(path)?.write_all(bytes);
     append(script, format!("export const BUILD = '{build}';\nexport const exported = () => wasm;\n").as_bytes())?;
     for module in modules {
-        append(module, &build_section(&build))?;
+        append(module, &custom_section("build", build.as_bytes()))?;
     }
     Ok(())
 }
 
-/// The wasm custom section with a build id of 16 characters: section id 0, the size, the length of the name, the name and the content.
-pub fn build_section(build: &str) -> Vec<u8> {
-    [&[0, 22, 5], b"build".as_slice(), build.as_bytes()].concat()
+/// Encodes a wasm custom section.
+pub fn custom_section(name: &str, content: &[u8]) -> Vec<u8> {
+    let payload = [&leb128(name.len()), name.as_bytes(), content].concat();
+    [vec![0], leb128(payload.len()), payload].concat()
+}
+
+fn leb128(mut number: usize) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    while number >= 0x80 {
+        bytes.push(number as u8 | 0x80);
+        number >>= 7;
+    }
+    bytes.push(number as u8);
+    bytes
 }
 
 /// Copies a folder without its TypeScript declarations.

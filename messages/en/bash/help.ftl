@@ -144,3 +144,8 @@ summary-whoami = print the user name
 summary-xargs = run a command with arguments from standard input
 summary-xxd = print a hex dump
 summary-yes = print a line repeatedly
+
+# The first lines of a manual page.
+man-heading =
+    Usage: { $name } { $synopsis }
+    { $name }: { $summary }.

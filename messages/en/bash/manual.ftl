@@ -1,8 +1,5 @@
-# The manual pages of the Unix tools.
+# The manual pages of the Unix tools. The site loads this file lazily, so its messages take no placeholders.
 
-man-heading =
-    Usage: { $name } { $synopsis }
-    { $name }: { $summary }.
 man-awk-upper-f = the field separator; more than one character is a regular expression
 man-awk-v = set a variable before the program starts
 man-awk-f = read the program from a file

@@ -16,10 +16,12 @@
 //! [`javascript_module`] compiles the catalogues of the console and the Code view.
 //!
 //! The supported subset of Fluent is text, string literals, variables and selectors on a variable. `OTTLA_LANGUAGE` selects
-//! a folder of `messages/`; a message that it lacks stays English.
+//! a folder of `messages/`; a message that it lacks stays English. The site's build sets `OTTLA_MANUAL` to a folder that
+//! receives the text of each `manual.ftl`, which is then not compiled in.
 
 mod code;
 mod javascript;
+mod manual;
 
 use std::{
     env, fs, io,
@@ -89,7 +91,13 @@ fn write(name: &str, module: &str) -> Result<(), CatalogError> {
     let messages = folder("CARGO_MANIFEST_DIR").join("../../messages");
     println!("cargo::rerun-if-env-changed=OTTLA_LANGUAGE");
     let language = language();
-    let (english, translated) = read_catalogue(&messages, name, &language)?;
+    let (mut english, mut translated) = read_catalogue(&messages, name, &language)?;
+    println!("cargo::rerun-if-env-changed=OTTLA_MANUAL");
+    if let Some(manual) = env::var_os("OTTLA_MANUAL").map(PathBuf::from) {
+        let texts = manual::extract(name, &mut english, &mut translated)?.join("\0");
+        let written = fs::create_dir_all(&manual).and_then(|()| fs::write(manual.join(name), texts));
+        written.map_err(|error| CatalogError::Io(manual, error))?;
+    }
     let out = folder("OUT_DIR").join("messages.rs");
     let code =
         code::module(&english, &language, &translated)?.replace("$crate::messages", &format!("$crate::{module}"));

@@ -1,6 +1,6 @@
-//! The import through which the published engine loads its lazy chunk.
+//! The imports through which the published engine loads its lazy chunk.
 //!
-//! `tools/src/split` replaces every lazy function with a stub that calls this import first. `www/worker.js` defines it.
+//! `tools/src/split` replaces every lazy function with a stub that calls `link_chunk` first. `www/worker.js` defines them.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -8,6 +8,9 @@ use wasm_bindgen::prelude::wasm_bindgen;
 extern "C" {
     #[wasm_bindgen(js_name = ottlaLinkChunk)]
     fn link_chunk();
+    /// The text of a manual page's message, which is stored in the chunk.
+    #[wasm_bindgen(js_name = ottlaManualText)]
+    pub fn manual_text(key: &str) -> String;
 }
 
 /// Keeps the import in the module. Nothing else calls it until the module is split.

@@ -7,6 +7,7 @@ fn main() {
     #[cfg(target_arch = "wasm32")]
     {
         console_error_panic_hook::set_once();
+        ottla_lab::manual::register(lazy::manual_text);
         ottla_worker::host::start();
     }
 }

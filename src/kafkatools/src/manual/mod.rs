@@ -3,6 +3,7 @@
 
 mod texts;
 
+pub use ottla_command::manual_text::{register, resolve};
 pub use texts::Example;
 
 use crate::{
@@ -129,7 +130,7 @@ impl Page {
         head(&mut out, msg!(manual_heading_synopsis));
         out.extend(self.synopsis.iter().map(|call| format!("    {call}")));
         head(&mut out, msg!(manual_heading_description));
-        out.extend(wrapped(self.about, 4));
+        out.extend(wrapped(&resolve(self.about), 4));
         for section in &self.sections {
             match section.command {
                 "" => head(&mut out, msg!(manual_heading_options)),
@@ -149,7 +150,7 @@ impl Page {
         }
         head(&mut out, msg!(manual_heading_examples));
         for example in self.examples {
-            out.extend(wrapped(example.does, 4));
+            out.extend(wrapped(&resolve(example.does), 4));
             out.push(format!("        {}", example.line));
         }
         head(&mut out, msg!(manual_heading_see_also));

@@ -26,10 +26,13 @@ pub fn page(name: &str) -> Option<ManualPage> {
         about: section.about.to_owned(),
         options: section.options.iter().map(option).collect(),
     };
-    let example = |example: &manual::Example| ManualExample { does: example.does.into(), line: example.line.into() };
+    let example = |example: &manual::Example| ManualExample {
+        does: manual::resolve(example.does).into(),
+        line: example.line.into(),
+    };
     Some(ManualPage {
         name: page.name.to_owned(),
-        about: page.about.to_owned(),
+        about: manual::resolve(page.about).into(),
         sections: page.sections.iter().map(section).collect(),
         examples: page.examples.iter().map(example).collect(),
         see: page.see.iter().map(|name| (*name).to_owned()).collect(),

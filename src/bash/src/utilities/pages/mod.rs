@@ -5,7 +5,7 @@ mod a_to_j;
 mod k_to_z;
 
 use crate::messages::msg;
-use ottla_command::getopt::Flag;
+use ottla_command::{getopt::Flag, manual_text::resolve};
 
 /// One small tool.
 #[derive(Clone, Copy, Debug)]
@@ -81,13 +81,13 @@ impl Page {
             text += "\n";
         }
         for flag in self.flags {
-            text += &format!("  {:<29} {}\n", flag.shown(), flag.about);
+            text += &format!("  {:<29} {}\n", flag.shown(), resolve(flag.about));
         }
         if !self.notes.is_empty() {
             text += "\n";
         }
         for note in self.notes {
-            text += &format!("{note}\n");
+            text += &format!("{}\n", resolve(note));
         }
         text
     }
