@@ -2,6 +2,7 @@
 //
 // The window holds both for the life of the page, so it never has to download them again after a deployment has removed them.
 import { CHUNK_URL } from './chunk.js';
+import { trackEngineDownload } from './engine-progress.js';
 import { hideFailure, showFailure } from './failure.js';
 import { compile, fetchHalf, twice } from './program.js';
 import { isServedOffline } from './storage.js';
@@ -44,7 +45,7 @@ export function loadChunk() {
 
 /** The engine's module. After a failed download, the next call tries again. */
 export function loadEngine() {
-  engine ??= fetchHalf('engine').catch((error) => {
+  engine ??= fetchHalf('engine', trackEngineDownload).catch((error) => {
     engine = undefined;
     throw error;
   });

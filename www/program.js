@@ -31,10 +31,11 @@ class OtherBuild extends Error {
 /**
  * Fetches a half's module.
  * @param {Half['name']} name
+ * @param {(response: Response) => void} [onResponse]
  * @returns {Promise<Half>}
  */
-export const fetchHalf = (name) => twice(async (query) => (
-  { name, module: await compile(new URL(FILES[name].module + query, import.meta.url)) }
+export const fetchHalf = (name, onResponse) => twice(async (query) => (
+  { name, module: await compile(new URL(FILES[name].module + query, import.meta.url), onResponse) }
 ));
 
 /**
@@ -73,11 +74,13 @@ export async function twice(load) {
 /**
  * A module, compiled while it arrives.
  * @param {URL} url
+ * @param {(response: Response) => void} [onResponse] Called before the body is read.
  * @returns {Promise<WebAssembly.Module>}
  */
-export async function compile(url) {
+export async function compile(url, onResponse) {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url.pathname}: ${response.status}`);
+  onResponse?.(response);
   // Browsers compile on the way only what a server calls WebAssembly.
   const named = response.headers.get('content-type') === 'application/wasm';
   return named ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());

@@ -37,16 +37,12 @@ pub fn compile(profile: Profile) -> Result<()> {
 /// Adds the compiled module to a site that is not packed yet, with one build id in the module and its loader.
 pub fn install(profile: Profile, site: &Path) -> Result<()> {
     let mut module = fs::read(seal(profile)?)?;
-    let loader = fs::read_to_string(site.join(LOADER))?;
-    if !loader.contains(PLACEHOLDER) {
-        return Err(format!("www/{LOADER} must contain `{PLACEHOLDER}`").into());
-    }
     let mut hasher = DefaultHasher::new();
     module.hash(&mut hasher);
     let build = format!("{:016x}", hasher.finish());
     module.extend(site::custom_section("build", build.as_bytes()));
     let description = format!("const MODULE = {{ build: '{build}', bytes: {} }};", module.len());
-    fs::write(site.join(LOADER), loader.replace(PLACEHOLDER, &description))?;
+    site::fill_in(&site.join(LOADER), PLACEHOLDER, &description)?;
     Ok(fs::write(site.join(MODULE), module)?)
 }
 

@@ -107,12 +107,23 @@ fn fill_dist(profile: Profile, with_python: bool) -> Result<PathBuf> {
     copy_tree(&texts(), &dist)?;
     run("pages", Command::new(executable("xtask", "pages")).arg(root()).arg(&dist))?;
     copy_tree(&root().join("www"), &dist)?;
+    let engine_bytes = fs::metadata(dist.join("engine_bg.wasm"))?.len();
+    fill_in(&dist.join("engine-progress.js"), "ENGINE_BYTES = 0;", &format!("ENGINE_BYTES = {engine_bytes};"))?;
     if with_python {
         python_module::install(profile, &dist)?;
     }
     let compression_cache = (profile == Profile::Release).then(|| target_dir().join("compressed"));
     run("packing", Command::new(executable("xtask", "pack")).arg(&dist).args(compression_cache))?;
     Ok(dist)
+}
+
+/// Replaces a placeholder in one of the site's scripts.
+pub fn fill_in(script: &Path, placeholder: &str, value: &str) -> Result<()> {
+    let text = fs::read_to_string(script)?;
+    if !text.contains(placeholder) {
+        return Err(format!("{} must contain `{placeholder}`", script.display()).into());
+    }
+    Ok(fs::write(script, text.replace(placeholder, value))?)
 }
 
 /// Runs wasm-bindgen on a program, and splits it if it is the engine. Returns the output folder, which is reused while its inputs are

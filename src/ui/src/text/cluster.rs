@@ -22,6 +22,8 @@ pub const EVERYTHING: &str = msg!(cluster_everything);
 /// The tooltip of the record totals.
 pub const LEDGER: &str = msg!(cluster_ledger);
 pub const STARTING: &str = msg!(cluster_starting);
+/// The label of the engine's progress bar.
+pub(crate) const DOWNLOADING: &str = msg!(cluster_downloading);
 pub const NOTHING_RUNS: &str = msg!(cluster_nothing_runs);
 pub const CONTROLLERS: &str = msg!(cluster_controllers);
 pub const BROKERS: &str = msg!(cluster_brokers);

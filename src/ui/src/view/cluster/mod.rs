@@ -167,7 +167,12 @@ fn content(props: &ClusterPaneProps) -> Html {
     if picture.is_empty() {
         // A time above zero means that a view has arrived, and that no server has been started.
         let what = if picture.now_us > 0 { words::NOTHING_RUNS } else { words::STARTING };
-        return html! { <div class="empty"><p role="status">{ what }</p></div> };
+        return html! {
+            <div class="empty">
+                <p role="status">{ what }</p>
+                <ottla-engine-progress data-label={words::DOWNLOADING} />
+            </div>
+        };
     }
     if props.tables {
         return html! { <Tables picture={picture.clone()} internal={props.internal} /> };
