@@ -3,15 +3,15 @@
 //! The requests stand in `tests/requests`, whose README tells how to write and record them.
 
 mod common;
+#[allow(dead_code, reason = "shared with `examples/record_requests.rs`")]
 mod raw;
 
 use raw::{
     Session,
     compare::Comparison,
-    place::{Real, Simulated},
+    place::Simulated,
     script::{Script, Step, names},
 };
-use std::collections::BTreeMap;
 
 /// What the recorded clusters were started with.
 const SETTINGS: &[(&str, &str)] = &[
@@ -68,21 +68,3 @@ macro_rules! files {
 }
 
 files!(configs controller groups members records topics transactions);
-
-/// Writes down what a real cluster answers, where there is one: `KAFKA_PORTS` has the ports of three brokers and a controller, `FILES`
-/// names of files.
-#[test]
-fn record() {
-    let (Ok(ports), Ok(files)) = (std::env::var("KAFKA_PORTS"), std::env::var("FILES")) else { return };
-    let ports = ports.split(',').map(|port| port.parse().expect("a port")).collect();
-    let mut place = Real { ports, connections: BTreeMap::new() };
-    for name in files.split(',') {
-        let mut script = Script::read(name);
-        for (at, answer) in Session::run(&mut place, &script) {
-            if let Step::Ask(ask) = &mut script.steps[at] {
-                ask.answer = answer.to_string();
-            }
-        }
-        script.write(name);
-    }
-}

@@ -1,0 +1,78 @@
+//! Records what this machine's bash prints for the scripts in `tests/shell`. With `--check`, it only compares.
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real shell in a real folder")]
+
+#[path = "../tests/table_file/mod.rs"]
+mod table_file;
+
+use std::{
+    env, fs,
+    io::{self, Write as _},
+    path::Path,
+    process::{self, Command, ExitCode, ExitStatus, Stdio},
+};
+use table_file::{Case, cases, difference, files, marked, shown};
+
+/// Other versions word some messages differently.
+const VERSION: &str = "GNU bash, version 5.2.";
+
+fn main() -> io::Result<ExitCode> {
+    let args: Vec<String> = env::args().skip(1).collect();
+    let is_check = args == ["--check"];
+    if !is_check && !args.is_empty() {
+        eprintln!("Usage: record_shell [--check]");
+        return Ok(ExitCode::FAILURE);
+    }
+    if !Command::new("bash").arg("--version").output()?.stdout.starts_with(VERSION.as_bytes()) {
+        eprintln!("Recording needs {VERSION}x on PATH.");
+        return Ok(ExitCode::FAILURE);
+    }
+    let (mut total, mut differing) = (0, 0);
+    for file in files() {
+        let mut cases = cases(&fs::read_to_string(&file)?);
+        for case in cases.iter_mut().filter(|case| case.is_asked()) {
+            total += 1;
+            let seen = run_in_bash(case, &env::temp_dir().join(format!("ottla-bash-{}-{total}", process::id())))?;
+            if seen != case.seen {
+                print!("{}", difference(&file, case, &seen));
+                differing += 1;
+                case.seen = seen;
+            }
+        }
+        if !is_check {
+            fs::write(&file, file_text(&cases))?;
+        }
+    }
+    println!("{differing} of {total} cases differed from their recording.");
+    Ok(if is_check && differing > 0 { ExitCode::FAILURE } else { ExitCode::SUCCESS })
+}
+
+fn run_in_bash(case: &Case, home: &Path) -> io::Result<Vec<String>> {
+    fs::create_dir(home)?;
+    // Bash would inherit the signals that the caller ignores.
+    let mut bash = Command::new("env");
+    bash.args(["--default-signal", "bash", "-c"]).arg(case.script.join("\n")).current_dir(home).env_clear();
+    bash.env("PATH", "/usr/local/bin:/usr/bin:/bin").env("HOME", home).env("LANG", "C.UTF-8");
+    let mut child = bash.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+    // A script may exit without reading its input.
+    drop(child.stdin.take().expect("stdin is piped").write_all(case.stdin().as_bytes()));
+    let output = child.wait_with_output()?;
+    fs::remove_dir_all(home)?;
+    Ok(shown(&home.to_string_lossy(), &output.stdout, &output.stderr, shell_code(output.status)))
+}
+
+fn shell_code(status: ExitStatus) -> u8 {
+    #[cfg(unix)]
+    if let Some(signal) = std::os::unix::process::ExitStatusExt::signal(&status) {
+        return 128 + signal as u8;
+    }
+    status.code().map_or(u8::MAX, |code| code as u8)
+}
+
+fn file_text(cases: &[Case]) -> String {
+    let marked = |mark, lines: &[String]| lines.iter().map(|line| marked(mark, line)).collect::<Vec<String>>();
+    let lines = cases.iter().flat_map(|case| {
+        let script = marked('$', &case.script);
+        [case.before.clone(), script, marked('<', &case.input), case.seen.clone()].concat()
+    });
+    lines.map(|line| line + "\n").collect()
+}
