@@ -1,9 +1,8 @@
 //! The project's build and test commands: `cargo xtask serve`, `cargo xtask test` and their parts.
 //!
 //! A fresh clone needs only cargo, and npm for the end-to-end tests. Each command installs whatever else it needs.
+mod bench;
 mod clients;
-mod compiler;
-mod priority;
 mod process;
 mod python_module;
 mod scripts;
@@ -11,14 +10,15 @@ mod serve;
 mod server;
 mod setup;
 mod site;
-mod steps;
+mod suite;
 mod tidy;
 mod tools;
 
 use std::{env, process::ExitCode};
 
-use process::{Result, parallel, root};
+use process::{Result, root};
 use site::Profile;
+use suite::needs::{self, Need};
 
 const USAGE: &str = "\
 Usage: cargo xtask COMMAND [OPTIONS]
@@ -28,10 +28,10 @@ Usage: cargo xtask COMMAND [OPTIONS]
     --watch              Rebuild and reload the page when a source file changes
   build                Build the release site into dist/
     --quick              Make a development build: faster, larger, not compressed
-  test                 Run the CI suite
-    --all                Also run the slow tests: every lesson and test variant in Chromium, WebKitGTK,
-                         an exported lab and the lessons' solutions on Apache Kafka,
-                         the installs and 1,000 simulation runs
+  test [STAGES]        Run the stages that CI runs, or only the named ones
+    --all                Also run the slow stages
+    --skip STAGE         Leave out a stage
+    --list               Only list the stages and what they would install
     --clients            Only run real Kafka clients against `ottla serve`
     --suites             Only run those clients' own test suites
   test-native          Check formatting and lints, and run the tests that need no browser
@@ -60,7 +60,7 @@ const COMMANDS: [(&str, &[&str], bool); 13] = [
     ("setup", &[], false),
     ("build", &["--quick"], false),
     ("serve", &["--release", "--watch"], true),
-    ("test", &["--all", "--clients", "--suites"], false),
+    ("test", &["--all", "--skip", "--list", "--clients", "--suites"], true),
     ("test-native", &[], false),
     ("test-wasm", &[], false),
     ("bench-wasm", &[], false),
@@ -73,9 +73,6 @@ const COMMANDS: [(&str, &[&str], bool); 13] = [
 ];
 
 fn main() -> ExitCode {
-    if let Some(exit_code) = compiler::run_if_wrapper() {
-        return exit_code;
-    }
     let args: Vec<String> = env::args().skip(1).collect();
     if args.iter().any(|arg| matches!(arg.as_str(), "--help" | "-h")) || args.first().is_some_and(|arg| arg == "help") {
         print!("{USAGE}");
@@ -110,32 +107,28 @@ fn dispatch(args: &[String]) -> Result<()> {
     let words = || args.iter().skip(1).filter(|arg| !arg.starts_with("--"));
     let quick = || if has("--quick") { Profile::Page } else { Profile::Release };
     match args.first().map(String::as_str) {
-        Some("setup") => parallel(vec![
-            Box::new(setup::wasm_target),
-            Box::new(setup::node_packages),
-            Box::new(|| setup::browser().and_then(|()| setup::firefox()).and_then(|()| setup::webkit())),
-        ]),
+        Some("setup") => setup::wasm_target()
+            .and_then(|()| needs::provide_all(&[Need::Chromium, Need::Firefox, Need::WebKit, Need::NodePackages])),
         Some("build") => site::build(quick()).map(drop),
         Some("serve") => {
             let profile = if has("--release") { Profile::Release } else { Profile::Page };
             serve::serve(words().next().map_or("127.0.0.1:8080", String::as_str), profile, has("--watch"))
         }
-        Some("test") if has("--clients") => clients::test(),
+        Some("test") if has("--suites") && args.len() > 2 => Err("`--suites` takes no stages or other options.".into()),
         Some("test") if has("--suites") => clients::suites(),
-        Some("test") if has("--all") => steps::full_suite(),
-        Some("test") => steps::ci_suite(),
-        Some("test-native") => steps::native(),
-        Some("test-wasm") => steps::wasm(&[]),
-        Some("bench-wasm") => steps::wasm(&["--profile", "site"]),
-        Some("bench-page") if has("--code") => steps::page_bench(quick(), "code"),
-        Some("bench-page") if has("--console") => steps::page_bench(quick(), "console"),
-        Some("bench-page") => steps::page_bench(quick(), if has("--load") { "busy" } else { "arrival" }),
-        Some("bench-serve") => steps::serve_bench(),
+        Some("test") => suite::test(&Vec::from_iter(args[1..].iter().map(String::as_str))),
+        Some("test-native") => suite::test(suite::NATIVE),
+        Some("test-wasm") => suite::browser::wasm_command(&[]),
+        Some("bench-wasm") => suite::browser::wasm_command(&["--profile", "site"]),
+        Some("bench-page") if has("--code") => bench::page(quick(), "code"),
+        Some("bench-page") if has("--console") => bench::page(quick(), "console"),
+        Some("bench-page") => bench::page(quick(), if has("--load") { "busy" } else { "arrival" }),
+        Some("bench-serve") => bench::serve(),
         Some("first-calls") => {
             println!("{FIRST_CALLS}");
             Ok(())
         }
-        Some("test-e2e") => steps::end_to_end(quick(), &words().cloned().collect::<Vec<_>>()),
+        Some("test-e2e") => suite::browser::end_to_end_command(quick(), &words().cloned().collect::<Vec<_>>()),
         Some("tidy") => tidy::command(&root()),
         _ => Err(USAGE.into()),
     }

@@ -4,21 +4,28 @@ use std::{fs, process::Command};
 use crate::{
     clients::{self, python_packages},
     process::{Result, root, run, target_dir},
+    setup,
 };
 
 const CONFIG: &str = "tests/lint/pyproject.toml";
 /// The folders with Python.
 const PYTHON: [&str; 4] = ["tests", "lessons/code", "src/monty/python", "www/python"];
 
-/// Runs ruff on all Python, mypy on the test tools and the stand-ins, and ShellCheck on all shell scripts. Installs them first if
-/// necessary. mypy reads the types of confluent-kafka from the installed clients.
-pub fn lint() -> Result<()> {
+/// Installs the pinned linters, unless they are up to date.
+pub fn install_linters() -> Result<()> {
     let (folder, pins) = (target_dir().join("lint"), root().join("tests/lint/requirements.txt"));
     let (installed, wanted) = (folder.join("installed.txt"), fs::read(&pins)?);
     if fs::read(&installed).ok().as_ref() != Some(&wanted) {
         python_packages(&folder, &pins)?;
         fs::write(installed, wanted)?;
     }
+    Ok(())
+}
+
+/// Runs ruff on all Python, mypy on the test tools and the stand-ins, and ShellCheck on all shell scripts. mypy reads the types of
+/// confluent-kafka from the installed clients.
+pub fn lint() -> Result<()> {
+    let folder = target_dir().join("lint");
     let check = |tool: &str, args: &[&str]| {
         run(tool, Command::new(folder.join("bin").join(tool)).args(args).current_dir(root()))
     };
@@ -37,4 +44,22 @@ pub fn lint() -> Result<()> {
 /// Tests the npm package's command. It needs no built site.
 pub fn npm_command() -> Result<()> {
     run("npm command", Command::new("node").args(["--test", "tests/install/command.test.mjs"]).current_dir(root()))
+}
+
+/// Checks that the CodeMirror bundle matches its lock file, and the JavaScript outside `tests/` against its JSDoc types.
+pub fn types() -> Result<()> {
+    let codemirror = root().join("tools/codemirror");
+    setup::node_packages_in(&codemirror)?;
+    run("CodeMirror bundle", Command::new("npm").args(["run", "--silent", "check"]).current_dir(codemirror))?;
+    let tsc = setup::end_to_end_dir().join("node_modules/.bin/tsc");
+    for project in ["page", "service-worker"] {
+        let project = root().join(format!("tests/types/{project}.json"));
+        run("JavaScript types", Command::new(&tsc).arg("--project").arg(project))?;
+    }
+    Ok(())
+}
+
+/// Runs ESLint. `tests/e2e/eslint.config.mjs` lists the files that are exempt.
+pub fn javascript_lints() -> Result<()> {
+    run("ESLint", Command::new("npm").args(["run", "--silent", "lint"]).current_dir(setup::end_to_end_dir()))
 }

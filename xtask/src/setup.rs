@@ -45,25 +45,25 @@ pub fn node_packages_in(dir: &Path) -> Result<()> {
     run("npm ci", npm.args(["ci", "--no-audit", "--no-fund"]).current_dir(dir))
 }
 
-/// Chromium and its driver, where they are not on PATH; with them Chromium without its windows, in which most tests are quicker.
-pub fn browser() -> Result<()> {
-    if has("chromium") && has("chromedriver") {
-        return Ok(());
-    }
-    debian_packages(&["chromium", "chromium-driver", "chromium-headless-shell"])
+/// Takes pairs of a program and its Debian package, and returns the packages whose programs are not on PATH.
+pub fn missing(wanted: &[(&str, &'static str)]) -> Vec<&'static str> {
+    wanted.iter().filter(|(program, _)| !has(program)).map(|(_, package)| *package).collect()
 }
 
-/// Installs Firefox, unless it is on PATH or `FIREFOX` names it.
-pub fn firefox() -> Result<()> {
-    if has("firefox-esr") || std::env::var_os("FIREFOX").is_some() { Ok(()) } else { debian_packages(&["firefox-esr"]) }
+/// The missing packages of Chromium. The headless shell is optional, but makes most tests faster.
+pub fn missing_for_chromium() -> Vec<&'static str> {
+    missing(&[("chromium", "chromium"), ("chromium", "chromium-headless-shell"), ("chromedriver", "chromium-driver")])
 }
 
-/// Installs WebKitGTK with its WebDriver, and the virtual display that it needs.
-pub fn webkit() -> Result<()> {
-    if ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(has) {
-        return Ok(());
-    }
-    debian_packages(&["webkit2gtk-driver", "xvfb", "xauth"])
+/// Firefox's package, unless it is on PATH or `FIREFOX` names it.
+pub fn missing_for_firefox() -> Vec<&'static str> {
+    if std::env::var_os("FIREFOX").is_some() { Vec::new() } else { missing(&[("firefox-esr", "firefox-esr")]) }
+}
+
+/// The package for virtual environments if it is missing. Debian's Python comes without it.
+pub fn missing_for_venv() -> Vec<&'static str> {
+    let probe = Command::new("python3").args(["-c", "import ensurepip"]).output();
+    if probe.is_ok_and(|output| output.status.success()) { Vec::new() } else { vec!["python3-venv"] }
 }
 
 /// Packages of Debian, by its package manager. One call at a time: it locks its files.

@@ -1,5 +1,5 @@
 //! Builds the programs that turn wasm modules into a site, and those that run the wasm tests.
-use std::{env, ffi::OsString, fs, process::Command};
+use std::{env, ffi::OsString, fs};
 
 use crate::process::{Result, cargo, executable, has, run, target_dir};
 
@@ -25,22 +25,12 @@ impl Purpose {
             Purpose::Tests => "tools/compress,tools/wasm-pack",
         }
     }
-
-    fn cargo(self, subcommand: &str) -> Command {
-        let mut command = cargo(&[subcommand, "--quiet", "--locked", "--profile", "xtask"]);
-        command.args(["--package", "tools", "--package", "ottla-pages", "--features", self.features()]);
-        command
-    }
 }
 
 /// Builds the tools and the page generator into `target/xtask`.
 pub fn build(purpose: Purpose) -> Result<()> {
-    run("tools", &mut purpose.cargo("build"))
-}
-
-/// Runs the unit tests of `pack` and `split`.
-pub fn test() -> Result<()> {
-    run("tool tests", Purpose::Tests.cargo("test").args(["--bin", "pack", "--bin", "split"]))
+    let mut command = cargo(&["build", "--quiet", "--locked", "--profile", "xtask"]);
+    run("tools", command.args(["--package", "tools", "--package", "ottla-pages", "--features", purpose.features()]))
 }
 
 /// Links the test tools into `target/bin`, and returns a `PATH` that has wasm-pack and the programs that it looks for.

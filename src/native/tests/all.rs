@@ -1,5 +1,7 @@
 //! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test export`.
 
+#[path = "course.rs"]
+mod course;
 #[path = "export.rs"]
 mod export;
 #[path = "fault_test.rs"]

@@ -29,6 +29,11 @@ fn command(port: u16, dir: Option<&Path>) -> Command {
     command
 }
 
+/// Uses the shell's built-in, because minimal systems have no `kill` program.
+fn interrupt(child: &Child) {
+    assert!(Command::new("sh").arg("-c").arg(format!("kill -INT {}", child.id())).status().unwrap().success());
+}
+
 fn free_port() -> u16 {
     // Half of what the system gives, so that the controller's port above it is no one's either.
     TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port() / 2
@@ -73,7 +78,7 @@ impl Server {
 
     /// Ctrl-C; whether it says that all went well.
     fn stop(mut self) -> bool {
-        Command::new("kill").args(["-INT", &self.child.id().to_string()]).status().unwrap();
+        interrupt(&self.child);
         self.child.wait().unwrap().success()
     }
 }
@@ -101,7 +106,7 @@ fn a_server_outlives_the_readers_of_its_output() {
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     assert!(lines.any(|line| line.unwrap() == "ready"));
     drop((lines, child.stderr.take()));
-    Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
+    interrupt(&child);
     assert!(child.wait().unwrap().success());
 }
 

@@ -27,5 +27,5 @@ fn main() -> Result<()> {
     let fill_random = module.exports.get_func("fill_random")?;
     imports::replace_all(&mut module, fill_random)?;
     fuel::meter(&mut module);
-    Ok(module.emit_wasm_file(output)?)
+    module.emit_wasm_file(output)
 }

@@ -13,20 +13,18 @@ use crate::{
     setup,
 };
 
+/// The Debian packages that [`install`] would add.
+pub fn missing_packages() -> Vec<&'static str> {
+    let programs = [("kcat", "kcat"), ("java", "default-jre-headless"), ("mvn", "maven"), ("curl", "curl")];
+    [setup::missing(&programs), setup::missing_for_venv()].concat()
+}
+
 /// Everything that the suites need and the machine lacks.
 ///
 /// # Errors
 /// A package manager fails.
 pub fn install() -> Result<()> {
-    let wanted = [
-        ("kcat", "kcat"),
-        ("java", "default-jre-headless"),
-        ("mvn", "maven"),
-        ("python3", "python3-venv"),
-        ("curl", "curl"),
-    ];
-    let missing: Vec<&str> = wanted.iter().filter(|(program, _)| !has(program)).map(|(_, package)| *package).collect();
-    setup::debian_packages(&missing)?;
+    setup::debian_packages(&missing_packages())?;
     fs::create_dir_all(installed(""))?;
     let node = || setup::node_packages_in(&suite("node"));
     parallel(vec![Box::new(python), Box::new(go), Box::new(java), Box::new(node), Box::new(promtool)])
@@ -56,12 +54,8 @@ fn once(pins: &Path, stamp: &str, work: impl FnOnce() -> Result<()>) -> Result<(
 
 /// A virtual environment of Python with the packages of a file.
 pub fn python_packages(folder: &Path, pins: &Path) -> Result<()> {
-    let mut make = Command::new("python3");
-    if run("python3 -m venv", make.args(["-m", "venv"]).arg(folder)).is_err() {
-        // Debian's Python comes without the module.
-        setup::debian_packages(&["python3-venv"])?;
-        run("python3 -m venv", &mut make)?;
-    }
+    setup::debian_packages(&setup::missing_for_venv())?;
+    run("python3 -m venv", Command::new("python3").args(["-m", "venv"]).arg(folder))?;
     let mut pip = Command::new(folder.join("bin/pip"));
     run("pip install", pip.args(["install", "--quiet", "--disable-pip-version-check", "--requirement"]).arg(pins))
 }

@@ -3,14 +3,13 @@
 //! Serves `cargo xtask test --suites`. Each client has a folder in `tests/clients` whose `suite.sh` prints a verdict for each test.
 use std::{
     io::{BufRead as _, BufReader},
-    path::Path,
     process::{Command, Stdio},
 };
 
-use super::{build_server, install, server::Server, suite};
+use super::{build_server, server::Server, suite};
 use crate::{
     process::{Result, target_dir, timed},
-    setup,
+    suite::needs::{self, Need},
 };
 
 /// The tests of a client's makers, and the cluster that they expect.
@@ -77,10 +76,7 @@ impl Makers {
 /// # Errors
 /// Something can't be installed or built, or a test fails.
 pub fn suites() -> Result<()> {
-    install()?;
-    if !Path::new("/usr/include/zstd.h").exists() {
-        setup::debian_packages(&["g++", "make", "libzstd-dev"])?;
-    }
+    needs::provide_all(&[Need::Clients, Need::CppToolchain])?;
     // These tests move millions of records, and look at the clock.
     build_server("quick")?;
     let wanted = std::env::var("SUITE").ok();

@@ -17,7 +17,7 @@ use std::{
 };
 
 use crate::process::{Result, cargo, parallel, root, run, target_dir, timed};
-pub use install::{install, python_packages};
+pub use install::{install, missing_packages, python_packages};
 pub use makers::suites;
 use server::Server;
 
@@ -86,17 +86,6 @@ pub fn installed(name: &str) -> PathBuf {
 /// A file of the suites.
 pub fn suite(name: &str) -> PathBuf {
     root().join("tests/clients").join(name)
-}
-
-/// Installs and builds what [`run_suites`] needs, does that, and takes a lab to a real broker.
-///
-/// # Errors
-/// Something can't be installed or built, or a capability fails.
-pub fn test() -> Result<()> {
-    install()?;
-    build_server("dev")?;
-    run_suites()?;
-    exported()
 }
 
 fn build_server(profile: &str) -> Result<()> {

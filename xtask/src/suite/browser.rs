@@ -1,0 +1,55 @@
+//! The tests that run in a browser.
+use std::process::Command;
+
+use super::needs::{self, Need};
+use crate::{
+    process::{Result, root, run},
+    setup,
+    site::{self, Profile},
+    tools,
+};
+
+/// Provides the tools and runs the root package's tests in Chromium. `options` are passed to cargo.
+pub fn wasm_command(options: &[&str]) -> Result<()> {
+    needs::provide_all(&[Need::Chromium, Need::Tools])?;
+    wasm(options)
+}
+
+/// Builds the site and runs the end-to-end tests in `files`, or all of them.
+pub fn end_to_end_command(profile: Profile, files: &[String]) -> Result<()> {
+    needs::provide_all(&[Need::Chromium, Need::Firefox, Need::NodePackages])?;
+    site::build(profile)?;
+    if files.is_empty() || files.iter().any(|file| file.contains("console-serve")) {
+        Need::Binary.provide()?;
+    }
+    run("end-to-end tests", npm_test(profile).args(files))
+}
+
+pub(super) fn wasm(options: &[&str]) -> Result<()> {
+    let mut command = Command::new("wasm-pack");
+    command
+        .args(["test", "--headless", "--chrome", ".", "--locked"])
+        .args(options)
+        // A benchmark prints its timings, which the test runner would capture.
+        .args(if options.is_empty() { &[][..] } else { &["--", "--nocapture"] })
+        .current_dir(root())
+        .env("PATH", tools::wasm_pack_path()?)
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("tests/browser/webdriver.json"));
+    run("wasm tests", &mut command)
+}
+
+pub(super) fn end_to_end() -> Result<()> {
+    run("end-to-end tests", &mut npm_test(Profile::Release))
+}
+
+pub(super) fn end_to_end_in_full() -> Result<()> {
+    // The whole course is one test. This timeout overrides the one in package.json.
+    run("all end-to-end tests", npm_test(Profile::Release).arg("--test-timeout=7200000").env("WHOLE", "yes"))
+}
+
+fn npm_test(profile: Profile) -> Command {
+    let mut npm = Command::new("npm");
+    npm.args(["test", "--"]).env("DIST", site::dist()).current_dir(setup::end_to_end_dir());
+    npm.envs((profile == Profile::Release).then_some(("RELEASE", "yes")));
+    npm
+}

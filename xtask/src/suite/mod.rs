@@ -1,0 +1,144 @@
+//! `cargo xtask test`: runs named stages, continues after a failure and ends with a summary.
+//!
+//! Stages run one at a time. The client and browser tests depend on real time, so nothing may compile beside them.
+pub mod browser;
+pub mod needs;
+mod stages;
+
+use std::{collections::BTreeMap, time::Instant};
+
+use crate::process::Result;
+use needs::Need;
+pub use stages::NATIVE;
+use stages::{CI, SLOW};
+
+/// A check that can run by itself.
+struct Stage {
+    name: &'static str,
+    about: &'static str,
+    needs: &'static [Need],
+    check: fn() -> Result<()>,
+}
+
+struct Outcome {
+    name: &'static str,
+    elapsed_s: u64,
+    result: Result<()>,
+}
+
+/// Runs the stages that the arguments select, or lists them.
+pub fn test(args: &[&str]) -> Result<()> {
+    let stages = select(args)?;
+    let plan = needs::install_plan(stages.iter().flat_map(|stage| stage.needs).copied());
+    stages.iter().for_each(|stage| println!("{:<16}{}", stage.name, stage.about));
+    print!("\n{plan}");
+    if args.contains(&"--list") {
+        return Ok(());
+    }
+    summarize(&run_stages(&stages, Need::provide))
+}
+
+fn select(args: &[&str]) -> Result<Vec<&'static Stage>> {
+    let (mut named, mut skipped, mut words) = (Vec::new(), Vec::new(), args.iter().copied());
+    while let Some(word) = words.next() {
+        match word {
+            "--skip" => skipped.push(words.next().ok_or("`--skip` needs the name of a stage.")?),
+            "--clients" => named.extend(["clients", "export"]),
+            "--all" | "--list" => {}
+            name => named.push(name),
+        }
+    }
+    let all = || CI.iter().chain(SLOW);
+    if let Some(name) = named.iter().chain(&skipped).find(|name| all().all(|stage| stage.name != **name)) {
+        let names: Vec<&str> = all().map(|stage| stage.name).collect();
+        return Err(format!("There is no stage `{name}`. The stages are: {}.", names.join(", ")).into());
+    }
+    let mut stages: Vec<&Stage> = match (named.is_empty(), args.contains(&"--all")) {
+        (true, false) => CI.iter().collect(),
+        (true, true) => all().collect(),
+        (false, _) => all().filter(|stage| named.contains(&stage.name)).collect(),
+    };
+    stages.retain(|stage| !skipped.contains(&stage.name));
+    if stages.is_empty() { Err("Every selected stage is skipped.".into()) } else { Ok(stages) }
+}
+
+/// Each need is provided once. If that fails, so does every stage that has it.
+fn run_stages(stages: &[&Stage], mut provide: impl FnMut(Need) -> Result<()>) -> Vec<Outcome> {
+    let mut provided = BTreeMap::new();
+    let mut run = |stage: &Stage| {
+        for &need in stage.needs {
+            provided.entry(need).or_insert_with(|| provide(need).map_err(|error| error.to_string())).clone()?;
+        }
+        (stage.check)()
+    };
+    let outcomes = stages.iter().map(|stage| {
+        eprintln!("\nStage {}", stage.name);
+        let start = Instant::now();
+        let result = run(stage);
+        Outcome { name: stage.name, elapsed_s: start.elapsed().as_secs(), result }
+    });
+    outcomes.collect()
+}
+
+fn summarize(outcomes: &[Outcome]) -> Result<()> {
+    println!("\nSummary");
+    for Outcome { name, elapsed_s, result } in outcomes {
+        let verdict = result.as_ref().map_or_else(|error| format!("FAILED  {error}"), |()| "ok".to_owned());
+        println!("{name:<16}{:>3}:{:02}  {verdict}", elapsed_s / 60, elapsed_s % 60);
+    }
+    let failed: Vec<&str> =
+        outcomes.iter().filter(|outcome| outcome.result.is_err()).map(|outcome| outcome.name).collect();
+    println!("stages: {} passed, {} failed", outcomes.len() - failed.len(), failed.len());
+    if failed.is_empty() {
+        Ok(())
+    } else {
+        Err(format!("To repeat the failed stages: cargo xtask test {}", failed.join(" ")).into())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(line: &str) -> Result<Vec<&'static str>> {
+        Ok(select(&Vec::from_iter(line.split_whitespace()))?.iter().map(|stage| stage.name).collect())
+    }
+
+    #[test]
+    fn stages_are_selected_by_name() {
+        assert_eq!(names("mutations fmt fmt").unwrap(), ["fmt", "mutations"]);
+        assert_eq!(names("--all tidy").unwrap(), ["tidy"]);
+        assert_eq!(names("--all").unwrap().len(), CI.len() + SLOW.len());
+        let rest = names("--skip rust").unwrap();
+        assert!(rest.len() == CI.len() - 1 && !rest.contains(&"rust"));
+        for line in ["e3e", "--skip e3e", "--skip", "fmt --skip fmt"] {
+            assert!(names(line).is_err(), "{line}");
+        }
+    }
+
+    #[test]
+    fn a_failure_does_not_stop_the_other_stages() {
+        let stage = |name, needs, check| Stage { name, about: "", needs, check };
+        let stages = [
+            stage("fails", &[], || Err("broken".into())),
+            stage("blocked", &[Need::Site], || unreachable!()),
+            stage("blocked-too", &[Need::Binary, Need::Site], || unreachable!()),
+            stage("passes", &[Need::Binary], || Ok(())),
+        ];
+        let mut provided = Vec::new();
+        let outcomes = run_stages(&stages.each_ref(), |need| {
+            provided.push(need);
+            if need == Need::Site { Err("no site".into()) } else { Ok(()) }
+        });
+        assert_eq!(provided, [Need::Site, Need::Binary]);
+        assert!(summarize(&outcomes).unwrap_err().to_string().ends_with("xtask test fails blocked blocked-too"));
+        assert!(outcomes[3].result.is_ok() && summarize(&outcomes[3..]).is_ok());
+    }
+
+    #[test]
+    fn only_stages_that_install_something_announce_it() {
+        let plan = |names| needs::install_plan(select(names).unwrap().iter().flat_map(|stage| stage.needs).copied());
+        assert_eq!(plan(NATIVE), "");
+        assert!(plan(&["e2e"]).contains("Playwright"));
+    }
+}

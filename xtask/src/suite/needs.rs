@@ -1,0 +1,96 @@
+//! What must be installed or built before a stage can run.
+use std::{collections::BTreeSet, path::Path};
+
+use crate::{
+    clients,
+    process::{Result, cargo, run},
+    scripts, setup,
+    site::{self, Profile},
+    tools::{self, Purpose},
+};
+
+/// A prerequisite of a stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Need {
+    Chromium,
+    Firefox,
+    WebKit,
+    NodePackages,
+    Clients,
+    Linters,
+    /// What librdkafka's own tests are built with.
+    CppToolchain,
+    /// The `ottla` binary of the Rust tests.
+    Binary,
+    /// The `ottla` binary as `cargo install` builds it.
+    ReleaseBinary,
+    Tools,
+    /// The release site in `dist/`. It needs [`Need::Tools`] first.
+    Site,
+}
+
+impl Need {
+    /// Installs or builds it, unless it is up to date.
+    pub fn provide(self) -> Result<()> {
+        match self {
+            Need::Chromium | Need::Firefox | Need::WebKit | Need::CppToolchain => {
+                setup::debian_packages(&self.missing_packages())
+            }
+            Need::NodePackages => setup::node_packages(),
+            Need::Clients => clients::install(),
+            Need::Linters => scripts::install_linters(),
+            // `cargo build` would compile the engine again, because the tests enable other features of its dependencies.
+            Need::Binary => run("test build", &mut cargo(&["test", "--workspace", "--locked", "--quiet", "--no-run"])),
+            Need::ReleaseBinary => {
+                run("release build", &mut cargo(&["build", "--locked", "--release", "--package", "ottla-native"]))
+            }
+            Need::Tools => setup::wasm_target().and_then(|()| tools::build(Purpose::Tests)),
+            Need::Site => site::wasm(Profile::Release).and_then(|()| site::assemble(Profile::Release)).map(drop),
+        }
+    }
+
+    fn missing_packages(self) -> Vec<&'static str> {
+        match self {
+            Need::Chromium => setup::missing_for_chromium(),
+            Need::Firefox => setup::missing_for_firefox(),
+            Need::WebKit => {
+                setup::missing(&[("WebKitWebDriver", "webkit2gtk-driver"), ("xvfb-run", "xvfb"), ("xauth", "xauth")])
+            }
+            Need::Clients => clients::missing_packages(),
+            Need::Linters => setup::missing_for_venv(),
+            Need::CppToolchain if !Path::new("/usr/include/zstd.h").exists() => vec!["g++", "make", "libzstd-dev"],
+            _ => Vec::new(),
+        }
+    }
+
+    fn local_installs(self) -> Option<&'static str> {
+        match self {
+            Need::NodePackages => {
+                Some("Playwright, Puppeteer, ESLint, TypeScript and CodeMirror, with npm, into node_modules folders")
+            }
+            Need::Clients => Some(
+                "Kafka clients and promtool, with pip, npm, Go, Maven and apt-get download, into target/ and tests/clients/",
+            ),
+            Need::Linters => Some("ruff, mypy and ShellCheck, with pip, into target/"),
+            _ => None,
+        }
+    }
+}
+
+/// Lists what providing these needs would install. The text is empty if that is nothing.
+pub fn install_plan(needs: impl IntoIterator<Item = Need>) -> String {
+    let needs = BTreeSet::from_iter(needs);
+    let packages: BTreeSet<&str> = needs.iter().flat_map(|need| need.missing_packages()).collect();
+    let mut lines: String = needs.iter().filter_map(|need| Some(format!("  {}\n", need.local_installs()?))).collect();
+    if !packages.is_empty() {
+        let packages = Vec::from_iter(packages).join(" ");
+        lines += &format!("  system packages, with apt-get as root or through sudo: {packages}\n");
+    }
+    if lines.is_empty() { lines } else { format!("To be installed, unless already present:\n{lines}") }
+}
+
+/// Says what will be installed, and provides the needs in order.
+pub fn provide_all(needs: &[Need]) -> Result<()> {
+    eprint!("{}", install_plan(needs.iter().copied()));
+    needs.iter().try_for_each(|need| need.provide())
+}

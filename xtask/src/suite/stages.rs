@@ -1,0 +1,142 @@
+//! The stages of `cargo xtask test`, in the order in which they run.
+use std::process::Command;
+
+use super::{Stage, browser, needs::Need::*};
+use crate::{
+    clients,
+    process::{Result, WASM, cargo, executable, root, run},
+    scripts, site, tidy,
+};
+
+/// The stages that gate a merge.
+pub const CI: &[Stage] = &[
+    Stage {
+        name: "fmt",
+        about: "rustfmt",
+        needs: &[],
+        check: || run("cargo fmt", &mut cargo(&["fmt", "--all", "--check"])),
+    },
+    Stage { name: "tidy", about: "The repository's rules", needs: &[], check: || tidy::command(&root()) },
+    Stage {
+        name: "rust",
+        about: "cargo test --workspace",
+        needs: &[],
+        check: || run("cargo test", &mut cargo(&["test", "--workspace", "--locked", "--no-fail-fast"])),
+    },
+    Stage { name: "clippy", about: "Clippy, natively and for wasm", needs: &[], check: clippy },
+    Stage {
+        name: "javascript",
+        about: "tsc, ESLint and the npm package's command",
+        needs: &[NodePackages],
+        check: || scripts::types().and(scripts::javascript_lints()).and(scripts::npm_command()),
+    },
+    Stage { name: "scripts", about: "ruff, mypy and ShellCheck", needs: &[Clients, Linters], check: scripts::lint },
+    Stage {
+        name: "lessons",
+        about: "The full check of four lessons, with commands, faults and code",
+        needs: &[Binary],
+        check: sample_lessons,
+    },
+    Stage { name: "simulation", about: "Random clusters under random faults", needs: &[Binary], check: simulation },
+    Stage {
+        name: "clients",
+        about: "Real clients and the lessons' Python solutions against ottla serve",
+        needs: &[Clients, Binary],
+        check: clients::run_suites,
+    },
+    Stage {
+        name: "wasm",
+        about: "wasm-pack test --headless --chrome",
+        needs: &[Chromium, Tools],
+        check: || browser::wasm(&[]),
+    },
+    Stage {
+        name: "e2e",
+        about: "The end-to-end tests, on the release site",
+        needs: &[Chromium, Firefox, NodePackages, Binary, Tools, Site],
+        check: browser::end_to_end,
+    },
+];
+
+/// The stages that `--all` adds.
+pub const SLOW: &[Stage] = &[
+    Stage {
+        name: "e2e-all",
+        about: "Every end-to-end variant, every lesson in Chromium, and WebKitGTK",
+        needs: &[Chromium, Firefox, WebKit, NodePackages, Binary, Tools, Site],
+        check: browser::end_to_end_in_full,
+    },
+    Stage {
+        name: "lessons-all",
+        about: "The full check of every lesson, with all seeds",
+        needs: &[ReleaseBinary],
+        check: || ottla("release", &format!("{LESSON_CHECK} lessons")),
+    },
+    Stage {
+        name: "export",
+        about: "An exported lab on Apache Kafka",
+        needs: &[Clients, Binary],
+        check: clients::exported,
+    },
+    Stage {
+        name: "solutions",
+        about: "The lessons' Python and Java solutions on ottla serve and Apache Kafka",
+        needs: &[Clients, Binary],
+        check: clients::solutions::everywhere,
+    },
+    Stage {
+        name: "installs",
+        about: "Installing the last commit with npm and with cargo",
+        needs: &[Tools, Site],
+        check: installs,
+    },
+    Stage {
+        name: "simulation-all",
+        about: "1,000 simulation runs",
+        needs: &[ReleaseBinary],
+        check: || ottla("release", "simulate --runs 1000"),
+    },
+    Stage {
+        name: "mutations",
+        about: "The simulation detects each deliberate bug",
+        needs: &[ReleaseBinary],
+        check: || ottla("release", "simulate --mutation all --runs 2000"),
+    },
+];
+
+/// The stages of `cargo xtask test-native`, which install nothing.
+pub const NATIVE: &[&str] = &["fmt", "tidy", "rust", "clippy", "lessons", "simulation"];
+
+const LESSON_CHECK: &str = "lesson check --errors lessons/errors.toml";
+
+fn clippy() -> Result<()> {
+    let lint = |what, args: &[&str]| {
+        run(what, cargo(&["clippy", "--locked", "--all-targets"]).args(args).args(["--", "-D", "warnings"]))
+    };
+    let browser_code = ["--target", WASM, "-p", "ottla", "-p", "ottla-window", "-p", "ottla-worker"];
+    lint("native lints", &["--workspace"]).and(lint("wasm lints", &browser_code))
+}
+
+fn sample_lessons() -> Result<()> {
+    let files = ["first-records", "broker-dies", "groups", "python-commit"].map(|id| format!("lessons/{id}.md"));
+    ottla("debug", &format!("{LESSON_CHECK} --runs 10 {}", files.join(" ")))
+}
+
+fn simulation() -> Result<()> {
+    ottla("debug", "simulate --runs 20")?;
+    // A paused ZooKeeper server takes over the controller's session while a broker loses power and restarts.
+    ottla("debug", "simulate --version 3.9 --runs 1 --seed 2006984")?;
+    // A group leader waits for metadata until the coordinator removes it from the group.
+    ottla("debug", "simulate --version 3.9 --runs 1 --seed 12174")?;
+    ottla("debug", "simulate --version 2.8 --plain --runs 10")
+}
+
+fn installs() -> Result<()> {
+    let mut node = Command::new("node");
+    run("installs", node.args(["--test", "tests/install"]).env("OTTLA_SITE", site::dist()).current_dir(root()))
+}
+
+/// Runs the `ottla` binary in this folder of `target/`.
+fn ottla(folder: &str, args: &str) -> Result<()> {
+    run(&format!("ottla {args}"), Command::new(executable(folder, "ottla")).args(args.split(' ')).current_dir(root()))
+}
