@@ -40,4 +40,9 @@ impl Page {
     pub fn notify(&self, event: WindowEvent) {
         self.app.send_message(Action::Host(event));
     }
+
+    /// Sends a request to the engine, after those of the user's actions that the UI has not handled yet.
+    pub fn forward(&self, request: protocol::Request) {
+        self.app.send_message(Action::Engine(request));
+    }
 }

@@ -4,6 +4,8 @@
 //! compiled only for wasm; the rest are tested natively.
 
 #[cfg(target_arch = "wasm32")]
+mod automation;
+#[cfg(target_arch = "wasm32")]
 pub mod client;
 mod compat;
 pub mod failures;

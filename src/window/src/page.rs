@@ -21,6 +21,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use crate::{
+    automation,
     client::{Client, WorkerFailure},
     failures::Failures,
     framed,
@@ -89,6 +90,13 @@ pub fn start() {
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
     visibility::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
     queries::relay(|query| send(&query));
+    automation::relay(|request| {
+        WINDOW.with(|window| {
+            if let Some(page) = &*window.page.borrow() {
+                page.forward(request);
+            }
+        });
+    });
     update::watch(|| tell(WindowEvent::Newer));
 }
 

@@ -268,6 +268,8 @@ impl State {
             }
             SessionUpdate::ClusterChecked(problems) => return self.cluster_checked(problems),
             SessionUpdate::StorageLost => {}
+            SessionUpdate::Applied { id } => return vec![Effect::Acknowledge("data-applied", id)],
+            SessionUpdate::Saved { id } => return vec![Effect::Acknowledge("data-saved", id)],
             SessionUpdate::Notice(notice) => self.handle_notice(notice),
         }
         Vec::new()

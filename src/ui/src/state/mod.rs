@@ -329,6 +329,8 @@ pub enum Effect {
     },
     /// Sets the URL fragment.
     Address(String),
+    /// Sets this attribute of the root element to an acknowledgement's number, after rendering.
+    Acknowledge(&'static str, u32),
     /// Focuses the element with this id.
     Focus(&'static str),
     /// Focuses a terminal.

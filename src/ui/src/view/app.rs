@@ -47,6 +47,8 @@ pub struct App {
     _print: Option<Listener<Event>>,
     /// The focus change to apply after rendering, when its target is visible.
     focus: Option<Effect>,
+    /// The acknowledgements to publish after rendering, as attribute and number.
+    acknowledgements: Vec<(&'static str, u32)>,
     /// The `beforeunload` listener that asks for confirmation while a program is running. It is not used in an iframe,
     /// where it would block the embedding page.
     leaving: Option<Listener<Event>>,
@@ -99,6 +101,7 @@ impl Component for App {
                 })
             }),
             focus: None,
+            acknowledgements: Vec::new(),
             leaving: None,
             act,
         }
@@ -129,6 +132,9 @@ impl Component for App {
             Some(Effect::FocusTerminal(terminal)) => self.keys.to_terminal(terminal),
             Some(Effect::FocusBack) => self.keys.to_lesson(),
             _ => {}
+        }
+        for (attribute, id) in self.acknowledgements.drain(..) {
+            dom::mark_root(attribute, Some(&id.to_string()));
         }
     }
 
@@ -234,6 +240,7 @@ impl App {
             }
             Effect::Download { name, text } => dom::download(&name, &text),
             Effect::Address(hash) => dom::go(&hash),
+            Effect::Acknowledge(attribute, id) => self.acknowledgements.push((attribute, id)),
         }
     }
 }

@@ -21,6 +21,12 @@ pub enum ClockRequest {
     /// The tab was hidden or navigated away from (`true`), or is visible again. While it is hidden, time is paused and
     /// nothing is drawn.
     Hidden(bool),
+    /// Advances virtual time at once, whether playback is on or not. Like playback, it stops at a lesson's automatic
+    /// pause, at the end of the history, and when a program waits for the Python interpreter's download.
+    Advance {
+        /// The virtual time in milliseconds. At most ten minutes pass.
+        ms: u32,
+    },
 }
 
 /// An update about the cluster and its clock.

@@ -47,6 +47,16 @@ pub enum SessionRequest {
     AfterCrash,
     /// Makes the engine panic, to test crash handling.
     Panic,
+    /// Asks for [`SessionUpdate::Applied`]. It replaces an earlier such request that is still waiting.
+    AwaitApplied {
+        /// A number that the acknowledgement repeats.
+        id: u32,
+    },
+    /// Asks for [`SessionUpdate::Saved`]. It replaces an earlier such request that is still waiting.
+    AwaitSaved {
+        /// A number that the acknowledgement repeats.
+        id: u32,
+    },
 }
 
 /// An update about the worker, the open lab or the stored labs.
@@ -84,6 +94,17 @@ pub enum SessionUpdate {
     Notice(Notice),
     /// The answer to [`SessionRequest::CheckCluster`]: one message per problem.
     ClusterChecked(Vec<String>),
+    /// The requests before a [`SessionRequest::AwaitApplied`] have been handled, and no lab is being opened.
+    Applied {
+        /// The request's number.
+        id: u32,
+    },
+    /// The storage has committed the lab as it was at a [`SessionRequest::AwaitSaved`], or a later state. It is never sent
+    /// for a lab that exists only in memory.
+    Saved {
+        /// The request's number.
+        id: u32,
+    },
 }
 
 /// An operation on the saved labs. The engine responds to each with the updated list.

@@ -1,6 +1,6 @@
-//! Advances virtual time: with real time, or one event at a time.
+//! Advances virtual time: with real time, by a given duration, or one event at a time.
 
-use super::{Engine, clock};
+use super::{AT_ONCE, Engine, clock};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_lesson::PauseReason;
 use ottla_view::messages::{ClusterUpdate, Update};
@@ -10,8 +10,10 @@ use ottla_world::Time;
 /// allowance decays.
 const MAX_CATCH_UP_US: u64 = 600_000;
 const LATE_FADES: u64 = 4;
-/// The longest jump to the next interesting event, in milliseconds of virtual time.
+/// The longest jump that one request makes, in milliseconds of virtual time.
 const JUMP_LIMIT_MS: u64 = 600_000;
+/// The virtual time between two checks of goals and automatic pauses during a jump, in milliseconds.
+const JUMP_SLICE_MS: u64 = 1_000;
 
 impl Engine {
     /// Advances virtual time after `elapsed_us` of real time. Does nothing while the page is hidden.
@@ -28,6 +30,20 @@ impl Engine {
             self.pass(until);
         }
         self.arrive().unwrap_or_else(|| self.news(elapsed_us))
+    }
+
+    /// Advances virtual time by `ms` at once, or until something holds it.
+    pub(super) fn advance_by(&mut self, ms: u64) -> Vec<Update> {
+        let until = self.lab.now().plus_millis(ms.min(JUMP_LIMIT_MS));
+        let mut all = Vec::new();
+        loop {
+            let before = self.lab.now();
+            self.pass(until.min(before.plus_millis(JUMP_SLICE_MS)));
+            all.extend(self.news(AT_ONCE));
+            if self.lab.now() >= until || self.lab.now() == before {
+                return all;
+            }
+        }
     }
 
     pub(super) fn pass(&mut self, until: Time) {

@@ -123,6 +123,8 @@ impl Engine {
 }
 
 #[cfg(test)]
+mod advance_tests;
+#[cfg(test)]
 mod divergence_tests;
 #[cfg(test)]
 mod reader_tests;

@@ -54,6 +54,7 @@ impl Engine {
                 self.step(*interesting);
                 self.arrive().unwrap_or_else(|| self.news(AT_ONCE))
             }
+            ClockRequest::Advance { ms } => self.advance_by(u64::from(*ms)),
             ClockRequest::Hidden(hidden) => {
                 self.clock.rest(*hidden);
                 if *hidden { Vec::new() } else { self.news(AT_ONCE) }

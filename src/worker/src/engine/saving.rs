@@ -68,6 +68,11 @@ impl Engine {
         (!lists.is_empty()).then(|| Batch { number: keeper.place().number, lists })
     }
 
+    /// Makes the next batch include the terminals' text, which is otherwise stored at most once a second.
+    pub fn include_screen_in_next_batch(&mut self) {
+        self.times.newest().map_or(&mut self.screen, |newest| &mut newest.screen).skip_write_interval();
+    }
+
     /// The lab at the newest moment of the open run, whichever moment is shown.
     fn stored_lab(&mut self) -> &mut Lab {
         self.times.newest().map_or(&mut self.lab, |newest| &mut newest.lab)

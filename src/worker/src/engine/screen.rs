@@ -144,6 +144,11 @@ impl Screen {
         self.moved = moved;
     }
 
+    /// Lets the next write happen without waiting for the write interval.
+    pub(super) fn skip_write_interval(&mut self) {
+        self.written_ms = i64::MIN;
+    }
+
     /// Returns a write for the store if the screen has changed and the write interval has elapsed.
     pub(super) fn take_op(&mut self, place: &StorageSlot, now_ms: i64) -> Option<StoreOp> {
         if !self.changed || now_ms.saturating_sub(self.written_ms) < WRITE_EVERY_MS {
@@ -217,6 +222,18 @@ mod tests {
         assert_eq!(Screen::read(&value, &place).unwrap().chunks(), chunks);
         let format_2 = r#"{"version":1,"lab":3,"terminals":[[],[{"stream":"out","text":"a\n"}]],"moved":[]}"#;
         assert_eq!(Screen::read(format_2, &place).unwrap().chunks(), [chunk("a\n")]);
+    }
+
+    #[test]
+    fn the_write_interval_can_be_skipped() {
+        let place = StorageSlot::fresh(3, "acks");
+        let mut screen = Screen::default();
+        screen.record_output(&[chunk("a\n")]);
+        assert!(screen.take_op(&place, 5000).is_some());
+        screen.record_output(&[chunk("b\n")]);
+        assert_eq!(screen.take_op(&place, 5001), None);
+        screen.skip_write_interval();
+        assert!(screen.take_op(&place, 5001).is_some());
     }
 
     #[test]

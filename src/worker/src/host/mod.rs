@@ -51,6 +51,8 @@ struct Host {
     open_count: u32,
     /// Whether a task is running the time slices of Test under faults.
     is_test_scheduled: bool,
+    /// The number of the [`SessionRequest::AwaitApplied`] that waits for a lab to open.
+    awaited_id: Option<u32>,
 }
 
 type Shared = Rc<RefCell<Host>>;
@@ -58,6 +60,12 @@ type Shared = Rc<RefCell<Host>>;
 impl Host {
     fn post_all(&self, messages: &[Update]) {
         messages.iter().for_each(|message| self.port.post(message));
+    }
+
+    fn acknowledge_applied(&mut self) {
+        if let Some(id) = self.awaited_id.take_if(|_| !self.opening) {
+            self.port.post(&SessionUpdate::Applied { id }.into());
+        }
     }
 
     fn notice(&self, notice: Notice) {
@@ -81,6 +89,7 @@ pub fn start() {
             after_crash: false,
             open_count: 0,
             is_test_scheduled: false,
+            awaited_id: None,
         }));
         host.borrow().post_all(&[
             Update::Session(SessionUpdate::Ready),
@@ -186,6 +195,12 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         }
         SessionRequest::OpenLink(text) => open_link(host, text),
         SessionRequest::Export => export(&host.borrow()),
+        SessionRequest::AwaitApplied { id } => {
+            let mut host = host.borrow_mut();
+            host.awaited_id = Some(id);
+            host.acknowledge_applied();
+        }
+        SessionRequest::AwaitSaved { id } => host.borrow_mut().keeping.await_save(id),
     }
 }
 
@@ -280,6 +295,7 @@ fn open_run(shared: &Shared, text: String, lesson: Option<Lesson>, open: OpenRun
 
 fn tick(shared: &Shared) {
     let mut host = shared.borrow_mut();
+    host.acknowledge_applied();
     let now = now_ms();
     let elapsed_us = ((now - host.last_tick_ms).max(0.0) * 1000.0) as u64;
     host.last_tick_ms = now;

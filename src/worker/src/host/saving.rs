@@ -32,6 +32,14 @@ pub(super) struct SaveQueue {
     writing: bool,
     last_keep_ms: f64,
     failure: Option<StorageFailure>,
+    awaited: Option<AwaitedSave>,
+}
+
+/// A save that the window wants acknowledged.
+struct AwaitedSave {
+    id: u32,
+    /// Whether a batch has been queued since the request, and has not been discarded.
+    is_queued: bool,
 }
 
 struct StorageFailure {
@@ -56,6 +64,11 @@ impl SaveQueue {
         if self.failure.is_none() {
             self.last_keep_ms = f64::MIN;
         }
+    }
+
+    /// Acknowledges the next regular batch with this number, once it has been committed.
+    pub(super) fn await_save(&mut self, id: u32) {
+        self.awaited = Some(AwaitedSave { id, is_queued: false });
     }
 
     fn waiting_bytes(&self) -> usize {
@@ -126,6 +139,8 @@ pub(super) fn keep(shared: &Shared, now: f64) {
     }
     host.keeping.last_keep_ms = now;
     collect(&mut host);
+    // An unchanged lab needs no write.
+    acknowledge_saved(&mut host);
     drop(host);
     write(shared);
 }
@@ -137,6 +152,10 @@ fn collect(host: &mut Host) {
     }
     if host.keeping.waiting_bytes() > MAX_WAITING_BYTES {
         return;
+    }
+    if let (Some(awaited), Some(engine)) = (&mut host.keeping.awaited, &mut host.engine) {
+        engine.include_screen_in_next_batch();
+        awaited.is_queued = engine.keeper().is_some();
     }
     let batch = host.engine.as_mut().and_then(|engine| engine.take_batch(js_sys::Date::now() as i64));
     if let Some(Batch { number, lists }) = batch {
@@ -165,8 +184,18 @@ fn write(shared: &Shared) {
                 Err(error) => failed(&shared, error, number, list).await,
             }
         }
-        shared.borrow_mut().keeping.writing = false;
+        let mut host = shared.borrow_mut();
+        host.keeping.writing = false;
+        acknowledge_saved(&mut host);
     });
+}
+
+/// Acknowledges the awaited save if all its transactions have been committed.
+fn acknowledge_saved(host: &mut Host) {
+    let is_drained = !host.keeping.writing && host.keeping.waiting.is_empty();
+    if let Some(AwaitedSave { id, .. }) = host.keeping.awaited.take_if(|awaited| awaited.is_queued && is_drained) {
+        host.port.post(&SessionUpdate::Saved { id }.into());
+    }
 }
 
 fn next(shared: &Shared) -> Option<(u32, Vec<StoreOp>)> {
@@ -223,6 +252,9 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
 
 /// Discards the queue, so that the next batch stores the full state. `all` means that the stored chunks are lost too.
 fn discard_queue(host: &mut Host, list: Vec<StoreOp>, all: bool) {
+    if let Some(awaited) = &mut host.keeping.awaited {
+        awaited.is_queued = false;
+    }
     let lists: Vec<_> = std::mem::take(&mut host.keeping.waiting).into_iter().map(|(_, list)| list).collect();
     if let Some(engine) = &mut host.engine {
         engine.writes_failed(std::iter::once(&list).chain(&lists).flatten(), all);

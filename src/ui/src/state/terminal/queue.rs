@@ -111,6 +111,21 @@ impl Queue {
         self.is_open && self.running.is_none() && self.entries.is_empty() && self.sent.is_empty()
     }
 
+    /// The terminal's `data-state`. Input is `queued` in the window, and then `sent` until the lab echoes it.
+    pub fn state_name(&self) -> &'static str {
+        if !self.is_open {
+            "closed"
+        } else if !self.entries.is_empty() {
+            "queued"
+        } else if !self.sent.is_empty() {
+            "sent"
+        } else if self.running.is_some() {
+            "busy"
+        } else {
+            "idle"
+        }
+    }
+
     /// Whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
@@ -256,6 +271,22 @@ mod tests {
 
     fn runs(reads: bool) -> Option<Running> {
         Some(Running { command: "cat".into(), reads })
+    }
+
+    #[test]
+    fn the_state_follows_a_command_from_the_queue_to_its_exit() {
+        let mut queue = Queue::new(false);
+        queue.command("cat", |_| true);
+        assert_eq!(queue.state_name(), "closed");
+        queue.open();
+        assert_eq!(queue.state_name(), "queued");
+        queue.typed();
+        queue.runs(Some(Running { command: "cat".into(), reads: true }));
+        assert_eq!(queue.state_name(), "sent");
+        queue.heard("cat\n");
+        assert_eq!(queue.state_name(), "busy");
+        queue.runs(None);
+        assert_eq!(queue.state_name(), "idle");
     }
 
     #[test]

@@ -145,7 +145,8 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
         props.terminal.buffer.has_wide_table().then_some("has-table")
     );
     html! {
-        <div {class} id={terminal_id(index)} tabindex="-1" role="group" aria-label={words::name(index)} onfocusin={act.reform(move |_: FocusEvent| Action::Terminal(index))}>
+        <div {class} id={terminal_id(index)} tabindex="-1" role="group" aria-label={words::name(index)}
+            data-state={props.terminal.queue.state_name()} onfocusin={act.reform(move |_: FocusEvent| Action::Terminal(index))}>
             <div class="terminal-head">
                 <span class="terminal-name">{ words::name(index) }</span>
                 <span class="terminal-status">{ status(&props.terminal) }</span>
