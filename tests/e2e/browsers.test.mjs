@@ -1,11 +1,13 @@
 // The site opens in every browser: on a first visit, after a reload, from a shared link, offline and after a deployment.
-// CI runs the first test in Firefox and the second in Chromium. `cargo xtask test --all` runs all in those and in WebKitGTK.
+// CI runs the first test in Firefox and the offline and deployment tests in Chromium.
+// `cargo xtask test --all` runs all in those and in WebKitGTK.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { buildOf, hasWaitingUpdate, nextBuild, serveUncached } from './browsers/deployment.mjs';
 import { chromium, firefox, webkit } from './browsers/drivers.mjs';
 import { eventually, exists, finishLesson, run, textOf, visit, waitFor, waitForOutput, waitUntilCached } from './browsers/tab.mjs';
 import { ONLY_WHOLE, WHOLE } from './site.mjs';
+import { saved, savedToDisks } from './stored.mjs';
 import { SERVER } from './terminal.mjs';
 
 const FIRST_LESSON = '#/lesson/first-records';
@@ -39,6 +41,7 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
       const link = await eventually('the link is shown', async () => /http\S+#\/run\/\S+/.exec(await textOf(tab, '.share-link'))?.[0]);
 
       await waitUntilCached(tab);
+      await saved(tab);
       await tab.reload();
       await waitFor(tab, '.step-end .onward');
       await eventually('the records are back', async () => (await textOf(tab, '.stage')).includes('goodbye'));
@@ -65,7 +68,8 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
     test(`${name}: the lab works after leaving the page and going back`, ONLY_WHOLE, async (t) => {
       const { tab } = await firstVisit(t, start);
       await waitUntilCached(tab);
-      await run(tab, "echo 6 > number; jq '. * 70707' number; sleep 3; jq '. * 111' number", /424242\s+666/);
+      await run(tab, "echo 6 > number; jq '. * 70707' number; jq '. * 111' number", /424242\s+666/);
+      await savedToDisks(tab);
       await tab.goto('about:blank');
       await tab.evaluate(() => { setTimeout(() => history.back()); });
       // A page from the back/forward cache is shown for a moment before it reloads.
@@ -75,7 +79,7 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
       await run(tab, "jq '. * 10101' number", /60606/);
     });
 
-    test(`${name}: lessons work after a deployment has deleted the cached build's files`, ONLY_WHOLE, async (t) => {
+    test(`${name}: lessons work after a deployment has deleted the cached build's files`, async (t) => {
       const { site, tab } = await firstVisit(t, start);
       await waitUntilCached(tab);
       const before = await buildOf(tab);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { editorOf, line, paste, press, resultsOf, sourceOf, testUnderFaults } from './code.mjs';
+import { retry } from './retry.mjs';
 import { open, shot, useSite, violations } from './site.mjs';
 import { output, type } from './terminal.mjs';
 
@@ -26,11 +27,11 @@ test('a learner opens a run that lost a record, moves the commit, and passes the
   const ownOutput = await output(page, 1).innerText();
   await press(results, 'Open this run');
   await page.getByText(/^Test run \d+$/).waitFor();
-  assert.match(await marked(page, 'error').innerText(), /charge\(/);
+  await retry(async () => assert.match(await marked(page, 'error').innerText(), /charge\(/));
   await shot(page, 'code-test-run');
   await press(page, 'Back to test results');
   await results.waitFor();
-  assert.equal(await output(page, 1).innerText(), ownOutput);
+  await retry(async () => assert.equal(await output(page, 1).innerText(), ownOutput));
   await next(page);
 
   // The fix is typed: the old commit is deleted, and the editor indents the new one.
@@ -41,7 +42,7 @@ test('a learner opens a run that lost a record, moves the commit, and passes the
   await page.keyboard.type('\nconsumer.commit(message=msg, asynchronous=False)');
   await results.getByText('The code has changed since this test').waitFor();
   await editor.getByText('Running an earlier version', { exact: true }).waitFor();
-  assert.equal(await marked(page, 'blocked').count(), 0);
+  await retry(async () => assert.equal(await marked(page, 'blocked').count(), 0));
   await page.keyboard.type('  # mine');
   await page.reload();
   await sourceOf(page).press('ControlOrMeta+End');
@@ -67,7 +68,7 @@ test('a file of the sandbox is shared with the terminal, and shows its blocked l
   await marked(page, 'blocked').waitFor();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
-  assert.equal(await editor.locator(':focus').innerText(), 'Run');
+  await retry(async () => assert.equal(await editor.locator(':focus').innerText(), 'Run'));
   await press(editor, 'Stop');
   await editor.getByText('Stopped by Ctrl-C').waitFor();
   await page.getByRole('button', { name: /^Undo/ }).click();

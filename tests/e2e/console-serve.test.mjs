@@ -6,12 +6,12 @@ import { readFile, readdir } from 'node:fs/promises';
 import { request } from 'node:http';
 import { createInterface } from 'node:readline';
 import { after, before, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { produce } from '../../www/console/commands.js';
 import { parseCatalogue } from '../../www/console/messages.js';
 import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
+import { pollInterval } from './retry.mjs';
 import { launch, looks, violations } from './site.mjs';
 
 const root = new URL('../../', import.meta.url);
@@ -28,7 +28,7 @@ const query = async (name, args = {}) => (await post('query', { [name]: args }))
 async function run(line) {
   const { next: since } = await post('terminal', { since: 0 });
   let answer = await post('terminal', { since, input: { line } });
-  for (; answer.running; answer = await post('terminal', { since })) await sleep(50);
+  for (; answer.running; answer = await post('terminal', { since })) await pollInterval();
   return answer.chunks.filter(({ stream }) => stream !== 'typed').map(({ text }) => text).join('');
 }
 

@@ -77,7 +77,7 @@ test('console', { timeout: 900_000 }, async (t) => {
   await type(page, 1, `kafka-producer-perf-test.sh --topic large --num-records ${RATE * (LIVE_SECONDS + 60)} --record-size 20 `
     + `--throughput ${RATE} --command-property bootstrap.servers=localhost:9092`);
   await shows(page, 'Live: 10,000 shown');
-  await page.waitForTimeout(2000);
+  await page.waitForTimeout(2000); // The warm-up is not sampled.
   const session = await page.context().newCDPSession(page);
   const heapBefore = await heapMegabytes(session);
   const [countBefore, start] = [await received(page), performance.now()];

@@ -18,7 +18,7 @@ test(`create, produce, search and reset: ${inputs.map(([name]) => name).join(', 
   const groups = inputs.map(([group]) => catchUp('localhost:9092', group));
   await type(page, 1, [`kafka-topics.sh ${SERVER} --create --topic large --partitions 3 --replication-factor 1`,
     `${LINES} | kcat -P -b localhost:9092 -t large -K :`, ...groups, 'echo ready-$?'].join('; '));
-  await page.getByRole('log').getByText('ready-0').waitFor({ timeout: 300_000 });
+  await sees(page, 1, 'ready-0', { timeout: 300_000 });
   for (const [name, { viewport }] of inputs) {
     await page.setViewportSize(viewport);
     await doFourTasks(page, name);

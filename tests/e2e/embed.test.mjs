@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
+import { retry } from './retry.mjs';
 import { serve } from './server.mjs';
 import { DIST, ONLY_RELEASE, WIDE, launch, settles, shot } from './site.mjs';
 import { hasBrokers, sees, topic, type } from './terminal.mjs';
@@ -48,7 +49,7 @@ async function read(t, initScript) {
 test('a lesson in a blog tells its goals, and nothing that was typed', async (t) => {
   const { page, frame, errors } = await read(t);
   assert.equal(await frame.locator('html').getAttribute('data-theme'), 'dark');
-  assert.equal((await page.locator('ottla-lab').boundingBox()).height, 700);
+  await retry(async () => assert.equal((await page.locator('ottla-lab').boundingBox()).height, 700));
   await page.evaluate(() => {
     globalThis.heard = [];
     addEventListener('message', ({ data }) => globalThis.heard.push(JSON.stringify(data)));

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { buildOf, nextBuild } from './browsers/deployment.mjs';
 import { eventually, exists, waitUntilCached } from './browsers/tab.mjs';
 import { DIST, built, looks, open, shot, site, useSite } from './site.mjs';
-import { type } from './terminal.mjs';
+import { sees, type } from './terminal.mjs';
 
 const LESSON = '#/lesson/first-records';
 
@@ -15,7 +15,7 @@ const failure = (page, what) => page.locator(`[role=alert][data-failure=${what}]
 async function answersACommand(page) {
   await page.locator('html[data-engine=running]').waitFor({ state: 'attached' });
   await type(page, 1, 'echo $((6 * 70707))');
-  await page.getByRole('log').getByText('424242').waitFor();
+  await sees(page, 1, '424242');
   assert.equal(await exists(page, '[data-failure]'), false);
 }
 

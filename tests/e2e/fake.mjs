@@ -13,9 +13,10 @@ export async function fakeEngine(page, messages) {
       post(message.opened ? { opened: { ...message.opened, lesson, restored: ${visit > 0} } } : message);
     });
     onmessage = ({ data }) => {
+      if (data.says) return say(data.says);
       if (typeof data !== 'string') return; // the engine's module
       const message = JSON.parse(data);
-      new BroadcastChannel('sent').postMessage(data);
+      if (message.await_applied) post({ applied: message.await_applied });
       const opens = message.open ?? message.open_lesson;
       if (opens) begin(opens.lesson);
       if (message === 'try_again') {
@@ -59,7 +60,7 @@ export async function fakeEngine(page, messages) {
     };
     // Told to be slow, it shows a moment of the past when it is told that it is there.
     let waiting = null;
-    new BroadcastChannel('engine').onmessage = ({ data }) => {
+    const say = (data) => {
       if (data === 'slow') waiting = [];
       else if (data === 'there') waiting.splice(0).forEach((visit) => visit());
       else post(data);
@@ -68,8 +69,13 @@ export async function fakeEngine(page, messages) {
     post('ready');
   `;
   await page.addInitScript(() => {
-    new BroadcastChannel('sent').onmessage = ({ data }) => window.noteSent(data);
-    window.engineSays = (message) => new BroadcastChannel('engine').postMessage(message);
+    // The test shares the page's channel to the worker, so that their messages stay in order.
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (data) {
+      window.engineSays = (says) => postMessage.call(this, { says });
+      if (typeof data === 'string' && !JSON.parse(data).await_applied) window.noteSent(data);
+      postMessage.call(this, data);
+    };
   });
   // The engine's module is read by nobody here: an empty one is there at once.
   const body = Buffer.from('0061736d01000000', 'hex');

@@ -5,7 +5,8 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { NARROW, open, shot, useSite, violations } from './site.mjs';
-import { SERVER, hasBrokers, node, reopen, sees, type } from './terminal.mjs';
+import { saved } from './stored.mjs';
+import { SERVER, hasBrokers, idle, node, reopen, sees, type } from './terminal.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -75,7 +76,7 @@ test('files keep their bytes, are replaced only on request, and survive a reload
   await type(page, 1, 'name=kept; cat records.txt');
   await sees(page, 1, 'second');
 
-  await page.waitForTimeout(3_000); // the lab is saved
+  await saved(page, 'sandbox');
   await reopen(page, url);
   await type(page, 1, 'echo "$name-variable"');
   await sees(page, 1, 'kept-variable'); // the run resumed
@@ -110,6 +111,7 @@ test('a dropped file goes to the working directory and can be undone; a folder i
   assert.deepEqual(await violations(page), []);
   await shot(page, 'files-dark');
   await page.keyboard.press('Escape');
+  await idle(page, 1);
   await page.getByRole('textbox', { name: 'Terminal 1 input' }).press('Control+z');
   await page.getByRole('region', { name: 'History', exact: true }).waitFor();
   await openFiles(page);

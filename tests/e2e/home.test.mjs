@@ -1,7 +1,8 @@
 // The front page: static text, the live diagram, progress, and the way into and out of the lab.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ONLY_WHOLE, WIDE, looks, open, shot, useSite, violations } from './site.mjs';
+import { retry } from './retry.mjs';
+import { ONLY_WHOLE, WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { sees, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -27,7 +28,7 @@ test('without JavaScript, the front page leads to the text of each lesson and to
   await page.getByText(/--create --topic greetings/).first().waitFor();
   assert.equal(page.url(), `${url}lesson/first-records.html`);
   await page.locator('.doc-term', { hasText: /^topics?$/ }).first().click();
-  assert.equal(await page.locator(':target dt').innerText(), 'topic');
+  await retry(async () => assert.equal(await page.locator(':target dt').innerText(), 'topic'));
   assert.deepEqual(errors.filter((error) => !error.endsWith('.js')), []);
 });
 
@@ -35,7 +36,7 @@ test('without JavaScript, the front page leads to the error index, and an error 
   const { page, url } = await openHome(t, { javaScriptEnabled: false });
   await page.getByRole('link', { name: /^Error index/ }).click();
   await page.getByRole('navigation', { name: 'Errors by area' }).getByRole('link', { name: 'RecordTooLargeException' }).click();
-  assert.match(await page.locator(':target').innerText(), /Cause[^]*Fix[^]*max\.message\.bytes/);
+  await retry(async () => assert.match(await page.locator(':target').innerText(), /Cause[^]*Fix[^]*max\.message\.bytes/));
   await page.locator(':target').getByRole('link', { name: /^Lesson: / }).click();
   await page.waitForURL(`${url}lesson/record-too-large.html`);
 });
@@ -63,10 +64,10 @@ test('a lesson opens from the running front page, and Back returns to it', async
   await labRuns(page);
   await type(page, 1, 'echo $((6 * 7))');
   await sees(page, 1, '42');
-  assert.deepEqual([await page.locator('#home').count(), page.workers().length], [0, 1]);
+  await retry(async () => assert.deepEqual([await page.locator('#home').count(), page.workers().length], [0, 1]));
   await page.goBack();
   await headline(page).waitFor();
-  assert.deepEqual(await page.evaluate(async () => (await navigator.locks.query()).held), []);
+  await settles(page, () => page.evaluate(async () => (await navigator.locks.query()).held), []);
 });
 
 test('the address of a lesson, the sandbox, a tool or a run never shows the front page', async (t) => {

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
-import { storedValue } from './stored.mjs';
-import { hasBrokers, node, output, reopen, sees, topic, type } from './terminal.mjs';
+import { savedToDisks, storedValue } from './stored.mjs';
+import { hasBrokers, node, reopen, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -37,7 +37,7 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
   await sees(page, 2, 'Leader: 3');
 
   // Without its journal the lab recovers as after a power cut. Records reach the disks after a moment, as on any machine.
-  await page.waitForTimeout(4000);
+  await savedToDisks(page);
   assert.deepEqual(errors, []);
   await page.goto(`${url}icon.svg`);
   await storedValue(page, 'run:sandbox', '');
@@ -45,8 +45,7 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
   await reopen(page, url);
   await type(page, 1, `kafka-console-consumer.sh ${SERVERS} --topic orders --from-beginning --max-messages 4`);
   await sees(page, 1, 'Processed a total of 4 messages');
-  const text = await output(page, 1).innerText();
-  for (const line of ['first', 'second', 'third', 'fourth']) assert.ok(text.includes(line), text);
+  for (const line of ['first', 'second', 'third', 'fourth']) await sees(page, 1, line);
   await shot(page, 'lab-after-reload');
   assert.deepEqual(errors, []);
 });
@@ -63,7 +62,7 @@ test('the sandbox is made with other numbers of brokers and controllers, and sta
   await settles(page, async () => (await nodes()).join(' '), '1 2 3 4 5 11');
   await type(page, 1, `kafka-topics.sh ${SERVERS} --create --topic wide --replication-factor 5`);
   await sees(page, 1, 'Created topic wide.');
-  await page.waitForTimeout(2500);
+  await savedToDisks(page);
   await reopen(page, url);
   await topic(page, 'wide').waitFor();
   await settles(page, async () => (await nodes()).join(' '), '1 2 3 4 5 11');

@@ -1,6 +1,7 @@
 // What is drawn follows the layout and the moment that is shown, also while time is paused.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { retry } from './retry.mjs';
 import { open, settles, shot, useSite } from './site.mjs';
 import { SERVER, hasBrokers, output, sees, topic, type } from './terminal.mjs';
 
@@ -24,8 +25,8 @@ test('arrows follow a side panel and a phone tab, and X-ray buttons survive a re
   const record = topic(page, 'tips').getByRole('button', { name: 'one euro' }).first();
   await record.waitFor();
   const xrays = () => output(page, 1).getByRole('button').count();
+  await retry(async () => assert.ok(await xrays() >= 2));
   const before = await xrays();
-  assert.ok(before >= 2);
   await type(page, 1, 'two euros');
   await topic(page, 'tips').getByRole('button', { name: 'two euros' }).first().waitFor();
 

@@ -1,15 +1,19 @@
 // A learner in a lesson, who does what the page offers next and knows nothing else. Whatever is done here a person can do.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { advance } from './engine.mjs';
+import { pollInterval } from './retry.mjs';
 
 /// How long anything new may take, in milliseconds of real time.
 const PATIENCE = 90_000;
-/// How long one looks at what does not change before one lets time run faster, or ends a program that is in the way.
+/// How long one looks at what does not change before one lets time run faster.
 const DAWDLE = 2_000;
 /// The same on the cluster's own clock: on a busy machine it is the page that is late, not the cluster.
 const UNEVENTFUL = 1_000;
 /// How much time passes in the cluster before the next command at least, since nobody reads faster; it may pass slowly, or not at all.
 const PACE = 1_000;
+/// The virtual time that a program gets to exit by itself when a command is waiting for its terminal.
+const EXIT_GRACE = 2_000;
 /// How long a place that the text speaks of may take to come into the window.
 const GLANCE = 5_000;
 /// How long one reads a step that is done, for what its text may still say.
@@ -83,6 +87,7 @@ function seen({ offers, end }) {
 export async function listed(page) {
   await page.getByRole('button', { name: /lessons completed/ }).click();
   const links = page.getByRole('dialog').getByRole('link');
+  await links.first().waitFor();
   const addresses = await links.evaluateAll((links) => links.map((link) => link.hash));
   return addresses.filter((address) => address.startsWith('#/lesson/')).map((address) => address.replace('#/lesson/', ''));
 }
@@ -100,7 +105,7 @@ async function look(page) {
     const now = await page.evaluate(seen, { offers: OFFERS, end: END });
     if (now.away.length === 0) return now;
     assert.ok(Date.now() - since < GLANCE, `out of sight: ${now.away}\n${now.text}`);
-    await page.waitForTimeout(100);
+    await pollInterval();
   }
 }
 
@@ -137,7 +142,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
   const hurry = (speed) => page.getByLabel('Speed', { exact: true }).selectOption(SPEEDS[speed]);
   const said = new Set();
   const passed = [];
-  let [at, since, clock, pressed, watched, speed] = ['', 0, 0, '', '', 0];
+  let [at, since, clock, pressed, watched, paced, speed] = ['', 0, 0, '', '', '', 0];
   await see(0);
   for (;;) {
     const now = await look(page);
@@ -159,20 +164,24 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
     const isQuiet = now.clock - clock > UNEVENTFUL || waited > 10 * DAWDLE;
     const reads = now.offer === 'next' && unsaid.length > 0 && waited < READING;
     const watches = now.offer === 'run' && now.done === watched && waited < WATCHING;
-    const isHasty = ['show', 'run'].includes(now.offer) && now.clock - clock < PACE && waited < 4 * DAWDLE;
-    if (now.offer && now.at !== pressed && !reads && !watches && !isHasty) {
+    if (now.offer && now.at !== pressed && !reads && !watches) {
       if (speed > 0) await hurry(speed = 0);
+      if (['show', 'run'].includes(now.offer) && paced !== now.at) {
+        paced = now.at;
+        await advance(page, PACE);
+        continue;
+      }
       if (now.offer === 'next') await see(now.step + 1);
       if (!(now.asked && await instead(now.asked)) && !await press(OFFERS[now.offer])) continue;
       pressed = now.at;
       if (now.offer === 'show') watched = now.done;
       if (now.offer === 'next') passed.push(...unsaid);
-    } else if (now.isBusy && waited > DAWDLE) {
-      await press(END);
-      since = Date.now();
-    } else if (isQuiet && !reads && !now.isBusy && by !== 'keyboard' && speed + 1 < SPEEDS.length && waited > DAWDLE * (1 + 4 * speed)) {
+    } else if (now.isBusy) {
+      await advance(page, EXIT_GRACE);
+      if ((await look(page)).isBusy) await press(END);
+    } else if (isQuiet && !reads && by !== 'keyboard' && speed + 1 < SPEEDS.length && waited > DAWDLE * (1 + 4 * speed)) {
       await hurry(speed += 1);
     }
-    await page.waitForTimeout(50);
+    await pollInterval();
   }
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { firstLesson } from './first.mjs';
+import { retry } from './retry.mjs';
 import { ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
 import { hasBrokers, topic } from './terminal.mjs';
 
@@ -33,7 +34,7 @@ test('a phone shows the step, what it speaks of, and the end of the terminal', a
     return box.y >= 0 && box.y < PHONE.height;
   };
   for (const part of [answer, topic(page, 'greetings'), lesson.getByRole('button', { name: 'Next: Produce three records' })]) {
-    assert.ok(await inside(part), String(part));
+    await retry(async () => assert.ok(await inside(part), String(part)));
   }
   await shot(page, 'lesson-phone');
   assert.deepEqual(await violations(page), []);

@@ -5,18 +5,12 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { eventually } from './browsers/tab.mjs';
+import { eventually, waitUntilCached } from './browsers/tab.mjs';
 import { firstLesson } from './first.mjs';
 import { ONLY_WHOLE, DIST, open, site, useSite } from './site.mjs';
 import { SERVER, sees, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
-
-/// Waits until the browser keeps the whole site.
-const isKept = (page) => page.evaluate(async () => {
-  await navigator.serviceWorker.ready;
-  while (navigator.serviceWorker.controller?.state !== 'activated') await new Promise((done) => { setTimeout(done, 50); });
-});
 
 /// The title in the page's file; the program changes the one that is seen.
 const served = (page) => page.evaluate(async () => /<title>(.*)<\/title>/.exec(await (await fetch('./')).text())[1]);
@@ -43,7 +37,7 @@ async function otherBuild(t, title) {
 // CI runs the offline tests of `browsers.test.mjs` instead.
 test('the first lesson is done without a network', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { serviceWorkers: 'allow' });
-  await isKept(page);
+  await waitUntilCached(page);
   await page.context().setOffline(true);
   await page.reload();
   await firstLesson(page);
@@ -53,7 +47,7 @@ test('the first lesson is done without a network', ONLY_WHOLE, async (t) => {
 test('a newer build is told, waits, and keeps the lab', async (t) => {
   t.after(() => { site.dir = DIST; });
   const { page, errors, url } = await open(t, { path: '#/sandbox', serviceWorkers: 'allow' });
-  await isKept(page);
+  await waitUntilCached(page);
   const [before] = await builds(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic precious --replication-factor 3`);
   await sees(page, 1, 'Created topic precious.');

@@ -4,12 +4,10 @@ import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { serveUncached, temporaryFolder } from './browsers/deployment.mjs';
-import { eventually, textOf, visit, waitFor, waitForOutput, waitUntilCached } from './browsers/tab.mjs';
+import { eventually, textOf, visit, waitFor, waitUntilCached } from './browsers/tab.mjs';
 import { DIST, ONLY_WHOLE, open, useSite } from './site.mjs';
-import { SERVER, type } from './terminal.mjs';
-
-/** Labs are saved in the background. */
-const SAVE_MS = 2_500;
+import { savedToDisks } from './stored.mjs';
+import { SERVER, sees, type } from './terminal.mjs';
 
 useSite();
 
@@ -25,8 +23,8 @@ async function twoSites(t) {
 async function createTopic(page, site, topic) {
   await visit(page, `${site}#/sandbox`);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic ${topic}`);
-  await waitForOutput(page, new RegExp(`Created topic ${topic}\\.`));
-  await page.waitForTimeout(SAVE_MS);
+  await sees(page, 1, `Created topic ${topic}.`);
+  await savedToDisks(page);
 }
 
 let listings = 0;
@@ -39,7 +37,7 @@ async function topicsAt(page, site) {
   // If the lab was saved during the previous listing, it resumes with that command. This one is then typed ahead, and its output
   // follows the prompt.
   const listing = new RegExp(`^(?:\\$ )?topics ${listings}:(.*) end$`, 'm');
-  await waitForOutput(page, listing);
+  await sees(page, 1, listing);
   return listing.exec(await textOf(page, '[role=log]'))[1].trim();
 }
 
@@ -95,12 +93,12 @@ test('persistent storage is requested, and WebKit\'s warning shown, only after t
   const { page } = await open(t, { path: '#/lesson/first-records', prepare });
   const requests = () => page.evaluate(() => globalThis.requests);
   await waitFor(page, '.step.is-open .command-run');
-  await page.waitForTimeout(SAVE_MS);
+  await savedToDisks(page);
   assert.deepEqual([await requests(), await page.locator('.notice').count()], [0, 0]);
 
   for (const number of [1, 2]) {
     await type(page, 1, `echo $((${number} * 1111))`);
-    await waitForOutput(page, new RegExp(`^${number * 1111}$`, 'm'));
+    await sees(page, 1, new RegExp(`^${number * 1111}$`, 'm'));
   }
   await page.locator('.notice').waitFor();
   assert.equal(await requests(), 1);

@@ -1,8 +1,9 @@
 // The page opens, under any path, and is a page: landmarks, no errors, no outside request.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { retry } from './retry.mjs';
 import { NARROW, WIDE, open, shot, useSite, violations } from './site.mjs';
-import { sees, type } from './terminal.mjs';
+import { enter, sees } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
 
@@ -11,10 +12,10 @@ const LANDMARKS = ['Lesson', 'Cluster', 'Terminals'];
 test('the page opens without errors and its landmarks exist', async (t) => {
   const { page, errors } = await open(t);
   for (const name of LANDMARKS) {
-    assert.equal(await page.getByRole('region', { name, exact: true }).count(), 1, name);
+    await retry(async () => assert.equal(await page.getByRole('region', { name, exact: true }).count(), 1, name));
   }
-  assert.equal(await page.getByRole('main').count(), 1);
-  assert.equal(page.workers().length, 1);
+  await retry(async () => assert.equal(await page.getByRole('main').count(), 1));
+  await retry(() => assert.equal(page.workers().length, 1));
   await shot(page, 'page-wide');
   assert.deepEqual(errors, []);
 });
@@ -52,7 +53,7 @@ test('the window does not wait for the engine: what is typed meanwhile is carrie
   let asked = 0;
   const prepare = (page) => page.route('**/engine_bg-*.wasm*', async (route) => { asked += 1; await gate; await route.continue(); });
   const { page } = await open(t, { ready: false, prepare });
-  await type(page, 1, 'echo it is here');
+  await enter(page, 1, 'echo it is here');
   await page.getByRole('region', { name: 'Lesson' }).getByText('A topic is a named').waitFor();
   arrive();
   await sees(page, 1, 'it is here');

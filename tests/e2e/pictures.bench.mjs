@@ -4,6 +4,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { test } from 'node:test';
+import { applied } from './engine.mjs';
 import { learn, listed, placesOf } from './learner.mjs';
 import { AXE, open, useSite, WIDE } from './site.mjs';
 
@@ -13,8 +14,16 @@ const { COURSE = 'first-records', AT_ONCE = 2, ON = 'desk' } = process.env;
 const FOLDER = fileURLToPath(new URL('../../target/screenshots/pictures/', import.meta.url));
 const PHONE = { width: 390, height: 844 };
 const OPTIONS = ON === 'phone' ? { viewport: PHONE, hasTouch: true, isMobile: true } : {};
-/// How long the page may take to settle in other colours and sizes, in milliseconds.
-const SETTLE = 400;
+
+/** Waits for the layout and the transitions that follow a change of colours or size. */
+async function repainted(page) {
+  await page.evaluate(async () => {
+    // Resize observers run after the first frame's callbacks.
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    await Promise.allSettled(document.getAnimations().filter((animation) => animation instanceof CSSTransition).map(({ finished }) => finished));
+  });
+  await applied(page);
+}
 
 /// How many things the stage shows.
 const things = (page) => page.evaluate(() => document.querySelectorAll('.stage [data-place]').length);
@@ -31,11 +40,11 @@ async function play(t, lesson) {
   const shot = async (name) => writeFile(`${FOLDER}${lesson}-${ON === 'phone' ? 'phone-' : ''}${name}.png`, await page.screenshot());
   const more = async (name) => {
     await page.emulateMedia({ colorScheme: 'dark' });
-    await page.waitForTimeout(SETTLE);
+    await repainted(page);
     await shot(`${name}-dark`);
     await page.emulateMedia({ colorScheme: 'light' });
     await page.setViewportSize(PHONE);
-    await page.waitForTimeout(SETTLE);
+    await repainted(page);
     await shot(`${name}-phone`);
     await page.setViewportSize(WIDE);
   };
@@ -58,7 +67,7 @@ async function play(t, lesson) {
     await shot('stuck');
   }
   await page.emulateMedia({ colorScheme: 'dark' });
-  await page.waitForTimeout(SETTLE);
+  await repainted(page);
   for (const low of await faint(page)) t.diagnostic(`${lesson}, dark: ${low}`);
 }
 

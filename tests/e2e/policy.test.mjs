@@ -1,6 +1,7 @@
 // The page keeps to its own policy (the `meta` in index.html): whatever is opened, nothing inline and nothing from outside is wanted.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { applied } from './engine.mjs';
 import { busy, fakeEngine } from './fake.mjs';
 import { open, useSite } from './site.mjs';
 import { SERVER, node, sees, type } from './terminal.mjs';
@@ -35,7 +36,7 @@ test('a walk through the page breaks no rule of its policy', async (t) => {
     if (pressed.has(name) || /^Run in|^Download|^Save/.test(name)) continue;
     pressed.add(name);
     await buttons.nth(at).click({ timeout: 2_000 }).catch(() => {});
-    await page.evaluate(() => new Promise(requestAnimationFrame));
+    await applied(page);
     await page.keyboard.press('Escape');
   }
   assert.ok(pressed.size > 20, [...pressed].join(', '));

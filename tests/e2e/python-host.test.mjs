@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { eventually } from './browsers/tab.mjs';
 import { ONLY_WHOLE, built, open, shot, site, useSite, violations } from './site.mjs';
 import { saved, storedValue } from './stored.mjs';
-import { hasBrokers, sees, type } from './terminal.mjs';
+import { hasBrokers, idle, inScrollback, sees, type } from './terminal.mjs';
 
 useSite();
 
@@ -40,7 +40,7 @@ test('the interpreter is downloaded on first use, with progress, and then works 
   await saved(page, 'sandbox');
   await page.context().setOffline(true);
   await page.reload();
-  await sees(page, 1, /^42$/m);
+  await inScrollback(page, 1, /^42$/m);
   await type(page, 1, 'python3 -c "print(7 * 8)"');
   await sees(page, 1, /^56$/m);
   assert.deepEqual(await recoveries(page), []);
@@ -59,14 +59,14 @@ test('a program waits for a slow or failed download, and can be interrupted mean
   await indicator(page, 'failed').waitFor();
   assert.deepEqual(await violations(page), []);
 
-  // In the past no program waits. Back in the present, it waits again.
+  // In the past no program waits. Back in the present, it waits again. The worker checks this in each tick, before it saves.
   const past = page.getByRole('region', { name: 'History', exact: true });
   await page.getByRole('slider', { name: 'Timeline position' }).press('Home');
   await past.waitFor();
-  await page.waitForTimeout(200);
+  await saved(page);
   await page.getByRole('slider', { name: 'Timeline position' }).press('End');
   await past.waitFor({ state: 'detached' });
-  await page.waitForTimeout(200);
+  await saved(page);
 
   await page.getByLabel('Terminal 1 input').press('Control+c');
   await type(page, 1, 'sleep 0.2; echo $((1 + 1))');
@@ -98,13 +98,13 @@ test('a native run resumes with the same history, after waiting for the interpre
   await page.unroute(MODULE);
   await hasBrokers(page);
   assert.deepEqual(await recoveries(page), [], 'the engine recovers from the disks if the hash differs');
-  await sees(page, 2, LAST_OUTPUT);
+  await inScrollback(page, 2, LAST_OUTPUT);
 });
 
 test('a link with Python opens in the middle of its programs, and plays on', ONLY_WHOLE, async (t) => {
   const link = gzipSync(`{"at":${END_US - 3_000_000}}\n${JOURNAL}`).toString('base64url');
   const { page, errors } = await open(t, { path: `#/run/1.${link}` });
-  await sees(page, 2, /order 11 /);
+  await inScrollback(page, 2, /order 11 /);
   assert.equal(await page.getByText(LAST_OUTPUT).count(), 0);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await sees(page, 2, LAST_OUTPUT);
@@ -125,7 +125,7 @@ test('a program that exceeds a limit ends alone, and the lab survives a reload',
     await type(page, 1, `printf '${code}\\n' > a.py; python3 a.py 2> error; python3 -c "print(${index}, $?, 6 * 7)"; tail -n 1 error`);
     await sees(page, 1, new RegExp(`^${index} 1 42$`, 'm'));
     await sees(page, 1, message);
-    await type(page, 1, 'clear');
+    await idle(page, 1);
   }
   await saved(page, 'sandbox');
   await page.reload();

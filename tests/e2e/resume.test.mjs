@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { retry } from './retry.mjs';
 import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
 import * as terminal from './terminal.mjs';
@@ -13,6 +14,7 @@ const { SERVER, hasBrokers, output, topic } = terminal;
 const show = (page, number) => page.locator(`.terminal-tab[data-number="${number}"]`).click();
 const type = (page, number, line) => show(page, number).then(() => terminal.type(page, number, line));
 const sees = (page, number, text) => show(page, number).then(() => terminal.sees(page, number, text));
+const inScrollback = (page, number, text) => show(page, number).then(() => terminal.inScrollback(page, number, text));
 
 const record = (page, name, value) => topic(page, name).getByRole('button', { name: value }).first();
 const place = (page, name) => page.locator(`.stage [data-place~="${name}"]`);
@@ -62,7 +64,7 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
   for (const [name, leaveAndReturn] of Object.entries(ways)) {
     await saved(page, 'acks');
     await leaveAndReturn();
-    await sees(page, 3, 'fault kill 1');
+    await inScrollback(page, 3, 'fault kill 1');
     await place(page, 'mark:lost').first().waitFor();
     await place(page, 'mark:down').first().waitFor();
     await settles(page, () => stepsDone(page), 1);
@@ -70,7 +72,7 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
     // The producer still runs.
     await type(page, 1, name);
     await record(page, 'tips', name).waitFor();
-    assert.ok(await output(page, 1).getByRole('button').count() > 0, 'the X-ray button is there');
+    await retry(async () => assert.ok(await output(page, 1).getByRole('button').count() > 0, 'the X-ray button is there'));
   }
   await shot(page, 'resume-resumed');
   await page.getByRole('slider').first().press('Home');
@@ -119,7 +121,7 @@ test('the labs, progress and history of format 2 open, twice', async (t) => {
   for (const visit of [1, 2]) {
     await page.goto(`${url}#/lesson/acks`);
     await record(page, 'payments', 'table five').waitFor();
-    await sees(page, 3, 'fault kill 1');
+    await inScrollback(page, 3, 'fault kill 1');
     await settles(page, () => stepsDone(page), 4);
     await page.goto(`${url}#/sandbox`);
     await topic(page, 'orders').waitFor();
@@ -131,7 +133,7 @@ test('the labs, progress and history of format 2 open, twice', async (t) => {
   await page.goto(`${url}#/sandbox`);
   const input = page.getByRole('textbox', { name: 'Terminal 2 input' });
   for (let line = 0; line < 3; line += 1) await input.press('ArrowUp');
-  assert.equal(await input.inputValue(), 'fault kill 1');
+  await retry(async () => assert.equal(await input.inputValue(), 'fault kill 1'));
   assert.deepEqual(errors, []);
 });
 

@@ -3,8 +3,9 @@
 // with `MINUTES=1500 RECORDS=1 LOOKS=10` it is a day, with a record a second.
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
+import { advance } from './engine.mjs';
 import { built, open, useSite } from './site.mjs';
-import { storedValue } from './stored.mjs';
+import { saved, savedToDisks, storedValue } from './stored.mjs';
 import { sees, type } from './terminal.mjs';
 
 const SERVER = '--bootstrap-server localhost:9092';
@@ -73,12 +74,13 @@ test('rewind', async (t) => {
   const bytes = () => page.workers()[0].evaluate(async (script) => (await import(script)).exported().memory.buffer.byteLength, script);
   const sizes = [await bytes(), all];
   // The same lab without its history: with a damaged journal, it recovers from the disks.
-  await page.waitForTimeout(3_000);
+  await savedToDisks(page);
   await page.goto(`${url}icon.svg`);
   await storedValue(page, 'run:sandbox', 'damaged');
   await page.goto(`${url}#/sandbox`);
   await page.locator('html[data-engine="running"]').waitFor({ state: 'attached' });
-  await page.waitForTimeout(5_000);
+  await advance(page, 5_000);
+  await saved(page);
   sizes.push(await bytes(), await held());
   const [engine, whole, engineAlone, wholeAlone] = sizes.map((size) => Math.round(size / 1e6));
   took.sort((a, b) => a - b);

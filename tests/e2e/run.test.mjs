@@ -1,8 +1,10 @@
 // A run in a learner's hands, with the real engine: a record is lost, its writer goes back and does it differently, sees both, and sends the link.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { advance } from './engine.mjs';
 import { ONLY_WHOLE, WIDE, open, settles, shot, site, useSite, violations } from './site.mjs';
-import { hasBrokers, node, sees, topic, type } from './terminal.mjs';
+import { savedToDisks } from './stored.mjs';
+import { hasBrokers, idle, node, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -17,6 +19,7 @@ async function loseOne(page) {
   await type(page, 1, 'one euro');
   await record(page, 'one euro').waitFor();
   await type(page, 2, 'fault link 1 2 cut; fault link 1 3 cut');
+  await idle(page, 2);
   await type(page, 1, 'two euros');
   await record(page, 'two euros').waitFor();
   await type(page, 2, 'fault kill 1');
@@ -75,11 +78,12 @@ test('a run that was left is there again after a reload, and opens', ONLY_WHOLE,
   await hasBrokers(page);
   await type(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic first --partitions 1 --replication-factor 3');
   await topic(page, 'first').waitFor();
+  await idle(page, 1);
   await page.getByLabel('Terminal 1 input').press('Control+z');
   await topic(page, 'first').waitFor({ state: 'detached' });
   await type(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic second --partitions 1 --replication-factor 3');
   await topic(page, 'second').waitFor();
-  await page.waitForTimeout(2500); // the disks reach the browser's storage
+  await savedToDisks(page);
   await page.reload();
   await topic(page, 'second').waitFor();
   await page.getByRole('button', { name: '2 runs' }).click();
@@ -98,9 +102,12 @@ test('who leads next is said at a pause, and seen', async (t) => {
   await hasBrokers(page);
   await type(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic tips --replica-assignment 1:2:3');
   await topic(page, 'tips').waitFor();
-  await type(page, 1, 'fault kill 1');
-  await sees(page, 1, /broker 1: killed/);
+  await idle(page, 1);
+  // Pausing first keeps the election in the future, however slow the test is.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await type(page, 1, 'fault kill 1');
+  await advance(page, 500);
+  await sees(page, 1, /broker 1: killed/);
   await page.getByRole('button', { name: 'What will happen?' }).click();
   const question = page.getByRole('region', { name: 'What will happen?' });
   await question.getByText('Which broker will replace broker 1 as the leader of tips-0?').waitFor();

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { learn } from './learner.mjs';
+import { retry } from './retry.mjs';
 import { ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, node, output, sees, topic, type } from './terminal.mjs';
 
@@ -44,7 +45,7 @@ const legend = async (page) => (await page.locator('.legend li').filter({ visibl
 
 test('the header names the chapter and links to the neighbouring lessons', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
-  assert.match(await page.getByRole('navigation', { name: 'Breadcrumb' }).innerText(), /^Producers\s+Acks: 0, 1 and all/);
+  await retry(async () => assert.match(await page.getByRole('navigation', { name: 'Breadcrumb' }).innerText(), /^Producers\s+Acks: 0, 1 and all/));
   await page.getByText(/^Lesson 3 of 9 · \d+ minutes$/).waitFor();
   await page.getByRole('link', { name: /^Next lesson: Retries/ }).click();
   await page.getByText(/^Lesson 4 of 9/).waitFor();
@@ -82,7 +83,7 @@ for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
     const records = page.locator('.stage .column .record');
     await settles(page, () => records.count(), 5);
     await settles(page, () => isInView(records.filter({ hasText: 'anna' })), true);
-    assert.equal(await page.locator('.stage .earlier').count(), 0);
+    await retry(async () => assert.equal(await page.locator('.stage .earlier').count(), 0));
     await shot(page, `screen-keys-${viewport.width}`);
   });
 }
@@ -134,18 +135,18 @@ test('a lesson labels its replicas and ends with a summary, references and the n
   await page.locator('.objective').waitFor();
   const tips = topic(page, 'tips');
   await tips.getByText('ISR: 1, 2, 3').waitFor();
-  assert.match(await tips.innerText(), /Leader\s+2\s+Follower\s+3\s+Follower\s+High watermark: 0.*Log end offset: 0/s);
-  assert.equal(await legend(page), 'In-sync replicas (ISR), High watermark, Log end offset');
+  await retry(async () => assert.match(await tips.innerText(), /Leader\s+2\s+Follower\s+3\s+Follower\s+High watermark: 0.*Log end offset: 0/s));
+  await retry(async () => assert.equal(await legend(page), 'In-sync replicas (ISR), High watermark, Log end offset'));
   await learn(page);
   await page.locator('.lesson-about.is-complete').waitFor();
-  assert.equal(await page.locator('.step').count(), 0);
-  assert.ok(await page.locator('.summary li').count() >= 3);
+  await retry(async () => assert.equal(await page.locator('.step').count(), 0));
+  await retry(async () => assert.ok(await page.locator('.summary li').count() >= 3));
   assert.match(await page.locator('.doc-links a').first().getAttribute('href'), /^https:\/\/kafka\.apache\.org\//);
-  assert.equal(await isInView(page.locator('.onward a')), true);
+  await retry(async () => assert.equal(await isInView(page.locator('.onward a')), true));
   await shot(page, 'screen-summary');
   assert.deepEqual(await violations(page), []);
   await page.locator('.used').getByRole('button', { name: 'min.insync.replicas' }).click();
-  assert.equal(await page.locator('.search-dialog input').inputValue(), 'min.insync.replicas');
+  await retry(async () => assert.equal(await page.locator('.search-dialog input').inputValue(), 'min.insync.replicas'));
   await page.keyboard.press('Escape');
   await page.locator('.used').getByRole('link', { name: 'kafka-console-producer.sh' }).click();
   await page.getByRole('dialog', { name: /^kafka-console-producer/ }).getByRole('heading', { name: 'Examples' }).waitFor();
@@ -160,10 +161,10 @@ test('the sandbox draws a lost record, positions and committed offsets', async (
   await sees(page, 1, /^ready$/);
   await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic tips --group billing --from-beginning`);
   await page.locator('.place .is-bookmark').waitFor();
-  assert.match(await legend(page), /^Leader, Follower, .*Log end offset, Position, Committed offset$/);
+  await retry(async () => assert.match(await legend(page), /^Leader, Follower, .*Log end offset, Position, Committed offset$/));
   await type(page, 1, `fault link 1 2 cut; fault link 1 3 cut; ${produce('two')}; fault kill 1`);
-  assert.match(await page.locator('.stage [data-copy="1"] .record.is-lost').innerText(), /^two\s+lost$/);
-  assert.match(await legend(page), /Lost/);
+  await retry(async () => assert.match(await page.locator('.stage [data-copy="1"] .record.is-lost').innerText(), /^two\s+lost$/));
+  await retry(async () => assert.match(await legend(page), /Lost/));
   await shot(page, 'screen-sandbox-lost');
   assert.deepEqual([await violations(page), errors], [[], []]);
 });
@@ -184,8 +185,8 @@ test('with 9 brokers and 100 partitions, under-replicated partitions are marked 
   await topic(page, 'clicks').getByText(/^3[34] under-replicated$/).waitFor();
   await type(page, 1, `echo count $(kafka-topics.sh ${SERVER} --describe --topic clicks --under-replicated-partitions | wc -l)`);
   const count = await output(page, 1).getByText(/^count \d+$/).innerText();
-  assert.equal(`count ${await page.locator('.tile.is-short', { hasText: 'ISR 2/3' }).count()}`, count);
-  assert.equal(await isInView(group), true);
+  await retry(async () => assert.equal(`count ${await page.locator('.tile.is-short', { hasText: 'ISR 2/3' }).count()}`, count));
+  await retry(async () => assert.equal(await isInView(group), true));
   await shot(page, 'screen-many-partitions');
   assert.deepEqual([await violations(page), errors], [[], []]);
 });

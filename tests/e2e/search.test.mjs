@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { Search } from '../../www/search/rank.js';
+import { retry } from './retry.mjs';
 import { DIST, built, open, useSite } from './site.mjs';
 import { sees, type } from './terminal.mjs';
 
@@ -109,7 +110,7 @@ test('in the lab, / is text in a terminal and the Search button opens search', a
   const { page } = await open(t, { path: '#/sandbox' });
   await type(page, 1, 'echo');
   await page.keyboard.type('/tmp');
-  assert.equal(await page.getByLabel('Terminal 1 input').inputValue(), '/tmp');
+  await retry(async () => assert.equal(await page.getByLabel('Terminal 1 input').inputValue(), '/tmp'));
   await page.getByRole('button', { name: /^Search/ }).click();
   await page.keyboard.type('<img src=x> xyzzy');
   await page.getByText('No results for “<img src=x> xyzzy”').waitFor();
@@ -128,5 +129,5 @@ test('after a visit to the front page, search and the glossary work offline', as
   await page.reload();
   await page.keyboard.type('/tombstone');
   await page.getByRole('group', { name: 'Glossary' }).getByRole('option').first().click();
-  assert.equal(await page.locator(':target dt').innerText(), 'tombstone');
+  await retry(async () => assert.equal(await page.locator(':target dt').innerText(), 'tombstone'));
 });

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { after, before } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
+import { retry } from './retry.mjs';
 import { serve } from './server.mjs';
 
 const root = new URL('../../', import.meta.url);
@@ -69,12 +70,7 @@ export function useSite({ host, ...options } = {}) {
 
 /// Waits until what is read is as wanted: a page is drawn a moment after a key or a click, on a busy machine a long one.
 export async function settles(page, read, wanted) {
-  let found = await read();
-  for (let tries = 0; found !== wanted && tries < 600; tries += 1) {
-    await page.evaluate(() => new Promise(requestAnimationFrame));
-    found = await read();
-  }
-  assert.equal(found, wanted);
+  await retry(async () => assert.deepEqual(await read(), wanted));
 }
 
 /// A page with a storage of its own; `prepare` is called with it before it opens the site. `errors` holds every uncaught error, console error, and failed or outside request.

@@ -1,7 +1,9 @@
 // What the stage says of programs and records by itself: who is refused, who did a job, what was booked how often. And what it keeps to itself while somebody looks for a fault.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { applied } from './engine.mjs';
 import { learn } from './learner.mjs';
+import { retry } from './retry.mjs';
 import { ONLY_WHOLE, looks, open, shot, useSite } from './site.mjs';
 import { hasBrokers, node } from './terminal.mjs';
 
@@ -21,9 +23,9 @@ test('a writer that is refused says so itself, also when it has ended of it', as
   await run(page);
   const refused = place(page, 'mark:refused');
   await refused.waitFor();
-  assert.equal(await refused.innerText(), 'Rejected: INVALID_PRODUCER_EPOCH (fenced by a newer producer with transactional.id=shop)');
+  await retry(async () => assert.equal(await refused.innerText(), 'Rejected: INVALID_PRODUCER_EPOCH (fenced by a newer producer with transactional.id=shop)'));
   assert.equal(await refused.count(), 1, 'one of the two');
-  assert.match(await page.locator('.stage .program', { has: page.locator('[data-place~="mark:refused"]') }).innerText(), /Terminal 1|producer-perf-test/);
+  await retry(async () => assert.match(await page.locator('.stage .program', { has: page.locator('[data-place~="mark:refused"]') }).innerText(), /Terminal 1|producer-perf-test/));
   await shot(page, 'stage-refused');
   assert.deepEqual(errors, []);
 });
@@ -50,9 +52,11 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
     await hasBrokers(page);
     await node(page, 'broker 3').click();
     const menu = page.getByRole('group', { name: 'Faults for broker 3' });
-    const [panel, stage] = [await menu.boundingBox(), await page.locator('.stage').boundingBox()];
-    assert.ok(panel.y >= stage.y + stage.height - 1, `the menu begins at ${panel.y}, the stage ends at ${stage.y + stage.height}`);
-    assert.ok(panel.y + panel.height <= viewport.height + 1);
+    await retry(async () => {
+      const [panel, stage] = [await menu.boundingBox(), await page.locator('.stage').boundingBox()];
+      assert.ok(panel.y >= stage.y + stage.height - 1, `the menu begins at ${panel.y}, the stage ends at ${stage.y + stage.height}`);
+      assert.ok(panel.y + panel.height <= viewport.height + 1);
+    });
     await shot(page, `stage-faults-${name}`);
     await menu.getByRole('button', { name: /^Kill/ }).click();
     await place(page, 'mark:down').first().waitFor();
@@ -66,11 +70,13 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
     await run(page);
     const twice = place(page, 'mark:twice');
     await twice.nth(7).waitFor();
-    const cut = await page.locator('.is-outside .log').evaluate((log) => [...log.children].filter((entry) => {
-      const [inner, outer] = [entry.getBoundingClientRect(), log.closest('.is-outside').getBoundingClientRect()];
-      return inner.left < outer.left || inner.right > outer.right || inner.bottom > outer.bottom;
-    }).length);
-    assert.deepEqual([await page.locator('.is-outside .log > *').count(), cut], [12, 0]);
+    await retry(async () => {
+      const cut = await page.locator('.is-outside .log').evaluate((log) => [...log.children].filter((entry) => {
+        const [inner, outer] = [entry.getBoundingClientRect(), log.closest('.is-outside').getBoundingClientRect()];
+        return inner.left < outer.left || inner.right > outer.right || inner.bottom > outer.bottom;
+      }).length);
+      assert.deepEqual([await page.locator('.is-outside .log > *').count(), cut], [12, 0]);
+    });
     await shot(page, `stage-bookings-${name}`);
     assert.deepEqual(errors, []);
   });
@@ -82,10 +88,13 @@ test('who is to find a fault is neither told of it nor offered to mend it', asyn
   await node(page, 'broker 4').waitFor();
   await place(page, 'mark:down').first().waitFor();
   const mend = page.getByRole('button', { name: 'Heal all faults' });
+  await applied(page);
   assert.equal(await mend.count(), 0);
   await page.getByRole('button', { name: 'Show everything', exact: true }).click();
+  await applied(page);
   assert.equal(await mend.count(), 0);
   await page.getByRole('button', { name: 'Events', exact: true }).click();
+  await applied(page);
   const events = await page.locator('.events').innerText();
   assert.ok(events.length > 0 && !/disk/.test(events), events);
   await shot(page, 'stage-on-call');

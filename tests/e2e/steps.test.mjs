@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ONLY_WHOLE, WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
-import { hasBrokers, output, sees, topic, type } from './terminal.mjs';
+import { hasBrokers, idle, inScrollback, output, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -67,7 +67,7 @@ test('what is shown happens in a run of its own', async (t) => {
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await hasBrokers(page);
   await lesson.getByRole('button', { name: 'Show command' }).first().click();
-  await sees(page, 1, /kafka-console-producer/);
+  await inScrollback(page, 1, /kafka-console-producer/);
   await lesson.getByText('Done', { exact: true }).waitFor();
   await page.getByText('shown in a separate run').waitFor();
   await shot(page, 'steps-shown');
@@ -86,7 +86,8 @@ test('the open step and what was done in it are there again after a reload', ONL
   const { page, errors, lesson, press, record } = await toSecondStep(t);
   await press(/^Run in terminal 3: fault link/);
   await lesson.getByRole('button', { name: 'Type in terminal 1: two euros' }).waitFor();
-  await sees(page, 3, 'fault link');
+  await inScrollback(page, 3, 'fault link');
+  await idle(page, 3);
   await saved(page, 'acks');
   await page.reload();
   await lesson.getByRole('heading', { name: 'Current: Cut the leader\'s replication links' }).waitFor();

@@ -2,8 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { describe, test } from 'node:test';
-import { DIST, built, open, shot, useSite } from './site.mjs';
-import { restore } from './stored.mjs';
+import { applied } from './engine.mjs';
+import { retry } from './retry.mjs';
+import { DIST, built, open, settles, shot, useSite } from './site.mjs';
+import { restore, saved, savedToDisks } from './stored.mjs';
 import { SERVER, hasBrokers, reopen, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -37,23 +39,23 @@ test('a lab of format 1 opens whole, twice', async (t) => {
     await reopen(page, url);
     await type(page, 1, `kafka-console-consumer.sh ${SERVER} --topic orders --from-beginning --max-messages 600 | tail -n 1`);
     await sees(page, 1, 'Processed a total of 600 messages');
-    await page.waitForTimeout(1500);
+    await saved(page, 'sandbox');
     assert.deepEqual(errors, [], `visit ${visit}`);
   }
   // Lines typed and goals reached are there, too.
   await page.getByRole('textbox', { name: 'Terminal 2 input' }).press('ArrowUp');
   await page.getByRole('textbox', { name: 'Terminal 2 input' }).press('ArrowUp');
-  assert.match(await page.getByRole('textbox', { name: 'Terminal 2 input' }).inputValue(), /--group billing/);
+  await retry(async () => assert.match(await page.getByRole('textbox', { name: 'Terminal 2 input' }).inputValue(), /--group billing/));
 });
 
 test('a lab that can\'t be opened is set aside; as a file it opens again', async (t) => {
   const { page, url } = await open(t, { path: '#/sandbox' });
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic precious --replication-factor 3`);
   await sees(page, 1, 'Created topic precious.');
-  await page.waitForTimeout(2500);
+  await savedToDisks(page);
   let list = await keptLabs(page);
   const [file] = await Promise.all([page.waitForEvent('download'), list.getByRole('button', { name: 'Download' }).click()]);
-  const saved = await file.path();
+  const labFile = await file.path();
 
   // As if a later release had added a setting to the lab.
   await page.goto(`${url}icon.svg`);
@@ -62,18 +64,19 @@ test('a lab that can\'t be opened is set aside; as a file it opens again', async
   await page.getByText(/could not be opened.*still listed under Saved labs/).waitFor();
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic other`);
   await sees(page, 1, 'Created topic other.');
-  await page.waitForTimeout(2500);
+  await savedToDisks(page);
   await reopen(page, url);
   list = await keptLabs(page);
-  assert.equal(await list.getByRole('listitem').count(), 2);
+  await retry(async () => assert.equal(await list.getByRole('listitem').count(), 2));
   await list.getByText(/Archived: .*later/).waitFor();
   await shot(page, 'kept-labs');
 
-  await page.locator('input[type=file][accept=".lab"]').setInputFiles(saved);
+  await page.locator('input[type=file][accept=".lab"]').setInputFiles(labFile);
   await topic(page, 'precious').waitFor();
   await page.locator('input[type=file][accept=".lab"]').waitFor({ state: 'detached' });
+  await saved(page, 'sandbox');
   list = await keptLabs(page);
-  await page.waitForTimeout(1000);
+  await settles(page, () => list.getByRole('listitem').count(), 3);
   await list.getByRole('button', { name: 'Delete' }).first().click();
   await list.getByRole('button', { name: 'Delete permanently?' }).click();
   await page.waitForFunction(() => document.querySelectorAll('.kept-labs li').length === 2);
@@ -81,16 +84,15 @@ test('a lab that can\'t be opened is set aside; as a file it opens again', async
 
 /// Cuts the worker's connections to the database while `globalThis.cut` is true, as browsers do with tabs in the background; 'full' leaves no room.
 const CUT = `
-  new BroadcastChannel('cut').onmessage = (event) => { Object.assign(globalThis, { cut: event.data, hasWritten: false }); };
   const { transaction } = IDBDatabase.prototype;
   IDBDatabase.prototype.transaction = function (...args) {
+    if (globalThis.cut === true) globalThis.refusals += 1;
     if (globalThis.cut === true) throw new DOMException('The database connection is closing.', 'InvalidStateError');
     return transaction.apply(this, args);
   };
   const { put } = IDBObjectStore.prototype;
   IDBObjectStore.prototype.put = function (...args) {
     if (globalThis.cut === 'full') throw new DOMException('There is no room.', 'QuotaExceededError');
-    this.transaction.addEventListener('complete', () => { globalThis.hasWritten = true; });
     return put.apply(this, args);
   };
 `;
@@ -102,11 +104,7 @@ async function openFailing(t) {
     await route.fulfill({ contentType: 'text/javascript', body: CUT + worker });
   });
   const { page, url } = await open(t, { path: '#/sandbox', prepare });
-  const cut = (now) => page.evaluate((cut) => {
-    const channel = new BroadcastChannel('cut');
-    channel.postMessage(cut);
-    setTimeout(() => channel.close(), 100);
-  }, now);
+  const cut = (now) => page.workers()[0].evaluate((cut) => { Object.assign(globalThis, { cut, refusals: 0 }); }, now);
   await hasBrokers(page);
   return { page, url, cut };
 }
@@ -121,6 +119,7 @@ describe('a storage that fails', { concurrency: true }, () => {
     await sees(page, 1, 'Created topic meanwhile.');
     await cut(false);
     await page.getByText('Browser storage is full').waitFor({ state: 'detached' });
+    await saved(page, 'sandbox');
     await reopen(page, url);
     await topic(page, 'meanwhile').waitFor();
   });
@@ -129,13 +128,12 @@ describe('a storage that fails', { concurrency: true }, () => {
     const { page, url, cut } = await openFailing(t);
     await cut(true);
     await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic meanwhile --replication-factor 3`);
-    await page.waitForTimeout(2500);
+    await retry(async () => assert.ok(await page.workers()[0].evaluate(() => globalThis.refusals) >= 5));
+    await applied(page);
     assert.equal(await page.getByText('Browser storage is unavailable').count(), 0);
     await cut(false);
     await sees(page, 1, 'Created topic meanwhile.');
-    // The longer it was cut, the later the worker tries again.
-    while (!await page.workers()[0].evaluate(() => globalThis.cut === false && globalThis.hasWritten)) await page.waitForTimeout(100);
-    await page.waitForTimeout(2500);
+    await savedToDisks(page);
     await reopen(page, url);
     await topic(page, 'meanwhile').waitFor();
 

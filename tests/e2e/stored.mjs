@@ -1,5 +1,7 @@
 // Puts a sample from `tests/stored` into the browser's storage, and changes what the page has stored.
+import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { acknowledged, advance } from './engine.mjs';
 
 /// Writes a copy of IndexedDB and local storage. The page must be on the site's origin and run no engine.
 export async function restore(page, name) {
@@ -36,10 +38,24 @@ export const storedValue = (page, key, value) => page.evaluate(async ([key, valu
   return found;
 }, [key, value]);
 
-/// Waits until the lab's present state has been stored: its resume point has been written three more times, or no longer changes.
+/**
+ * Waits until the storage has committed the open lab's current state.
+ * @param {import('playwright-core').Page} page
+ * @param {string} [lab] A lesson's id or `sandbox`, to check that the storage has this lab.
+ */
 export async function saved(page, lab) {
-  for (let reads = 0; reads < 3; reads += 1) {
-    const before = await storedValue(page, `resume:${lab}`);
-    for (let tries = 0; tries < 10 && await storedValue(page, `resume:${lab}`) === before; tries += 1) await page.waitForTimeout(100);
-  }
+  assert.ok(await acknowledged(page, 'saved'), 'the engine has crashed');
+  if (lab) assert.ok(await storedValue(page, `resume:${lab}`), `the lab ${lab} is not stored`);
+}
+
+/** The virtual time within which followers have fetched a record and every node has written its page cache to disk. */
+const WRITEBACK_MS = 2_500;
+
+/**
+ * Like `saved`, for a lab that will recover from its disks and so loses its page caches.
+ * @param {import('playwright-core').Page} page
+ */
+export async function savedToDisks(page) {
+  await advance(page, WRITEBACK_MS);
+  await saved(page);
 }

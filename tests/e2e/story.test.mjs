@@ -2,6 +2,7 @@
 // second run, sees the record kept, and sends that to somebody.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { applied } from './engine.mjs';
 import { ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, sees } from './terminal.mjs';
 
@@ -33,6 +34,7 @@ for (const [by, hand] of Object.entries(HANDS)) {
       await hand.enter(page, page.getByRole('textbox', { name: `Terminal ${terminal} input` }));
       await page.keyboard.insertText(line);
       await page.keyboard.press('Enter');
+      await applied(page);
     };
     const [cast, past] = [page.locator('.cast'), page.getByRole('region', { name: 'History', exact: true })];
     await hasBrokers(page);

@@ -1,8 +1,10 @@
 // Two tabs on a page that came over plain http, where browsers have no locks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { advance } from './engine.mjs';
 import { open, useSite } from './site.mjs';
-import { SERVER, output, reopen, sees, topic, type } from './terminal.mjs';
+import { savedToDisks } from './stored.mjs';
+import { SERVER, idle, output, reopen, sees, topic, type } from './terminal.mjs';
 
 useSite({ host: 'ottla.test' });
 
@@ -11,7 +13,7 @@ test('two tabs without locks: one keeps the lab, and taking over ends the other\
   assert.equal(await first.evaluate(() => navigator.locks), undefined);
   await type(first, 1, `kafka-topics.sh ${SERVER} --create --topic one --replication-factor 3`);
   await sees(first, 1, 'Created topic one.');
-  await first.waitForTimeout(2500);
+  await savedToDisks(first);
 
   const second = await first.context().newPage();
   await second.goto(`${url}#/sandbox`);
@@ -23,12 +25,14 @@ test('two tabs without locks: one keeps the lab, and taking over ends the other\
   // The first goes on in memory, and nothing of it reaches the storage.
   await type(first, 1, `kafka-topics.sh ${SERVER} --create --topic stray`);
   await sees(first, 1, 'Created topic stray.');
+  await advance(first, 2_500);
   await type(second, 1, `kafka-topics.sh ${SERVER} --create --topic two --replication-factor 3`);
   await sees(second, 1, 'Created topic two.');
-  await second.waitForTimeout(2500);
+  await savedToDisks(second);
   await first.close();
   await reopen(second, url);
   await type(second, 1, `kafka-topics.sh ${SERVER} --list`);
   await sees(second, 1, 'two');
+  await idle(second, 1);
   assert.doesNotMatch(await output(second, 1).innerText(), /stray/);
 });

@@ -1,21 +1,36 @@
 // A person at a lab's terminals, one who looks at its brokers, and one who leaves and comes back.
+import { acknowledged, applied } from './engine.mjs';
+
+export { sees } from './output.mjs';
+
 export const SERVER = '--bootstrap-server localhost:9092';
 
 export const output = (page, terminal) => page.getByRole('log', { name: `Terminal ${terminal} output` });
 
-/// Waits until a terminal shows a text. A pattern that starts with `^` is meant for a line of output, so it skips the words of a
-/// typed command, each of which is an element of its own.
-export function sees(page, terminal, text) {
-  const found = output(page, terminal).getByText(text);
-  const wanted = text.source?.startsWith('^') ? found.and(page.locator(':not(.terminal-command *)')) : found;
-  return wanted.last().waitFor({ timeout: 60_000 });
-}
+/** Waits for a text anywhere in a terminal, including typed lines and restored output. */
+export const inScrollback = (page, terminal, text) => output(page, terminal).getByText(text).last().waitFor();
 
-/// Types a line at a terminal and presses Enter.
-export async function type(page, terminal, line) {
+/** Types a line and presses Enter, without waiting for the engine. */
+export async function enter(page, terminal, line) {
   const input = page.getByRole('textbox', { name: `Terminal ${terminal} input` });
   await input.fill(line);
   await input.press('Enter');
+}
+
+/** Types a line and waits until the engine has applied it, or has crashed. It does not wait for a command to exit. */
+export async function type(page, terminal, line) {
+  await enter(page, terminal, line);
+  if (!await acknowledged(page, 'applied')) return;
+  // The window holds the line back while a lab opens or a lesson's command is being typed. A terminal that offers to stop its
+  // program stays `queued` until the test chooses.
+  const echoed = `#terminal-${terminal - 1}:is([data-state=idle], [data-state=busy], :has(.terminal-offer))`;
+  await page.locator(`${echoed}, html[data-engine=stopped]`).first().waitFor({ state: 'attached' });
+}
+
+/** Waits until a terminal has run all its input and is back at the prompt. */
+export async function idle(page, terminal) {
+  await applied(page);
+  await page.locator(`#terminal-${terminal - 1}[data-state=idle]`).waitFor({ state: 'attached' });
 }
 
 /// A node above the stage: its number is a button, with what can go wrong with it.

@@ -1,9 +1,11 @@
 // Time in a learner's hands: the line at the bottom, the past, second runs and links, by mouse and by keyboard.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { applied } from './engine.mjs';
 import { busy, busyView, fakeEngine, line, opened, otherRuns } from './fake.mjs';
+import { retry } from './retry.mjs';
 import { WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
-import { SERVER, hasBrokers, sees, topic, type } from './terminal.mjs';
+import { SERVER, hasBrokers, idle, inScrollback, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -37,6 +39,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     assert.deepEqual(await violations(page), []);
     for (let times = 0; times < 3; times += 1) {
       await page.getByRole('button', { name: 'Previous event' }).click();
+      await applied(page);
       await past.waitFor();
     }
     await past.getByText('22.4 s ago').waitFor();
@@ -64,7 +67,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     await says.fill('Look at this.');
     await dialog.getByLabel('Include the lesson').uncheck();
     await dialog.getByText('#/run/').waitFor();
-    assert.deepEqual(sent.at(-1), { share: { says: 'Look at this.', with_lesson: false } });
+    await retry(() => assert.deepEqual(sent.at(-1), { share: { says: 'Look at this.', with_lesson: false } }));
     await shot(page, `time-share-${name}`);
     assert.deepEqual(await violations(page), []);
     await page.keyboard.press('Escape');
@@ -77,7 +80,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     await isInside(page);
     await page.getByRole('button', { name: 'Replay from the start' }).click();
     await page.getByText('You are working in a shared run').waitFor();
-    assert.equal(sent.at(-1), 'play');
+    await retry(() => assert.equal(sent.at(-1), 'play'));
     assert.deepEqual(errors, []);
   });
 }
@@ -120,7 +123,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await page.keyboard.press('Enter');
     const question = page.getByRole('region', { name: 'What will happen?' });
     await question.waitFor();
-    assert.equal(sent.at(-1), 'guess');
+    await retry(() => assert.equal(sent.at(-1), 'guess'));
     await says({ question: null });
     await question.getByText('Kill or pause a broker').waitFor();
     await shot(page, `time-nothing-${name}`);
@@ -139,7 +142,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await answer.focus();
     await page.keyboard.press('Enter');
     await question.getByText('Your prediction: broker 3.').waitFor();
-    assert.equal(sent.at(-1), 'play');
+    await retry(() => assert.equal(sent.at(-1), 'play'));
     await says(later());
     await question.getByText('Not quite.').waitFor();
     await shot(page, `time-answer-${name}`);
@@ -172,6 +175,7 @@ test('all of it by keyboard', async (t) => {
   await slider.focus();
   await spoken(/^Now\. The link from broker 1 to broker 2 was healed$/);
   await slider.press('ArrowLeft');
+  await applied(page);
   await slider.press('ArrowLeft');
   await spoken(/^08:59:57\. 1 acknowledged record was lost from tips$/);
   await slider.press('ArrowRight');
@@ -193,7 +197,7 @@ test('all of it by keyboard', async (t) => {
   await input.press('Enter');
   await page.getByText('Your action started a new run from this point.').waitFor();
   await past.waitFor({ state: 'detached' });
-  assert.ok(sent.some((message) => message.input?.type?.text === 'fault pause 1'));
+  await retry(() => assert.ok(sent.some((message) => message.input?.type?.text === 'fault pause 1')));
 });
 
 test('letters of the page open the timeline; Escape closes it', async (t) => {
@@ -221,13 +225,15 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   await record(page).waitFor();
   await type(page, 2, 'fault kill 1');
   await isDown(page, 1);
+  await idle(page, 2);
 
   // Before the record was typed there is none, and the program waits for it.
   await page.getByRole('button', { name: 'Previous event' }).click();
   await past.waitFor();
+  await applied(page);
   while (await record(page).count() > 0) {
     await page.getByRole('button', { name: 'Previous event' }).click();
-    await page.waitForTimeout(300);
+    await applied(page);
   }
   await isDown(page, 0);
   await past.getByRole('button', { name: 'Back to now' }).click();
@@ -251,7 +257,7 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   const { page: other, errors: others } = await open(t, { path: link.slice(link.indexOf('#')) });
   await other.getByText('Shared run ·').waitFor();
   await isDown(other, 1);
-  await sees(other, 1, 'one euro');
+  await inScrollback(other, 1, 'one euro');
   await other.getByRole('button', { name: 'Replay from the start' }).click();
   await record(other).waitFor({ state: 'detached' });
   await record(other).waitFor();

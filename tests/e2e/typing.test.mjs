@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { open, settles, shot, useSite, violations } from './site.mjs';
+import { inScrollback, sees } from './terminal.mjs';
 
 useSite();
 
@@ -18,7 +19,6 @@ async function early(t, options) {
   return {
     page, errors, start, terminal,
     input: (number) => page.getByRole('textbox', { name: `Terminal ${number} input` }),
-    sees: (number, text) => page.getByRole('log', { name: `Terminal ${number} output` }).getByText(text).last().waitFor(),
     run: (command) => page.getByRole('button', { name: new RegExp(`^Run in terminal \\d: ${command}`) }).first(),
     /// Waits until what has the focus is called so.
     focused: (name) => settles(page, () => page.evaluate(() => document.activeElement.getAttribute('aria-label')
@@ -27,7 +27,7 @@ async function early(t, options) {
 }
 
 test('by keyboard: a line waits for the cluster, a command for the terminal, and no letter is lost', async (t) => {
-  const { page, errors, start, terminal, input, sees, run, focused } = await early(t, { colorScheme: 'dark' });
+  const { page, errors, start, terminal, input, run, focused } = await early(t, { colorScheme: 'dark' });
   // Nothing has the focus: letters are text all the same.
   await page.keyboard.type('echo rent');
   await settles(page, () => input(1).inputValue(), 'echo rent');
@@ -38,7 +38,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await shot(page, 'typing-early-dark');
   assert.deepEqual(await violations(page), []);
   start();
-  await sees(1, 'Created topic orders.');
+  await sees(page, 1, 'Created topic orders.');
   // The prompt may come before the line or after it: it was typed ahead.
   const text = await page.getByRole('log', { name: 'Terminal 1 output' }).innerText();
   assert.match(text, /echo rent\n(\$ )?rent\n\$ kafka-topics\.sh/);
@@ -49,7 +49,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await focused(await run('kafka-console-producer.sh').getAttribute('aria-label'));
-  await sees(1, 'hello');
+  await inScrollback(page, 1, 'hello');
 
   // The producer is not fed with the next command; it still gets what is typed.
   await run('kafka-topics.sh').press('Enter');
@@ -59,7 +59,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await shot(page, 'typing-busy-dark');
   assert.deepEqual(await violations(page), []);
   await run('kafka-console-consumer.sh').press('Enter');
-  await sees(2, 'more');
+  await sees(page, 2, 'more');
 
   // While programs run, the browser asks before the page goes.
   const asked = page.waitForEvent('dialog');
@@ -70,10 +70,10 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await input(1).press('Tab');
   await focused('Stop program (Ctrl-C)');
   await page.keyboard.press('Enter');
-  await sees(1, "Topic 'orders' already exists.");
+  await sees(page, 1, "Topic 'orders' already exists.");
   // Ctrl-C with a Cyrillic layout.
   await input(2).dispatchEvent('keydown', { key: '\u0441', code: 'KeyC', ctrlKey: true });
-  await sees(2, 'Processed a total of 2 messages');
+  await sees(page, 2, 'Processed a total of 2 messages');
 
   await input(2).fill('one two');
   await input(2).dispatchEvent('keydown', { key: 'w', code: 'KeyW', ctrlKey: true });
@@ -90,7 +90,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
 });
 
 test('by touch: what waits is seen, and a busy terminal has a neighbour', async (t) => {
-  const { page, errors, start, terminal, input, sees, run } = await early(t, PHONE);
+  const { page, errors, start, terminal, input, run } = await early(t, PHONE);
   const lesson = page.getByRole('button', { name: 'Lesson', exact: true });
   const inside = () => terminal(1).evaluate((element) => element.contains(document.activeElement));
   await run('kafka-topics.sh').tap();
@@ -98,14 +98,14 @@ test('by touch: what waits is seen, and a busy terminal has a neighbour', async 
   await settles(page, inside, true);
   await shot(page, 'typing-early-phone');
   start();
-  await sees(1, 'Created topic orders.');
+  await sees(page, 1, 'Created topic orders.');
   await lesson.tap();
   await run('kafka-console-producer.sh').tap();
   await input(1).fill('hello');
   // The button moves while the command is being typed, and a tap could miss it.
   await terminal(1).locator('.terminal-prompt', { hasText: '>' }).waitFor();
   await page.getByRole('button', { name: /^Enter/ }).tap();
-  await sees(1, 'hello');
+  await inScrollback(page, 1, 'hello');
   await lesson.tap();
   await run('kafka-topics.sh').tap();
   const elsewhere = terminal(1).getByRole('button', { name: 'Run in terminal 2' });
@@ -113,6 +113,6 @@ test('by touch: what waits is seen, and a busy terminal has a neighbour', async 
   await shot(page, 'typing-busy-phone');
   assert.deepEqual(await violations(page), []);
   await elsewhere.tap();
-  await sees(2, "Topic 'orders' already exists.");
+  await sees(page, 2, "Topic 'orders' already exists.");
   assert.deepEqual(errors, []);
 });

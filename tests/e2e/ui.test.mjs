@@ -1,7 +1,9 @@
 // The components on states that a fake engine gives them: what is seen, what the engine is told, by mouse and by keyboard.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { applied } from './engine.mjs';
 import { busy, busyView, crowdedView, fakeEngine, opened } from './fake.mjs';
+import { retry } from './retry.mjs';
 import { NARROW, open, settles, shot, useSite, violations } from './site.mjs';
 import { node as token, topic } from './terminal.mjs';
 
@@ -14,6 +16,7 @@ async function start(t, { messages = busy(), everything = false, ...options } = 
   const found = await open(t, { prepare, ...options });
   const { page } = found;
   await token(page, 'broker 1').waitFor({ state: 'attached' });
+  await applied(page);
   if (everything) await showEverything(page);
   return { ...found, sent, region: (name) => page.getByRole('region', { name, exact: true }) };
 }
@@ -26,11 +29,7 @@ async function showEverything(page) {
 /// Waits until the engine was told `message`.
 async function told(page, sent, message) {
   const wanted = JSON.stringify(message);
-  for (let tries = 0; tries < 100; tries += 1) {
-    if (sent.some((other) => JSON.stringify(other) === wanted)) return;
-    await page.evaluate(() => new Promise(requestAnimationFrame));
-  }
-  assert.fail(`${wanted} is not among ${JSON.stringify(sent)}`);
+  await retry(() => assert.ok(sent.some((other) => JSON.stringify(other) === wanted), `${wanted} is not among ${JSON.stringify(sent)}`));
 }
 
 const type = (terminal, text) => ({ input: { type: { terminal, text } } });
@@ -141,7 +140,7 @@ test('of ten thousand lines the last ones stay', async (t) => {
     return log.querySelectorAll('.terminal-row').length;
   });
   assert.ok(rows <= 5_000 && rows > 4_000, `${rows} rows`);
-  await page.getByText('line 9999', { exact: true }).isVisible();
+  await page.getByText('line 9999', { exact: true }).waitFor();
 });
 
 test('rows out of sight rest, and are fresh once they are seen', async (t) => {
@@ -222,7 +221,7 @@ test('the ledger counts, and what went wrong opens to its events', async (t) => 
   await page.getByRole('button', { name: /3 lost$/ }).click();
   const ledger = page.getByRole('region', { name: 'Delivery guarantees' });
   const row = ledger.getByRole('row', { name: /^orders-0/ });
-  assert.deepEqual(await row.getByRole('cell').allInnerTexts(), ['30', '1,206', '0', '1,233', '1,231', '3', '0', '0']);
+  await retry(async () => assert.deepEqual(await row.getByRole('cell').allInnerTexts(), ['30', '1,206', '0', '1,233', '1,231', '3', '0', '0']));
   const killed = ledger.getByText('node 2 killed');
   await settles(page, () => killed.isVisible(), false);
   await ledger.getByText('unclean election', { exact: false }).click();
@@ -265,7 +264,7 @@ test('the table says what the picture says', async (t) => {
   await page.keyboard.press('Escape');
   await page.keyboard.press('t');
   const table = region('Cluster').getByRole('table', { name: /^Partitions/ });
-  assert.match(await table.getByRole('row', { name: /^orders-0/ }).innerText(), /1, 2, 3.*40.*1234.*1236/s);
+  await retry(async () => assert.match(await table.getByRole('row', { name: /^orders-0/ }).innerText(), /1, 2, 3.*40.*1234.*1236/s));
   await settles(page, () => table.getByText('__consumer_offsets-0').count(), 0);
   await page.getByRole('button', { name: 'Internal topics' }).click();
   await table.getByText('__consumer_offsets-0').waitFor();
@@ -363,8 +362,10 @@ test('the column of details opens and closes by keyboard, and covers nothing', a
   await record.focus();
   await page.keyboard.press('Enter');
   await details.getByText('payments-with-a-long-name, partition 0, offset 2').waitFor();
-  const boxes = await Promise.all([page.locator('.stage').boundingBox(), details.boundingBox()]);
-  assert.ok(boxes[0].x + boxes[0].width <= boxes[1].x + 1, JSON.stringify(boxes));
+  await retry(async () => {
+    const boxes = await Promise.all([page.locator('.stage').boundingBox(), details.boundingBox()]);
+    assert.ok(boxes[0].x + boxes[0].width <= boxes[1].x + 1, JSON.stringify(boxes));
+  });
   await shot(page, 'ui-details');
   assert.deepEqual(await violations(page), []);
   const close = details.getByRole('button', { name: 'Close details' });
@@ -384,6 +385,7 @@ test('the sandbox is made with other numbers', async (t) => {
   await lesson.getByLabel('Brokers', { exact: true }).fill('10');
   await lesson.getByRole('button', { name: 'Create', exact: true }).click();
   await settles(page, () => lesson.getByLabel('Brokers', { exact: true }).evaluate((field) => field.validity.rangeOverflow), true);
+  await applied(page);
   assert.ok(!sent.some((message) => message.make), JSON.stringify(sent));
 });
 
@@ -392,11 +394,12 @@ test('lessons are links', async (t) => {
   await page.keyboard.press('Escape');
   await page.keyboard.press('l');
   const dialog = page.getByRole('dialog', { name: 'Lessons' });
+  await dialog.waitFor();
   await shot(page, 'ui-lessons');
   assert.deepEqual(await violations(page), []);
   await dialog.getByRole('link', { name: /Sandbox/ }).click();
   await told(page, sent, { open_lesson: { lesson: null } });
-  assert.match(page.url(), /#\/sandbox$/);
+  await retry(() => assert.match(page.url(), /#\/sandbox$/));
   await page.goBack();
   await told(page, sent, { open_lesson: { lesson: 'first-records' } });
 });
@@ -464,7 +467,7 @@ test('panes are sized by pointer', async (t) => {
   await page.mouse.down();
   await page.mouse.move(box.x + 100, box.y - 200, { steps: 4 });
   await page.mouse.up();
-  assert.ok(Number(await separator.getAttribute('aria-valuenow')) > 50);
+  await retry(async () => assert.ok(Number(await separator.getAttribute('aria-valuenow')) > 50));
 });
 
 test('a second tab can take over', async (t) => {

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { applied } from './engine.mjs';
 import { DIST, built, NARROW, WIDE, open, settles, shot, useSite, violations } from './site.mjs';
+import { saved } from './stored.mjs';
 import { hasBrokers as picture } from './terminal.mjs';
 
 useSite();
@@ -23,6 +25,7 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
   await input.fill('echo led to it');
   await input.press('Enter');
   await page.getByText('echo led to it').first().waitFor();
+  await saved(page);
 
   await panic(page);
   await page.getByText('The engine crashed and was restarted').waitFor();
@@ -52,6 +55,7 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
   await page.getByRole('button', { name: 'Discard this lab?' }).click();
   await running(page);
   await picture(page);
+  await applied(page);
   assert.equal(await page.getByText('restarted from its saved disks').count(), 0, 'the disks are empty');
 });
 
@@ -98,14 +102,11 @@ test('a hidden tab rests, and goes on where it stood', async (t) => {
     Object.defineProperty(document, 'hidden', { value: hidden, configurable: true });
     document.dispatchEvent(new Event('visibilitychange'));
   }, hidden);
-  // What the engine has sent before it heard of it arrives first.
-  const frames = (count) => page.evaluate(async (count) => {
-    for (let frame = 0; frame < count; frame += 1) await new Promise(requestAnimationFrame);
-  }, count);
   await hide(true);
-  await frames(30);
+  await applied(page);
   const stood = await time();
-  await frames(60);
+  // Between two saves the worker's timer ticks many times, and each tick would advance a running clock.
+  for (let saves = 0; saves < 4; saves += 1) await saved(page);
   assert.equal(await time(), stood);
   await hide(false);
   await settles(page, async () => (await time()) !== stood, true);

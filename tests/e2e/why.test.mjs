@@ -1,8 +1,9 @@
 // Why? A record is lost and a program complains: the page says what led to it, and each cause leads to its moment and its place.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { retry } from './retry.mjs';
 import { looks, open, shot, useSite, violations } from './site.mjs';
-import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
+import { SERVER, hasBrokers, idle, sees, type } from './terminal.mjs';
 
 useSite();
 
@@ -51,7 +52,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     // A cause is a moment of the run, and a place in the picture.
     await causes.last().getByRole('button').click();
     await page.getByRole('region', { name: 'History', exact: true }).waitFor();
-    assert.equal(await causes.last().getByRole('button').getAttribute('aria-current'), 'step');
+    await retry(async () => assert.equal(await causes.last().getByRole('button').getAttribute('aria-current'), 'step'));
     if (name !== 'phone') await page.locator('.cast [data-meant="broker:1"]').waitFor();
     await shot(page, `why-past-${name}`);
     assert.deepEqual(errors, []);
@@ -67,6 +68,7 @@ test('a warning in a terminal has its cause, by keyboard too', async (t) => {
   await type(page, 1, 'one euro');
   await page.locator('.stage').getByText('one euro').first().waitFor();
   await type(page, 2, 'fault kill 1');
+  await idle(page, 2);
   await type(page, 1, 'two euros');
   const why = page.getByRole('log', { name: 'Terminal 1 output' }).getByRole('button', { name: 'Why?' });
   await why.last().focus();

@@ -1,9 +1,11 @@
 // The page stays in its window whatever is scrolled, clicked or focused, and says where time waits for a person.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { applied } from './engine.mjs';
 import { busy, fakeEngine } from './fake.mjs';
+import { retry } from './retry.mjs';
 import { WIDE, open, settles, shot, useSite } from './site.mjs';
-import { storedValue } from './stored.mjs';
+import { savedToDisks, storedValue } from './stored.mjs';
 import { topic } from './terminal.mjs';
 
 useSite();
@@ -70,9 +72,11 @@ test('wheel, clicks and focus leave a wide page where it is', async (t) => {
     assert.equal(await moved(page), STILL, `after scrolling at ${x}, ${y}`);
   }
   await page.getByRole('button', { name: 'Show current step' }).click();
+  await applied(page);
   assert.equal(await moved(page), STILL, 'after a click below the steps');
   await page.locator('.skip').focus();
   await page.keyboard.press('Enter');
+  await applied(page);
   assert.equal(await moved(page), STILL, 'after the skip link');
   assert.deepEqual(await escaped(page), []);
   await everythingElse(page);
@@ -84,6 +88,7 @@ test('fingers leave a phone\'s page where it is', async (t) => {
   const touch = await page.context().newCDPSession(page);
   for (const pane of PANES) {
     await page.getByRole('navigation', { name: 'Panes' }).getByRole('button', { name: pane }).tap();
+    await applied(page);
     for (const { x, y } of await scrollers(page)) {
       for (const yDistance of [-3_000, -3_000, 7_000, 3_000]) {
         await touch.send('Input.synthesizeScrollGesture', { x, y, yDistance, speed: 40_000, gestureSourceType: 'touch' });
@@ -122,7 +127,7 @@ test('time that waits says so at the question and in the terminal', async (t) =>
     await shot(page, `window-waits-${colorScheme}-${viewport.width}`);
     await page.locator('.predict').getByRole('button', { name: 'Play', exact: true }).click();
     await question.waitFor({ state: 'detached' });
-    assert.ok(sent.includes('play'), JSON.stringify(sent));
+    await retry(() => assert.ok(sent.includes('play'), JSON.stringify(sent)));
   }
 });
 
@@ -152,6 +157,7 @@ test('a terminal says that time is paused; a lesson starts again, and asks if so
   await output.getByText('payments', { exact: true }).waitFor({ state: 'detached' });
   await terminal.getByText('$', { exact: true }).waitFor();
   await again.click();
+  await applied(page);
   assert.equal(await dialog.count(), 0, 'nothing was done here yet');
   assert.deepEqual(errors, []);
 });
@@ -163,12 +169,12 @@ test('a lab that recovers from its disks has its leaders and text, and says what
   const leaders = async () => (await lanes.locator('.is-leader').allInnerTexts()).join(' ');
   const input = page.getByLabel('Terminal 1 input');
   await lanes.nth(2).waitFor();
+  await retry(async () => assert.match(await leaders(), /^[123] [123] [123]$/));
   const led = await leaders();
-  assert.match(led, /^[123] [123] [123]$/);
   await input.fill('kafka-topics.sh --bootstrap-server localhost:9092 --list');
   await input.press('Enter');
   await output.getByText('orders', { exact: true }).waitFor();
-  await page.waitForTimeout(3_000);
+  await savedToDisks(page);
   await page.goto(`${url}icon.svg`);
   await storedValue(page, 'run:offsets', '');
   errors.length = 0; // an image has no icon of its own

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { busy, fakeEngine } from './fake.mjs';
+import { retry } from './retry.mjs';
 import { NARROW, open, settles, shot, useSite, violations } from './site.mjs';
 import { sees, topic, type } from './terminal.mjs';
 
@@ -41,11 +42,13 @@ test('the keyboard reaches the X-ray and comes back', async (t) => {
   await settles(page, () => look.evaluate((element) => element === document.activeElement), true);
   await page.keyboard.press('Enter');
   await dialog.getByText('Requests and responses').waitFor();
-  const rows = await dialog.getByRole('table', { name: 'Cluster changes while the command ran' }).getByRole('row').allInnerTexts();
-  assert.deepEqual(rows.map((row) => row.split(/\s*\t\s*/)), [
-    ['Property', 'Resource', 'Before', 'After'], ['topic: partitions', 'orders', '\u2013', '3'],
-    ['configuration', 'orders: retention.ms', '604800000', '60000'],
-  ]);
+  await retry(async () => {
+    const rows = await dialog.getByRole('table', { name: 'Cluster changes while the command ran' }).getByRole('row').allInnerTexts();
+    assert.deepEqual(rows.map((row) => row.split(/\s*\t\s*/)), [
+      ['Property', 'Resource', 'Before', 'After'], ['topic: partitions', 'orders', '\u2013', '3'],
+      ['configuration', 'orders: retention.ms', '604800000', '60000'],
+    ]);
+  });
   await page.keyboard.press('Escape');
   await settles(page, () => dialog.count(), 0);
   await settles(page, () => look.evaluate((element) => element === document.activeElement), true);
@@ -57,7 +60,7 @@ test('the other tool is run with one click', async (t) => {
   await dialog.getByRole('button', { name: 'Run with kcat in terminal 1' }).click();
   await page.getByRole('log', { name: 'Terminal 1 output' }).getByText('done: kcat -L -b localhost:9092').waitFor();
   await settles(page, () => dialog.count(), 0);
-  assert.ok(sent.some((message) => message.input?.type?.text === 'kcat -L -b localhost:9092'));
+  await retry(() => assert.ok(sent.some((message) => message.input?.type?.text === 'kcat -L -b localhost:9092')));
 });
 
 test('what was typed at a real engine', async (t) => {
@@ -79,6 +82,7 @@ test('what was typed at a real engine', async (t) => {
   await sees(page, 1, 'broker 2');
   const terminal = page.getByRole('group', { name: 'Terminal 1', exact: true });
   await terminal.getByRole('button', { name: 'Copy as bash' }).click();
+  await dialog.getByRole('group', { name: 'Script' }).getByText('#!/usr/bin/env bash').waitFor();
   const script = await dialog.getByRole('group', { name: 'Script' }).innerText();
   assert.match(script, /^#!\/usr\/bin\/env bash\n/);
   assert.ok(script.includes('kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --create --topic looked --partitions 2\n# kill -9 broker 2'), script);

@@ -1,13 +1,13 @@
 // What a learner does in a tab from `drivers.mjs`. Elements are selected by role and class, never by their wording.
-import { setTimeout as sleep } from 'node:timers/promises';
+import { sees } from '../output.mjs';
+import { pollInterval } from '../retry.mjs';
 
 const TIMEOUT_MS = 90_000;
-const POLL_MS = 100;
 
 /** Retries `attempt` until it returns something truthy, and returns that. An exception counts as "not yet": the page may be loading. */
 export async function eventually(what, attempt) {
   let cause;
-  for (const deadline = Date.now() + TIMEOUT_MS; Date.now() < deadline; await sleep(POLL_MS)) {
+  for (const deadline = Date.now() + TIMEOUT_MS; Date.now() < deadline; await pollInterval()) {
     try {
       const result = await attempt();
       if (result) return result;
@@ -28,7 +28,7 @@ export const exists = (tab, selector) => tab.evaluate((selector) => document.que
 
 export const waitFor = (tab, selector) => eventually(`${selector} appears`, () => exists(tab, selector));
 
-/** Waits until a terminal shows a line that matches a pattern. */
+/** Waits until the terminals' text matches a pattern. Unlike `sees`, it includes typed lines and earlier output. */
 export async function waitForOutput(tab, pattern) {
   let text = '';
   try {
@@ -48,7 +48,7 @@ export async function visit(tab, url) {
 export async function run(tab, command, expected) {
   await waitFor(tab, 'html[data-engine=running] #terminal-input-0');
   await tab.enter('#terminal-input-0', command);
-  await waitForOutput(tab, expected);
+  await sees(tab, 1, expected, { timeout: TIMEOUT_MS });
 }
 
 /** Waits until this site's service worker has cached the whole site and controls the page. */
