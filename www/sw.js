@@ -42,7 +42,37 @@ async function fill(wanted) {
 async function take(url, integrity) {
   const response = await fetch(url, { integrity }).catch(() => fetch(url, { integrity, cache: 'reload' }));
   if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  return response;
+  return response.redirected ? withoutRedirect(response) : response;
+}
+
+/**
+ * Some hosts redirect `x.html` to `x`, and browsers refuse a redirected response as the answer to a navigation.
+ * @param {Response} response
+ */
+async function withoutRedirect(response) {
+  return new Response(await response.blob(), { headers: response.headers });
+}
+
+/**
+ * Replaces the redirected pages in an earlier release's cache. Its worker stays active until the visitor accepts the update.
+ * @param {string} name
+ */
+async function repair(name) {
+  const cache = await caches.open(name);
+  for (const request of await cache.keys()) {
+    const response = request.url.endsWith('.html') && (await cache.match(request, ANYHOW));
+    if (response && response.redirected) await cache.put(request, await withoutRedirect(response));
+  }
+}
+
+/**
+ * What a request is cached under. A page has one entry, with or without `.html` and whatever its query.
+ * @param {Request} request
+ */
+function cacheKey(request) {
+  const name = request.url.split(/[?#]/)[0].slice(PAGE.length).replace(/\.html$/, '');
+  if (name === '' || name === 'index') return PAGE;
+  return files.some(([path]) => path === `./${name}.html`) ? `${PAGE}${name}.html` : request;
 }
 
 /**
@@ -51,9 +81,8 @@ async function take(url, integrity) {
  * @returns {Promise<Response>}
  */
 async function answer(request) {
-  const isPage = [PAGE, `${PAGE}index.html`].includes(request.url.split(/[?#]/)[0]);
   const own = await caches.open(CACHE);
-  return (await own.match(isPage ? PAGE : request, ANYHOW)) ?? (await caches.match(request, ANYHOW)) ?? fetch(request);
+  return (await own.match(cacheKey(request), ANYHOW)) ?? (await caches.match(request, ANYHOW)) ?? fetch(request);
 }
 
 /** @returns {Promise<string[]>} The names of the caches that earlier releases filled for this site. */
@@ -85,6 +114,7 @@ async function cacheGroup(used) {
 async function install() {
   const older = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
   const isFirst = older.length === 0;
+  await Promise.all(older.map(repair));
   // What worked offline before an update must work afterwards.
   const requests = await Promise.all(older.map(async (name) => (await caches.open(name)).keys()));
   await fill([...files, ...groupsOf(requests.flat().map(({ url }) => url))]);

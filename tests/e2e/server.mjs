@@ -20,15 +20,22 @@ async function content(file, accepted = '') {
 }
 
 /// Serves `dir` under `prefix` ('/' or '/some/path/'): the site must work under any. `site.dir` may change, `site.sent` has the bytes of each
-/// file that was sent. `cacheControl` replaces the `Cache-Control` header of every file.
-export function serve(dir, { port = 0, prefix = '/', cacheControl } = {}) {
+/// file that was sent. `cacheControl` replaces the `Cache-Control` header of every file. `cleanUrls` serves `x.html` at `x` and
+/// `index.html` at its folder, and redirects to there.
+export function serve(dir, { port = 0, prefix = '/', cacheControl, cleanUrls = false } = {}) {
   const site = { dir, sent: new Map() };
   const server = createServer(async (request, response) => {
     const path = normalize(decodeURIComponent(new URL(request.url, 'http://x').pathname));
     try {
       if (!path.startsWith(prefix)) throw new Error('outside');
       const inside = path.slice(prefix.length);
-      const name = inside === '' || inside.endsWith('/') ? `${inside}index.html` : inside;
+      if (cleanUrls && /(\.html|\/index)$/.test(path)) {
+        const location = path.replace(/\.html$/, '').replace(/\/index$/, '/') + new URL(request.url, 'http://x').search;
+        response.writeHead(308, { location, 'cache-control': 'no-store' }).end();
+        return;
+      }
+      let name = inside === '' || inside.endsWith('/') ? `${inside}index.html` : inside;
+      if (cleanUrls && extname(name) === '') name += '.html';
       const { body, headers } = await content(join(site.dir, name), request.headers['accept-encoding']);
       site.sent.set(name, (site.sent.get(name) ?? 0) + body.length);
       const kept = /-[0-9a-f]{16}\.\w+$/.test(name) ? 'public, max-age=31536000, immutable' : 'no-store';
