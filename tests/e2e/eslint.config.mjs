@@ -2,7 +2,7 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
-/** Files that predate the linter. Do not add to this list. */
+/** Files that predate the linter, to which only the ban on sleeps applies. Do not add to this list. */
 const UNLINTED = [
   'npm/ottla.mjs', 'npm/site.mjs', 'tests/clients/node/suite.mjs', 'tests/e2e/arrival.bench.mjs',
   'tests/e2e/busy.bench.mjs', 'tests/e2e/course.test.mjs', 'tests/e2e/embed.test.mjs', 'tests/e2e/fake.mjs',
@@ -18,9 +18,18 @@ const UNLINTED = [
   'www/worker.js',
 ];
 
+/** A test that sleeps fails on a busy machine, and wastes time on any other. */
+const SLEEPS = [
+  'MemberExpression[property.name=waitForTimeout]',
+  'CallExpression[arguments.length>1]:matches([callee.name=setTimeout], [callee.property.name=setTimeout])',
+  ':matches(ImportDeclaration, ImportExpression)[source.value=/^(node:)?timers/]',
+].map((selector) => ({ selector, message: 'Do not sleep. Wait with applied(), idle(), saved() or retry(), or call advance().' }));
+
 export default [
-  { ignores: ['target/', 'dist/', 'www/code/codemirror.js', ...UNLINTED] },
-  js.configs.recommended,
+  { ignores: ['target/', 'dist/', 'www/code/codemirror.js'] },
+  { ...js.configs.recommended, ignores: UNLINTED },
+  // Benchmarks sample over a duration.
+  { files: ['tests/e2e/**'], ignores: ['**/*.bench.mjs', 'tests/e2e/retry.mjs'], rules: { 'no-restricted-syntax': ['error', ...SLEEPS] } },
   { files: ['www/**'], languageOptions: { globals: globals.browser } },
   { files: ['npm/**', 'tests/**', 'tools/**'], languageOptions: { globals: globals.nodeBuiltin } },
   // End-to-end tests contain functions that run in the page.
