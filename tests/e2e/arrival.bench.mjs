@@ -46,11 +46,19 @@ async function visit(network) {
   await page.locator(INPUT).press('Enter');
   await page.waitForFunction((answer) => document.querySelector('[role=log]').textContent.includes(answer), FIRST_ANSWER);
   const answer = await now();
-  const sent = new Map([...site.sent].filter(([file]) => !file.startsWith('engine_lazy-'))); // the answer does not wait for the lazy chunk
+  const tool = (name) => `kafka-console-${name}.sh --bootstrap-server localhost:9092 --topic greetings`;
+  const second = page.getByLabel('Terminal 2 input');
+  for (const [input, line] of [[page.locator(INPUT), tool('producer')], [page.locator(INPUT), 'hello'], [second, `${tool('consumer')} --from-beginning`]]) {
+    await input.fill(line);
+    await input.press('Enter');
+  }
+  await page.waitForFunction(() => document.querySelector('[aria-label="Terminal 2 output"]').textContent.includes('hello'));
+  const record = await now();
+  const sent = new Map([...site.sent].filter(([file]) => !file.startsWith('engine_lazy-'))); // the first lesson does not wait for the lazy chunk
   const text = await firstPaint_s(page);
   await context.close();
   site.close();
-  return { seconds: [text, terminal, answer], sent };
+  return { seconds: [text, terminal, answer, record], sent };
 }
 
 const kilobytes = (bytes) => `${(bytes / 1000).toFixed(1).padStart(8)} KB`;
@@ -60,7 +68,7 @@ for (const [name, network, runs] of [['this machine', null, RUNS], ['slow 4G', S
     const visits = [];
     for (let run = 0; run < runs; run += 1) visits.push(await visit(network));
     const median = (at) => visits.map(({ seconds }) => seconds[at]).sort((a, b) => a - b)[runs >> 1].toFixed(2);
-    console.log(`${name}: text ${median(0)} s, terminal ${median(1)} s, first answer ${median(2)} s`);
+    console.log(`${name}: text ${median(0)} s, terminal ${median(1)} s, first answer ${median(2)} s, first consumed record ${median(3)} s`);
     if (network) return;
     const files = [...visits[0].sent].sort(([, one], [, other]) => other - one);
     for (const [file, bytes] of files) console.log(`${kilobytes(bytes)}  ${file.replace(/-[0-9a-f]{16}\./, '.')}`);

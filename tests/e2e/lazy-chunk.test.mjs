@@ -1,18 +1,22 @@
 // The engine's lazy chunk (`src/worker/lazy.rules`), and the download size that it keeps within budget.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { exists, waitFor, waitForOutput } from './browsers/tab.mjs';
-import { ONLY_RELEASE, open, site, useSite } from './site.mjs';
-import { SERVER, type } from './terminal.mjs';
+import { advance } from './engine.mjs';
+import { firstLesson } from './first.mjs';
+import { DIST, ONLY_RELEASE, built, open, site, useSite } from './site.mjs';
+import { saved } from './stored.mjs';
+import { SERVER, sees, type } from './terminal.mjs';
 
-/** The limit for everything downloaded up to the first answered command, compressed with brotli. */
-const MAX_DOWNLOAD_BYTES = 2_000_000;
+/** The limit for everything downloaded until the first lesson is won, compressed with brotli. */
+const MAX_DOWNLOAD_BYTES = 3_200_000;
 const CHUNK = '**/engine_lazy-*.wasm*';
 const LAZY_COMMAND = `seq 6 | awk '{ product = product ? product * $1 : 1 } END { print product }' | jq '. / 16'`;
 
 useSite();
 
-test('the first step of the first lesson needs no lazy chunk and stays within the download budget', ONLY_RELEASE, async (t) => {
+test('the first lesson needs no lazy chunk and stays within the download budget', ONLY_RELEASE, async (t) => {
   const blocking = [];
   const prepare = (page) => page.route(CHUNK, (route) => {
     // The background download stays pending. A synchronous request means that the engine has called a lazy function.
@@ -22,18 +26,32 @@ test('the first step of the first lesson needs no lazy chunk and stays within th
   });
   site.sent.clear();
   const { page, errors } = await open(t, { path: '#/lesson/first-records', prepare });
-  const step = page.locator('.step.is-open');
-  await step.locator('.command-run').first().click();
-  await waitForOutput(page, /Created topic greetings\./).finally(() => {
-    assert.deepEqual(blocking, [], 'the first command calls a function that src/worker/lazy.rules makes lazy');
+  await firstLesson(page).then(() => advance(page, 60_000)).finally(() => {
+    assert.deepEqual(blocking, [], 'the first lesson calls a function that src/worker/lazy.rules makes lazy');
   });
   const bytes = [...site.sent.values()].reduce((sum, size) => sum + size);
-  t.diagnostic(`${bytes} bytes up to the first answered command`);
+  t.diagnostic(`${bytes} bytes until the first lesson is won`);
   assert.ok(bytes <= MAX_DOWNLOAD_BYTES, `${bytes} bytes: make more of the engine lazy in src/worker/lazy.rules`);
+  assert.deepEqual([...site.sent.keys()].filter((file) => file.startsWith('lessons/')), [await built('lessons/first-records.json')]);
+  assert.deepEqual(errors, []);
+});
 
-  await step.locator('.step-next').click();
-  await page.locator('.step.is-done').waitFor();
-  assert.deepEqual([...blocking, ...errors], []);
+test('lessons and manual pages are not in the engine', ONLY_RELEASE, async () => {
+  const has = async (file, text) => (await readFile(`${DIST}/${await built(file)}`)).includes(text);
+  for (const [file, text] of [['lessons/acks.json', 'but no tip was lost'], ['engine_lazy.wasm', 'decode instead of encode']]) {
+    assert.deepEqual([await has(file, text), await has('engine_bg.wasm', text)], [true, false], text);
+  }
+});
+
+test('manual pages print the text from the chunk', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox' });
+  await type(page, 1, 'base64 --help');
+  await sees(page, 1, /--decode +decode instead of encode/);
+  await type(page, 1, 'man basename');
+  await sees(page, 1, 'Prints the last component of a path.');
+  await type(page, 1, "man kafka-topics | grep -A1 -E '^(DESCRIPTION|EXAMPLES)' | grep -c '^    [A-Z][a-z]'");
+  await sees(page, 1, /^2$/m);
+  assert.deepEqual(errors, []);
 });
 
 test('a command that needs the chunk before the window has it is answered', ONLY_RELEASE, async (t) => {
@@ -63,7 +81,7 @@ test('a chunk that cannot be downloaded is reported, and the lab resumes when it
   const { page } = await open(t, { path: '#/sandbox', prepare: (page) => page.route(CHUNK, (route) => route.abort()) });
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic precious`);
   await waitForOutput(page, /Created topic precious\./);
-  await page.waitForTimeout(2_500); // The lab is saved in the background.
+  await saved(page, 'sandbox');
   assert.equal(await exists(page, '[data-failure]'), false, 'nothing has needed the chunk yet');
 
   await type(page, 1, LAZY_COMMAND);

@@ -2,7 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { open, settles, useSite } from './site.mjs';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { applied } from './engine.mjs';
+import { open, settles, shot, useSite } from './site.mjs';
+import { SERVER, sees, type } from './terminal.mjs';
 
 useSite();
 
@@ -23,4 +26,20 @@ test('ten runs open at their moments', async (t) => {
     });
   }
   assert.deepEqual(errors, []);
+});
+
+test('a new link is reported only if its replay differs', async (t) => {
+  const { page } = await open(t, { path: '#/sandbox' });
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders`);
+  await sees(page, 1, 'Created topic orders.');
+  await page.locator('.bar-share').click();
+  const [, packed] = /#\/run\/1\.(\S+)/.exec(await page.locator('.share-link', { hasText: '#/run/' }).textContent());
+  const recorded = gunzipSync(Buffer.from(packed, 'base64url')).toString();
+  for (const [text, notices] of [[recorded, 0], [recorded.replaceAll(/"seed":\d+/g, '"seed":987'), 1]]) {
+    const { page: recipient } = await open(t, { path: `#/run/1.${gzipSync(text).toString('base64url')}` });
+    await recipient.getByRole('log').getByText('--create').waitFor();
+    await applied(recipient);
+    assert.equal(await recipient.locator('.notice', { hasText: 'This replay differs' }).count(), notices);
+    await shot(recipient, `link-notices-${notices}`);
+  }
 });

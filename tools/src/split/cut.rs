@@ -14,9 +14,9 @@ use walrus::{
 
 use crate::rules::{Placement, Rules};
 
-/// The rules ignore functions of at most this many instructions. A stub would be nearly as large, and the compiler merges identical
-/// small functions under the name of any one of them.
-const SMALL: u64 = 40;
+/// The rules ignore functions of at most this many instructions. Eager code may then call a lazy module's lookups and accessors.
+/// The compiler also merges identical small functions under the name of any one of them.
+const SMALL: u64 = 250;
 
 /// The script's function that loads the rest, as `wasm-bindgen` names its import.
 const LOAD: &str = "__wbg_ottlaLinkChunk_";
@@ -266,7 +266,7 @@ mod tests {
         let mut builder = FunctionBuilder::new(&mut module.types, &[], &[]);
         builder.name(name.to_string());
         let mut body = builder.func_body();
-        for number in 0..50 {
+        for number in 0..200 {
             body.i32_const(number).drop();
         }
         for called in called {

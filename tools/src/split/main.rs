@@ -17,9 +17,9 @@ fn main() -> Result<()> {
     let text = fs::read_to_string(rules_file).with_context(|| rules_file.clone())?;
     let rules = Rules::parse(&text).with_context(|| rules_file.clone())?;
     let module = read(file)?;
-    for path in rules.unused(module.funcs.iter().filter_map(|function| function.name.as_deref())) {
-        eprintln!("warning: {rules_file}: no function matches `{path}`");
-    }
+    rules
+        .check(module.funcs.iter().filter_map(|function| function.name.as_deref()))
+        .with_context(|| rules_file.clone())?;
     let (first, chunk) = cut::cut([module, read(file)?], &rules)?;
     fs::write(chunk_file, chunk)?;
     Ok(fs::write(file, first)?)

@@ -1,6 +1,6 @@
 //! Rules that choose the lazily loaded functions by the crate and module paths in their demangled names.
 //!
-//! A rule is `lazy PATH` or `eager PATH`. It covers the path and everything inside it, and the longest matching rule wins.
+//! A rule is `lazy PATH` or `eager PATH`. It names a crate or a module, and the longest matching rule wins.
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Result, bail};
@@ -8,7 +8,7 @@ use anyhow::{Result, bail};
 /// Where the rules put a function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
-    /// No lazy path occurs in its name, or an `eager` rule names this very function.
+    /// No lazy path occurs in its name.
     Eager,
     /// It is defined under a lazy path, or instantiated with a lazy type. A direct call from eager code loads the chunk.
     Lazy,
@@ -52,9 +52,6 @@ impl Rules {
     /// Places a function by its demangled name.
     pub fn place(&self, name: &str) -> Placement {
         let paths = paths(name);
-        if paths.first().is_some_and(|own| self.is_lazy.get(own) == Some(&false)) {
-            return Placement::Eager;
-        }
         let is_std = |path: &str| ["core::", "alloc::", "std::"].iter().any(|root| path.starts_with(root));
         match paths.iter().position(|path| self.is_lazy(path)) {
             None => Placement::Eager,
@@ -63,15 +60,18 @@ impl Rules {
         }
     }
 
-    /// The rules that match none of these functions, usually because a module was renamed.
-    pub fn unused<'a>(&self, names: impl Iterator<Item = &'a str>) -> BTreeSet<&str> {
+    /// Fails if a rule names no crate or module of these functions, usually because a module was renamed.
+    pub fn check<'a>(&self, names: impl Iterator<Item = &'a str>) -> Result<()> {
         let mut unused: BTreeSet<&str> = self.is_lazy.keys().map(String::as_str).collect();
         for path in names.flat_map(paths) {
             for prefix in prefixes(&path) {
                 unused.remove(prefix);
             }
         }
-        unused
+        if !unused.is_empty() {
+            bail!("no crate or module matches {}", Vec::from_iter(unused).join(", "));
+        }
+        Ok(())
     }
 
     fn is_lazy(&self, path: &str) -> bool {
@@ -83,36 +83,17 @@ fn is_identifier(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || letter == '_'
 }
 
-/// `a::b::c`, `a::b` and `a`.
+/// The modules around an item: `a::b::c` gives `a::b` and `a`.
 fn prefixes(path: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(Some(path), |path| path.rsplit_once("::").map(|(parent, _)| parent))
+    std::iter::successors(Some(path), |path| path.rsplit_once("::").map(|(parent, _)| parent)).skip(1)
 }
 
-/// The paths in a demangled name. The first is the function's own: `<a::T as b::Trait>::run` gives `a::T::run`, then `b::Trait`.
+/// The paths in a demangled name. The first is the function's own: `<a::T as b::Trait>::run` gives `a::T`, then `b::Trait`.
 fn paths(name: &str) -> Vec<String> {
     let name = without_disambiguators(name);
     let words = name.split(|letter| !is_identifier(letter) && letter != ':');
     let is_path = |word: &&str| word.contains("::") && !word.starts_with(':');
-    let mut paths: Vec<String> = words.filter(is_path).map(|path| path.trim_end_matches(':').to_owned()).collect();
-    if let (Some(own), Some(method)) = (paths.first_mut(), method(&name)) {
-        *own = format!("{own}::{method}");
-    }
-    paths
-}
-
-/// The method in `<Type>::method` or `<Type as Trait>::method`.
-fn method(name: &str) -> Option<&str> {
-    let name = name.strip_prefix('<')?;
-    let mut depth = 1;
-    let (end, _) = name.char_indices().find(|&(at, letter)| {
-        match letter {
-            '<' => depth += 1,
-            '>' if !name[..at].ends_with('-') => depth -= 1,
-            _ => {}
-        }
-        depth == 0
-    })?;
-    name[end..].strip_prefix(">::")?.split(|letter| !is_identifier(letter)).next()
+    words.filter(is_path).map(|path| path.trim_end_matches(':').to_owned()).collect()
 }
 
 /// Removes the hash that follows a crate's name, as in `core[c5930c85a12de822]::fmt`.
@@ -136,7 +117,7 @@ mod tests {
         # Comments and blank lines are ignored.
         lazy regex
         lazy shell::{awk, jq}   # two modules
-        eager shell::awk::Program::new
+        eager shell::awk::options
     ";
 
     #[test]
@@ -148,8 +129,8 @@ mod tests {
             ("shell[3d]::jq::run::{closure#0}[2]", Placement::Lazy),
             ("shell[3d]::jquery::run", Placement::Eager),
             ("<shell[3d]::awk::Program>::run", Placement::Lazy),
-            ("<shell[3d]::awk::Program>::new", Placement::Eager),
-            ("<shell[3d]::awk::Program<fn() -> u8>>::new::{closure#1}", Placement::Eager),
+            ("<shell[3d]::awk::options::Options>::new", Placement::Eager),
+            ("<shell[3d]::awk::options::Options<fn() -> u8>>::new::{closure#1}", Placement::Eager),
             ("<&[shell[3d]::awk::Value; 4] as core[c5]::fmt::Debug>::fmt", Placement::Lazy),
             ("core[c5]::ptr::drop_in_place::<alloc[a1]::vec::Vec<shell[3d]::awk::Value>>", Placement::WithCallers),
             ("wire[4c]::encode::<shell[3d]::awk::Value>", Placement::Lazy),
@@ -160,10 +141,15 @@ mod tests {
     }
 
     #[test]
-    fn rules_that_match_nothing_are_reported() {
-        let rules = Rules::parse(RULES).unwrap();
-        let unused = rules.unused(["regex[1f]::compile", "<shell[3d]::awk::Program>::new"].into_iter());
-        assert_eq!(Vec::from_iter(unused), ["shell::jq"]);
+    fn a_rule_must_match_a_crate_or_a_module() {
+        let check = |text: &str| {
+            let names = ["regex[1f]::compile", "<shell[3d]::awk::Program>::new"];
+            Rules::parse(text).unwrap().check(names.into_iter()).map_err(|error| error.to_string())
+        };
+        assert_eq!(check("lazy regex\neager shell::awk"), Ok(()));
+        for path in ["shell::jq", "regex::compile", "shell::awk::Program", "shell::awk::Program::new"] {
+            assert_eq!(check(&format!("lazy {path}")), Err(format!("no crate or module matches {path}")));
+        }
     }
 
     #[test]
@@ -176,12 +162,5 @@ mod tests {
         ] {
             assert_eq!(Rules::parse(text).unwrap_err().to_string(), error);
         }
-    }
-
-    #[test]
-    fn a_function_that_a_rule_names_is_eager_for_any_type_argument() {
-        let rules = Rules::parse("lazy app\neager world::World::process").unwrap();
-        assert_eq!(rules.place("<world::World>::process::<app::Server>"), Placement::Eager);
-        assert_eq!(rules.place("<world::World>::spawn::<app::Server>"), Placement::Lazy);
     }
 }
