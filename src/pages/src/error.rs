@@ -20,6 +20,12 @@ pub enum Error {
     /// A message catalogue cannot be compiled.
     #[error(transparent)]
     Catalog(#[from] ottla_catalog::CatalogError),
+    /// cargo or rustc failed.
+    #[error("{command}: {reason}")]
+    Toolchain { command: String, reason: String },
+    /// A library would be distributed without its licence.
+    #[error("the crate {name} contains no licence file. Save its project's licence as {}", path.display())]
+    NoLicense { name: String, path: PathBuf },
     /// The site's address is not usable.
     #[error("OTTLA_SITE_URL must be an address such as https://example.org/ottla/, but is {0}")]
     SiteUrl(String),

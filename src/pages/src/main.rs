@@ -3,26 +3,36 @@
 //! The templates are `ROOT/index.html` and the files in `ROOT/messages/en/pages`. If `OTTLA_SITE_URL` is set to the site's
 //! public address, the pages also get canonical links and preview images, and `sitemap.xml` is written.
 //!
-//! It also compiles the messages of the console and the Code view.
+//! It also compiles the messages of the console and the Code view, and collects the licence notices.
+//! `pages --binary-notices ROOT OUT` writes only the licence and notices of the `ottla` binary.
 
 mod course;
 mod error;
 mod error_index;
 mod html;
+mod notices;
 mod render;
 mod run_link;
 mod search;
 
 use error::Error;
-use std::{env, fs, path::Path, process::ExitCode};
+use notices::{Notices, Product};
+use std::{collections::BTreeMap, env, fs, path::Path, process::ExitCode};
+
+/// The text of each output file, by its path.
+type Files = BTreeMap<String, String>;
 
 fn main() -> ExitCode {
     let args: Vec<_> = env::args_os().skip(1).collect();
-    let [root, out] = args.as_slice() else {
-        eprintln!("usage: pages ROOT OUT");
-        return ExitCode::from(2);
+    let (files, out) = match args.as_slice() {
+        [root, out] => (site(Path::new(root)), out),
+        [flag, root, out] if flag == "--binary-notices" => (binary_notices(Path::new(root)), out),
+        _ => {
+            eprintln!("usage: pages [--binary-notices] ROOT OUT");
+            return ExitCode::from(2);
+        }
     };
-    match generate(Path::new(root), Path::new(out)) {
+    match files.and_then(|files| write(files, Path::new(out))) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("{error}");
@@ -31,14 +41,30 @@ fn main() -> ExitCode {
     }
 }
 
-fn generate(root: &Path, out: &Path) -> Result<(), Error> {
+fn site(root: &Path) -> Result<Files, Error> {
     let site_url = env::var("OTTLA_SITE_URL").ok().filter(|url| !url.is_empty());
     let course = course::Course::load(&root.join("lessons"))?;
-    let mut files = render::pages(root, &course, site_url.as_deref())?;
+    let notices = Notices::collect(root, Product::Site)?;
+    let mut files = render::pages(root, &course, &notices, site_url.as_deref())?;
     files.insert("search/index.json".to_owned(), search::index(&course).to_string());
     for view in ["console", "code"] {
         files.insert(format!("{view}/messages.js"), ottla_catalog::javascript_module(&root.join("messages"), view)?);
     }
+    files.insert("LICENSE".to_owned(), notices.license);
+    files.insert("legal/rust.html".to_owned(), notices.standard_library);
+    Ok(files)
+}
+
+fn binary_notices(root: &Path) -> Result<Files, Error> {
+    let notices = Notices::collect(root, Product::Binary)?;
+    Ok(Files::from([
+        ("NOTICES.txt".to_owned(), render::binary_notices(root, &notices)?),
+        ("NOTICES-rust.html".to_owned(), notices.standard_library),
+        ("LICENSE".to_owned(), notices.license),
+    ]))
+}
+
+fn write(files: Files, out: &Path) -> Result<(), Error> {
     for (name, text) in files {
         let path = out.join(name);
         let written = fs::create_dir_all(path.parent().unwrap_or(out)).and_then(|()| fs::write(&path, text));

@@ -4,6 +4,7 @@ use crate::{
     course::{Course, Lesson},
     error::{Error, read},
     html,
+    notices::Notices,
 };
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 use std::{collections::BTreeMap, path::Path};
@@ -11,7 +12,12 @@ use std::{collections::BTreeMap, path::Path};
 const TEMPLATES: &str = "messages/en/pages";
 
 /// All pages, by their path in the site.
-pub fn pages(root: &Path, course: &Course, site_url: Option<&str>) -> Result<BTreeMap<String, String>, Error> {
+pub fn pages(
+    root: &Path,
+    course: &Course,
+    notices: &Notices,
+    site_url: Option<&str>,
+) -> Result<BTreeMap<String, String>, Error> {
     let mut templates = environment(root, course);
     templates.add_template_owned("index.html", read(&root.join("index.html"))?)?;
     templates.add_global("site_url", site_url.map(folder_url).transpose()?.map(Value::from_safe_string));
@@ -25,6 +31,7 @@ pub fn pages(root: &Path, course: &Course, site_url: Option<&str>) -> Result<BTr
     render("index.html".to_owned(), "index.html", context! {})?;
     render("glossary.html".to_owned(), "glossary.html", context! { terms => course.terms })?;
     render("errors.html".to_owned(), "errors.html", context! { errors => course.errors })?;
+    render("legal/notices.html".to_owned(), "notices.html", context! { notices })?;
     for (index, lesson) in course.lessons.iter().enumerate() {
         let previous = index.checked_sub(1).and_then(|index| course.lessons.get(index));
         let values = context! { lesson, previous, next => course.lessons.get(index + 1) };
@@ -36,15 +43,24 @@ pub fn pages(root: &Path, course: &Course, site_url: Option<&str>) -> Result<BTr
     Ok(pages)
 }
 
-/// The template engine with the course as global values.
-fn environment(root: &Path, course: &Course) -> Environment<'static> {
+/// The notices of the `ottla` binary, as plain text.
+pub fn binary_notices(root: &Path, notices: &Notices) -> Result<String, Error> {
+    Ok(template_engine(root).get_template("notices.txt")?.render(context! { notices })?)
+}
+
+fn template_engine(root: &Path) -> Environment<'static> {
     let mut templates = Environment::new();
     templates.set_loader(minijinja::path_loader(root.join(TEMPLATES)));
     templates.set_undefined_behavior(UndefinedBehavior::Strict);
     templates.set_trim_blocks(true);
     templates.set_lstrip_blocks(true);
     templates.set_keep_trailing_newline(true);
+    templates
+}
 
+/// The template engine with the course as global values.
+fn environment(root: &Path, course: &Course) -> Environment<'static> {
+    let mut templates = template_engine(root);
     let by_id: BTreeMap<&str, &Lesson> = course.lessons.iter().map(|lesson| (lesson.id.as_str(), lesson)).collect();
     let selection = |ids: Vec<&str>| {
         let lessons: Vec<&Lesson> = ids.iter().filter_map(|id| by_id.get(id).copied()).collect();
@@ -95,7 +111,7 @@ mod tests {
     fn site(site_url: Option<&str>) -> (Course, Result<BTreeMap<String, String>, Error>) {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let course = Course::load(&root.join("lessons")).unwrap();
-        let pages = pages(&root, &course, site_url);
+        let pages = pages(&root, &course, &Notices::default(), site_url);
         (course, pages)
     }
 

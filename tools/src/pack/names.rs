@@ -10,6 +10,8 @@ use sha2::{Digest as _, Sha256};
 const PLAIN: [&str; 4] = ["icon.svg", "index.html", "manifest.webmanifest", "sw.js"];
 /// The folder of the static lesson pages. The service worker does not cache them, because the live lessons work offline.
 const LESSON_PAGES: &str = "lesson/";
+/// The folder of the licence notices, which are large and rarely read. The service worker does not cache them either.
+const NOTICES: &str = "legal/";
 /// The groups of large files that the service worker caches only once a page has used them, by the start of their paths.
 const ON_DEMAND: [&str; 2] = ["code/", "interpreter/module"];
 /// What may name other files.
@@ -36,8 +38,10 @@ impl File {
     fn new(source: &str, bytes: Vec<u8>, is_named: bool) -> Self {
         let hash: [u8; 32] = Sha256::digest(&bytes).into();
         let path = if is_named && !keeps_name(source) { with_hash(source, &hash) } else { source.to_owned() };
-        let used =
-            (is_named || PLAIN.contains(&source)) && source != SERVICE_WORKER && !source.starts_with(LESSON_PAGES);
+        let used = (is_named || PLAIN.contains(&source))
+            && source != SERVICE_WORKER
+            && !source.starts_with(LESSON_PAGES)
+            && !source.starts_with(NOTICES);
         Self { source: source.to_owned(), path, bytes, hash, used }
     }
 }

@@ -1,0 +1,89 @@
+//! The licence notices that accompany the site and the `ottla` binary.
+
+mod cargo;
+mod texts;
+
+use crate::error::{Error, read};
+use serde::Serialize;
+use std::{collections::BTreeMap, path::Path};
+
+/// What is distributed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Product {
+    /// The site: three wasm modules and CodeMirror.
+    Site,
+    /// The `ottla` binary for this machine. A site that it embeds has its own notices.
+    Binary,
+}
+
+/// The licences of Ottla and of every library in a product.
+#[derive(Debug, Default, Serialize)]
+pub struct Notices {
+    /// Ottla's licence.
+    pub license: String,
+    /// The toolchain's notices for the standard library and its dependencies, as an HTML page.
+    pub standard_library: String,
+    groups: Vec<Group>,
+}
+
+/// Libraries that have the same licence texts.
+#[derive(Debug, Serialize)]
+struct Group {
+    libraries: Vec<String>,
+    texts: Vec<String>,
+}
+
+impl Notices {
+    /// Reads the notices from the libraries' sources. Cargo downloads those that it lacks.
+    pub fn collect(root: &Path, product: Product) -> Result<Self, Error> {
+        let mut by_texts: BTreeMap<Vec<String>, Vec<String>> = BTreeMap::new();
+        for package in cargo::linked_packages(root, product)? {
+            let name = format!("{} {}", package.name, package.version);
+            by_texts.entry(texts::of_package(root, &package)?).or_default().push(name);
+        }
+        let mut groups: Vec<_> = by_texts.into_iter().map(|(texts, libraries)| Group { libraries, texts }).collect();
+        if product == Product::Site {
+            let path = root.join("www/code/codemirror.js");
+            let reason = "the comment with the licences is missing".to_owned();
+            groups.extend(bundled(&read(&path)?).ok_or(Error::Malformed { path, reason })?);
+        }
+        groups.sort_by(|a, b| a.libraries.cmp(&b.libraries));
+        let standard_library = read(&cargo::sysroot(root)?.join("share/doc/rust/COPYRIGHT-library.html"))?;
+        Ok(Self { license: read(&root.join("LICENSE"))?, standard_library, groups })
+    }
+}
+
+/// The notices that `tools/codemirror/build.mjs` writes at the start of its bundle.
+fn bundled(bundle: &str) -> Option<Vec<Group>> {
+    let (comment, _) = bundle.strip_prefix("/*!")?.split_once("\n*/")?;
+    let (_, notices) = comment.split_once("\n\n")?;
+    let group = |notice: &str| {
+        let (names, text) = notice.split_once("\n\n")?;
+        Some(Group { libraries: names.split(", ").map(str::to_owned).collect(), texts: vec![text.to_owned()] })
+    };
+    notices.split("\n\n---\n\n").map(group).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_binary_has_notices_for_what_it_links() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let text = crate::render::binary_notices(&root, &Notices::collect(&root, Product::Binary).unwrap()).unwrap();
+        let lists = |name: &str| text.contains(&format!("\n== {name} "));
+        assert!(["tokio", "monty", "ruff_python_parser", "snap"].into_iter().all(lists));
+        assert!(!["ottla-lab", "yew", "ts-rs", "serde_derive", "fluent-syntax"].into_iter().any(lists));
+        // From the C sources inside libmimalloc-sys.
+        assert!(text.contains("Microsoft Corporation, Daan Leijen"));
+    }
+
+    #[test]
+    fn a_bundle_must_start_with_its_notices() {
+        let groups = bundled("/*! Generated\n\na 1, b 2\n\nMIT\n\nText\n\n---\n\nc 3\n\nISC\n*/\ncode").unwrap();
+        assert_eq!(groups[0].libraries, ["a 1", "b 2"]);
+        assert_eq!([&groups[0].texts[0], &groups[1].texts[0]], ["MIT\n\nText", "ISC"]);
+        assert!(bundled("code").is_none());
+    }
+}
