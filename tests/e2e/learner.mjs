@@ -56,7 +56,9 @@ function seen({ offers, end }) {
   const [toFind, toRun] = [offers.show, offers.run].map((selector) => shown(selector)[0]?.closest('.command'));
   const runsFirst = toFind && toRun && toFind.compareDocumentPosition(toRun) === Node.DOCUMENT_POSITION_PRECEDING;
   const isTesting = document.querySelector('ottla-code [data-testing]') !== null;
-  const isRunning = isTesting || shown('.task-running').length > 0;
+  // Between the lines of one task its Run button is shown again.
+  const isTyping = document.querySelector('.terminal:is([data-state=queued], [data-state=sent]):not(:has(.terminal-offer))') !== null;
+  const isRunning = isTesting || isTyping || shown('.task-running').length > 0;
   const offer = Object.keys(offers).find((name) => shown(offers[name]).length > 0 && !(name === 'show' && runsFirst) && !isRunning);
   const command = offer === 'run' ? shown(offers.run)[0].ariaLabel : '';
   // What is to be found stands there in words, or with a gap.
@@ -153,7 +155,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
       return passed;
     }
     await between(now);
-    if (now.at !== at) [at, since, clock, pressed] = [now.at, Date.now(), now.clock, ''];
+    if (now.at !== at) [at, since, clock, pressed, paced] = [now.at, Date.now(), now.clock, '', ''];
     // Test under faults shows its progress, and a faster clock would only take processor time from it.
     if (now.isTesting) since = Date.now();
     for (const place of now.said) said.add(`${now.step} ${place}`);
