@@ -5,6 +5,7 @@ import { chromium } from 'playwright-core';
 import { fileURLToPath } from 'node:url';
 import { serve } from './server.mjs';
 import { storedValue } from './stored.mjs';
+import { output, type } from './terminal.mjs';
 
 const KILLS = Number(process.env.KILLS ?? 300);
 /// A machine brings its page cache to the disk after a second; the storage gets it a moment later.
@@ -20,13 +21,6 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--disable-background-networking'],
 });
 const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
-
-const output = (page, terminal) => page.getByRole('log', { name: `Terminal ${terminal} output` });
-async function type(page, terminal, line) {
-  const input = page.getByRole('textbox', { name: `Terminal ${terminal} input` });
-  await input.fill(line);
-  await input.press('Enter');
-}
 
 async function visit() {
   const page = await context.newPage();
