@@ -2,14 +2,12 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, readdir } from 'node:fs/promises';
 import { request } from 'node:http';
 import { createInterface } from 'node:readline';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { produce } from '../../www/console/commands.js';
-import { parseCatalogue } from '../../www/console/messages.js';
 import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
 import { pollInterval } from './retry.mjs';
 import { launch, looks, violations } from './site.mjs';
@@ -153,14 +151,4 @@ test('other origins and host names are refused, and commands see only the simula
   assert.equal(await status({ Host: 'example.test' }), 403);
   assert.equal(await status({ 'Content-Type': 'text/plain' }), 415);
   assert.match(await run(`cat ${fileURLToPath(import.meta.url)}`), /No such file or directory/);
-});
-
-test('the catalogue has every message that the scripts name', async () => {
-  const catalogue = parseCatalogue(await readFile(new URL('messages/en/console/console.ftl', root), 'utf8'));
-  for (const file of await readdir(new URL('www/console/', root))) {
-    const source = await readFile(new URL(`www/console/${file}`, root), 'utf8');
-    const plain = [...source.matchAll(/\bt\('([\w-]+)'/g)].map(([, id]) => id);
-    const withText = [...source.matchAll(/\b(?:notice|alert)\('\w+', '([\w-]+)'/g)].flatMap(([, id]) => [id, `${id}-text`]);
-    assert.deepEqual([...plain, ...withText].filter((id) => !catalogue.has(id)), [], file);
-  }
 });

@@ -6,7 +6,7 @@ import { exists, waitFor, waitForOutput } from './browsers/tab.mjs';
 import { advance } from './engine.mjs';
 import { firstLesson } from './first.mjs';
 import { DIST, ONLY_RELEASE, built, open, site, useSite } from './site.mjs';
-import { saved } from './stored.mjs';
+import { savedToDisks } from './stored.mjs';
 import { SERVER, sees, type } from './terminal.mjs';
 
 /** The limit for everything downloaded until the first lesson is won, compressed with brotli. */
@@ -81,7 +81,7 @@ test('a chunk that cannot be downloaded is reported, and the lab resumes when it
   const { page } = await open(t, { path: '#/sandbox', prepare: (page) => page.route(CHUNK, (route) => route.abort()) });
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic precious`);
   await waitForOutput(page, /Created topic precious\./);
-  await saved(page, 'sandbox');
+  await savedToDisks(page);
   assert.equal(await exists(page, '[data-failure]'), false, 'nothing has needed the chunk yet');
 
   await type(page, 1, LAZY_COMMAND);

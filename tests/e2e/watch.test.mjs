@@ -87,7 +87,7 @@ test('where the program can not run the page says why and what to do', async (t)
   const prepare = (page) => page.addInitScript(() => { WebAssembly.validate = () => false; });
   const { page } = await open(t, { prepare, ready: false });
   const notice = page.getByRole('status');
-  await settles(page, async () => /too old.*Firefox from 114/.test(await notice.innerText()), true);
+  await settles(page, async () => /too old.*Firefox from 121/.test(await notice.innerText()), true);
   await shot(page, 'watch-old-browser');
   await page.goto(pathToFileURL(`${DIST}/index.html`).href);
   await settles(page, async () => /opened as a file.*http\.server/.test(await notice.innerText()), true);
