@@ -15,7 +15,9 @@ pub(crate) fn extract(
     english: &mut Vec<File>,
     translated: &mut Vec<File>,
 ) -> Result<Vec<String>, CatalogError> {
-    let take = |files: &mut Vec<File>| Vec::from_iter(files.extract_if(.., |(path, _)| Path::new(path).ends_with("manual.ftl")));
+    let take = |files: &mut Vec<File>| {
+        Vec::from_iter(files.extract_if(.., |(path, _)| Path::new(path).ends_with("manual.ftl")))
+    };
     let (originals, translations) = (take(english), take(translated));
     let translations = code::parse(&translations, str::to_owned)?;
     let (mut keys, mut texts) = (String::new(), Vec::new());
