@@ -46,6 +46,7 @@ async function visit(network) {
   await page.locator(INPUT).press('Enter');
   await page.waitForFunction((answer) => document.querySelector('[role=log]').textContent.includes(answer), FIRST_ANSWER);
   const answer = await now();
+  const sent = new Map([...site.sent].filter(([file]) => !file.startsWith('engine_lazy-'))); // the first lesson does not wait for the lazy chunk
   const tool = (name) => `kafka-console-${name}.sh --bootstrap-server localhost:9092 --topic greetings`;
   const second = page.getByLabel('Terminal 2 input');
   for (const [input, line] of [[page.locator(INPUT), tool('producer')], [page.locator(INPUT), 'hello'], [second, `${tool('consumer')} --from-beginning`]]) {
@@ -54,7 +55,6 @@ async function visit(network) {
   }
   await page.waitForFunction(() => document.querySelector('[aria-label="Terminal 2 output"]').textContent.includes('hello'));
   const record = await now();
-  const sent = new Map([...site.sent].filter(([file]) => !file.startsWith('engine_lazy-'))); // the first lesson does not wait for the lazy chunk
   const text = await firstPaint_s(page);
   await context.close();
   site.close();
