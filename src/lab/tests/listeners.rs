@@ -147,3 +147,27 @@ fn a_second_listener_needs_a_free_port() {
                  listener.security.protocol.map=PLAINTEXT:PLAINTEXT,OTHER:PLAINTEXT,CONTROLLER:PLAINTEXT";
     assert!(reconfigure(&mut lab, 1, lines).contains("0.0.0.0:9093: Address already in use"));
 }
+
+#[test]
+fn docker_restarts_stops_and_starts_a_broker() {
+    let mut lab = docker(1, &[]);
+    run(&mut lab, "sed -i 's/kafka:9092/localhost:9092/' config/server.properties");
+    assert_eq!(run(&mut lab, "docker restart kafka"), "kafka\n");
+    assert!(run(&mut lab, "sleep 12; kcat -b localhost:9092 -L").contains("broker 1 at localhost:9092"));
+    for (command, output, is_alive) in [
+        ("docker stop app", "app", true),
+        ("docker stop kafak", "No such container: kafak", true),
+        ("docker stop", "Usage:", true),
+        ("docker stop -t soon kafka", "Usage:", true),
+        ("docker ps", "restart its container", true),
+        ("docker compose stop", "kafka", false),
+        ("docker start kafka", "kafka", true),
+        ("fault pause 1; docker stop -t 1 kafka", "kafka", false),
+        ("docker-compose restart kafka", "kafka", true),
+        ("docker kill kafka", "kafka", false),
+    ] {
+        assert!(run(&mut lab, command).contains(output), "{command}");
+        assert_eq!(lab.node_is_alive(1), is_alive, "{command}");
+    }
+    assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());
+}

@@ -18,6 +18,7 @@ mod cat_tee;
 mod checksums;
 mod chmod;
 mod compare;
+mod containers;
 mod date_parser;
 pub mod device;
 mod diff;
@@ -62,6 +63,7 @@ mod xargs;
 mod xxd;
 mod yes;
 
+pub use containers::{CONTAINER_REQUEST, CONTAINER_STOPPING};
 pub use find::FIND_TESTS;
 pub use jq::JqPredicate;
 pub use pages::flags_of;
@@ -109,8 +111,8 @@ const TOOLS: &[Tool] = &[
     tool("dd", msg!(summary_dd), |name, call| filter::start(name, dd::dd, call)),
     tool("diff", msg!(summary_diff), |name, call| filter::start(name, diff::diff, call)),
     tool("dirname", msg!(summary_dirname), |name, call| one_shot::start(name, misc::dirname, call)),
-    tool("docker", msg!(summary_docker), |name, call| launcher::start(name, wrappers::docker, call)),
-    tool("docker-compose", msg!(summary_docker), |name, call| launcher::start(name, wrappers::docker, call)),
+    tool("docker", msg!(summary_docker), containers::start),
+    tool("docker-compose", msg!(summary_docker), containers::start),
     tool("du", msg!(summary_du), |name, call| one_shot::start(name, ls_du::du, call)),
     tool("edit", msg!(summary_edit), |_, call| edit::start(call)),
     tool("egrep", msg!(summary_egrep), |name, call| filter::start(name, grep::egrep, call)),

@@ -34,14 +34,10 @@ const COMPOSE_FLAGS: &[Flag] = &[
 
 /// `docker` and `docker-compose`.
 pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
-    let words = match call.args.split_first() {
-        _ if io.name == "docker-compose" => without_compose_options(&call.args),
-        Some((first, rest)) if first == "compose" => without_compose_options(rest),
-        Some((first, rest)) if first == "container" => rest.to_vec(),
-        _ => call.args.clone(),
-    };
+    let words = subcommand(io.name, call);
     let Some((_, words)) = words.split_first().filter(|(command, _)| *command == "exec") else {
-        return Err(refuse(io, msg!(unsupported_docker)));
+        let has_containers = io.cx.resolver().has_containers();
+        return Err(refuse(io, if has_containers { msg!(unsupported_docker_lab) } else { msg!(unsupported_docker) }));
     };
     let args = args::before_command("docker", words).map_err(|message| fail(io, &message))?;
     let [container, command @ ..] = args.operands.as_slice() else {
@@ -62,6 +58,16 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
         return Err(0);
     }
     Ok((inner, stdio))
+}
+
+/// The subcommand of `docker` or `docker-compose`, followed by its arguments.
+pub fn subcommand(name: &str, call: &Invocation) -> Vec<String> {
+    match call.args.split_first() {
+        _ if name == "docker-compose" => without_compose_options(&call.args),
+        Some((first, rest)) if first == "compose" => without_compose_options(rest),
+        Some((first, rest)) if first == "container" => rest.to_vec(),
+        _ => call.args.clone(),
+    }
 }
 
 fn without_compose_options(words: &[String]) -> Vec<String> {

@@ -18,6 +18,9 @@ impl Lab {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match words.as_slice() {
             [ottla_shell::jmx::QUERY, port] => return Some(self.answer_jmx(port)),
+            [ottla_shell::CONTAINER_REQUEST, request, names @ ..] => {
+                return Some(self.control_containers(request, names));
+            }
             [START_SERVER, file, properties @ ..] => {
                 self.adopt_jmx_port(pid);
                 return self.start_server(pid, file, properties).err().map(|text| (1, text));

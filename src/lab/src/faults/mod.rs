@@ -2,6 +2,7 @@
 //! there is no second copy that could disagree with it.
 
 mod command;
+mod containers;
 mod execute;
 
 pub(crate) use command::ACTIONS;
