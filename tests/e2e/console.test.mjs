@@ -50,6 +50,8 @@ test('it is loaded on first use, follows a rewind, and marks faults in the metri
   await type(page, 1, 'fault stop 3');
   await shows(page, 'Changed (1)');
   await consoleOf(page).locator('.metric .is-fault').first().waitFor({ state: 'attached' });
+  assert.match(await consoleOf(page).locator('.metric .value-axis').first().innerText(), /^[125]0*\s+0$/);
+  assert.match(await consoleOf(page).locator('.metric .time-axis').first().innerText(), /^(\d+ s\s*){3}$/);
   assert.deepEqual(errors, []);
   // Last, because axe-core copies the styles of a shadow root into inline ones, which the page's policy refuses.
   assert.deepEqual(await violations(page), []);

@@ -231,6 +231,7 @@ export type Variables = {
   'per-second': 'amount';
   'period-minute': never;
   'period-ten-minutes': never;
+  'plot-time': 'seconds';
   'preview': never;
   'preview-by-key': never;
   'preview-first': 'count';

@@ -46,6 +46,14 @@ const owner = ({ node, client }) => (node === null ? visible(truncate(client ?? 
 const commandParts = (command) => command.split(/ (?=--)/);
 
 /**
+ * Labels the start, middle and end of a plot with the cluster's time, which the fault markers use too.
+ * @param {number} from
+ * @param {number} to
+ */
+const timeAxis = (from, to) => h('div', { class: 'time-axis', 'aria-hidden': 'true' },
+  [from, (from + to) / 2, to].map((us) => h('span', {}, t('plot-time', { seconds: Math.round(us / 1e6) }))));
+
+/**
  * @param {Page} page
  * @param {Metric} metric
  * @param {Range} range
@@ -61,9 +69,10 @@ function metricRow(page, metric, { from, to, baselineUs, faults }) {
       h('strong', { class: change && change.rise > 0 && metric.higher_is_worse && 'bad' }, format(metric, each.value)),
       change && h('small', {}, t('metric-was', { value: format(metric, change.was) })));
   });
+  const base = metric.unit.startsWith('bytes') ? 1024 : 1000;
   return h('section', { class: 'metric' },
     h('div', { class: 'described' }, h('code', { title: `${metric.bean} · ${metric.attribute}` }, metric.name), h('small', {}, metric.meaning)),
-    h('div', { class: 'metric-plot' }, plot(series.map(({ points }) => points), { from, to, label: metric.name, atLeast: 1 }),
+    plot(series.map(({ points }) => points), { from, to, label: metric.name, atLeast: 1, base, format: (value) => format(metric, value) }, timeAxis(from, to),
       faults.map(({ at_us: us }) => marker('is-fault', us)), baselineUs !== undefined && marker('is-baseline', baselineUs)),
     h('ul', {}, values));
 }

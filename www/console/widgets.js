@@ -1,5 +1,6 @@
 // Small pieces that several views use.
 import { h, svg } from './dom.js';
+import { number } from './format.js';
 import { t } from './messages.js';
 
 /** @import { Arguments, Values } from '../translate.js' */
@@ -125,17 +126,28 @@ export const tabs = (page, route, current, all) => all.map(([tab, text]) =>
   h('button', { 'data-tab': tab, 'aria-current': tab === current && 'page', onclick: () => page.go(...route, tab) }, text));
 
 /**
- * A step plot of one or more series, from zero to their maximum. A null value is a gap.
- * @param {Points[]} series
- * @param {{ from: number, to: number, label: string, atLeast?: number }} range
+ * The top of a value axis: 1, 2 or 5 times a power of ten, in units of a power of `base`.
+ * @param {number} value At least 1.
+ * @param {number} base
  */
-export function plot(series, { from, to, label, atLeast = 10 }) {
+function roundUp(value, base) {
+  const unit = base ** Math.floor(Math.log(value) / Math.log(base));
+  return unit * ([1, 2, 5, 10, 20, 50, 100, 200, 500].find((step) => step * unit >= value) ?? base);
+}
+
+/**
+ * A step plot of one or more series, with a value axis from zero. A null value is a gap.
+ * @param {Points[]} series
+ * @param {{ from: number, to: number, label: string, atLeast?: number, base?: number, format?: (value: number) => string }} range
+ * @param {...Child} overlays Elements that are positioned relative to the lines.
+ */
+export function plot(series, { from, to, label, atLeast = 10, base = 1000, format = number }, ...overlays) {
   const shown = series.map((points) => points.filter((_, index) => (points[index + 1]?.[0] ?? to + 1) > from));
-  const highest = Math.max(atLeast, ...shown.flat().map(([, value]) => value ?? 0));
+  const highest = roundUp(Math.max(atLeast, ...shown.flat().map(([, value]) => value ?? 0)), base);
   /** @param {number} us */
   const x = (us) => ((1000 * (Math.max(from, us) - from)) / Math.max(1, to - from)).toFixed(1);
   /** @param {number} value */
-  const y = (value) => (96 - (90 * Math.max(0, value)) / highest).toFixed(1);
+  const y = (value) => (100 - (100 * Math.max(0, value)) / highest).toFixed(1);
   const paths = shown.map((points, index) => {
     const steps = points.map(([us, value], step) => {
       if (value === null) return '';
@@ -144,7 +156,9 @@ export function plot(series, { from, to, label, atLeast = 10 }) {
     });
     return svg('path', { class: `series-${index % 4}`, d: steps.join('') });
   });
-  return svg('svg', { class: 'plot', viewBox: '0 0 1000 100', preserveAspectRatio: 'none', role: 'img', 'aria-label': label }, paths);
+  const lines = svg('svg', { class: 'plot', viewBox: '0 0 1000 100', preserveAspectRatio: 'none', role: 'img', 'aria-label': label }, paths);
+  return h('div', { class: 'chart' }, h('div', { class: 'value-axis', 'aria-hidden': 'true' }, h('span', {}, format(highest)), h('span', {}, '0')),
+    h('div', { class: 'chart-area' }, lines, ...overlays));
 }
 
 /**

@@ -485,6 +485,7 @@ search-metrics = Search metrics
 metrics-period = Period
 period-minute = 1 minute
 period-ten-minutes = 10 minutes
+plot-time = { $seconds } s
 metrics-no-match = No metric matches
 metrics-changed = Changed ({ $count })
 metrics-unchanged = Unchanged ({ $count })
