@@ -74,6 +74,10 @@ diagram-assignment = { $count ->
    *[other] partitions { $partitions }
 }
 diagram-assignment-position = partition { $partition } · position { $offset }
+diagram-fetches-from = { $count ->
+    [one] fetches from broker { $brokers } in { $racks }
+   *[other] fetches from brokers { $brokers } in { $racks }
+}
 diagram-share-consumer = shares all partitions
 diagram-idle = idle: no partition assigned
 diagram-joining = joining
@@ -100,10 +104,18 @@ diagram-followers-of = { $count ->
     [one] follower
    *[other] followers
 }
+diagram-replicas-of = { $count ->
+    [one] replica
+   *[other] replicas
+}
 diagram-no-leader = no leader
 diagram-leader = Leader
 diagram-follower = Follower
 diagram-replica = Replica
+diagram-replica-offline = Offline
+diagram-leader-down = Leader, down
+# Followed by the letters of the consumers that fetch from a replica.
+diagram-serves = serves
 diagram-isr = ISR: { $brokers }
 diagram-isr-empty = ISR: empty
 diagram-link-cut = link cut
@@ -153,6 +165,9 @@ diagram-share-archived = archived
 ## Replica placement and log segments
 
 diagram-broker = Broker { $id }
+diagram-rack = Rack { $rack }
+diagram-disk-usage = Disk usage
+diagram-disk-used-full = { $size }, full
 diagram-catching-up = Follower, { $percent }%
 diagram-segments = { $count ->
     [one] 1 segment
@@ -270,6 +285,13 @@ diagram-attempt = attempt { $number }
 diagram-request-rate = Requests per second
 diagram-latency = Latency from send() to acknowledgement
 
+## Plots of metrics, as described to screen readers
+
+diagram-metric-cluster = whole cluster
+diagram-metric-partitions = partitions
+diagram-metric-brokers = brokers
+diagram-metric-controllers = controllers
+
 ## The details panel
 
 details = Details
@@ -283,6 +305,7 @@ details-isr = ISR
 details-leader-epoch = Leader epoch
 details-log-start-offset = Log start offset
 details-value = Value
+details-value-size = Value size
 details-key = Key
 details-null = null
 details-partition-and-offset = Partition and offset
@@ -310,6 +333,8 @@ diagram-network-bootstrap = Bootstrap address
 diagram-network-advertised = Advertised address
 diagram-network-untried = not tried
 diagram-network-reached = ✓ reachable
+diagram-network-closed = ✕ no longer listening
+diagram-network-exited = (exited)
 diagram-network-refused = ✕ connection refused
 diagram-network-unknown-host = ✕ unknown host
 diagram-network-container = Container { $name }

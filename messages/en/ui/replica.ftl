@@ -69,6 +69,7 @@ replica-epoch-start = Start of leader epoch { $epoch }
 replica-high-watermark = High watermark { $offset }: consumers can read only the records below this offset
 replica-log-end = Log end offset { $offset }: the offset of the next record to be appended
 replica-follower = follower
+replica-offline = offline
 replica-spoken-offsets = log start offset { $start }, high watermark { $watermark }, log end offset { $end }
 replica-spoken-diverges = diverges from the leader at offset { $offset }
 replica-spoken-last-stable = last stable offset { $offset }

@@ -285,3 +285,47 @@ fn earlier_records_are_counted_however_few_are_shown() {
         assert_eq!(strip.earlier_records + strip.cells.len() as u64, 100, "{config}");
     }
 }
+
+#[test]
+fn large_records_are_shown_with_their_size_also_on_a_stopped_broker() {
+    let mut lab = lab("--replica-assignment 1:2 --config max.message.bytes=3000000");
+    let options = "--command-property max.request.size=3000000 --reader-property parse.key=true";
+    let produce = format!("kafka-console-producer.sh {SERVER} --topic t {options}");
+    run(&mut lab, &format!("(printf 'a\\t'; head -c 2000000 /dev/zero | tr '\\0' x) | {produce}"));
+    run(&mut lab, &format!("printf 'b\\tsmall' | {produce}; fault stop 2; sleep 5"));
+    for broker in [1, 2] {
+        let log = replica(&lab, broker, 0).unwrap();
+        let cells: Vec<_> = log.cells.iter().map(|cell| (cell.offset, cell.key.as_deref(), cell.value_bytes)).collect();
+        assert_eq!(cells, [(0, Some("a"), 2_000_000), (1, Some("b"), 5)]);
+        assert_eq!(acknowledgements(&log.cells), [("x".repeat(40).as_str(), true), ("small", true)]);
+        assert_eq!((log.log_end_offset, log.size_bytes / 1000), (2, 2000));
+    }
+    let has_record: Vec<_> = lab.view().brokers.iter().map(|card| card.disk_bytes > 2_000_000).collect();
+    assert_eq!(has_record, [true, true, false]);
+}
+
+#[test]
+fn a_rejection_is_shown_until_a_later_producer_succeeds() {
+    let mut lab = lab("--partitions 1 --config max.message.bytes=100");
+    let mut rejections_after = |bytes: u32| {
+        start(&mut lab, &format!("head -c {bytes} /dev/zero | kafka-console-producer.sh {SERVER} --topic t"));
+        lab.run_for_ms(10_000);
+        lab.view().ended.into_iter().filter_map(|ended| ended.refused).collect::<Vec<_>>()
+    };
+    assert_eq!(rejections_after(200), ["MESSAGE_TOO_LARGE"]);
+    assert!(rejections_after(5).is_empty());
+}
+
+#[test]
+fn cluster_metrics_add_up_brokers_but_not_controllers() {
+    let mut lab = Lab::new(LabConfig { controllers: 3, ..LabConfig::default() }).unwrap();
+    assert!(lab.settle());
+    for (topic, replicas) in [("t", "1:3,2:3"), ("single", "3")] {
+        run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic {topic} --replica-assignment {replicas}"));
+    }
+    run(&mut lab, "sleep 2; fault stop 3; sleep 15");
+    let metrics = lab.view().metrics;
+    let now = |name: &str| metrics.iter().find(|series| series.name == name)?.points.last()?.1;
+    let names = ["UnderReplicatedPartitions", "OfflinePartitionsCount", "FencedBrokerCount", "ActiveControllerCount"];
+    assert_eq!(names.map(now), [2, 1, 1, 1].map(Some));
+}

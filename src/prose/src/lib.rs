@@ -28,7 +28,7 @@ pub use course::{Chapter, LearningPath, course, paths};
 pub use definitions::Definitions;
 pub use lab_part::lab_part;
 pub use prose::{Prose, halves};
-pub use scene::{MARKS, Mark, PLACES, Place, PlaceError, Scene, Show};
+pub use scene::{MARKS, Mark, Metric, PLACES, Place, PlaceError, Scene, Show};
 
 #[allow(deprecated)]
 pub use crate::compat::Given;

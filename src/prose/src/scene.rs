@@ -19,6 +19,9 @@ pub struct Scene {
     /// Additional marks to show.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub marks: Vec<Mark>,
+    /// The metrics to plot below the scene.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub metrics: Vec<Metric>,
 }
 
 /// The kind of scene that the diagram shows.
@@ -64,6 +67,40 @@ pub enum Mark {
     Epochs,
     /// The timestamp of each record.
     Times,
+    /// In `homes`, the producers of the topics.
+    Producers,
+    /// In `homes`, the disk usage of each broker.
+    Disks,
+    /// In `homes`, the size of each replica.
+    Sizes,
+}
+
+/// A metric that a scene can plot for the whole cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Metric {
+    /// The sum over all brokers.
+    UnderReplicatedPartitions,
+    /// The sum over all brokers.
+    UnderMinIsrPartitionCount,
+    /// The highest value of any controller.
+    OfflinePartitionsCount,
+    /// The highest value of any controller.
+    FencedBrokerCount,
+    /// The sum over all controllers.
+    ActiveControllerCount,
+}
+
+impl Metric {
+    /// Its JMX name.
+    pub fn name(self) -> &'static str {
+        match self {
+            Metric::UnderReplicatedPartitions => "UnderReplicatedPartitions",
+            Metric::UnderMinIsrPartitionCount => "UnderMinIsrPartitionCount",
+            Metric::OfflinePartitionsCount => "OfflinePartitionsCount",
+            Metric::FencedBrokerCount => "FencedBrokerCount",
+            Metric::ActiveControllerCount => "ActiveControllerCount",
+        }
+    }
 }
 
 /// A reference to an element of the diagram, consisting of its kind and an identifier.
@@ -87,6 +124,9 @@ pub const PLACES: &[(&str, &str)] = &[
     ("listeners", "BROKER"),
     ("bootstrap", "host or CONTAINER"),
     ("advertised", "host or CONTAINER"),
+    ("rack", "NAME"),
+    ("disk", "BROKER"),
+    ("metric", "NAME"),
     ("mark", "WORD"),
 ];
 
@@ -113,6 +153,7 @@ pub const MARKS: &[&str] = &[
     "old-copy",
     "full",
     "refused",
+    "follower-fetch",
 ];
 
 /// The error for text that does not name a diagram element.
@@ -149,7 +190,7 @@ impl Place {
             "record" => which.rsplit_once('@').is_some_and(|(lane, offset)| is_lane(lane) && is_number(offset)),
             "copy" => which.rsplit_once('/').is_some_and(|(lane, broker)| is_lane(lane) && is_number(broker)),
             "lane" | "end" => is_lane(which),
-            "broker" | "controller" => is_number(which),
+            "broker" | "controller" | "disk" => is_number(which),
             _ => !which.is_empty(),
         };
         if known && marked && whole && which.chars().all(plain) { Ok(Place(text.to_owned())) } else { Err(error()) }
@@ -200,6 +241,9 @@ mod tests {
             "group:eager",
             "znode:/brokers/ids/1",
             "mark:lost",
+            "rack:zone-a",
+            "disk:2",
+            "metric:FencedBrokerCount",
         ] {
             assert_eq!(Place::parse(well).unwrap().as_str(), well);
         }
@@ -212,6 +256,7 @@ mod tests {
             "record:orders@1",
             "copy:orders-0",
             "broker:one",
+            "disk:full",
             "mark:nice",
             "cloud:9",
             "topic:a b",

@@ -64,7 +64,8 @@ pub struct EndedClient {
     pub command: String,
     /// The zero-based index of its terminal.
     pub terminal: Option<u32>,
-    /// The name of the Kafka error, if it exited on its own while brokers were rejecting its records.
+    /// The name of the Kafka error, if it exited on its own while brokers were rejecting its records. It is
+    /// cleared when a later program has taken its place.
     #[serde(default)]
     pub refused: Option<String>,
     /// The topics for which its records were rejected.
@@ -140,6 +141,9 @@ pub struct PositionRow {
     /// The end of the range that consumers can read.
     #[serde(default)]
     pub end: Option<i64>,
+    /// The broker that it fetches from: the leader, or the follower that the leader referred it to.
+    #[serde(default)]
+    pub fetches_from: Option<i32>,
 }
 
 /// A consumer's group membership.

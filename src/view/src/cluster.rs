@@ -88,6 +88,9 @@ pub struct LabView {
     /// The containers and the clients' addresses, in a Docker lab.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<crate::NetworkView>,
+    /// The history of the metrics to alert on, for the whole cluster. Each series has its metric's JMX name.
+    #[serde(default)]
+    pub metrics: Vec<crate::Series>,
 }
 
 /// A broker.
@@ -108,6 +111,12 @@ pub struct BrokerCard {
     pub unfenced: bool,
     /// The replicas on its disk.
     pub replicas: Vec<ReplicaStrip>,
+    /// The `broker.rack` that it last registered with.
+    #[serde(default)]
+    pub rack: Option<String>,
+    /// The size of all files on its host's disk, in bytes.
+    #[serde(default)]
+    pub disk_bytes: u64,
 }
 
 /// A replica: one partition on one broker's disk.
@@ -159,6 +168,9 @@ pub struct ReplicaStrip {
     /// Records that this broker recently truncated because they diverged from the leader's log.
     #[serde(default)]
     pub thrown_away: Vec<RecordCell>,
+    /// The size of all its segments, in bytes.
+    #[serde(default)]
+    pub size_bytes: u64,
 }
 
 /// The outcome of the transaction that a record belongs to.
@@ -205,6 +217,9 @@ pub struct RecordCell {
     /// predates the run.
     #[serde(default)]
     pub confirmed: bool,
+    /// The size of its whole value, in bytes.
+    #[serde(default)]
+    pub value_bytes: u64,
 }
 
 /// A controller.

@@ -28,6 +28,11 @@ pub(crate) struct FetchFrom {
 }
 
 impl Consumer {
+    /// The broker that a partition is fetched from, if it is known yet.
+    pub fn fetches_from(&self, partition: &TopicPartition, now: Time) -> Option<i32> {
+        read_from(self.subscription.partitions.get(partition)?, now)
+    }
+
     /// Sends a fetch to each node that leads partitions to be read and has none in flight. Paused partitions are left out.
     pub(super) fn send_fetches(&mut self, cx: &mut Context<'_>, paused: &BTreeSet<TopicPartition>) {
         if self.subscription.pending_revocation {

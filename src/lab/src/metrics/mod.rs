@@ -3,6 +3,7 @@
 //! Reading metrics never changes a run. They do not depend on the trace, so a quiet lab has them too.
 
 mod catalog;
+mod cluster;
 mod history;
 mod jmx;
 mod prometheus;

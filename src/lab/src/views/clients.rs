@@ -28,15 +28,27 @@ const BY_SIGNAL: u8 = 128;
 pub(super) fn ended(lab: &Lab) -> Vec<EndedClient> {
     let ended = |client: &EndedClient| {
         let pid = Pid(client.pid);
-        let by_itself = lab.activity.commands().iter().rev().find(|command| command.pid == pid)?.ended?.1 < BY_SIGNAL;
-        let refused = lab.activity.refused_to(lab.now(), pid).filter(|_| by_itself)?;
-        Some(EndedClient {
+        let refused = lab.activity.refused_to(lab.now(), pid)?;
+        let (exited, code) = lab.activity.commands().iter().rev().find(|command| command.pid == pid)?.ended?;
+        (code < BY_SIGNAL && !is_superseded(lab, client, exited, &refused.topics)).then(|| EndedClient {
             refused: Some(refused.error.name().to_owned()),
             wrote: refused.topics.iter().cloned().collect(),
             ..client.clone()
         })
     };
     lab.programs.ended().iter().map(|client| ended(client).unwrap_or_else(|| client.clone())).collect()
+}
+
+/// Whether a client that started after this one exited has run in the same terminal, or has produced to one of `topics`.
+fn is_superseded(lab: &Lab, client: &EndedClient, exited: Time, topics: &BTreeSet<String>) -> bool {
+    let later = lab.activity.commands().iter().rev().take_while(|command| command.at >= exited);
+    // Process IDs only increase.
+    let Some(first) = later.map(|command| command.pid).min() else { return false };
+    let has_terminal = |other: &EndedClient| other.terminal.is_some() && other.terminal == client.terminal;
+    let partitions = lab.activity.acknowledged().iter().filter(|((topic, _), _)| topics.contains(topic));
+    let mut batches = partitions.flat_map(|(_, batches)| batches.iter().rev().take_while(|batch| batch.at >= exited));
+    lab.programs.ended().iter().any(|other| other.pid >= first.0 && has_terminal(other))
+        || batches.any(|batch| batch.pid >= first)
 }
 
 fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<ClientCard> {
@@ -144,14 +156,16 @@ fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumer: Option<&Con
         Some(if committed { marks.log.last_stable_offset() } else { marks.high_watermark })
     };
     let row = |place: &(String, i32)| {
+        let partition = TopicPartition::new(place.0.as_str(), place.1);
         // Prefer the consumer's own position, which excludes records that are fetched but not yet returned.
-        let own = consumer.map(|consumer| consumer.position(&TopicPartition::new(place.0.as_str(), place.1)));
+        let own = consumer.map(|consumer| consumer.position(&partition));
         PositionRow {
             topic: place.0.clone(),
             partition: place.1,
             position: own.unwrap_or_else(|| fetched.get(place).copied()),
             committed: group.and_then(|group| lab.activity.committed(group, place)),
             end: end(place),
+            fetches_from: consumer.and_then(|consumer| consumer.fetches_from(&partition, lab.now())),
         }
     };
     places.into_iter().map(row).collect()

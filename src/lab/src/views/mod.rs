@@ -69,6 +69,7 @@ impl Lab {
             book: order_ledger::card(self),
             search: search::card(self),
             network: networks::view(self),
+            metrics: self.metric_history.cluster_series(),
         }
     }
 
@@ -112,6 +113,8 @@ impl Lab {
             faults: self.host_faults(id),
             unfenced,
             replicas,
+            rack: image.and_then(|image| image.broker(id)?.rack.clone()),
+            disk_bytes: self.cluster.host(id).map_or(0, |host| self.world.disk(host).used_bytes()),
         }
     }
 

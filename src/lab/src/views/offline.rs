@@ -40,6 +40,7 @@ pub(super) fn strips(
             let log = StoredLog { host, dir: format!("{log_dir}/{}-{partition}", topic.name), segments: &segments };
             let (end, leader_epoch) = log.end(&lab.world);
             let log_start_offset = start.map_or(*first, |start| *start.max(first)).min(end);
+            let size_bytes = segments.iter().map(|(_, size)| size).sum();
             let (segments, older_segments) = bars(&segments);
             let is_internal = topic.name.starts_with("__");
             let here = (topic.name.as_str(), *partition);
@@ -63,6 +64,7 @@ pub(super) fn strips(
                 at_rest: true,
                 last_stable_offset: None,
                 thrown_away: thrown_away(lab, node, here),
+                size_bytes,
                 topic: place.0,
             });
         }

@@ -1,6 +1,9 @@
 //! Builds log strips, which show a replica's offsets and last records. Each replica is read from its own broker's disk.
 
-use super::{detail::Detail, stored::StoredLog};
+use super::{
+    detail::Detail,
+    stored::{StoredLog, records},
+};
 use crate::{
     Lab,
     protocol::{BrokerCard, MAX_CELLS, RecordCell, ReplicaStrip, SegmentBar, TransactionOutcome},
@@ -8,7 +11,7 @@ use crate::{
 use bytes::Bytes;
 use ottla_broker::{BrokerView, PartitionView, ReplicaRole};
 use ottla_controller::MetadataImage;
-use ottla_records::{Batch, EndTransactionMarker, Limits};
+use ottla_records::{Batch, EndTransactionMarker};
 use std::collections::BTreeMap;
 
 /// The maximum number of segments per strip.
@@ -54,6 +57,7 @@ pub(super) fn strips(
             earlier_records,
             markers,
             thrown_away: thrown_away(lab, node, place),
+            size_bytes: p.segments.iter().map(|(_, size)| size).sum(),
         }
     };
     view.partitions.iter().map(strip).collect()
@@ -131,10 +135,10 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
         if cells.len() >= max {
             break;
         }
-        let Ok(records) = batch.records(&Limits::default()) else { continue };
+        let Some(records) = records(batch) else { continue };
         let header = &batch.header;
         if header.is_control() {
-            let marker = records.first().and_then(|record| EndTransactionMarker::parse(record).ok());
+            let marker = records.first().and_then(|(record, _)| EndTransactionMarker::parse(record).ok());
             let Some(marker) = marker else { continue };
             markers.push((header.base_offset, marker.committed));
             fates.insert(
@@ -145,7 +149,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
         }
         let fate = fates.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
         let (producer, is_acknowledged) = producer_of(header);
-        cells.extend(records.iter().rev().take(max - cells.len()).map(|record| RecordCell {
+        cells.extend(records.iter().rev().take(max - cells.len()).map(|(record, value_bytes)| RecordCell {
             offset: record.offset,
             leader_epoch: header.partition_leader_epoch,
             key: record.key.as_ref().map(text),
@@ -154,6 +158,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
             timestamp_ms: record.timestamp,
             writer: producer.map(|pid| pid.0),
             confirmed: is_acknowledged,
+            value_bytes: *value_bytes,
         }));
     }
     cells.reverse();
@@ -162,5 +167,6 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
 }
 
 fn text(bytes: &Bytes) -> String {
-    String::from_utf8_lossy(bytes).chars().take(TEXT).collect()
+    // A character has at most four bytes.
+    String::from_utf8_lossy(&bytes[..bytes.len().min(4 * TEXT)]).chars().take(TEXT).collect()
 }

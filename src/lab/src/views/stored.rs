@@ -1,11 +1,18 @@
 //! Reads a replica's log from its broker's disk. It reads from the end, so a long log costs no more than a short one.
 
 use crate::protocol::MAX_CELLS;
-use ottla_records::{Batch, Batches};
-use ottla_world::{HostId, World};
+use ottla_records::{
+    BATCH_OVERHEAD, Batch, BatchHeader, Batches, Compression, Limits, Record,
+    varint::{get_varint, get_varlong},
+};
+use ottla_world::{Disk, HostId, World};
 
-/// The maximum number of bytes read per segment.
+/// The number of bytes after which no more batches of a segment are read.
 const LOOKED_AT: u64 = 1 << 20;
+/// The number of bytes read of a large record.
+const PREVIEW_BYTES: u64 = 4096;
+/// The maximum number of batch headers read per segment. Only a very sparse index leaves more after its last entries.
+const MAX_HEADERS: usize = 1 << 14;
 
 /// The files of a log.
 #[derive(Debug)]
@@ -56,7 +63,69 @@ impl StoredLog<'_> {
         };
         // Use the second-to-last entry, so that a new index entry does not leave the strip empty.
         let from = entries.checked_sub(2).and_then(position).unwrap_or(0);
+        if size_bytes - from > LOOKED_AT {
+            return large_tail(disk, &log, from, size_bytes);
+        }
         let bytes = disk.read(&log, from, LOOKED_AT).unwrap_or_default();
         (Batches::new(bytes).map_while(Result::ok).collect(), from == 0)
     }
+}
+
+/// Returns the last batches after position `from`, and whether they are the whole segment. A view is built many times a
+/// second, so it copies only the beginning of a large record.
+fn large_tail(disk: &Disk, log: &str, from: u64, size_bytes: u64) -> (Vec<Batch>, bool) {
+    let header_at = |position: u64| {
+        let header = BatchHeader::parse(&disk.read(log, position, BATCH_OVERHEAD as u64)?).ok()?;
+        (position + header.size_in_bytes() <= size_bytes).then_some((position, header))
+    };
+    let headers = std::iter::successors(header_at(from), |(at, header)| header_at(at + header.size_in_bytes()));
+    let mut headers: Vec<_> = headers.take(MAX_HEADERS).collect();
+    let (mut batches, mut read_bytes) = (Vec::new(), 0);
+    while read_bytes < LOOKED_AT
+        && let Some((position, header)) = headers.pop()
+    {
+        let (size, read) = (header.size_in_bytes(), |len| disk.read(log, position, len).unwrap_or_default());
+        let mut batch = Batch { header, bytes: read(size.min(PREVIEW_BYTES)) };
+        if size > PREVIEW_BYTES && preview(&batch).is_none() {
+            batch.bytes = read(size);
+        }
+        read_bytes += batch.bytes.len() as u64;
+        batches.push(batch);
+    }
+    batches.reverse();
+    (batches, from == 0 && headers.is_empty())
+}
+
+/// The records of a batch from [`StoredLog::tail`], each with the size of its whole value. A large value may be cut short.
+pub(super) fn records(batch: &Batch) -> Option<Vec<(Record, u64)>> {
+    if (batch.bytes.len() as u64) < batch.header.size_in_bytes() {
+        return Some(vec![preview(batch)?]);
+    }
+    let with_size = |record: Record| {
+        let size = record.value.as_ref().map_or(0, |value| value.len() as u64);
+        (record, size)
+    };
+    Some(batch.records(&Limits::default()).ok()?.into_iter().map(with_size).collect())
+}
+
+/// The only record of an uncompressed batch and the size of its value, decoded from the batch's first bytes.
+fn preview(Batch { header, bytes }: &Batch) -> Option<(Record, u64)> {
+    if header.records_count != 1 || header.compression() != Compression::None {
+        return None;
+    }
+    let mut rest = bytes.get(BATCH_OVERHEAD..)?;
+    // Skip the length, the attributes and the timestamp delta.
+    get_varint(&mut rest).ok()?;
+    rest = rest.get(1..)?;
+    get_varlong(&mut rest).ok()?;
+    let offset = header.base_offset + i64::from(get_varint(&mut rest).ok()?);
+    let mut field = || {
+        // A negative length means null.
+        let Ok(len) = usize::try_from(get_varint(&mut rest).ok()?) else { return Some((None, 0)) };
+        let (start, after) = rest.split_at(len.min(rest.len()));
+        rest = after;
+        Some((Some(bytes.slice_ref(start)), len as u64))
+    };
+    let ((key, _), (value, size)) = (field()?, field()?);
+    Some((Record { offset, timestamp: header.max_timestamp, key, value, headers: Vec::new() }, size))
 }

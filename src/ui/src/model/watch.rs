@@ -39,7 +39,7 @@ mod tests {
     fn a_step_is_about_what_it_shows() {
         let scene = |show, topics: &[&str], groups: &[&str]| {
             let named = |all: &[&str]| all.iter().map(|name| (*name).to_owned()).collect();
-            Scene { show, topics: named(topics), groups: named(groups), marks: Vec::new() }
+            Scene { show, topics: named(topics), groups: named(groups), ..Scene::default() }
         };
         let led = |topic: &str, before, now| EventKind::Decided {
             reason: Reason::SessionOver,

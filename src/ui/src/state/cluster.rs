@@ -7,7 +7,7 @@ use crate::{
 };
 use ottla_view::{
     BrokerCard, ClientCard, ClusterState, ControllerCard, EndedClient, GroupRow, InFlightFrame, LabView, LedgerRow,
-    LinkRow, NetworkView, OrderLedgerCard, ProducerHistory, SearchCard, TopicRow, ZnodeRow,
+    LinkRow, NetworkView, OrderLedgerCard, ProducerHistory, SearchCard, Series, TopicRow, ZnodeRow,
 };
 
 /// The parts of a view.
@@ -43,6 +43,8 @@ pub struct ClusterSnapshot {
     pub search: Shared<Option<SearchCard>>,
     /// The networks of a Docker lab.
     pub network: Shared<Option<NetworkView>>,
+    /// The metrics that a scene can plot.
+    pub metrics: Shared<Vec<Series>>,
     /// Client programs that have exited.
     pub ended: Shared<Vec<EndedClient>>,
     /// Key colours and consumer letters.
@@ -67,6 +69,7 @@ impl ClusterSnapshot {
         self.book.renew(view.book);
         self.search.renew(view.search);
         self.network.renew(view.network);
+        self.metrics.renew(view.metrics);
         self.ended.renew(view.ended);
         if let Some(marks) = self.marks.meet(self) {
             self.marks = Shared::new(marks);

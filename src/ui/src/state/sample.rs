@@ -28,6 +28,7 @@ pub fn view() -> LabView {
                 position: Some(2),
                 committed: Some(2),
                 end: Some(2),
+                fetches_from: Some(1),
             }],
             member: None,
             producer: None,
@@ -108,6 +109,8 @@ fn broker(id: i32) -> BrokerCard {
         faults: HostFaults::default(),
         unfenced: true,
         replicas: vec![replica],
+        rack: None,
+        disk_bytes: 0,
     }
 }
 

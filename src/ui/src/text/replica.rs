@@ -107,7 +107,11 @@ pub fn log_end(offset: i64) -> String {
 
 /// Describes a replica for screen readers and tables, as a list of properties.
 pub fn replica(replica: &ReplicaStrip) -> String {
-    let role = if replica.is_leader { LEADER } else { msg!(replica_follower) };
+    let role = match (replica.is_leader, replica.at_rest) {
+        (true, _) => LEADER,
+        (_, true) => msg!(replica_offline),
+        _ => msg!(replica_follower),
+    };
     let sync = match (replica.in_sync, replica.eligible) {
         (true, _) => IN_SYNC,
         (false, true) => ELIGIBLE,

@@ -152,6 +152,11 @@ pub fn bytes(number: &str) -> String {
     }
 }
 
+/// A size in bytes, abbreviated.
+pub fn size(count: u64) -> String {
+    bytes(&crate::model::stage::short(count))
+}
+
 /// What a znode stores.
 pub fn znode(znode: &ZnodeRow) -> String {
     match znode.path.as_str() {

@@ -6,7 +6,7 @@ mod dialog;
 mod icon;
 mod menu;
 mod paused;
-mod plot;
+pub(super) mod plot;
 mod span;
 
 pub use self::{

@@ -61,7 +61,8 @@ pub fn Plot(props: &PlotProps) -> Html {
     }
 }
 
-fn drawing(props: &PlotProps, frame: &Frame) -> Html {
+/// The lines and axes of a plot.
+pub fn drawing(props: &PlotProps, frame: &Frame) -> Html {
     let drawn = &props.series[..props.series.len().min(MAX_LINES)];
     let is_empty = drawn.iter().all(|line| line.points.is_empty());
     let ticks = frame.ticks();

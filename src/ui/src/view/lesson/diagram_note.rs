@@ -67,7 +67,7 @@ pub fn DiagramNote(props: &DiagramNoteProps) -> Html {
     }
     // Show the sentence anyway if its element must exist but does not fit in the diagram.
     let kind = props.place.as_str().split(':').next().unwrap_or_default();
-    let is_sure = matches!(kind, "record" | "end" | "lane" | "topic" | "copy");
+    let is_sure = matches!(kind, "record" | "end" | "lane" | "topic" | "copy" | "rack" | "disk" | "metric");
     let is_said = there.times > 0 || (*late && is_sure);
     html! {
         <div class="hint" data-look={props.place.as_str().to_owned()} hidden={!is_said}>

@@ -17,9 +17,9 @@ pub struct ArrowsProps {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-struct Arrow {
-    path: String,
-    waits: bool,
+pub(super) struct Arrow {
+    pub(super) path: String,
+    pub(super) class: Option<&'static str>,
 }
 
 /// The overlay with the arrows.
@@ -33,7 +33,7 @@ pub fn Arrows(props: &ArrowsProps) -> Html {
     }
     html! {
         <svg class="ways" ref={layer} aria-hidden="true"><title>{ msg!(diagram_arrows) }</title>
-            { for ways.iter().map(|way| html! { <path class={way.waits.then_some("is-waiting")} d={way.path.clone()} /> }) }
+            { for ways.iter().map(|way| html! { <path class={way.class} d={way.path.clone()} /> }) }
         </svg>
     }
 }
@@ -47,13 +47,13 @@ fn find(layer: &NodeRef) -> Option<Vec<Arrow>> {
         let area = element.get_bounding_client_rect();
         (area.left() + area.width() / 2.0 - corner.left(), area.top() - corner.top(), area.bottom() - corner.top())
     };
-    let mut ways = Vec::new();
+    let mut ways = super::connections::arrows(&stage, &layer);
     let mut draw = |(x, y): (f64, f64), (to_x, to_y): (f64, f64), waits: bool| {
         if to_y - y > SHORTEST {
             let half = (to_y - y) / 2.0;
             let [x, from, bend, to_x, unbend, to] = [x, y, y + half, to_x, to_y - half, to_y - 3.0].map(whole);
             let path = format!("M{x} {from}C{x} {bend} {to_x} {unbend} {to_x} {to}m-4 -5l4 5l4 -5");
-            ways.push(Arrow { path, waits });
+            ways.push(Arrow { path, class: waits.then_some("is-waiting") });
         }
     };
     let large = stage.query_selector(".is-large").ok().flatten();

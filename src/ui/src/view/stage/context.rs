@@ -66,6 +66,16 @@ impl<'a> SceneContext<'a> {
         self.broker(id).map_or(NodeState::Down, |broker| broker.state)
     }
 
+    /// A broker's rack.
+    pub fn rack(&self, id: i32) -> Option<&'a str> {
+        self.broker(id)?.rack.as_deref()
+    }
+
+    /// Whether a broker has no process, so that its replicas are offline.
+    pub fn is_down(&self, id: i32) -> bool {
+        matches!(self.state(id), NodeState::Down | NodeState::NoPower)
+    }
+
     /// A partition's replica on a broker.
     pub fn copy(&self, id: i32, topic: &str, partition: i32) -> Option<&'a ReplicaStrip> {
         self.broker(id)?.replicas.iter().find(|strip| strip.topic == topic && strip.partition == partition)

@@ -149,6 +149,7 @@ fn record_facts(s: &SceneContext<'_>, lane: &str, offset: i64) -> Option<Html> {
     let writer = found.writer.and_then(|pid| s.clients().find(|client| client.pid == pid)).map(super::kit::name);
     let mut rows = vec![
         (msg!(details_value), html! { <code>{ found.value.as_deref().unwrap_or(msg!(details_null)) }</code> }),
+        (msg!(details_value_size), html! { words::size(found.value_bytes) }),
         (msg!(details_key), html! { <code>{ found.key.as_deref().unwrap_or(msg!(details_null)) }</code> }),
         (
             msg!(details_partition_and_offset),
@@ -165,7 +166,7 @@ fn record_facts(s: &SceneContext<'_>, lane: &str, offset: i64) -> Option<Html> {
     ];
     rows.extend(writer.map(|name| (msg!(details_producer), html! { name })));
     if !others.is_empty() {
-        rows.insert(4, (msg!(details_diverged), tokens(s, others.into_iter(), None)));
+        rows.insert(5, (msg!(details_diverged), tokens(s, others.into_iter(), None)));
     }
     Some(facts(rows))
 }

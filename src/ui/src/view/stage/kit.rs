@@ -40,6 +40,12 @@ pub fn inspect(s: &SceneContext<'_>, what: Inspected) -> Callback<MouseEvent> {
     s.act.reform(move |_: MouseEvent| Action::Inspect(Some(what.clone())))
 }
 
+/// A record's size, if its label shows only a tiny part of it.
+pub fn large_size(record: &RecordCell) -> String {
+    const LARGE_BYTES: u64 = 10_000;
+    if record.value_bytes >= LARGE_BYTES { words::size(record.value_bytes) } else { String::new() }
+}
+
 /// How a record is drawn.
 #[derive(Clone, Debug, Default)]
 pub struct Look {

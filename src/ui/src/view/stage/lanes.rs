@@ -4,7 +4,7 @@
 
 use super::{
     SceneContext,
-    kit::{Look, cell, flag, inspect, partition_name, token},
+    kit::{Look, cell, flag, inspect, large_size, partition_name, token},
     program::{consumers, producers},
     replicas::{has_lost_record, replicas},
 };
@@ -36,6 +36,8 @@ const LARGE_LETTER: f64 = 9.7;
 /// dashed.
 pub fn whereabouts(s: &SceneContext<'_>, row: &PartitionRow) -> Html {
     let copies = distinct(row.replicas.iter().copied().filter(|id| Some(*id) != row.leader));
+    let (count, all_follow) = (copies.len(), row.leader.is_some() && !copies.iter().any(|id| s.is_down(*id)));
+    let role = if all_follow { msg!(diagram_followers_of, count) } else { msg!(diagram_replicas_of, count) };
     html! {
         <span class="who">
             if let Some(leader) = row.leader {
@@ -44,7 +46,7 @@ pub fn whereabouts(s: &SceneContext<'_>, row: &PartitionRow) -> Html {
                 <strong class="bad" data-place="mark:missing">{ msg!(diagram_no_leader) }</strong>
             }
             if !copies.is_empty() {
-                <span class="aside">{ msg!(diagram_followers_of, count = copies.len()) }</span>
+                <span class="aside">{ role }</span>
                 { for copies.iter().map(|id| token(s, *id, if row.isr.contains(id) { "" } else { "is-behind" })) }
             }
         </span>
@@ -172,7 +174,7 @@ fn look(s: &SceneContext<'_>, topic: &str, partition: i32, strip: &ReplicaStrip,
     if record.offset >= strip.high_watermark {
         return with("is-early", "", "mark:early");
     }
-    let word = if s.marks(Mark::Times) { words::time(record.timestamp_ms) } else { String::new() };
+    let word = if s.marks(Mark::Times) { words::time(record.timestamp_ms) } else { large_size(record) };
     let is_acknowledged = s.marks(Mark::Confirmed) && record.confirmed;
     with(if is_acknowledged { "is-told" } else { "" }, &word, if is_acknowledged { "mark:confirmed" } else { "" })
 }

@@ -5,6 +5,7 @@
 
 mod animation;
 mod arrows;
+mod connections;
 mod context;
 mod details;
 mod history;
@@ -12,6 +13,7 @@ mod kit;
 mod lag;
 mod lanes;
 mod legend;
+mod metrics;
 mod networks;
 mod pipeline;
 mod placement;
@@ -111,6 +113,7 @@ pub fn Stage(props: &StageProps) -> Html {
             <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
                 znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} />
             { draw(&s) }
+            { metrics::draw(&s) }
             { legend::legend() }
             <Arrows {render} />
             <animation::Animation picture={props.picture.clone()} moves={props.travels} />

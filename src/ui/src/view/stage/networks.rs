@@ -6,7 +6,7 @@ use super::{
     lanes,
 };
 use crate::{messages::msg, state::Inspected};
-use ottla_view::{AddressRow, AddressStatus, ClientRoute, ContainerCard, ListenerRow};
+use ottla_view::{AddressRow, AddressStatus, ClientRoute, ContainerCard, ListenerRow, NetworkView};
 use yew::prelude::*;
 
 /// The scene. A lab without containers shows its partitions instead.
@@ -17,7 +17,7 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
         if routes.is_empty() {
             return html! { <p class="muted">{ msg!(diagram_network_no_client) }</p> };
         }
-        html! { { for routes.into_iter().map(|route| client(s, route)) } }
+        html! { { for routes.into_iter().map(|route| client(s, network, route)) } }
     };
     html! {
         <div class="networks">
@@ -36,13 +36,15 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
     }
 }
 
-fn client(s: &SceneContext<'_>, route: &ClientRoute) -> Html {
+fn client(s: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute) -> Html {
     let network = route.container.as_deref().unwrap_or("host");
     let (bootstrap, advertised) = (format!("bootstrap:{network}"), format!("advertised:{network}"));
+    let address = |row| address(s, view, route, row);
     html! {
         <div key={route.pid} class="network-card">
-            <h4>{ ottla_prose::tool(&route.command) }
+            <h4 data-endpoint={network.to_owned()}>{ ottla_prose::tool(&route.command) }
                 if let Some(name) = &route.container { { " " }<small>{ msg!(diagram_network_in_container, name) }</small> }
+                if s.picture.ended.iter().any(|ended| ended.pid == route.pid) { { " " }<small>{ msg!(diagram_network_exited) }</small> }
             </h4>
             <ol class="route">
                 <li data-place={bootstrap}><span>{ msg!(diagram_network_bootstrap) }</span>{ address(&route.bootstrap) }</li>
@@ -54,30 +56,56 @@ fn client(s: &SceneContext<'_>, route: &ClientRoute) -> Html {
     }
 }
 
-fn address(row: &AddressRow) -> Html {
-    let (class, status) = match row.status {
-        AddressStatus::Untried => ("muted", msg!(diagram_network_untried)),
-        AddressStatus::Listening => ("is-reached", msg!(diagram_network_reached)),
-        AddressStatus::Refused => ("is-failed", msg!(diagram_network_refused)),
-        AddressStatus::UnknownHost => ("is-failed", msg!(diagram_network_unknown_host)),
+/// The name by which arrows find a listener.
+fn endpoint(card: &ContainerCard, listener: &ListenerRow) -> String {
+    format!("{}/{}", card.name, listener.name)
+}
+
+/// The listener that is now behind an address that a client once reached.
+fn listener_at(view: &NetworkView, host: &str, port: &str) -> Option<String> {
+    let is_name = view.brokers.iter().any(|card| card.name == host);
+    view.brokers.iter().filter(|card| !is_name || card.name == host).find_map(|card| {
+        let listener = card.listeners.iter().find(|listener| listener.bound.rsplit(':').next() == Some(port))?;
+        Some(endpoint(card, listener))
+    })
+}
+
+fn address(s: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute, row: &AddressRow) -> Html {
+    let (host, port) = row.address.rsplit_once(':').unwrap_or_default();
+    let is_controller = || s.picture.controllers.iter().any(|card| card.pid.is_some() && card.port.to_string() == port);
+    let nowhere = || Some(String::new());
+    let (class, status, target) = match row.status {
+        AddressStatus::Untried => ("muted", msg!(diagram_network_untried), None),
+        AddressStatus::Listening => match listener_at(view, host, port) {
+            None if !is_controller() => ("is-failed", msg!(diagram_network_closed), nowhere()),
+            listener => ("is-reached", msg!(diagram_network_reached), listener),
+        },
+        AddressStatus::Refused => {
+            // In a container, `localhost` leads back to that container.
+            let own = route.container.clone().filter(|_| matches!(host, "localhost" | "127.0.0.1"));
+            ("is-failed", msg!(diagram_network_refused), own.or_else(nowhere))
+        }
+        AddressStatus::UnknownHost => ("is-failed", msg!(diagram_network_unknown_host), nowhere()),
     };
-    html! { <p><code>{ &row.address }</code><strong {class}>{ status }</strong></p> }
+    html! { <p><code>{ &row.address }</code><strong {class} data-to={target}>{ status }</strong></p> }
 }
 
 fn container(s: &SceneContext<'_>, card: &ContainerCard) -> Html {
     let place = format!("listeners:{}", card.broker);
     let row = |listener: &ListenerRow| {
         html! {
-            <tr key={listener.name.clone()}>
+            <tr key={listener.name.clone()} data-endpoint={endpoint(card, listener)}>
                 <th scope="row">{ &listener.name }</th>
                 <td><code>{ &listener.bound }</code></td>
                 <td><code>{ listener.advertised.as_deref().unwrap_or("\u{2013}") }</code></td>
             </tr>
         }
     };
+    // While the listeners are hidden, their arrows end at the heading.
+    let endpoints: Vec<_> = card.listeners.iter().map(|listener| endpoint(card, listener)).collect();
     html! {
         <div key={card.broker} class="network-card">
-            <h4>
+            <h4 data-endpoint={s.hides(&place).then(|| endpoints.join(" "))}>
                 <button type="button" class="copy-name" onclick={inspect(s, Inspected::Node(card.broker))}>
                     { token(s, card.broker, "") }<span>{ msg!(diagram_network_container, name = &card.name) }</span>
                 </button>

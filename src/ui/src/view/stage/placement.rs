@@ -5,14 +5,16 @@ use super::{
     SceneContext,
     kit::{inspect, partition_name, token},
     lanes::{lane, part},
+    program::producers,
 };
 use crate::{
     messages::msg,
-    model::stage::short,
+    model::{order::in_order, stage::short},
     state::Inspected,
     text::{self, stage as words},
 };
-use ottla_view::{NodeState, PartitionRow, TopicRow};
+use ottla_prose::Mark;
+use ottla_view::{BrokerCard, NodeState, PartitionRow, TopicRow};
 use yew::prelude::*;
 
 fn home(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html {
@@ -20,22 +22,65 @@ fn home(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html 
         return html! { <td><span class="home is-none"></span></td> };
     }
     let end = s.leader(topic, row).map_or(0, |strip| strip.log_end_offset);
-    let have = s.copy(id, topic, row.partition).map_or(0, |strip| strip.log_end_offset);
-    let (leads, counts) = (row.leader == Some(id), row.isr.contains(&id));
-    // A failed broker is already flagged in its column header.
-    let is_down = s.state(id) != NodeState::Running;
-    let (class, word, mark) = match (leads, counts || is_down) {
-        (true, _) => ("is-leader", msg!(diagram_leader).to_owned(), ""),
-        (_, true) => (if counts { "" } else { "is-away" }, msg!(diagram_follower).to_owned(), ""),
-        _ => ("is-behind", msg!(diagram_catching_up, percent = 100 * have / end.max(1)), "mark:behind"),
+    let log = s.copy(id, topic, row.partition);
+    let (state, in_isr) = (s.state(id), row.isr.contains(&id));
+    let is_behind = state == NodeState::Running && !in_isr;
+    let (class, word) = match row.leader {
+        // A broker that has crashed remains the leader until the controller fences it.
+        Some(leader) if leader == id && s.is_down(id) => ("is-leader", msg!(diagram_leader_down).to_owned()),
+        Some(leader) if leader == id => ("is-leader", msg!(diagram_leader).to_owned()),
+        _ if s.is_down(id) => (if in_isr { "" } else { "is-away" }, msg!(diagram_replica_offline).to_owned()),
+        None => (if in_isr { "" } else { "is-behind" }, msg!(diagram_replica).to_owned()),
+        _ if is_behind => {
+            let percent = 100 * log.map_or(0, |log| log.log_end_offset) / end.max(1);
+            ("is-behind", msg!(diagram_catching_up, percent))
+        }
+        _ => (if in_isr { "" } else { "is-away" }, msg!(diagram_follower).to_owned()),
     };
-    let place = format!("copy:{topic}-{}/{id} {mark}", row.partition);
-    html! { <td><span class={classes!("home", class)} data-place={place}>{ word }</span></td> }
+    let place = format!("copy:{topic}-{}/{id}{}", row.partition, if is_behind { " mark:behind" } else { "" });
+    html! {
+        <td><span class={classes!("home", class)} data-place={place}>{ word }
+            if let Some(log) = log.filter(|_| s.marks(Mark::Sizes)) { <b>{ words::size(log.size_bytes) }</b> }
+        </span></td>
+    }
+}
+
+/// A heading above the brokers of each rack. `brokers` are sorted by rack.
+fn racks(brokers: &[&BrokerCard]) -> Html {
+    let heading = |members: &[&BrokerCard]| match members.first().and_then(|broker| broker.rack.as_ref()) {
+        Some(rack) => html! {
+            <th scope="col" class="rack-head" colspan={members.len().to_string()} data-place={format!("rack:{rack}")}>{ msg!(diagram_rack, rack) }</th>
+        },
+        None => html! { <td colspan={members.len().to_string()}></td> },
+    };
+    html! {
+        if brokers.iter().any(|broker| broker.rack.is_some()) {
+            <tr><td></td>{ for brokers.chunk_by(|a, b| a.rack == b.rack).map(heading) }</tr>
+        }
+    }
+}
+
+/// The disk usage of each broker. A disk has no fixed capacity, so the bars only compare the brokers.
+fn disks(brokers: &[&BrokerCard]) -> Html {
+    // Leave room after the longest bar, so that only a full disk looks full.
+    let scale = brokers.iter().map(|broker| broker.disk_bytes).max().unwrap_or(0).max(1) * 3 / 2;
+    let disk = |broker: &&BrokerCard| {
+        let (size, is_full) = (words::size(broker.disk_bytes), broker.faults.disk_full);
+        let percent = if is_full { 100 } else { 100 * broker.disk_bytes / scale };
+        html! {
+            <td class={classes!("disk", is_full.then_some("is-full"))} data-place={format!("disk:{}", broker.id)}>
+                { if is_full { msg!(diagram_disk_used_full, size) } else { size } }
+                <span class="full"><span ~style={format!("inline-size: {percent}%")}></span></span>
+            </td>
+        }
+    };
+    html! { <tfoot><tr><th scope="row">{ msg!(diagram_disk_usage) }</th>{ for brokers.iter().map(disk) }</tr></tfoot> }
 }
 
 /// The placement scene: one column per broker and one row per partition.
 pub fn homes(s: &SceneContext<'_>) -> Html {
     let topics = s.topics();
+    let brokers = in_order(s.picture.brokers.iter().map(|card| &**card), |a, b| a.rack > b.rack);
     let head = |id: i32| {
         let state = s.state(id);
         let name =
@@ -57,20 +102,22 @@ pub fn homes(s: &SceneContext<'_>) -> Html {
                         if row.leader.is_none() { <b class="bad" data-place="mark:missing">{ " " }{ msg!(diagram_no_leader) }</b> }
                     </span>
                 </button></th>
-                { for s.picture.brokers.iter().map(|broker| home(s, &topic.name, row, broker.id)) }
+                { for brokers.iter().map(|broker| home(s, &topic.name, row, broker.id)) }
             </tr>
         }
     };
     html! {
-        <div class="parts is-wide">
+        <div class="parts is-wide"><div class="part">
+            if s.marks(Mark::Producers) { { for topics.iter().map(|topic| producers(s, &topic.name, |_| true)) } }
             <section class="topic show-homes">
                 <table class="homes">
-                    <thead><tr><td></td>{ for s.picture.brokers.iter().map(|broker| head(broker.id)) }</tr></thead>
+                    <thead>{ racks(&brokers) }<tr><td></td>{ for brokers.iter().map(|broker| head(broker.id)) }</tr></thead>
                     <tbody>{ for topics.iter().flat_map(|topic| topic.partitions.iter().map(|one| row(topic, one))) }</tbody>
+                    if s.marks(Mark::Disks) { { disks(&brokers) } }
                 </table>
                 if topics.is_empty() { <p class="muted">{ msg!(diagram_no_topics) }</p> }
             </section>
-        </div>
+        </div></div>
     }
 }
 

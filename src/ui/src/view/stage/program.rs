@@ -4,12 +4,12 @@ use super::{
     SceneContext,
     kit::{flag, inspect, name, program_places, whereabouts},
 };
-use crate::model::order::in_order;
+use crate::model::order::{distinct, in_order};
 use crate::{
     messages::msg,
     model::stage::{is_alone, short},
     state::Inspected,
-    text::stage as words,
+    text::{stage as words, units::list},
 };
 use ottla_prose::Mark;
 use ottla_view::{ClientCard, EndedClient, GroupRow, PositionRow};
@@ -80,6 +80,18 @@ pub fn producer_card(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     }
 }
 
+/// The brokers that a consumer fetches from, if they have racks.
+fn sources(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
+    let rows = client.positions.iter().filter(|row| topic.is_none_or(|topic| row.topic == topic));
+    let ids = distinct(rows.filter_map(|row| row.fetches_from));
+    let racks = distinct(ids.iter().filter_map(|id| s.rack(*id)));
+    html! {
+        if !racks.is_empty() {
+            <span class="fetches">{ msg!(diagram_fetches_from, count = ids.len(), brokers = list(&ids), racks = list(&racks)) }</span>
+        }
+    }
+}
+
 /// A consumer's card.
 pub fn consumer_card(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
     let group = s.picture.groups.iter().find(|group| Some(&group.id) == client.group.as_ref());
@@ -115,6 +127,7 @@ pub fn consumer_card(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&s
             <strong>{ flag(s, client) }{ msg!(diagram_consumer, name = name(client)) }{ whereabouts(s, client) }</strong>
             <span class="reads">{ if covered { "?".to_owned() } else { does } }</span>
             if is_alone(client.group.as_deref()) { <span class="aside">{ msg!(diagram_consumed, count = short(client.records)) }</span> }
+            { sources(s, client, topic) }
         </button>
     }
 }

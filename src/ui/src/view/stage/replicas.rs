@@ -3,7 +3,7 @@
 
 use super::{
     SceneContext,
-    kit::{Look, cell, inspect, token},
+    kit::{Look, cell, flag, inspect, large_size, token},
     lanes::{part, standing},
 };
 use crate::{
@@ -75,7 +75,8 @@ impl<'a> Replicas<'a> {
         }
         let replaced = log.thrown_away.iter().find(|other| other.offset == offset && other.value != record.value);
         let replaced = replaced.and_then(|other| other.value.as_deref());
-        let word = replaced.map(|value| msg!(diagram_record_replaced, value = label(value))).unwrap_or_default();
+        let word =
+            replaced.map_or_else(|| large_size(record), |value| msg!(diagram_record_replaced, value = label(value)));
         let is_pending = self.leader.is_some_and(|leader| offset >= leader.high_watermark);
         let is_acknowledged = self.row.leader == Some(id) && self.s.marks(Mark::Confirmed) && record.confirmed;
         let class = classes!(is_pending.then_some("is-early"), is_acknowledged.then_some("is-told"));
@@ -123,15 +124,36 @@ impl<'a> Replicas<'a> {
         };
         let role = match self.row.leader {
             Some(leader) if leader == id => msg!(diagram_leader),
-            Some(_) => msg!(diagram_follower),
-            None => msg!(diagram_replica),
+            Some(_) if !s.is_down(id) => msg!(diagram_follower),
+            _ => msg!(diagram_replica),
         };
         let place = format!("copy:{}/{id} broker:{id} {mark}", self.name);
         html! {
             <button type="button" class={classes!("copy-name", class)} data-place={place} onclick={inspect(s, Inspected::Node(id))}>
                 { token(s, id, node_class) }
-                <span>{ role }if !status.is_empty() { <em>{ status }</em> }</span>
+                <span>{ role }{ self.rack(id) }if !status.is_empty() { <em>{ status }</em> }</span>
             </button>
+        }
+    }
+
+    /// A replica's rack, and the consumers that fetch from it. Without racks, all of them fetch from the leader.
+    fn rack(&self, id: i32) -> Html {
+        let Some(rack) = self.s.rack(id) else { return Html::default() };
+        let here = (self.topic, self.row.partition, Some(id));
+        let mut consumers = self.s.consumers(self.topic);
+        consumers.retain(|client| {
+            client.positions.iter().any(|row| (row.topic.as_str(), row.partition, row.fetches_from) == here)
+        });
+        let is_follower = self.row.leader.is_some_and(|leader| leader != id) && !self.s.is_down(id);
+        html! {
+            <>
+                { " " }<small class="rack" data-place={format!("rack:{rack}")}>{ rack }</small>
+                if !consumers.is_empty() {
+                    <small class="serves" data-place={is_follower.then_some("mark:follower-fetch")}>
+                        { msg!(diagram_serves) }{ for consumers.iter().map(|client| flag(self.s, client)) }
+                    </small>
+                }
+            </>
         }
     }
 

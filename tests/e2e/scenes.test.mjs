@@ -1,0 +1,88 @@
+// The diagram shows the subject of a lesson, and nothing that has stopped being true.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { advance } from './engine.mjs';
+import { learn } from './learner.mjs';
+import { retry } from './retry.mjs';
+import { ONLY_WHOLE, open, useSite, violations } from './site.mjs';
+import { idle, node, type } from './terminal.mjs';
+
+useSite();
+
+const place = (name) => `[data-place~="${name}"]`;
+
+/** Waits until the text of all matching elements of the diagram, joined by `|`, matches. */
+const shows = (page, selector, pattern) => retry(async () => {
+  const texts = await page.locator(`.stage ${selector}`).allInnerTexts();
+  assert.match(texts.join('|').replace(/\s+/g, ' '), pattern);
+});
+
+/** Opens a lesson, and plays it up to the step `until` if there is one. */
+async function play(t, lesson, until) {
+  const opened = await open(t, { path: `#/lesson/${lesson}` });
+  await node(opened.page, 'broker 1').waitFor();
+  if (until) await learn(opened.page, { until });
+  return opened;
+}
+
+async function run(page, line) {
+  await type(page, 1, line);
+  await advance(page, 8000);
+  await idle(page, 1);
+}
+
+test('a large record is drawn on every replica, and its earlier rejection is gone', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await play(t, 'record-too-large', 'Find the limit on the broker');
+  await shows(page, place('mark:refused'), /MESSAGE_TOO_LARGE/);
+  await learn(page, { until: 'Predict what a consumer receives' });
+  await shows(page, `.replica ${place('record:reports-0@0')} em`, /^2.0 MB\|2.0 MB\|2.0 MB$/);
+  await shows(page, place('mark:refused'), /^$/);
+  assert.deepEqual(errors, []);
+});
+
+test('racks are labelled, and so is the replica that each consumer fetches from', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await play(t, 'racks');
+  await shows(page, '.rack-head', /^Rack zone-a\|Rack zone-b$/);
+  assert.deepEqual(await violations(page), []);
+  await learn(page, { until: 'Predict what the follower returns' });
+  await shows(page, '.copy-name', /Leader zone-a serves A\|3 Follower zone-b serves B/);
+  await shows(page, '.fetches', /broker 3 in zone-b/);
+  assert.deepEqual(errors, []);
+});
+
+test('a stopped broker has offline replicas, and raises the plotted metric', async (t) => {
+  const { page, errors } = await play(t, 'monitoring');
+  await run(page, 'fault stop 3');
+  await shows(page, place('copy:audit-0/3'), /^Offline$/);
+  await shows(page, place('metric:UnderReplicatedPartitions'), /^UnderReplicatedPartitions 3 0 1 2 3 .*now$/);
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
+
+test('a full disk is drawn, and later the replica that filled it', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await play(t, 'on-call-4', 'Find the cause');
+  await shows(page, place('disk:2'), /MB, full/);
+  await learn(page, { until: 'Find what filled the disk' });
+  await shows(page, place('copy:debug-logs-0/2'), /^Leader 3.5 MB$/);
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
+
+test('the producer of a rolling restart is drawn with its rejections', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await play(t, 'rolling-restart');
+  await run(page, 'fault stop 2; fault stop 3');
+  await shows(page, place('writer:order-producer'), /acknowledged.*NOT_ENOUGH_REPLICAS/);
+  assert.deepEqual(errors, []);
+});
+
+test('a connection has an arrow, and is reachable only while the broker listens', async (t) => {
+  const { page, errors } = await play(t, 'docker-listeners');
+  for (const [line, status, arrow] of [
+    ['kcat -b localhost:9092 -L', /reachable/, 'is-reached'],
+    ['docker stop kafka', /no longer listening/, 'is-failed'],
+    ['docker restart kafka', /reachable/, 'is-reached'],
+  ]) {
+    await run(page, line);
+    await shows(page, place('bootstrap:host'), status);
+    await retry(async () => assert.equal(await page.locator('.ways path').first().getAttribute('class'), arrow));
+  }
+  assert.deepEqual(errors, []);
+});
