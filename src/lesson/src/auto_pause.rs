@@ -1,14 +1,18 @@
 //! Pauses virtual time while the learner is reading.
 //!
 //! Time always runs for a few seconds after each input, so that a command can answer. It then pauses at a question that has
-//! been reached, and while one of the lesson's `[[wait]]` conditions holds.
+//! been reached, and while one of the lesson's `[[wait]]` conditions holds. A question of a later step is not on screen yet,
+//! so it lets the learner's commands finish.
 
 use crate::{Block, Facts, Lesson, PauseReason, Session, Wait};
 use ottla_lab::{Lab, protocol::LabInput};
+use ottla_prose::tool;
 use ottla_world::Time;
 
 /// Virtual time that passes after a step with a question was opened, in milliseconds.
 const READ_MS: u64 = 1000;
+/// A question that pauses sooner than this default does so because a program would soon reveal the answer.
+const DEFAULT_AFTER_MS: u64 = 15_000;
 
 /// Decides when to pause virtual time for the learner.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +22,12 @@ pub struct AutoPause {
     /// The time of the learner's last action.
     stepped: Time,
     holds: Option<PauseReason>,
+    /// The open step, from 0.
+    step: u32,
+    next_task: u32,
+    /// The terminals in which the learner has typed, from the input that completed the last task on. The latest is last.
+    terminals: Vec<u32>,
+    is_last_input_typed: bool,
 }
 
 /// A question that has no answer yet.
@@ -32,13 +42,19 @@ struct Question {
     follows_task: bool,
     is_reached: bool,
     after_ms: u64,
+    /// The program of the preceding task, if the pause is there to stop it from revealing the answer.
+    stops: Option<String>,
 }
 
 impl AutoPause {
     /// Creates the state for a lesson that is opened at `now`.
     pub fn new(lesson: &Lesson, now: Time) -> AutoPause {
         let (mut questions, mut tasks_before, mut follows_task, mut steps) = (Vec::new(), 0, false, 0_u32);
+        let mut program = None;
         for block in &lesson.blocks {
+            if let Block::Run { command, .. } | Block::Find { command, .. } = block {
+                program = Some(tool(command));
+            }
             match block {
                 Block::Run { .. }
                 | Block::Find { .. }
@@ -51,12 +67,13 @@ impl AutoPause {
                 Block::Predict { after, .. } => {
                     let (number, is_reached) = (questions.len() as u32, tasks_before == 0);
                     let (step, after_ms) = (steps.saturating_sub(1), after.saturating_mul(1000));
-                    questions.push(Question { number, step, tasks_before, follows_task, is_reached, after_ms });
+                    let stops = program.filter(|_| after_ms < DEFAULT_AFTER_MS).map(str::to_owned);
+                    questions.push(Question { number, step, tasks_before, follows_task, is_reached, after_ms, stops });
                 }
                 _ => {}
             }
         }
-        AutoPause { questions, stretches: lesson.waits.clone(), stepped: now, holds: None }
+        AutoPause { questions, stretches: lesson.waits.clone(), stepped: now, ..AutoPause::default() }
     }
 
     /// The reason that time is paused, if it is.
@@ -65,7 +82,12 @@ impl AutoPause {
     }
 
     /// Records an action by the learner, which resumes time.
-    pub fn stepped(&mut self, _input: &LabInput, now: Time) {
+    pub fn stepped(&mut self, input: &LabInput, now: Time) {
+        if let LabInput::Type { terminal, .. } = input {
+            self.terminals.retain(|other| other != terminal);
+            self.terminals.push(*terminal);
+        }
+        self.is_last_input_typed = matches!(input, LabInput::Type { .. });
         self.stepped = now;
         self.holds = None;
     }
@@ -73,6 +95,11 @@ impl AutoPause {
     /// Updates the questions from the session. A question is reached when the tasks and goals before it are done.
     pub fn follow(&mut self, session: &Session) {
         let (step, next_task, has_goals) = (session.step(), session.next_task(), session.has_reached_step_goals());
+        if next_task != self.next_task {
+            // The programs of earlier tasks run in the background of the lesson. The learner is not waiting for them.
+            self.terminals.drain(..self.terminals.len().saturating_sub(usize::from(self.is_last_input_typed)));
+        }
+        (self.step, self.next_task) = (step, next_task);
         for question in &mut self.questions {
             question.is_reached = next_task >= question.tasks_before && (question.step <= step || has_goals);
         }
@@ -86,7 +113,7 @@ impl AutoPause {
                 question.after_ms = question.after_ms.min(READ_MS);
             }
         }
-        self.stepped = now;
+        (self.step, self.stepped) = (step, now);
     }
 
     /// Records that a question was answered.
@@ -135,10 +162,20 @@ impl AutoPause {
         after.map(|after_ms| self.stepped.plus_millis(after_ms)).filter(|at| *at > now).min()
     }
 
+    /// Whether the learner is waiting for a command. One that reads the terminal is waiting for the learner instead.
+    fn awaits_command(&self, question: &Question, lab: &Lab) -> bool {
+        let running = lab.running();
+        let must_stop = |command: &str| command.split(' ').any(|word| question.stops.as_deref() == Some(tool(word)));
+        let mut commands = self.terminals.iter().filter_map(|terminal| running.get(*terminal as usize)?.as_ref());
+        commands.any(|running| !running.reads && !must_stop(&running.command))
+    }
+
     fn found(&self, lab: &Lab) -> Option<PauseCause> {
         let due = |after_ms: u64| lab.now() >= self.stepped.plus_millis(after_ms);
-        let question = self.questions.iter().find(|question| question.is_reached && due(question.after_ms));
-        if let Some(question) = question {
+        let mut questions = self.questions.iter().filter(|question| question.is_reached && due(question.after_ms));
+        if let Some(question) =
+            questions.find(|question| question.step <= self.step || !self.awaits_command(question, lab))
+        {
             return Some(PauseCause::Question(question.number));
         }
         let due: Vec<usize> = (0..self.stretches.len()).filter(|at| due(after_ms(&self.stretches[*at]))).collect();

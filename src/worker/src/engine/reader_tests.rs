@@ -60,6 +60,21 @@ fn time_waits_for_an_answer_and_goes_on_with_each_step() {
 }
 
 #[test]
+fn a_question_of_the_next_step_lets_a_command_finish() {
+    let mut engine = Engine::open(Some("rebalance"), None).unwrap();
+    engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
+    let describe = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group eager";
+    type_line(&mut engine, &format!("for n in 1 2 3; do {describe}; sleep 10; done"));
+    let (reason, seconds) = until_it_waits(&mut engine);
+    assert_eq!(reason, PauseReason::Answer(0));
+    assert!((30..40).contains(&seconds), "paused after {seconds} s");
+
+    type_line(&mut engine, "sleep 30");
+    engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
+    assert_eq!(until_it_waits(&mut engine), (PauseReason::Answer(0), 1), "the question is on screen now");
+}
+
+#[test]
 fn whoever_lets_time_run_is_not_held_again() {
     let mut engine = at_a_question();
     until_it_waits(&mut engine);
