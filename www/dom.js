@@ -58,6 +58,9 @@ export function message(id, values = {}) {
   return fragment;
 }
 
+/** @param {string} key */
+const storageKey = (key) => key + (Reflect.get(globalThis, 'ottlaStorageSuffix') ?? '');
+
 /**
  * A JSON value from this site's local storage, or `undefined` if it is missing or unreadable.
  * @param {string} key
@@ -65,8 +68,21 @@ export function message(id, values = {}) {
  */
 export function stored(key) {
   try {
-    return JSON.parse(localStorage.getItem(key + (Reflect.get(globalThis, 'ottlaStorageSuffix') ?? '')) ?? '') ?? undefined;
+    return JSON.parse(localStorage.getItem(storageKey(key)) ?? '') ?? undefined;
   } catch {
     return undefined;
+  }
+}
+
+/**
+ * Saves a JSON value in this site's local storage.
+ * @param {string} key
+ * @param {unknown} value
+ */
+export function store(key, value) {
+  try {
+    localStorage.setItem(storageKey(key), JSON.stringify(value));
+  } catch {
+    // If storage is blocked or full, the old value remains.
   }
 }

@@ -26,6 +26,8 @@ struct LearningPath {
     description: String,
     after: Option<String>,
     lessons: Vec<String>,
+    #[serde(default)]
+    optional: Vec<String>,
 }
 
 fn main() -> ExitCode {
@@ -49,9 +51,12 @@ fn compile() -> Result<(), Box<dyn Error>> {
         writeln!(code, "Chapter {{ title: {title:?}, name: {name:?}, lessons: &{lessons:?} }},")?;
     }
     code.push_str("];\nconst PATHS: &[LearningPath] = &[\n");
-    for LearningPath { id, title, description, after, lessons } in &course.path {
+    for LearningPath { id, title, description, after, lessons, optional } in &course.path {
         let texts = format!("id: {id:?}, title: {title:?}, description: {description:?}");
-        writeln!(code, "LearningPath {{ {texts}, after: {after:?}, lessons: &{lessons:?} }},")?;
+        writeln!(
+            code,
+            "LearningPath {{ {texts}, after: {after:?}, lessons: &{lessons:?}, optional: &{optional:?} }},"
+        )?;
     }
     Ok(fs::write(PathBuf::from(env::var("OUT_DIR")?).join("course.rs"), code + "];\n")?)
 }
@@ -65,7 +70,7 @@ fn validate(course: &Course) -> Result<(), Box<dyn Error>> {
         if path.lessons.is_empty() {
             return Err(format!("path {} has no lessons", path.id).into());
         }
-        if let Some(id) = path.lessons.iter().find(|id| !ids.contains(id)) {
+        if let Some(id) = path.lessons.iter().chain(&path.optional).find(|id| !ids.contains(id)) {
             return Err(format!("path {} lists lesson {id}, which is in no chapter", path.id).into());
         }
         if let Some(after) = path.after.as_ref().filter(|after| course.path.iter().all(|other| other.id != **after)) {

@@ -18,8 +18,6 @@ const EXIT_GRACE = 2_000;
 const GLANCE = 5_000;
 /// How long one reads a step that is done, for what its text may still say.
 const READING = 5_000;
-/// How long one gives a command that the page shows to be typed and to run, before one runs it oneself.
-const WATCHING = 10_000;
 /// The speeds for those who wait, one after the other, in thousandths of real time.
 const SPEEDS = ['1000', '10000', '100000'];
 
@@ -144,7 +142,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
   const hurry = (speed) => page.getByLabel('Speed', { exact: true }).selectOption(SPEEDS[speed]);
   const said = new Set();
   const passed = [];
-  let [at, since, clock, pressed, watched, paced, speed] = ['', 0, 0, '', '', '', 0];
+  let [at, since, clock, pressed, paced, speed] = ['', 0, 0, '', '', 0];
   await see(0);
   for (;;) {
     const now = await look(page);
@@ -155,7 +153,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
       return passed;
     }
     await between(now);
-    if (now.at !== at) [at, since, clock, pressed, paced] = [now.at, Date.now(), now.clock, '', ''];
+    if (now.at !== at) [at, since, clock, pressed] = [now.at, Date.now(), now.clock, ''];
     // Test under faults shows its progress, and a faster clock would only take processor time from it.
     if (now.isTesting) since = Date.now();
     for (const place of now.said) said.add(`${now.step} ${place}`);
@@ -165,18 +163,16 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
 
     const isQuiet = now.clock - clock > UNEVENTFUL || waited > 10 * DAWDLE;
     const reads = now.offer === 'next' && unsaid.length > 0 && waited < READING;
-    const watches = now.offer === 'run' && now.done === watched && waited < WATCHING;
-    if (now.offer && now.at !== pressed && !reads && !watches) {
+    if (now.offer && now.at !== pressed && !reads) {
       if (speed > 0) await hurry(speed = 0);
-      if (['show', 'run'].includes(now.offer) && paced !== now.at) {
-        paced = now.at;
+      if (['show', 'run'].includes(now.offer) && paced !== now.done) {
+        paced = now.done;
         await advance(page, PACE);
         continue;
       }
       if (now.offer === 'next') await see(now.step + 1);
       if (!(now.asked && await instead(now.asked)) && !await press(OFFERS[now.offer])) continue;
       pressed = now.at;
-      if (now.offer === 'show') watched = now.done;
       if (now.offer === 'next') passed.push(...unsaid);
     } else if (now.isBusy) {
       await advance(page, EXIT_GRACE);

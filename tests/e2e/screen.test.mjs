@@ -15,7 +15,8 @@ const PHONE = { width: 390, height: 844 };
 const isInView = (locator, until) => locator.evaluate((element, until) => {
   const range = document.createRange();
   range.selectNodeContents(element);
-  if (until) range.setEnd(element.firstChild, element.textContent.indexOf(until) + until.length);
+  const last = until && [...element.childNodes].find((child) => child.textContent.includes(until));
+  if (until) range.setEnd(last, last.textContent.indexOf(until) + until.length);
   const box = range.getBoundingClientRect();
   const frames = [new DOMRect(0, 0, innerWidth, innerHeight)];
   for (let parent = element.parentElement; parent; parent = parent.parentElement) {
@@ -43,15 +44,72 @@ const lineCounts = (locator, ...patterns) => locator.evaluate((element, sources)
 
 const legend = async (page) => (await page.locator('.legend li').filter({ visible: true }).allInnerTexts()).join(', ');
 
-test('the header names the chapter and links to the neighbouring lessons', async (t) => {
+test('the header names the chapter and links to the neighbouring lessons on the path', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
   await retry(async () => assert.match(await page.getByRole('navigation', { name: 'Breadcrumb' }).innerText(), /^Producers\s+Acks: 0, 1 and all/));
-  await page.getByText(/^Lesson 3 of 9 · \d+ minutes$/).waitFor();
-  await page.getByRole('link', { name: /^Next lesson: Retries/ }).click();
-  await page.getByText(/^Lesson 4 of 9/).waitFor();
+  await page.getByText(/^Basics · Lesson 10 of 15 · \d+ minutes$/).waitFor();
+  await page.getByRole('link', { name: 'Next lesson: Consumer groups' }).click();
+  await page.getByText('Basics · Lesson 11 of 15').waitFor();
   await page.getByRole('link', { name: /^Previous lesson: Acks/ }).click();
-  await page.getByText(/^Lesson 3 of 9/).waitFor();
+  await page.getByText('Basics · Lesson 10 of 15').waitFor();
   assert.deepEqual(errors, []);
+});
+
+test('a lesson that is on two paths follows the one that was chosen', async (t) => {
+  const { page, errors } = await open(t, { path: '', ready: false });
+  const card = page.locator('[data-path=operator]');
+  await card.locator('.home-required summary').click();
+  await card.locator('[href="#/lesson/heartbeats"]').click();
+  await page.getByText(/^Operator · Lesson \d+ of/).waitFor();
+  await page.getByRole('link', { name: 'Previous lesson: Consumer lag' }).click();
+  await page.getByRole('heading', { name: 'Consumer lag', exact: true }).waitFor();
+  await page.reload();
+  await page.getByText(/^Operator · Lesson \d+ of/).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('on a phone, each task of the first lesson is in view', async (t) => {
+  const { page } = await open(t, { viewport: PHONE });
+  await hasBrokers(page);
+  assert.equal(await isInView(page.locator('.step.is-open h3')), true);
+  let tasks = 0;
+  const instead = async () => {
+    await settles(page, () => isInView(page.locator('.step.is-open .command button').first()), true);
+    await shot(page, `screen-phone-task-${tasks += 1}`);
+    return false;
+  };
+  await learn(page, { instead });
+  assert.ok(tasks >= 4);
+});
+
+test('the terminal gets the room while a step is about its output', async (t) => {
+  const { page } = await open(t, { path: '#/lesson/isr', viewport: LAPTOP });
+  const height = async () => (await page.locator('.pane-terminals').boundingBox()).height;
+  await hasBrokers(page);
+  const usual = await height();
+  await type(page, 2, `kafka-topics.sh ${SERVER} --describe --topic payments`);
+  await page.locator('.deed-done').waitFor();
+  await type(page, 2, `for n in $(seq 14); do echo "line $n ${'x'.repeat(72)}"; done`);
+  await sees(page, 2, /^line 14/);
+  const first = output(page, 2).getByText(/^line 1 /);
+  await settles(page, async () => [await isInView(first), await lineCounts(first, /.+/)], [true, [1]]);
+  await shot(page, 'screen-output');
+  await learn(page, { until: 'Predict' });
+  await settles(page, height, usual);
+});
+
+test('commands are set apart, and a file can be copied after the lesson', ONLY_WHOLE, async (t) => {
+  const { page } = await open(t, { path: '#/lesson/docker-listeners', permissions: ['clipboard-read', 'clipboard-write'] });
+  await learn(page, { until: 'Add a second listener' });
+  assert.equal(await page.locator('.step.is-open .command .cmd-break').count(), 1);
+  await shot(page, 'screen-commands');
+  await learn(page);
+  const excerpt = page.locator('.step-end .excerpt').last();
+  assert.deepEqual(await lineCounts(excerpt.locator('code'), /KAFKA_ADVERTISED_LISTENERS.*/), [1]);
+  await excerpt.getByRole('button', { name: 'Copy the code' }).click();
+  await retry(async () => assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^services:\n {2}kafka:\n {4}image/));
+  await shot(page, 'screen-excerpt');
+  assert.deepEqual(await violations(page), []);
 });
 
 for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
@@ -101,7 +159,8 @@ test('a group table has one line per row, and its header stays visible', async (
   assert.deepEqual(await lineCounts(rows.last(), /\S.*\S/), [1]);
   await settles(page, () => isInView(rows.last(), 'billing'), true);
   assert.equal(await isInView(rows.first(), 'billing'), false, 'the table is taller than the terminal');
-  await settles(page, () => isInView(output(page, 1).locator('.terminal-row', { hasText: /^GROUP/ }), ' LAG'), true);
+  await settles(page, () => isInView(output(page, 1).locator('.terminal-row', { hasText: /^GROUP/ }), 'LAG'), true);
+  assert.equal(await isInView(rows.last(), 'console-consumer-'), true);
   await shot(page, 'screen-group-table');
   await page.keyboard.press('ArrowRight');
   await settles(page, () => page.locator('.is-current .terminal-screen').evaluate((screen) => screen.scrollLeft > 0), true);

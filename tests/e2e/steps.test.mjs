@@ -62,23 +62,47 @@ test('a step that was missed says why, and gives the lab back with its programs 
   assert.deepEqual(errors, []);
 });
 
-test('what is shown happens in a run of its own', async (t) => {
+test('Show command fills in the answer and stops', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/broker-dies' });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await hasBrokers(page);
   await lesson.getByRole('button', { name: 'Show command' }).first().click();
-  await inScrollback(page, 1, /kafka-console-producer/);
-  await lesson.getByText('Done', { exact: true }).waitFor();
-  await page.getByText('shown in a separate run').waitFor();
+  await lesson.locator('.command', { hasText: '--topic payments' }).waitFor();
+  await idle(page, 1);
+  assert.equal(await output(page, 1).getByText('kafka-console-producer').count(), 0);
   await shot(page, 'steps-shown');
   assert.deepEqual(await violations(page), []);
-  await page.getByRole('button', { name: 'Back to my run' }).click();
-  // Nothing was done there: the learner does it.
-  await lesson.getByText('Done', { exact: true }).waitFor({ state: 'detached' });
-  await settles(page, () => output(page, 1).getByText('kafka-console-producer').count(), 0);
-  await lesson.getByLabel('fill in the blank').fill('--topic payments');
+  // Run has the focus.
   await page.keyboard.press('Enter');
   await lesson.getByText('Done', { exact: true }).waitFor();
+  assert.equal(await page.locator('.notice, .timeline-run-count').count(), 0);
+  assert.deepEqual(errors, []);
+});
+
+test('a finished step can be read again, and done again', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/rebalance' });
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  const solve = async () => {
+    await lesson.getByLabel('fill in the blank').fill('--group eager');
+    await page.keyboard.press('Enter');
+    await lesson.getByRole('button', { name: /^Next:/ }).click();
+  };
+  await hasBrokers(page);
+  await solve();
+  await lesson.getByRole('button', { name: 'Completed: Describe the group' }).click();
+  await lesson.getByText('Three consumers read').waitFor();
+  await lesson.getByRole('heading', { name: /^Current: Predict/ }).waitFor();
+  await shot(page, 'steps-expanded');
+  assert.deepEqual(await violations(page), []);
+  await lesson.getByRole('button', { name: 'Go back to this step' }).click();
+  await page.getByRole('button', { name: /^Timeline.*2 runs/ }).waitFor();
+  await solve();
+
+  // A phone lists finished steps only on request.
+  await page.setViewportSize(PHONE);
+  await lesson.getByRole('button', { name: 'Show all steps' }).click();
+  await lesson.getByRole('button', { name: 'Go back to this step' }).click();
+  await settles(page, () => lesson.locator('.step.is-open h3').allTextContents(), ['Current: Describe the group']);
   assert.deepEqual(errors, []);
 });
 

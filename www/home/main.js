@@ -1,7 +1,7 @@
 // Adds live links, progress and the running diagram to the static front page, and removes the page when the lab opens.
 import { find, findAll } from '../dom.js';
 import { showPreview } from './preview.js';
-import { showProgress } from './progress.js';
+import { rememberChosenPath, showProgress } from './progress.js';
 
 const root = document.documentElement;
 const home = find('#home');
@@ -35,6 +35,7 @@ function enhance(loadEngine, signal) {
   if (!loadEngine) return;
   for (const link of findAll('a[data-lesson]', home)) link.setAttribute('href', `#/lesson/${link.dataset.lesson}`);
   showProgress(home);
+  rememberChosenPath(home);
   addEventListener('storage', () => showProgress(home), { signal });
   import('./demo.js').then(({ startDemo }) => startDemo(find('.demo', home), loadEngine, signal)).catch(console.warn);
 }

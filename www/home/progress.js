@@ -1,13 +1,13 @@
 // Shows the learner's saved progress on the front page. The course is read from the page itself.
-import { element, find, findAll, message, stored } from '../dom.js';
+import { element, find, findAll, message, store, stored } from '../dom.js';
 
 /**
  * The parts of `Progress` (`src/ui/src/state/progress.rs`) that the front page reads.
  * @typedef {{ done?: boolean, reached?: number, step?: number }} LessonProgress
- * @typedef {{ lessons?: Record<string, LessonProgress>, last?: string }} Progress
+ * @typedef {{ lessons?: Record<string, LessonProgress>, last?: string, path?: string }} Progress
  *
  * @typedef {{ id: string, title: string, minutes: number, isDone: boolean, isBegun: boolean, link: HTMLElement }} Lesson
- * @typedef {{ title: string, lessons: Lesson[], card: HTMLElement }} Path
+ * @typedef {{ title: string, lessons: Lesson[], optional: Lesson[], isChosen: boolean, card: HTMLElement }} Path
  */
 
 /**
@@ -31,24 +31,34 @@ const tally = (lessons) => ({ done: lessons.filter(({ isDone }) => isDone).lengt
 const firstOpen = (lessons) => lessons.find(({ isDone }) => !isDone);
 
 /**
- * Of the paths that include a lesson, the one with the most completed lessons, as in `src/ui/src/course.rs`.
+ * @param {Lesson[]} lessons
+ * @param {Lesson | undefined} lesson
+ */
+const includes = (lessons, lesson) => lessons.some(({ id }) => id === lesson?.id);
+
+/**
+ * The path on which the learner takes a lesson, by the rule of `position` in `src/ui/src/model/path.rs`.
  * @param {Path[]} paths
  * @param {Lesson | undefined} lesson
  * @returns {Path | undefined}
  */
 const pathOf = (paths, lesson) => paths
-  .filter(({ lessons }) => lessons.some(({ id }) => id === lesson?.id))
-  .sort((a, b) => tally(b.lessons).done - tally(a.lessons).done)[0];
+  .filter(({ lessons, optional }) => includes([...lessons, ...optional], lesson))
+  .sort((a, b) => Number(b.isChosen) - Number(a.isChosen)
+    || Number(includes(b.lessons, lesson)) - Number(includes(a.lessons, lesson))
+    || tally(b.lessons).done - tally(a.lessons).done)[0];
 
 /**
- * The lesson to continue with: the last one if it is unfinished, otherwise the next unfinished one on its path or in the course.
+ * The lesson to continue with: the last one if it is unfinished, otherwise the next unfinished one on its path, on another path
+ * or in the course.
  * @param {Lesson[]} course
  * @param {Path[]} paths
  * @param {Lesson} last
  */
 function lessonToContinue(course, paths, last) {
-  const fromLast = (/** @type {Lesson[]} */ lessons) => lessons.slice(lessons.findIndex(({ id }) => id === last.id));
-  return firstOpen(fromLast(pathOf(paths, last)?.lessons ?? [])) ?? firstOpen(fromLast(course)) ?? firstOpen(course);
+  const own = pathOf(paths, last)?.lessons ?? [];
+  const later = own.slice(own.findIndex(({ id }) => id === last.id) + 1);
+  return firstOpen([last, ...later, ...own, ...paths.flatMap(({ lessons }) => lessons), ...course]);
 }
 
 /**
@@ -118,17 +128,36 @@ export function showProgress(home) {
   // After a visit to the sandbox, no lesson is the last one.
   const last = course.find(({ id }) => id === progress.last) ?? course.filter(({ isDone, isBegun }) => isDone || isBegun).pop();
   if (!last) return;
-  const paths = findAll('.home-path', home)
-    .map((card) => ({ title: find('h3', card).textContent ?? '', lessons: lessonsIn(card, progress), card }));
+  const paths = findAll('.home-path', home).map((card) => ({
+    title: find('h3', card).textContent ?? '',
+    lessons: lessonsIn(find('.home-required', card), progress),
+    optional: findAll('.home-optional', card).flatMap((list) => lessonsIn(list, progress)),
+    isChosen: card.dataset.path === progress.path,
+    card,
+  }));
   const current = lessonToContinue(course, paths, last);
   const currentPath = pathOf(paths, current);
   if (current) showContinue(home, current, currentPath);
   for (const path of paths) showPath(path, current, path === currentPath);
-  for (const lesson of [...course, ...paths.flatMap(({ lessons }) => lessons)]) markLink(lesson, current);
+  for (const lesson of [...course, ...paths.flatMap(({ lessons, optional }) => [...lessons, ...optional])]) markLink(lesson, current);
   find('#course > header p', home).replaceChildren(message('home-course-done', tally(course)));
   for (const chapter of findAll('.home-chapter', home)) {
     const lessons = lessonsIn(chapter, progress);
     if (tally(lessons).done > 0) find('summary small', chapter).replaceChildren(message('home-chapter-done', tally(lessons)));
     if (lessons.some(({ id }) => id === current?.id)) chapter.setAttribute('open', '');
+  }
+}
+
+/**
+ * Saves the path from whose card the learner opens a lesson, because some lessons are on several paths.
+ * @param {HTMLElement} home
+ */
+export function rememberChosenPath(home) {
+  for (const card of findAll('.home-path', home)) {
+    const choose = () => store('ottla-progress', { ...stored('ottla-progress'), path: card.dataset.path });
+    for (const link of findAll('a', card)) {
+      link.addEventListener('click', choose);
+      link.addEventListener('auxclick', choose);
+    }
   }
 }

@@ -19,9 +19,6 @@ notice-reload = Reload
 # The user acted after rewinding.
 notice-second-run = Your action started a new run from this point. The original run is still available.
 notice-first-run = Back to original run
-# A solution is being demonstrated.
-notice-solution-shown = The solution is shown in a separate run. Your own run is unchanged.
-notice-own-run = Back to my run
 notice-storage-restored = Browser storage is working again, and your lab is being saved.
 notice-show-saved-labs = Show saved labs
 notice-memory-only = Browser storage is unavailable ({ $reason }). The lab runs in memory and is discarded when you close the page.

@@ -11,10 +11,16 @@ nav-next-lesson = Next lesson: { $title }
 
 ## Lesson pane
 
-pane-lesson-position = { $minutes ->
-    [one] Lesson { $number } of { $count } · 1 minute
-   *[other] Lesson { $number } of { $count } · { $minutes } minutes
+pane-lesson-position = { $path } · Lesson { $number } of { $count } · { $duration }
+pane-lesson-optional = { $path } · Optional lesson · { $duration }
+pane-lesson-duration = { $minutes ->
+    [one] 1 minute
+   *[other] { $minutes } minutes
 }
+pane-step-reopen = Go back to this step
+pane-step-reopen-about = The cluster and the terminals go back too.
+excerpt-label = Code
+excerpt-copy = Copy the code
 command-run = Run
 command-copy = Copy
 command-in-terminal = in Terminal { $number }
@@ -26,9 +32,12 @@ summary-title = Summary
 summary-settings = Settings used
 summary-commands = Commands used
 summary-docs = Kafka documentation
-summary-next = Next lesson
+summary-excerpts = Code from this lesson
 summary-next-on-path = Next lesson on the { $path } path
-summary-course-end = This is the last lesson
+summary-next-optional = Next optional lesson on the { $path } path
+summary-path-end = This is the end of the { $path } path
+summary-next-path = Continue with the { $path } path
+summary-optional = Optional: { $title }
 summary-open-sandbox = Open the sandbox
 
 ## Terminals

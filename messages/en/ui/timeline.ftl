@@ -34,8 +34,8 @@ timeline-switch-run = Open
 timeline-drop = Delete this run
 timeline-run-count =
     { $count ->
-        [one] 1 run ▴
-       *[other] { $count } runs ▴
+        [one] 1 run
+       *[other] { $count } runs
     }
 timeline-run-default = default { $key }
 timeline-run-identical = identical so far

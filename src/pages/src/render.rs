@@ -32,9 +32,8 @@ pub fn pages(
     render("glossary.html".to_owned(), "glossary.html", context! { terms => course.terms })?;
     render("errors.html".to_owned(), "errors.html", context! { errors => course.errors })?;
     render("legal/notices.html".to_owned(), "notices.html", context! { notices })?;
-    for (index, lesson) in course.lessons.iter().enumerate() {
-        let previous = index.checked_sub(1).and_then(|index| course.lessons.get(index));
-        let values = context! { lesson, previous, next => course.lessons.get(index + 1) };
+    for lesson in &course.lessons {
+        let values = context! { lesson, ..neighbours(&lesson.id) };
         render(format!("lesson/{}.html", lesson.id), "lesson.html", values)?;
     }
     if site_url.is_some() {
@@ -58,6 +57,16 @@ fn template_engine(root: &Path) -> Environment<'static> {
     templates
 }
 
+/// The lessons before and after this one. A static page cannot know the chosen path, so it uses the first that requires the
+/// lesson, or else the first that suggests it.
+fn neighbours(id: &str) -> Value {
+    let paths = || ottla_prose::paths().iter();
+    let requiring = paths().find(|path| path.ids().any(|other| other == id));
+    let path = requiring.or_else(|| paths().find(|path| path.optional_ids().any(|other| other == id)));
+    let (previous, next) = path.map_or((None, None), |path| (path.previous(id), path.next(id)));
+    context! { path_title => path.map(|path| path.title), previous, next }
+}
+
 /// The template engine with the course as global values.
 fn environment(root: &Path, course: &Course) -> Environment<'static> {
     let mut templates = template_engine(root);
@@ -71,7 +80,9 @@ fn environment(root: &Path, course: &Course) -> Environment<'static> {
     });
     let paths = ottla_prose::paths().iter().map(|path| {
         let after = ottla_prose::paths().iter().find(|other| Some(other.id) == path.after).map(|other| other.title);
-        context! { title => path.title, description => path.description, after, ..selection(path.ids().collect()) }
+        let optional = selection(path.optional_ids().collect());
+        let (id, title, description) = (path.id, path.title, path.description);
+        context! { id, title, description, after, optional, ..selection(path.ids().collect()) }
     });
     templates.add_global("chapters", chapters.collect::<Value>());
     templates.add_global("paths", paths.collect::<Value>());

@@ -22,6 +22,7 @@ pub struct LearningPath {
     /// The id of the path to take first.
     pub after: Option<&'static str>,
     lessons: &'static [&'static str],
+    optional: &'static [&'static str],
 }
 
 include!(concat!(env!("OUT_DIR"), "/course.rs"));
@@ -47,5 +48,38 @@ impl LearningPath {
     /// The ids of its lessons, in order.
     pub fn ids(&self) -> impl Iterator<Item = &'static str> {
         self.lessons.iter().copied()
+    }
+
+    /// The ids of the further lessons that it suggests. They do not count towards completing it.
+    pub fn optional_ids(&self) -> impl Iterator<Item = &'static str> {
+        self.optional.iter().copied()
+    }
+
+    /// The ids of its lessons, followed by those of its optional lessons.
+    pub fn all_ids(&self) -> impl Iterator<Item = &'static str> {
+        self.ids().chain(self.optional_ids())
+    }
+
+    /// The lesson before this one in [`Self::all_ids`].
+    pub fn previous(&self, id: &str) -> Option<&'static str> {
+        self.all_ids().nth(self.all_ids().position(|other| other == id)?.checked_sub(1)?)
+    }
+
+    /// The lesson after this one in [`Self::all_ids`].
+    pub fn next(&self, id: &str) -> Option<&'static str> {
+        self.all_ids().skip_while(|other| *other != id).nth(1)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_lesson_is_on_a_path_or_optional_in_one() {
+        for id in course().iter().flat_map(Chapter::ids) {
+            let mentions = paths().iter().map(|path| path.all_ids().filter(|other| *other == id).count());
+            assert_eq!(mentions.max(), Some(1), "a path in lessons/course.toml must list {id}, and none may repeat it");
+        }
     }
 }

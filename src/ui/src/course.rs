@@ -1,7 +1,7 @@
-//! The course as the page needs it: titles, chapters, learning paths and routes. All of it is compiled in.
+//! The course as the page needs it: titles, chapters and routes. All of it is compiled in.
 
-use crate::{model::route::Route, state::progress::Progress};
-use ottla_prose::{LearningPath, course, paths};
+use crate::model::route::Route;
+use ottla_prose::course;
 
 /// A lesson of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,59 +59,9 @@ pub fn title(id: &str) -> String {
     found.unwrap_or(if id == SANDBOX { crate::text::SANDBOX } else { id }).to_owned()
 }
 
-/// The lesson after this one in course order.
-pub fn after(id: &str) -> Option<&'static str> {
-    let ids = ids();
-    let index = ids.iter().position(|other| *other == id)?;
-    ids.get(index + 1).copied()
-}
-
-/// The lesson before this one in course order.
-pub fn before(id: &str) -> Option<&'static str> {
-    let ids = ids();
-    let index = ids.iter().position(|other| *other == id)?;
-    ids.get(index.checked_sub(1)?).copied()
-}
-
-/// Where a lesson is in its chapter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Position {
-    /// The chapter's title, without its number.
-    pub chapter: &'static str,
-    /// The lesson's number in the chapter, from 1.
-    pub number: usize,
-    /// The number of lessons in the chapter.
-    pub count: usize,
-}
-
-/// The position of a lesson in its chapter.
-pub fn position(id: &str) -> Option<Position> {
-    course().iter().find_map(|chapter| {
-        let index = chapter.ids().position(|other| other == id)?;
-        Some(Position { chapter: chapter.name, number: index + 1, count: chapter.ids().count() })
-    })
-}
-
-/// The lesson to recommend when another one is finished.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct NextLesson {
-    /// The recommended lesson.
-    pub lesson: &'static Stored,
-    /// The learning path that leads to it, or `None` if it is only the next one in course order.
-    pub path: Option<&'static LearningPath>,
-}
-
-/// The next lesson on the learner's path, or in course order if the lesson is on no path or ends one.
-///
-/// Of the paths that include the lesson, the learner's is the one with the most completed lessons.
-/// `www/home/progress.js` uses the same rule.
-pub fn next_on_path(id: &str, progress: &Progress) -> Option<NextLesson> {
-    // `max_by_key` returns the last of equal elements, and the first path should win.
-    let candidates = paths().iter().rev().filter(|path| path.ids().any(|other| other == id));
-    let path = candidates.max_by_key(|path| progress.done_of(path.ids()));
-    let on_path = path.and_then(|path| path.ids().skip_while(|other| *other != id).nth(1));
-    let lesson = Stored::by_id(on_path.or_else(|| after(id))?)?;
-    Some(NextLesson { lesson, path: on_path.and(path) })
+/// The name of a lesson's chapter, without its number.
+pub fn chapter_name(id: &str) -> Option<&'static str> {
+    course().iter().find(|chapter| chapter.ids().any(|other| other == id)).map(|chapter| chapter.name)
 }
 
 /// Resolves a route to the lesson to open (`None` for the sandbox). Also returns the requested id if no such lesson
@@ -138,31 +88,8 @@ mod tests {
     fn the_course_has_an_order() {
         let ids = ids();
         assert_eq!(ids[0], "first-records");
-        assert_eq!(after(ids[0]), ids.get(1).copied());
-        assert_eq!(after(ids[ids.len() - 1]), None);
+        assert_eq!((chapter_name("acks"), chapter_name("nope")), (Some("Producers"), None));
         assert_eq!(chapters().iter().map(|chapter| chapter.lessons.len()).sum::<usize>(), ids.len());
-    }
-
-    #[test]
-    fn a_lesson_has_a_position_and_neighbours() {
-        assert_eq!(position("acks"), Some(Position { chapter: "Producers", number: 3, count: 9 }));
-        assert_eq!((before("acks"), after("acks")), (Some("more-partitions"), Some("retries")));
-        assert_eq!((before("first-records"), position("nope")), (None, None));
-    }
-
-    #[test]
-    fn the_next_lesson_follows_the_learners_path() {
-        let next = |id: &str, done: &[&str]| {
-            let mut progress = Progress::default();
-            done.iter().for_each(|lesson| progress.lesson_mut(lesson).done = true);
-            next_on_path(id, &progress).map(|next| (next.lesson.id, next.path.map(|path| path.id)))
-        };
-        assert_eq!(next("acks", &[]), Some(("groups", Some("basics"))));
-        assert_eq!(next("heartbeats", &[]), Some(("slow-poll", Some("developer"))));
-        assert_eq!(next("heartbeats", &["segments"]), Some(("replay", Some("operator"))));
-        assert_eq!(next("at-least-once", &[]), Some(("idempotent-consumer", None)));
-        assert_eq!(next("immutable", &[]), Some(("segments", None)));
-        assert_eq!(next("old-tutorials", &[]), None);
     }
 
     #[test]

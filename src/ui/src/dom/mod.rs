@@ -55,6 +55,13 @@ pub fn focus(id: &str) {
     }
 }
 
+/// Focuses the first descendant of an element that matches a selector.
+pub fn focus_within(within: &Element, selector: &str) {
+    if let Some(element) = all(within, selector).first().and_then(|element| element.dyn_ref::<HtmlElement>()) {
+        drop(element.focus());
+    }
+}
+
 /// Scrolls an element into view by the smallest distance.
 pub fn show(element: &Element) {
     let nearest = ScrollIntoViewOptions::new();

@@ -78,6 +78,19 @@ pub fn parts(line: &str) -> Vec<Part<'_>> {
     parts
 }
 
+/// Whether the part at this index is a line break between two commands, as opposed to one inside a pipeline or a loop.
+pub fn separates_commands(parts: &[Part<'_>], at: usize) -> bool {
+    let word = |at: Option<usize>| match at.and_then(|at| parts.get(at)) {
+        Some(Part::Program(word) | Part::Word(word)) => *word,
+        _ => "",
+    };
+    let (before, after) = (word(at.checked_sub(1)), word(Some(at + 1)));
+    let continues = before.ends_with(['\\', '|']) || matches!(before, "&&" | "do" | "then" | "else");
+    matches!(parts.get(at), Some(Part::Plain(space)) if space.ends_with('\n'))
+        && !continues
+        && !matches!(after, "" | "do" | "done" | "then" | "else" | "fi")
+}
+
 /// The number of characters in the longest option with its value.
 pub fn longest_option(line: &str) -> usize {
     let length = |part: &Part<'_>| match part {
@@ -136,6 +149,20 @@ mod tests {
             assert_eq!(marked(line), expected);
         }
         assert_eq!(longest_option("a --topic orders --list"), 14);
+    }
+
+    #[test]
+    fn only_separate_commands_are_divided() {
+        for (text, expected) in [
+            ("a --list\nB=1\nc &\nd", 3),
+            ("a \\\nb |\nc &&\nd", 0),
+            ("for a in b; do\n  c\ndone\nd", 1),
+            ("cat <<EOF\na\nEOF", 0),
+            ("echo 'a\nb'\n", 0),
+        ] {
+            let parts = parts(text);
+            assert_eq!((0..parts.len()).filter(|at| separates_commands(&parts, *at)).count(), expected, "{text}");
+        }
     }
 
     #[test]

@@ -2,10 +2,12 @@
 
 pub mod animation;
 pub mod assignments;
+pub mod columns;
 pub mod command;
 pub mod complete;
 pub mod decimal;
 pub mod density;
+pub mod excerpt;
 pub mod faults;
 pub mod in_flight;
 pub mod key_color;
@@ -13,6 +15,7 @@ pub mod keys;
 pub mod line;
 pub mod marks;
 pub mod order;
+pub mod path;
 pub mod plot;
 pub mod route;
 pub mod share_record;

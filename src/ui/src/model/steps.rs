@@ -157,6 +157,12 @@ impl Step {
         if self.asks(stand) { &self.head.hides } else { &[] }
     }
 
+    /// Whether its text is about terminal output: a task is done, and nothing up to the next task or question points at the diagram.
+    pub fn is_about_output(&self, stand: StepProgress<'_>) -> bool {
+        let mut reached = self.pieces.iter().take_while(|piece| stand.is_done(piece));
+        reached.clone().any(Piece::is_task) && !reached.any(|piece| matches!(piece.block, Block::Look { .. }))
+    }
+
     /// Whether it has an unanswered question.
     fn asks(&self, stand: StepProgress<'_>) -> bool {
         self.pieces.iter().any(|piece| piece.is_question() && !stand.is_done(piece))
@@ -242,6 +248,18 @@ mod tests {
             row.steps[0].seen(StepProgress { progress: Some(&progress), goals: &goals }).len()
         };
         assert_eq!((seen(false), seen(true)), (2, 4));
+    }
+
+    #[test]
+    fn a_step_is_about_output_until_it_points_at_the_diagram() {
+        let task = || Block::Run { terminal: 0, command: "ls".into() };
+        let look = Block::Look { place: Place::parse("topic:a").unwrap(), text: String::new() };
+        let row = StepRow::from_blocks(&[Block::Step(StepHead::default()), task(), task(), look]);
+        let after = |done: u32| {
+            let progress = LessonProgress { tasks: (0..done).collect(), ..LessonProgress::default() };
+            row.steps[0].is_about_output(StepProgress { progress: Some(&progress), goals: &[] })
+        };
+        assert_eq!([0, 1, 2].map(after), [false, true, false]);
     }
 
     #[test]

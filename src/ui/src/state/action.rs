@@ -43,13 +43,6 @@ pub enum Action {
         /// The command.
         command: String,
     },
-    /// Runs the solution to a task in a new branch.
-    ShowHow {
-        /// The zero-based terminal index.
-        terminal: usize,
-        /// The command.
-        command: String,
-    },
     /// Several lines were pasted.
     Paste {
         /// The zero-based terminal index.

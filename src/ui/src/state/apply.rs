@@ -13,7 +13,7 @@ use super::{
 use crate::{
     course,
     host::{WindowEvent, WindowRequest},
-    model::{route::Route, vocabulary::Vocabulary},
+    model::{path, route::Route, vocabulary::Vocabulary},
     protocol::{
         ClusterUpdate, CodeUpdate, InspectRequest, InspectUpdate, LabsRequest, LessonRequest, LessonUpdate, Notice,
         Request, SessionRequest, SessionUpdate, TerminalUpdate, Update,
@@ -54,7 +54,6 @@ impl State {
             | Action::EndOfInput(_)
             | Action::Interrupt(_)
             | Action::Run { .. }
-            | Action::ShowHow { .. }
             | Action::Feed { .. }
             | Action::Typed { .. }
             | Action::Withdraw { .. }
@@ -470,6 +469,9 @@ impl State {
         if lesson == self.lesson && !leaves_link {
             return Vec::new();
         }
+        if let (Some(from), Some(to)) = (&self.lesson, &lesson) {
+            path::follow(from, to, self.progress.make_mut());
+        }
         self.leave();
         self.lesson.clone_from(&lesson);
         let text = self.read_lesson();
@@ -502,7 +504,7 @@ impl State {
                 return Vec::new();
             }
             Action::Resize(separator, percent) => {
-                self.layout = self.shown_layout();
+                self.layout = self.view_layout();
                 self.layout.resize(separator, percent);
                 return Vec::new();
             }

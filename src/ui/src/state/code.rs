@@ -1,6 +1,6 @@
 //! The page's part of the Code view: the lesson's starter code, and whether a run of Test under faults is shown.
 
-use super::{Effect, State, apply::engine, layout::Layout, watch::Moments};
+use super::{Effect, State, apply::engine, watch::Moments};
 use crate::{protocol::CodeRequest, shared::Shared};
 use ottla_prose::{Block, CodeFile};
 use ottla_view::EventLine;
@@ -27,11 +27,6 @@ impl State {
     pub(super) fn send_starters(&self) -> Option<Effect> {
         let starters: Vec<_> = self.code_files().iter().map(|file| (file.name.clone(), file.starter.clone())).collect();
         (!starters.is_empty()).then(|| engine(CodeRequest::Starters(starters)))
-    }
-
-    /// The layout as it is displayed.
-    pub fn shown_layout(&self) -> Layout {
-        if self.shows_code() { self.layout.for_code() } else { self.layout.clone() }
     }
 
     /// The seed of the test run that is shown.

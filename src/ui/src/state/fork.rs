@@ -23,11 +23,7 @@ impl State {
             return;
         }
         self.fork.step = self.step();
-        let offers_way_back = self
-            .notices
-            .all()
-            .iter()
-            .any(|page_notice| matches!(page_notice, PageNotice::Shown | PageNotice::SecondRun));
+        let offers_way_back = self.notices.all().contains(&PageNotice::SecondRun);
         if offers_way_back && self.fork.step > self.fork.left_step {
             self.notices.tell(PageNotice::AheadOfLeftRun { left_step: self.fork.left_step });
         }

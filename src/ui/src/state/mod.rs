@@ -17,6 +17,7 @@ pub mod sample;
 mod scope;
 pub mod settings;
 pub mod share;
+mod space;
 mod steps;
 mod temporary_progress;
 pub mod terminal;

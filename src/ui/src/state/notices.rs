@@ -30,8 +30,6 @@ pub enum PageNotice {
     Newer,
     /// An input in the history started a new run.
     SecondRun,
-    /// A task's solution was run in a new branch.
-    Shown,
     /// The learner is further in a new branch than in the run they left.
     AheadOfLeftRun {
         /// The open step of that run, from 0.
@@ -56,7 +54,6 @@ impl PageNotice {
     fn scope(&self) -> Scope {
         match self {
             Self::SecondRun
-            | Self::Shown
             | Self::AheadOfLeftRun { .. }
             | Self::RecoveredLesson(_)
             | Self::Engine(Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray) => Scope::Run,
@@ -84,8 +81,7 @@ impl PageNotice {
     /// Whether two notices are of the same kind, so that one replaces the other.
     fn is_like(&self, other: &Self) -> bool {
         let storage = |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenAway);
-        let fork =
-            |page_notice: &Self| matches!(page_notice, Self::SecondRun | Self::Shown | Self::AheadOfLeftRun { .. });
+        let fork = |page_notice: &Self| matches!(page_notice, Self::SecondRun | Self::AheadOfLeftRun { .. });
         std::mem::discriminant(self) == std::mem::discriminant(other)
             && match (self, other) {
                 (Self::Engine(one), Self::Engine(two)) => std::mem::discriminant(one) == std::mem::discriminant(two),

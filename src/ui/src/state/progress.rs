@@ -13,6 +13,9 @@ pub struct Progress {
     pub lessons: BTreeMap<String, LessonProgress>,
     /// The most recently opened lesson.
     pub last: Option<String>,
+    /// The id of the learning path that the learner follows. The front page sets it too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
 }
 
 /// Progress in one lesson.
@@ -86,6 +89,9 @@ impl Progress {
         }
         if self.last.is_none() {
             self.last.clone_from(&other.last);
+        }
+        if self.path.is_none() {
+            self.path.clone_from(&other.path);
         }
     }
 

@@ -38,8 +38,9 @@ fn recovered(can_restart_step: bool) -> Notice {
     Notice::Recovered { reason: RecoveryReason::TooSlow, can_restart_step }
 }
 
-fn show_me(state: &mut State) {
-    state.apply(Action::ShowHow { terminal: 0, command: "ls".into() });
+fn branch(state: &mut State) {
+    visit(state);
+    state.apply(Action::Lab(LabInput::HealAll));
 }
 
 #[test]
@@ -58,7 +59,7 @@ fn panels_and_notices_end_with_their_run() {
     ];
     for (name, change) in changes {
         let mut state = lesson();
-        show_me(&mut state);
+        branch(&mut state);
         receive(&mut state, SessionUpdate::Notice(recovered(true)).into());
         receive(&mut state, SessionUpdate::Notice(Notice::StorageFull).into());
         state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
@@ -66,7 +67,9 @@ fn panels_and_notices_end_with_their_run() {
         assert_eq!((state.notices.all().len(), state.dialog), (3, Some(Dialog::Xray)));
         change(&mut state);
         assert_eq!((&state.inspected, state.dialog), (&None, None), "{name}");
-        state.notices.dismiss(&PageNotice::SecondRun);
+        if name == "branch" {
+            state.notices.dismiss(&PageNotice::SecondRun);
+        }
         assert_eq!(state.notices.all(), [PageNotice::Engine(Notice::StorageFull)], "{name}");
     }
 }
@@ -85,12 +88,12 @@ fn notices_about_a_lab_outlive_a_branch_but_not_the_lab() {
 fn the_way_back_from_a_branch_warns_once_it_would_undo_steps() {
     let mut state = lesson();
     state.apply(Action::Step(1));
-    show_me(&mut state);
-    assert_eq!(state.notices.all(), [PageNotice::Shown]);
+    branch(&mut state);
+    assert_eq!(state.notices.all(), [PageNotice::SecondRun]);
     state.apply(Action::Step(2));
     assert_eq!(state.notices.all(), [PageNotice::AheadOfLeftRun { left_step: 1 }]);
-    show_me(&mut state);
-    assert_eq!(state.notices.all(), [PageNotice::Shown], "the way back now leads to this step");
+    branch(&mut state);
+    assert_eq!(state.notices.all(), [PageNotice::SecondRun], "the way back now leads to this step");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The open step of the lesson. The engine decides on steps and tasks; this module shows and saves its verdicts.
 
-use super::{Effect, Engine, State, action::Action, apply::engine, progress::Progress};
+use super::{Effect, Engine, State, action::Action, apply::engine, layout::Pane, progress::Progress};
 use crate::{
     host::WindowRequest,
     model::steps::{StepProgress, StepRow},
@@ -131,7 +131,11 @@ impl State {
                 Vec::new()
             }
             Action::TryAgain => vec![engine(LessonRequest::TryAgain), Effect::Focus(OPEN_STEP)],
-            Action::GoBackTo(step) => vec![engine(LessonRequest::GoBackTo { step: *step }), Effect::Focus(OPEN_STEP)],
+            Action::GoBackTo(step) => {
+                self.all_steps = false;
+                // The open step is about to be replaced, so it cannot keep the focus.
+                vec![engine(LessonRequest::GoBackTo { step: *step }), Effect::Focus(Pane::Lesson.id())]
+            }
             _ => Vec::new(),
         }
     }

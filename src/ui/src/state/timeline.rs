@@ -4,7 +4,7 @@
 //! history is shown starts a new run.
 
 use super::{
-    Effect, Engine, State, action::Action, apply::engine, notices::PageNotice as Notice, terminal::Terminals,
+    Effect, State, action::Action, apply::engine, notices::PageNotice as Notice, terminal::Terminals,
     watch::HiddenEvents,
 };
 use crate::{
@@ -279,15 +279,6 @@ impl State {
         let mut effects = self.answers();
         effects.extend(self.request_step());
         effects
-    }
-
-    /// Branches before running a solution, to preserve the learner's run. In the history, the input branches by itself.
-    pub(super) fn part(&mut self) -> Option<Effect> {
-        if self.line.visit.is_some() || self.engine != Engine::Running {
-            return None;
-        }
-        self.announce_fork(Notice::Shown);
-        Some(engine(HistoryRequest::Part))
     }
 
     /// Stores the list of other runs.

@@ -156,13 +156,12 @@ fn the_lesson_goes_back_and_its_progress_only_when_something_is_done() {
 }
 
 #[test]
-fn what_is_shown_leaves_the_learners_run_as_it_is() {
+fn a_branch_leaves_the_original_run_as_it_is() {
     let mut state = state(&[]);
-    state.apply(heard(TerminalUpdate::Running(vec![None::<Running>, None]).into()));
-    let effects = asked(state.apply(Action::ShowHow { terminal: 0, command: "ls".into() }));
-    assert_eq!(effects[0], HistoryRequest::Part.into());
+    state.apply(visiting(3_500_000, RewindPosition { now_us: 4 * SECOND, undone: false }));
+    state.apply(Action::Lab(LabInput::HealAll));
     state.apply(verdict(0, &[0]));
-    assert_eq!((progress(&state), state.notices.all()), ([(0, 1); 2], &[Notice::Shown][..]));
+    assert_eq!((progress(&state), state.notices.all()), ([(0, 1); 2], &[Notice::SecondRun][..]));
     let (from_us, to_us) = (4 * SECOND, 4 * SECOND);
     let own = Branch {
         id: 1,

@@ -23,10 +23,6 @@ impl State {
                 return passes.then(|| lab(LabInput::Interrupt { terminal })).into_iter().collect();
             }
             Action::Run { terminal, command } => return self.run(terminal, &command),
-            Action::ShowHow { terminal, command } => {
-                let parts = self.part();
-                return parts.into_iter().chain(self.run(terminal, &command)).collect();
-            }
             Action::Feed { terminal, line } => {
                 self.terminals.at(terminal).queue.command(&line, |_| false);
                 self.terminals.current = terminal;

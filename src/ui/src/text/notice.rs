@@ -24,9 +24,6 @@ pub const RELOAD: &str = msg!(notice_reload);
 /// The user acted after rewinding.
 pub const SECOND_RUN: &str = msg!(notice_second_run);
 pub const FIRST_RUN: &str = msg!(notice_first_run);
-/// A solution is being demonstrated.
-pub const SHOWN: &str = msg!(notice_solution_shown);
-pub const OWN_RUN: &str = msg!(notice_own_run);
 pub const KEEPS_AGAIN: &str = msg!(notice_storage_restored);
 pub const SAVED_LABS: &str = msg!(notice_show_saved_labs);
 

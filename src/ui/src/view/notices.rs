@@ -42,7 +42,6 @@ fn is_quiet(page_notice: &PageNotice) -> bool {
     matches!(
         page_notice,
         PageNotice::SecondRun
-            | PageNotice::Shown
             | PageNotice::Theirs
             | PageNotice::ForgetsSoon
             | PageNotice::Newer
@@ -104,7 +103,6 @@ fn parts(page_notice: &PageNotice) -> (String, Option<Help>) {
         PageNotice::SecondRun => {
             (words::SECOND_RUN.into(), Some((words::FIRST_RUN, || Action::Travel(TimelineAction::Left))))
         }
-        PageNotice::Shown => (words::SHOWN.into(), Some((words::OWN_RUN, || Action::Travel(TimelineAction::Left)))),
         PageNotice::Theirs => (share::THEIRS.into(), Some((share::HOME, || Action::Home))),
         PageNotice::ForgetsSoon => (words::FORGETS_SOON.into(), Some((words::SAVED_LABS, labs))),
     }

@@ -32,11 +32,7 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
     let line = TimelineLayout::from_state(state);
     let is_past = state.line.visit.is_some();
     let (open, undone) = (state.layout.runs, state.line.last_undoable(line.at_us));
-    let runs = match state.line.others.len() {
-        _ if open => words::CLOSE.to_owned(),
-        0 => words::OPEN.to_owned(),
-        others => words::runs(others + 1),
-    };
+    let others = state.line.others.len();
     html! {
         <footer class={classes!("timeline", is_past.then_some("is-past"), open.then_some("is-open"))} aria-label={text::TIMELINE}>
             if state.layout.events { <EventList events={state.visible_events()} wall_ms={began_ms(&state.picture)} /> }
@@ -58,7 +54,10 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
                     <span class="timeline-last">{ line.said() }</span>
                 </p>
                 <Button label={text::EVENTS} pressed={state.layout.events} class="is-quiet timeline-events" on={act.reform(|_| Action::Events)} />
-                <button type="button" class="button is-quiet" aria-expanded={open.to_string()} title={words::OPEN_KEY} onclick={act.reform(|_| Action::Runs)}>{ runs }</button>
+                <button type="button" class="button is-quiet" aria-expanded={open.to_string()} title={words::OPEN_KEY} onclick={act.reform(|_| Action::Runs)}>
+                    { if open { words::CLOSE } else { words::OPEN } }
+                    if others > 0 { <small class="timeline-run-count">{ words::runs(others + 1) }</small> }
+                </button>
             </div>
         </footer>
     }

@@ -11,6 +11,18 @@ use ottla_view::{Severity, TerminalChunk, TerminalStream};
 const BLOCK: usize = 50;
 /// The maximum number of blocks, which makes 5,000 lines.
 const MAX_BLOCKS: usize = 100;
+/// The approximate number of characters per row in a half-width terminal, and in one that has most of the width.
+const HALF_WIDTH: usize = 64;
+const WIDE: usize = 88;
+
+/// The room that a command's output needs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OutputSize {
+    /// The approximate number of rows after wrapping.
+    pub rows: usize,
+    /// Whether it is too wide for a half-width terminal.
+    pub is_wide: bool,
+}
 
 /// A group of lines rendered together.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +33,19 @@ pub struct Block {
     pub lines: Vec<Line>,
     /// Whether its lines are from before the cluster restarted.
     pub past: bool,
+}
+
+impl Block {
+    /// Removes the table at the end, which continues in the next block. A table that fills the whole block stays.
+    fn take_table(&mut self) -> Vec<Line> {
+        let before = self.lines.iter().rposition(|line| line.table_row().is_none());
+        before.map(|before| self.lines.split_off(before + 1)).unwrap_or_default()
+    }
+
+    /// Whether a table with this many rows is certain not to continue in the next block.
+    pub fn holds_table(rows: usize) -> bool {
+        rows < BLOCK
+    }
 }
 
 /// A terminal's contents.
@@ -51,10 +76,22 @@ impl Buffer {
 
     /// Whether the last command has just printed a table that does not fit into a half-width terminal.
     pub fn has_wide_table(&self) -> bool {
-        const HALF_WIDTH: usize = 64;
+        self.last_lines().filter_map(Line::table_row).any(|row| row.trim_ascii_end().len() > HALF_WIDTH)
+    }
+
+    /// The room that the last command's output needs.
+    pub fn last_output(&self) -> OutputSize {
+        let rows = |line: &Line| if line.table_row().is_some() { 1 } else { line.length().div_ceil(WIDE).max(1) };
+        OutputSize {
+            rows: self.last_lines().map(rows).sum(),
+            is_wide: self.last_lines().any(|line| line.length() > HALF_WIDTH),
+        }
+    }
+
+    /// The most recent lines of the last command's output, newest first.
+    fn last_lines(&self) -> impl Iterator<Item = &Line> {
         let recent = self.blocks.iter().rev().flat_map(|block| block.lines.iter().rev()).take(BLOCK);
-        let mut rows = recent.take_while(|line| !line.is_command()).filter_map(Line::table_row);
-        rows.any(|row| row.trim_ascii_end().len() > HALF_WIDTH)
+        recent.take_while(|line| !line.is_command())
     }
 
     /// The total number of completed lines, including those that were discarded.
@@ -160,8 +197,12 @@ impl Buffer {
         self.ended += 1;
         match self.blocks.last_mut() {
             Some(block) if block.lines.len() < BLOCK && !block.past => block.make_mut().lines.push(line),
-            _ => {
-                self.blocks.push(Shared::new(Block { number: self.next_block, lines: vec![line], past: false }));
+            last => {
+                // The columns of a table are laid out together, so its rows stay in one block.
+                let last = last.filter(|block| !block.past && line.table_row().is_some());
+                let mut lines = last.map(|block| block.make_mut().take_table()).unwrap_or_default();
+                lines.push(line);
+                self.blocks.push(Shared::new(Block { number: self.next_block, lines, past: false }));
                 self.next_block += 1;
             }
         }
@@ -178,6 +219,14 @@ mod tests {
 
     fn all(buffer: &Buffer) -> Vec<String> {
         buffer.blocks().iter().flat_map(|block| block.lines.iter().map(Line::text)).collect()
+    }
+
+    #[test]
+    fn a_table_stays_in_one_block() {
+        let mut buffer = Buffer::default();
+        buffer.write(Stdout, &("text\n".repeat(BLOCK - 2) + &"a  b  c  d\n".repeat(BLOCK + 1)));
+        let sizes: Vec<usize> = buffer.blocks().iter().map(|block| block.lines.len()).collect();
+        assert_eq!(sizes, [BLOCK - 2, BLOCK, 1]);
     }
 
     #[test]

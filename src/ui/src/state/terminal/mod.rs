@@ -5,7 +5,7 @@ mod history;
 mod queue;
 
 pub use self::{
-    buffer::{Block, Buffer},
+    buffer::{Block, Buffer, OutputSize},
     history::{History, Lines},
     queue::{Keys, Queue, Turn},
 };

@@ -27,7 +27,7 @@ pub fn top_bar(state: &State, act: &Callback<Action>) -> Html {
         <header class="bar">
             { brand() }
             { breadcrumb(state.lesson.as_deref(), &state.progress, open(Dialog::Lessons)) }
-            { for state.lesson.as_deref().map(neighbours) }
+            { for state.lesson.as_deref().map(|lesson| neighbours(lesson, &state.progress)) }
             { search_button() }
             { run_controls(state, act) }
             <div class="bar-end">

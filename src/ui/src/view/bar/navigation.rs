@@ -1,6 +1,13 @@
 //! The header's logo, breadcrumb, search button and links to the neighbouring lessons.
 
-use crate::{course, dom, messages::msg, model::route::Route, state::progress::Progress, text, view::kit::Glyph};
+use crate::{
+    course, dom,
+    messages::msg,
+    model::{path, route::Route},
+    state::progress::Progress,
+    text,
+    view::kit::Glyph,
+};
 use yew::prelude::*;
 
 /// The logo and the product's name, which link to the front page. An embedded lab opens that page in a new tab.
@@ -33,8 +40,8 @@ pub fn breadcrumb(lesson: Option<&str>, progress: &Progress, open_list: Callback
     let (total, done) = (ids.len(), progress.done_of(ids.into_iter()));
     html! {
         <nav class="breadcrumb" aria-label={msg!(nav_breadcrumb)}>
-            if let Some(position) = lesson.and_then(course::position) {
-                <span class="breadcrumb-chapter">{ position.chapter }{ Glyph::Right }</span>
+            if let Some(chapter) = lesson.and_then(course::chapter_name) {
+                <span class="breadcrumb-chapter">{ chapter }{ Glyph::Right }</span>
             }
             <button type="button" class="button is-quiet bar-lesson" onclick={open_list} aria-haspopup="dialog">
                 <span class="bar-lesson-title">{ course::title(lesson.unwrap_or(course::SANDBOX)) }</span>
@@ -45,17 +52,18 @@ pub fn breadcrumb(lesson: Option<&str>, progress: &Progress, open_list: Callback
     }
 }
 
-/// The links to the previous and the next lesson in course order.
-pub fn neighbours(lesson: &str) -> Html {
+/// The links to the previous and the next lesson on the learner's path.
+pub fn neighbours(lesson: &str, progress: &Progress) -> Html {
+    let Some(at) = path::position(lesson, progress) else { return Html::default() };
     let link = |id: &str, label: String, content: Html| {
         html! { <a class="button" href={Route::hash(Some(id))} aria-label={label.clone()} title={label}>{ content }</a> }
     };
     html! {
         <nav class="joined bar-neighbours" aria-label={msg!(nav_lessons)}>
-            if let Some(id) = course::before(lesson) {
+            if let Some(id) = at.path.previous(lesson) {
                 { link(id, msg!(nav_previous_lesson, title = course::title(id)), html! { <>{ Glyph::Left }<span>{ msg!(nav_previous) }</span></> }) }
             }
-            if let Some(id) = course::after(lesson) {
+            if let Some(id) = at.path.next(lesson) {
                 { link(id, msg!(nav_next_lesson, title = course::title(id)), html! { <><span>{ msg!(nav_next) }</span>{ Glyph::Right }</> }) }
             }
         </nav>

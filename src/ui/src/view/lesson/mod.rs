@@ -2,13 +2,16 @@
 
 mod code_task;
 mod diagram_note;
+mod excerpt;
 mod feedback;
+mod finished_step;
 mod goals;
 mod new_cluster;
 mod predict;
 mod restart;
 mod run;
 mod sandbox;
+mod scroll;
 mod steps;
 mod summary;
 mod task;
@@ -20,9 +23,11 @@ pub use self::{
     run::{RunCommand, highlighted},
 };
 use self::{
+    excerpt::{all_excerpts, prose_with_excerpts},
     goals::{goal_bar, goals},
     restart::start_again,
     sandbox::sandbox,
+    scroll::use_task_in_view,
     steps::{Steps, steps},
     summary::{closing_block, next_lesson},
 };
@@ -31,10 +36,10 @@ use super::{
     panes::PaneFrame,
 };
 use crate::{
-    course::{self, Stored},
+    course::Stored,
     dom,
     messages::msg,
-    model::{command::wrap_long_code, order::in_order, steps::StepRow},
+    model::{command::wrap_long_code, order::in_order, path, steps::StepRow},
     protocol::{CommandName, GoalRow},
     shared::Shared,
     state::{OPEN_STEP, action::Action, layout::Pane, new_cluster::NewCluster, progress::Progress},
@@ -61,6 +66,8 @@ pub struct LessonPaneProps {
     pub steps: Shared<StepRow>,
     /// Whether all steps are shown.
     pub all_steps: bool,
+    /// Whether finished steps can be reopened. A shared run has no record of where they started.
+    pub can_go_back: bool,
     /// The steps that can no longer be completed, with the reasons.
     pub missed: Vec<(u32, String)>,
     /// The current state of the goals.
@@ -88,14 +95,10 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
         let title = lesson.map_or(text::SANDBOX, |lesson| lesson.title);
         use_effect_with(title, |title| dom::set_title(&text::page_title(title)));
     }
-    // A completed task reveals the next one, often below the fold. A narrow pane would scroll past the text that explains it.
     let progress = props.lesson.as_ref().and_then(|id| props.progress.lessons.get(id));
-    use_effect_with(progress.map_or(0, |progress| progress.tasks.len()), |done| {
-        let next = dom::element(OPEN_STEP).and_then(|step| step.query_selector(".command").ok()?);
-        if let Some(next) = next.filter(|_| *done > 0 && !dom::is_narrow()) {
-            dom::show(&next);
-        }
-    });
+    let (step, done) =
+        progress.map_or((0, 0), |progress| (progress.step, progress.tasks.len() + progress.answers.len()));
+    use_task_in_view((!props.steps.steps.is_empty() && !props.all_steps).then_some(step), done);
     let content = lesson.map_or_else(|| sandbox(&props.new_cluster, &act), |lesson| lesson_html(props, lesson, &act));
     html! {
         <PaneFrame pane={Pane::Lesson} full={props.full}>
@@ -142,14 +145,19 @@ fn step_controls(props: &LessonPaneProps, act: &Callback<Action>) -> Html {
     }
 }
 
-/// The lesson's position in its chapter, its title and its objective.
+/// The lesson's position on the learner's path, its title and its objective.
 fn heading(props: &LessonPaneProps, lesson: &Stored) -> Html {
     let objective = props.blocks.iter().find_map(|block| match block {
         Block::Objective(html) => Some(html! { <div class="prose objective">{ raw(html) }</div> }),
         _ => None,
     });
-    let position = course::position(lesson.id)
-        .map(|at| msg!(pane_lesson_position, number = at.number, count = at.count, minutes = lesson.minutes));
+    let duration = msg!(pane_lesson_duration, minutes = lesson.minutes);
+    let position = path::position(lesson.id, &props.progress).map(|at| match at.number {
+        Some(number) => {
+            msg!(pane_lesson_position, path = at.path.title, number, count = at.path.ids().count(), duration)
+        }
+        None => msg!(pane_lesson_optional, path = at.path.title, duration),
+    });
     let is_complete = props.is_finished() && !props.all_steps;
     html! {
         <>
@@ -186,6 +194,7 @@ fn stepped(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<Acti
         steps: &props.steps,
         progress: &progress,
         all: props.all_steps,
+        can_go_back: props.can_go_back,
         missed: &props.missed,
         goals: &props.goals,
         said: &props.said,
@@ -201,6 +210,7 @@ fn stepped(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<Acti
             if finished || props.all_steps {
                 <section class="step-end" id={finished.then_some(OPEN_STEP)} tabindex="-1">
                     { for closing.into_iter().map(|block| closing_block(block, &props.commands)) }
+                    if !props.all_steps { { all_excerpts(&props.steps) } }
                     if finished { { next_lesson(lesson.id, &props.progress) } }
                 </section>
             }
@@ -247,7 +257,7 @@ fn continuous(props: &LessonPaneProps, lesson: &'static Stored, act: &Callback<A
 fn block_html(key: String, block: &Block) -> Html {
     match block {
         // Our Markdown renderer escapes any HTML in a lesson.
-        Block::Prose(prose) => html! { <div {key} class="prose">{ raw(prose) }</div> },
+        Block::Prose(prose) => html! { <div {key} class="prose">{ prose_with_excerpts(prose) }</div> },
         Block::Run { terminal, command } => {
             html! { <RunCommand {key} terminal={*terminal} command={command.clone()} /> }
         }

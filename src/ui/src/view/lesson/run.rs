@@ -1,12 +1,14 @@
 //! A syntax-coloured command, and the box that runs it in a terminal.
 
 use crate::{
+    dom,
     messages::msg,
-    model::command::{Part, longest_option, parts},
+    model::command::{Part, longest_option, parts, separates_commands},
     state::action::Action,
     text::lesson as words,
     view::kit::{CopyButton, Glyph, use_act},
 };
+use web_sys::Element;
 use yew::prelude::*;
 
 /// A box takes the whole width of the pane if an option and its value have more characters than this.
@@ -14,7 +16,7 @@ const LONG_OPTION: usize = 34;
 
 /// A syntax-coloured command. It wraps only between words, and never between an option and its value.
 pub fn highlighted(command: &str) -> Html {
-    spans(parts(command))
+    spans(&parts(command))
 }
 
 /// The same for the text after a blank, whose first word is not a program.
@@ -25,18 +27,19 @@ pub fn highlighted_rest(text: &str) -> Html {
     {
         *first = Part::Word(word);
     }
-    spans(parts)
+    spans(&parts)
 }
 
-fn spans(parts: Vec<Part<'_>>) -> Html {
+fn spans(parts: &[Part<'_>]) -> Html {
     let span = |class: &'static str, content: Html| html! { <span {class}>{ content }</span> };
-    let part = |part: Part<'_>| match part {
+    let part = |(at, part): (usize, &Part<'_>)| match *part {
+        Part::Plain(text) if separates_commands(parts, at) => span("cmd-break", html! { text }),
         Part::Plain(text) => html! { text },
         Part::Program(name) => span("cmd-program", html! { name }),
         Part::Word(word) => span("cmd-word", html! { word }),
         Part::Option(name, value) => span("cmd-option", html! { <>{ name }{ span("cmd-value", html! { value }) }</> }),
     };
-    parts.into_iter().map(part).collect()
+    parts.iter().enumerate().map(part).collect()
 }
 
 /// The classes and the style of the box around a command. The style lets CSS shrink the font until the longest option fits.
@@ -64,12 +67,24 @@ pub struct RunCommandProps {
     pub terminal: u32,
     /// The command, which may have several lines.
     pub command: AttrValue,
+    /// The instruction that the command answers.
+    #[prop_or_default]
+    pub instruction: Option<AttrValue>,
+    /// Whether Run takes the focus, because the box replaces the button that had it.
+    #[prop_or_default]
+    pub takes_focus: bool,
 }
 
 /// A command with buttons to run and to copy it.
 #[component]
 pub fn RunCommand(props: &RunCommandProps) -> Html {
     let act = use_act();
+    let frame = use_node_ref();
+    use_effect_with((frame.clone(), props.takes_focus), |(frame, takes_focus)| {
+        if let Some(frame) = frame.cast::<Element>().filter(|_| *takes_focus) {
+            dom::focus_within(&frame, ".command-run");
+        }
+    });
     let terminal = usize::try_from(props.terminal).unwrap_or(0);
     let run = {
         let command = props.command.to_string();
@@ -77,7 +92,8 @@ pub fn RunCommand(props: &RunCommandProps) -> Html {
     };
     let (class, style) = box_attributes(&props.command);
     html! {
-        <div {class} ~style={style} data-terminal={props.terminal.to_string()}>
+        <div ref={frame} {class} ~style={style} data-terminal={props.terminal.to_string()}>
+            if let Some(instruction) = &props.instruction { <p>{ instruction }</p> }
             <pre tabindex="0" role="group" aria-label={words::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
             <div class="command-foot">
                 { run_button(props.terminal, words::run(&props.command, props.terminal), Some(run)) }

@@ -5,9 +5,10 @@ use super::{
     code_task::code_task,
     diagram_note::DiagramNote,
     feedback::feedback,
+    finished_step::{FinishedStep, go_back},
     goals::goal_rows,
     predict::{Question, predict},
-    said,
+    raw, said,
     task::task,
 };
 use crate::{
@@ -17,7 +18,7 @@ use crate::{
     protocol::GoalRow,
     state::{OPEN_STEP, action::Action, progress::LessonProgress},
     text::steps as words,
-    view::kit::{Button, Glyph, use_act},
+    view::kit::{Button, use_act},
 };
 use gloo_timers::callback::Interval;
 use ottla_prose::{Block, Place};
@@ -39,6 +40,8 @@ pub struct Steps<'p> {
     pub progress: &'p LessonProgress,
     /// Whether all steps are shown.
     pub all: bool,
+    /// Whether finished steps can be reopened.
+    pub can_go_back: bool,
     /// The steps that can no longer be completed.
     pub missed: &'p [(u32, String)],
     /// The current state of the goals.
@@ -58,15 +61,22 @@ pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
         if at == open || props.all {
             return html! { <li key={at} class="step is-open" id={(at == open).then_some(OPEN_STEP)} tabindex="-1">{ opened(props, at, step, act) }</li> };
         }
-        let (class, spoken, tick) = if at < open {
-            ("step is-done", words::DONE, Html::from(Glyph::Check))
-        } else {
-            ("step is-later", words::LATER, html! { at + 1 })
-        };
-        let name = step.head.later.as_ref().filter(|_| at > open).unwrap_or(&step.head.name);
-        html! { <li key={at} {class}><span class="tick">{ tick }</span><h3><span class="sr">{ spoken }</span>{ name }</h3></li> }
+        if at < open {
+            return html! { <FinishedStep key={at} name={step.head.name.clone()}>{ finished(props, at, step, act) }</FinishedStep> };
+        }
+        let name = step.head.later.as_ref().unwrap_or(&step.head.name);
+        html! { <li key={at} class="step is-later"><span class="tick">{ at + 1 }</span><h3><span class="sr">{ words::LATER }</span>{ name }</h3></li> }
     };
     html! { <ol class="steps" aria-label={words::STEPS}>{ for props.steps.steps.iter().enumerate().map(item) }</ol> }
+}
+
+/// The content of a finished step. The diagram has moved on, so sentences about it are plain text.
+fn finished(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> Html {
+    let pieces = step.pieces.iter().enumerate().map(|(nth, piece)| match &piece.block {
+        Block::Look { text, .. } => html! { <div key={nth} class="prose">{ raw(text) }</div> },
+        _ => piece_html(props, &format!("{at}-{nth}"), piece, act),
+    });
+    html! { <>{ for pieces } if props.can_go_back { { go_back(at, act) } }</> }
 }
 
 /// An open step, with as much of its text as is visible so far.
@@ -97,6 +107,7 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
                 if !is_done && !props.all && props.status.step as usize == at { { feedback(props.status, props.steps, act) } }
                 if !goals.is_empty() && is_through && (!is_done || !step.pieces.iter().any(Piece::is_task)) { { goal_rows(&goals, act) } }
                 if !is_done && !props.all { { said(props.said) } }
+                if props.can_go_back && at < props.progress.step as usize { { go_back(at, act) } }
                 if is_done { <Next key={at} {onward} to={at + 1} /> }
                 else if !props.all && step.can_be_left(stand) {
                     <Button label={words::LEAVE} class="is-quiet step-leave" on={act.reform(move |_| Action::Step(at + 1))} />

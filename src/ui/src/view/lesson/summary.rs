@@ -1,10 +1,10 @@
 //! The end of a lesson: its summary, its references and the link to the next lesson.
 
-use super::raw;
+use super::{excerpt::prose_with_excerpts, raw};
 use crate::{
-    course,
+    course::Stored,
     messages::msg,
-    model::route::Route,
+    model::{path, route::Route},
     protocol::CommandName,
     state::progress::Progress,
     text::{self, lesson as words},
@@ -21,7 +21,7 @@ pub fn closing_block(block: &Block, commands: &[CommandName]) -> Html {
         Block::Remember(line) => summary(html! { <p>{ line }</p> }),
         Block::Reference(reference) => reference_lists(reference, commands),
         Block::Production(prose) => html! {
-            <details class="production"><summary>{ words::PRODUCTION }</summary><div class="prose">{ raw(prose) }</div></details>
+            <details class="production"><summary>{ words::PRODUCTION }</summary><div class="prose">{ prose_with_excerpts(prose) }</div></details>
         },
         _ => Html::default(),
     }
@@ -56,21 +56,35 @@ fn reference_lists(reference: &Reference, commands: &[CommandName]) -> Html {
     }
 }
 
-/// The link to the lesson that follows on the learner's path, or to the sandbox after the last lesson.
+/// The link to the lesson that follows on the learner's path. The end of a path offers the paths that build on it, or else
+/// the sandbox, and its optional lessons.
 pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
-    let next = course::next_on_path(finished, progress);
-    let heading = match next.map(|next| next.path) {
-        Some(Some(path)) => msg!(summary_next_on_path, path = path.title),
-        Some(None) => msg!(summary_next).to_owned(),
-        None => msg!(summary_course_end).to_owned(),
-    };
-    let lesson = next.map(|next| next.lesson);
+    let Some(at) = path::position(finished, progress) else { return Html::default() };
+    let link = |lesson: Option<&str>, label: &str| html! { <a class="button is-main" href={Route::hash(lesson)}>{ label }{ Glyph::Arrow }</a> };
+    let next = at.path.next(finished).and_then(Stored::by_id);
+    if let Some(next) = next.filter(|_| at.path.ids().last() != Some(finished)) {
+        let heading = match at.number {
+            Some(_) => msg!(summary_next_on_path, path = at.path.title),
+            None => msg!(summary_next_optional, path = at.path.title),
+        };
+        return html! {
+            <div class="onward">
+                <p><span>{ heading }</span><span>{ text::minutes(next.minutes) }</span></p>
+                { link(Some(next.id), next.title) }
+            </div>
+        };
+    }
+    let sequels =
+        path::sequels(at.path).map(|sequel| link(sequel.ids().next(), &msg!(summary_next_path, path = sequel.title)));
+    let mut links: Vec<Html> = sequels.collect();
+    if links.is_empty() {
+        links.push(link(None, msg!(summary_open_sandbox)));
+    }
     html! {
         <div class="onward">
-            <p><span>{ heading }</span><span>{ lesson.map(|lesson| text::minutes(lesson.minutes)) }</span></p>
-            <a class="button is-main" href={Route::hash(lesson.map(|lesson| lesson.id))}>
-                { lesson.map_or(msg!(summary_open_sandbox), |lesson| lesson.title) }{ Glyph::Arrow }
-            </a>
+            <p>{ msg!(summary_path_end, path = at.path.title) }</p>
+            { for links }
+            if let Some(next) = next { <a class="onward-optional" href={Route::hash(Some(next.id))}>{ msg!(summary_optional, title = next.title) }</a> }
         </div>
     }
 }

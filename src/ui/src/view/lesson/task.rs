@@ -97,17 +97,14 @@ fn Find(props: &FindProps) -> Html {
     let act = use_act();
     let shown = use_state(|| false);
     let gap = use_node_ref();
-    if *shown {
-        return html! { <RunCommand terminal={props.terminal} command={props.command.clone()} /> };
-    }
     let terminal = usize::try_from(props.terminal).unwrap_or(0);
     let show = {
-        let (shown, command) = (shown.clone(), props.command.clone());
-        act.reform(move |_: MouseEvent| {
-            shown.set(true);
-            Action::ShowHow { terminal, command: command.clone() }
-        })
+        let shown = shown.clone();
+        Callback::from(move |_: MouseEvent| shown.set(true))
     };
+    if *shown {
+        return answer(props);
+    }
     let (before, behind) = match &props.given {
         CommandHint::AllBut(before, behind) | CommandHint::Blank { before, after: behind, .. } => {
             (before.clone(), behind.clone())
@@ -145,6 +142,17 @@ fn Find(props: &FindProps) -> Html {
             </div>
         </form>
     }
+}
+
+/// The complete command below its instruction. The learner still has to run it.
+fn answer(props: &FindProps) -> Html {
+    let instruction = match &props.given {
+        CommandHint::Words(instruction) | CommandHint::Blank { instruction, .. } => {
+            Some(AttrValue::from(instruction.clone()))
+        }
+        CommandHint::AllBut(..) => None,
+    };
+    html! { <RunCommand terminal={props.terminal} command={props.command.clone()} {instruction} takes_focus=true /> }
 }
 
 #[cfg(test)]

@@ -24,6 +24,8 @@ use yew::prelude::*;
 
 /// The id of the element that the separators measure.
 pub const COLUMN: &str = "panes";
+/// The rows of output that a phone shows below a step.
+const PHONE_ROWS: usize = 2;
 
 /// The three panes.
 pub fn panes(state: &State, act: &Callback<Action>) -> Html {
@@ -35,16 +37,23 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
         _ => None,
     });
     let mentioned: Vec<Place> = looks.collect();
+    let output = state.featured_output();
+    let class = classes!(
+        "panes",
+        state.line.visit.is_some().then_some("is-past"),
+        output.is_some_and(|output| output.is_wide).then_some("has-wide-output"),
+        output.is_some_and(|output| output.rows > PHONE_ROWS).then_some("has-tall-output"),
+    );
     let sizes = format!(
         "--lesson: {}%; --terminals: {}%",
         layout.percent(Separator::Lesson),
         layout.percent(Separator::Terminals)
     );
     html! {
-        <main id={COLUMN} class={classes!("panes", state.line.visit.is_some().then_some("is-past"))} ~style={sizes} data-current={layout.current.word()}
+        <main id={COLUMN} {class} ~style={sizes} data-current={layout.current.word()}
             data-steps={(!state.steps.steps.is_empty() || state.linked.says.is_some()).then_some("")}
             data-full={layout.full.map(Pane::word)}>
-            if let Some(says) = &state.linked.says { { arrival(state, act, says) } } else { <LessonPane lesson={state.lesson.clone()} status={state.status.clone()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
+            if let Some(says) = &state.linked.says { { arrival(state, act, says) } } else { <LessonPane lesson={state.lesson.clone()} status={state.status.clone()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} can_go_back={!state.is_theirs()} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
                 progress={state.course_seen().clone()} commands={state.commands.clone()} new_cluster={state.new_cluster.clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
             { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
             if state.engine == Engine::Stopped {

@@ -1,7 +1,7 @@
 //! A terminal's output. New output does not re-render full blocks. Error output has a marker as well as a colour.
 
 use crate::{
-    model::line::Line,
+    model::{columns::surplus_padding, line::Line},
     shared::Shared,
     state::{
         action::Action,
@@ -15,10 +15,13 @@ use crate::{
     },
 };
 use ottla_view::{Symptom, TerminalStream};
+use std::ops::Range;
 use yew::prelude::*;
 
 /// Output of more than this many lines at once is not announced to screen readers.
 const FLOOD: u64 = 30;
+/// A table with more characters per row than this is drawn with narrower columns.
+const DENSE_TABLE: usize = 96;
 
 /// The properties of a terminal's output.
 #[derive(Properties, PartialEq)]
@@ -64,7 +67,24 @@ fn run_html(lines: &[Line], act: &Callback<Action>) -> Html {
     let rows = lines.iter().map(|line| line_html(line, act));
     let Some(first) = lines.first().and_then(Line::table_row) else { return rows.collect() };
     let has_header = first.bytes().all(|byte| !byte.is_ascii_lowercase() && !byte.is_ascii_digit());
+    if has_header && first.len() > DENSE_TABLE && Block::holds_table(lines.len()) {
+        let rows: Vec<&str> = lines.iter().filter_map(Line::table_row).collect();
+        let padding = surplus_padding(&rows);
+        return html! { <div class="terminal-table has-header is-dense">{ for rows.iter().map(|row| dense_row(row, &padding)) }</div> };
+    }
     html! { <div class={classes!("terminal-table", has_header.then_some("has-header"))}>{ for rows }</div> }
+}
+
+/// A row whose surplus padding has no width. The spaces stay in the text, so a copy is exactly what the tool printed.
+fn dense_row(row: &str, padding: &[Range<usize>]) -> Html {
+    let (mut cells, mut from) = (Vec::new(), 0);
+    for range in padding.iter().filter(|range| range.end <= row.len()) {
+        cells.push(
+            html! { <>{ &row[from..range.start] }<span class="terminal-padding">{ &row[range.clone()] }</span></> },
+        );
+        from = range.end;
+    }
+    html! { <div class="terminal-row">{ for cells }{ &row[from..] }</div> }
 }
 
 fn line_html(line: &Line, act: &Callback<Action>) -> Html {

@@ -1,0 +1,71 @@
+//! Where a lesson is on the learner's path, and what comes after it.
+
+use crate::state::progress::Progress;
+use ottla_prose::{LearningPath, paths};
+
+/// Where a lesson is on a learning path.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Position {
+    /// The path.
+    pub path: &'static LearningPath,
+    /// The lesson's number, from 1; `None` for an optional lesson.
+    pub number: Option<usize>,
+}
+
+fn position_on(path: &'static LearningPath, id: &str) -> Option<Position> {
+    let number = path.all_ids().position(|other| other == id)? + 1;
+    Some(Position { path, number: (number <= path.ids().count()).then_some(number) })
+}
+
+/// A lesson's position on the chosen path. If it is not on that path, a path that requires it is preferred, and then the one
+/// with the most completed lessons. `www/home/progress.js` uses the same rule.
+pub fn position(id: &str, progress: &Progress) -> Option<Position> {
+    // `max_by_key` returns the last of equal elements, and the first path should win.
+    paths().iter().rev().filter_map(|path| position_on(path, id)).max_by_key(|at| {
+        (progress.path.as_deref() == Some(at.path.id), at.number.is_some(), progress.done_of(at.path.ids()))
+    })
+}
+
+/// Keeps the learner on their path when they move between two of its lessons, even if another path also has the second one.
+pub fn follow(from: &str, to: &str, progress: &mut Progress) {
+    if let Some(at) = position(from, progress).and_then(|at| position_on(at.path, to)) {
+        progress.path = Some(at.path.id.to_owned());
+    }
+}
+
+/// The paths that build on this one.
+pub fn sequels(path: &LearningPath) -> impl Iterator<Item = &'static LearningPath> {
+    paths().iter().filter(|other| other.after == Some(path.id))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn place(id: &str, progress: &Progress) -> (&'static str, Option<usize>) {
+        position(id, progress).map(|at| (at.path.id, at.number)).unwrap()
+    }
+
+    #[test]
+    fn number_and_neighbours_come_from_the_path() {
+        let progress = Progress::default();
+        assert_eq!((place("keys", &progress), place("immutable", &progress)), (("basics", Some(6)), ("basics", None)));
+        let basics = position("keys", &progress).unwrap().path;
+        assert_eq!((basics.previous("keys"), basics.next("keys")), (Some("order"), Some("replicas")));
+        assert_eq!((basics.previous("first-records"), basics.next("kcat")), (None, None));
+        assert_eq!(sequels(basics).map(|path| path.id).collect::<Vec<_>>(), ["developer", "operator"]);
+        assert_eq!(position("nope", &progress), None);
+    }
+
+    #[test]
+    fn a_shared_lesson_is_on_the_path_that_led_to_it() {
+        let mut progress = Progress::default();
+        assert_eq!((place("lag", &progress).0, place("bootstrap", &progress).0), ("developer", "operator"));
+        progress.lesson_mut("segments").done = true;
+        assert_eq!(place("lag", &progress).0, "operator");
+        follow("reset-policy", "lag", &mut progress);
+        assert_eq!((place("lag", &progress).0, place("bootstrap", &progress)), ("developer", ("developer", None)));
+        follow("lag", "keys", &mut progress);
+        assert_eq!(place("lag", &progress).0, "developer", "looking up another lesson keeps the choice");
+    }
+}
