@@ -31,7 +31,7 @@ test('the footer has the trademark sentence and links to the notices', async (t)
   await page.getByRole('heading', { name: 'dlmalloc' }).waitFor();
 });
 
-test('the notices list the crates that the wasm modules name, and CodeMirror', async (t) => {
+test('the notices list the crates that the wasm modules name, and the JavaScript libraries', async (t) => {
   const { page } = await open(t, { path: 'legal/notices.html', ready: false });
   const listed = (await page.locator('main summary').allTextContents()).flatMap((names) => names.split(', '));
   for (const module of ['window_bg.wasm', 'engine_bg.wasm', 'interpreter/module.wasm']) {
@@ -41,7 +41,7 @@ test('the notices list the crates that the wasm modules name, and CodeMirror', a
     assert.ok(crates.size > 5, module);
     assert.deepEqual([...crates].filter((name) => !listed.includes(name)), [], module);
   }
-  for (const name of ['@codemirror/view', '@lezer/python', 'style-mod']) assert.ok(listed.some((each) => each.startsWith(`${name} `)), name);
+  for (const name of ['@codemirror/view', '@lezer/python', 'style-mod', 'minisearch', 'stemmer']) assert.ok(listed.some((each) => each.startsWith(`${name} `)), name);
 });
 
 test('the service worker does not download the notices', async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { Search } from '../../www/search/rank.js';
+import { Search } from '../../www/search/search.js';
 import { retry } from './retry.mjs';
 import { DIST, built, open, useSite } from './site.mjs';
 import { sees, type } from './terminal.mjs';
@@ -58,11 +58,87 @@ test('terms, settings and errors lead to the right lesson first', () => {
 
 test('every title, error and tool finds its own page first', () => {
   for (const { id, title } of index.lessons) assert.equal(first(title), `#/lesson/${id}`, title);
-  for (const { name, also, sample, lessons, link } of index.errors) {
+  for (const { name, also, clients, sample, lessons, link } of index.errors) {
     const route = lessons.length > 0 ? `#/lesson/${lessons[0]}` : `#/run/${link}`;
-    for (const query of [name, ...also, `[2026-01-01 00:00:00,000] WARN ${sample}`]) assert.equal(first(query), route, query);
+    for (const query of [name, ...also, ...Object.values(clients).flat(), `[2026-01-01 00:00:00,000] WARN ${sample}`]) assert.equal(first(query), route, query);
   }
   for (const { name } of index.tools.filter((tool) => tool.name !== 'kcat')) assert.equal(first(`bin/${name}.sh --help`), `#/tool/${name}`);
+});
+
+const firstThree = (query) => search.find(query).groups.flatMap(({ hits }) => hits).slice(0, 3).map(({ route }) => route);
+
+const IN_FIRST_THREE = {
+  'lesson/log-between': ['what is kafka', 'Kafka', 'what is kafak?', 'kafka vs rabbitmq'],
+  'lesson/order': ['message ordering', 'events arrive in the wrong order'],
+  'lesson/acks': ['lost messages'],
+  'lesson/at-least-once': ['duplicate messages'],
+  'lesson/first-records': ['read messages from beginning'],
+  'lesson/partition-count': ['how many partitions should I use'],
+  'lesson/broker-dies': ['a server died'],
+  'lesson/rebalance': ['rebalnce'],
+  'lesson/partitions': ['partiton'],
+  'lesson/lag': ['comsumer lag', 'consumerlag', 'consumer lag in Spring Boot'],
+  'lesson/compaction': ['tombst', 'compation'],
+  'lesson/offsets-topic': ['KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR'],
+  'lesson/docker-listeners': ['connection refused', 'conection refused', "can't connect from my container", 'kafka connect to localhost'],
+  'tool/kafka-topics': ['how do I delete a topic', 'remove topci'],
+};
+
+test("a beginner's words and typos have the right page in the first three results", () => {
+  for (const [page, queries] of Object.entries(IN_FIRST_THREE)) {
+    for (const query of queries) assert.ok(firstThree(query).includes(`#/${page}`), `${query}: ${firstThree(query)}`);
+  }
+});
+
+test('every question has its page in the first three results', () => {
+  const wrong = Object.entries(index.questions).flatMap(([kind, pages]) => Object.entries(pages)
+    .flatMap(([id, questions]) => questions.filter((question) => !firstThree(question).includes(`#/${kind}/${id}`))));
+  assert.deepEqual(wrong, []);
+});
+
+const LOG_LINES = {
+  'Node may not be available': [
+    '%3|1700000000.123|FAIL|rdkafka#producer-1| [thrd:localhost:9092/bootstrap]: Connect to ipv4#127.0.0.1:9092 failed: Connection refused',
+    'kafka.errors.NoBrokersAvailable: NoBrokersAvailable',
+    'KafkaJSNumberOfRetriesExceeded: Connection error: connect ECONNREFUSED ::1:9092',
+    '{"level":"ERROR","logger":"kafkajs","message":"[Connection] Connection error: connect ECONNREFUSED 127.0.0.1:9092"}',
+  ],
+  UnknownHostException: [
+    "kafka:9092/1: Failed to resolve 'kafka:9092': Name or service not known",
+    'KafkaJSConnectionError: Connection error: getaddrinfo ENOTFOUND kafka',
+  ],
+  'not present in metadata after': ['kafka.errors.KafkaTimeoutError: KafkaTimeoutError: Failed to update metadata after 60.0 secs.'],
+  'consumer poll timeout has expired': ['%4|1.2|MAXPOLL|rdkafka#consumer-1| Application maximum poll interval (300000ms) exceeded by 12ms'],
+  REBALANCE_IN_PROGRESS: ['KafkaJSProtocolError: The group is rebalancing, so a rejoin is needed'],
+  'Local: Queue full': ['BufferError: Local: Queue full'],
+};
+
+test('log lines of librdkafka, kafka-python and kafkajs are explained', () => {
+  for (const [name, lines] of [...Object.entries(LOG_LINES), ...index.clientErrors.map((error) => [error.name, error.forms])]) {
+    for (const line of lines) assert.equal(search.find(line).answer?.name, name, line);
+  }
+  assert.equal(search.find('zookeeper.connection.timeout.ms').answer, undefined);
+});
+
+test('only a subject that the course lacks is reported as not covered', () => {
+  for (const { name, forms } of index.uncovered) {
+    for (const form of forms) assert.equal(search.find(`how to use ${form}`).uncovered?.name, name, form);
+  }
+  const covered = index.lessons.flatMap(({ title, settings }) => [title, ...settings]);
+  assert.deepEqual(covered.filter((query) => search.find(query).uncovered), []);
+  assert.deepEqual(search.find('how do I enable SSL').groups, []);
+});
+
+test('the dialog reports an uncovered subject, a corrected typo and an unknown word', async (t) => {
+  const { page } = await open(t, { path: 'glossary.html', ready: false });
+  await page.keyboard.type('/schema registry');
+  await page.getByText('The course does not cover Schema Registry.').waitFor();
+  assert.equal(await page.getByText('No results for').count(), 0);
+  await page.getByRole('combobox').fill('comsumer lag');
+  await page.getByText('Showing results for “consumer lag”.').waitFor();
+  await page.getByRole('option', { selected: true }).locator('mark', { hasText: 'Consumer' }).first().waitFor();
+  await page.getByRole('combobox').fill('xyzzy lag');
+  await page.getByText('Nothing was found for “xyzzy”.').waitFor();
 });
 
 test('every metric shows its meaning first, by name and by MBean', () => {
@@ -86,7 +162,7 @@ for (const path of ['', '#/sandbox', 'glossary.html', 'lesson/acks.html']) {
     const prepare = async (page) => page.on('request', (request) => requests.push(request.url()));
     const { page, url } = await open(t, { path, ready: path.startsWith('#'), prepare, reducedMotion: 'reduce' });
     await page.evaluate(() => document.activeElement.blur());
-    assert.ok(!requests.some((request) => request.includes('/search/index')), 'the index is loaded on first use');
+    assert.ok(!requests.some((request) => /\/search\/(index|libraries)/.test(request)), 'the index and the libraries are loaded on first use');
     await page.keyboard.type('/linger.ms');
     await page.getByRole('option', { selected: true, name: /^Batching/ }).waitFor();
     await page.keyboard.press('Enter');

@@ -1,2 +1,2 @@
 // The types of the bundle `codemirror.js`.
-export * from '../../tools/codemirror/entry.js';
+export * from '../../tools/bundles/codemirror.js';

@@ -1,12 +1,16 @@
 // Shows search results in the dialog of `messages/en/pages/search.html`, and handles its keys.
 import { element, find, findAll, message } from '../dom.js';
-import { Search } from './rank.js';
-import { stem, words } from './text.js';
+import { phrase } from './language.js';
+import { Search } from './search.js';
+
+/** @typedef {(word: string) => boolean} Matcher */
 
 /** The address of the main page, which is empty on that page itself. */
 const APP = document.documentElement.dataset.app ?? '';
 /** How many characters of a long passage are shown before its first match. */
 const CONTEXT_LENGTH = 60;
+/** @type {Matcher} */
+const NO_MATCH = () => false;
 
 /** @type {Promise<Search> | undefined} */
 let loading;
@@ -25,12 +29,10 @@ function loadSearch() {
 /**
  * A text with the query's words marked. `isExcerpt` drops the beginning of a text whose first match is far in.
  * @param {string} text
- * @param {string} query
+ * @param {Matcher} isMatch
  */
-function highlighted(text, query, isExcerpt = false) {
-  const stems = new Set(words(query).filter((word) => word.length > 1).map(stem));
+function highlighted(text, isMatch, isExcerpt = false) {
   const parts = text.replaceAll('`', '').split(/([\p{L}\p{N}]+)/u);
-  const isMatch = (/** @type {string} */ part) => stems.has(stem(part.toLowerCase()));
   const first = Math.max(0, parts.findIndex(isMatch));
   let start = 0;
   while (isExcerpt && parts.slice(start, first).join('').length > CONTEXT_LENGTH * (start > 0 ? 1 : 2)) start += 1;
@@ -49,44 +51,62 @@ const withCode = (text) => text.split('`').map((part, index) => (index % 2 === 1
 
 /**
  * The definition of a term or the explanation of an error.
- * @param {NonNullable<import('./rank.js').Results['answer']>} answer
+ * @param {NonNullable<import('./search.js').Results['answer']>} answer
+ * @param {string} query
  */
-function answerNodes(answer) {
-  const title = element('p', {}, element('sample' in answer ? 'code' : 'strong', {}, ('sample' in answer && answer.title) || answer.name));
+function answerNodes(answer, query) {
+  const title = element('p', {}, element('lessons' in answer ? 'code' : 'strong', {}, ('sample' in answer && answer.title) || answer.name));
   if ('code' in answer && answer.code !== undefined) {
     title.append(element('small', {}, message(answer.retriable ? 'search-error-retriable' : 'search-error-code', { code: answer.code })));
   }
-  if ('sample' in answer) title.append(...answer.also.map((form) => element('small', {}, form)));
+  if ('sample' in answer) {
+    const pasted = Object.values(answer.clients).flat().filter((form) => phrase(query).includes(phrase(form)));
+    title.append(...[...pasted, ...answer.also].map((form) => element('small', {}, form)));
+  }
   const fix = 'fix' in answer ? [element('p', {}, element('strong', {}, message('search-error-fix')), ' ', ...withCode(answer.fix))] : [];
   return [title, element('p', {}, ...withCode(answer.says)), ...fix];
 }
 
 /**
- * @param {import('./rank.js').Hit} hit
- * @param {string} id
- * @param {string} query
+ * What the results do not answer: a subject that the course lacks, a corrected typo, or words that were not found.
+ * @param {import('./search.js').Results} results
  */
-function optionNode({ route, title, label, text, sample, lesson, foundIn }, id, query) {
+function noticeNodes({ uncovered, corrected, unknown = [] }) {
+  const nodes = [];
+  if (corrected) nodes.push(message('search-corrected', { query: corrected }));
+  if (unknown.length > 0) nodes.push(message('search-unknown', { words: unknown.join(', ') }));
+  const lines = nodes.map((node) => element('p', {}, node));
+  if (!uncovered) return lines;
+  const title = element('strong', {}, message('search-uncovered', { subject: uncovered.name }));
+  return [...lines, element('p', {}, title), element('p', {}, ...withCode(uncovered.says))];
+}
+
+/**
+ * @param {import('./pages.js').Hit} hit
+ * @param {string} id
+ * @param {Matcher} isMatch
+ */
+function optionNode({ route, title, label, text, sample, lesson, foundIn }, id, isMatch) {
   // Beside a line of terminal output, only that line is about the query.
-  const marked = sample ? '' : query;
+  const marked = sample ? NO_MATCH : isMatch;
   const heading = element('strong', {}, ...label ? [message(label)] : highlighted(title, marked));
   const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, heading);
   if (lesson) option.append(element('small', {}, message('search-lesson-details', { chapter: lesson.chapter, minutes: lesson.minutes })));
   if (foundIn) option.append(element('small', {}, message('search-in-lesson', { title: foundIn.title })));
   if (text) option.append(element('span', {}, ...highlighted(text, marked, true)));
-  if (sample) option.append(element('samp', {}, ...highlighted(sample, query)));
+  if (sample) option.append(element('samp', {}, ...highlighted(sample, isMatch)));
   return option;
 }
 
 /**
- * @param {import('./rank.js').Group} group
- * @param {string} query
+ * @param {import('./search.js').Group} group
+ * @param {Matcher} isMatch
  */
-const groupNode = ({ kind, hits }, query) => element(
+const groupNode = ({ kind, hits }, isMatch) => element(
   'div',
   { role: 'group', 'aria-labelledby': `search-${kind}` },
   element('p', { id: `search-${kind}`, role: 'presentation' }, message(`search-group-${kind}`)),
-  ...hits.map((hit, index) => optionNode(hit, `search-${kind}-${index}`, kind === 'related' ? '' : query)),
+  ...hits.map((hit, index) => optionNode(hit, `search-${kind}-${index}`, kind === 'related' ? NO_MATCH : isMatch)),
 );
 
 /**
@@ -113,13 +133,16 @@ export function connect(dialog) {
   function show(search) {
     const query = input.value.trim();
     const results = search.find(query);
-    answer.replaceChildren(...results.answer ? answerNodes(results.answer) : []);
-    list.replaceChildren(...results.groups.map((group) => groupNode(group, query)));
+    const isMatch = search.matcher(query);
+    find('.search-notice', dialog).replaceChildren(...noticeNodes(results));
+    answer.replaceChildren(...results.answer ? answerNodes(results.answer, query) : []);
+    list.replaceChildren(...results.groups.map((group) => groupNode(group, isMatch)));
     const count = options().length;
     list.hidden = count === 0;
     input.setAttribute('aria-expanded', String(count > 0));
-    status.classList.toggle('sr', count > 0);
-    status.replaceChildren(message(count > 0 ? 'search-count' : query ? 'search-none' : 'search-hint', { count, query }));
+    const isAnswered = count > 0 || results.uncovered !== undefined;
+    status.classList.toggle('sr', isAnswered);
+    status.replaceChildren(message(isAnswered ? 'search-count' : query ? 'search-none' : 'search-hint', { count, query }));
     select(0);
   }
 

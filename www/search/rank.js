@@ -1,228 +1,110 @@
-// Finds and ranks the entries of the search index. It uses no browser API, so tests run it directly.
-import { field, match, words } from './text.js';
+// Ranks pages with MiniSearch. A page's score has two parts: its whole text, and the one heading that is most like the query.
+import { IDENTIFIER, phrase, stem, words } from './language.js';
+import { MiniSearch } from './libraries.js';
 
 /**
- * The index, as `src/pages/src/search.rs` writes it.
- * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], metrics: Metric[], errors: KnownError[] }} Index
- * @typedef {{ id: string, title: string, chapter: string, minutes: number, description: string, settings: string[],
- *   commands: string[], passages: string[] }} Lesson
- * @typedef {{ name: string, also: string[], says: string, lesson: string, anchor: string }} Term
- * @typedef {{ name: string, says: string }} Tool
- * @typedef {{ name: string, also: string[], says: string }} Metric
- * @typedef {{ name: string, title: string | null, also: string[], code?: number, retriable: boolean, says: string, fix: string,
- *   lessons: string[], link?: string, sample: string, anchor: string }} KnownError
+ * What is searched of a page. Its names and questions are its headings.
+ * @typedef {{ names: string[], questions?: string[], reference?: string[], description?: string, body?: string[], weight: number }} Text
  */
 
-/**
- * @typedef {import('./text.js').Field} Field
- * @typedef {{ route: string, title: string, label?: string, text?: string, sample?: string, lesson?: Lesson,
- *   foundIn?: Lesson }} Hit `label` is the ID of a message that is shown instead of the title.
- * @typedef {{ kind: 'reproductions' | 'index' | 'related' | 'lessons' | 'terms' | 'settings' | 'tools' | 'metrics' | 'errors',
- *   hits: Hit[] }} Group
- * @typedef {{ answer?: Term | KnownError, groups: Group[] }} Results
- */
+const FIELD_BOOSTS = { names: 2, questions: 1.5, reference: 1, description: 1, body: 1.5 };
+/** Words that say little by themselves, but do in pairs such as "work queue". */
+const WEAK_TERMS = new Set(words('after all best go good happen know like make need not one only out over same some take two up use work').map(stem));
+/** What a weak term counts for, and two adjacent terms in addition to each of them. */
+const MINOR_BOOST = 0.4;
+/** What the best heading is worth. The best text is worth 1. */
+const HEADING_WEIGHT = 0.8;
+/** The bonus for a query that is a page's name or question, word for word. */
+const EXACT_BONUS = { names: 2, questions: 1 };
+/** Without MiniSearch's minimum score for each match (`d`), a passing mention in a long lesson counts for little. */
+const BM25 = { k: 1.4, b: 0.5, d: 0 };
 
-const MAX_LESSONS = 6;
-const MAX_OTHERS = 3;
-/** What a match in each part of a lesson is worth. `term` is for the lesson that the glossary names for the query. */
-const WEIGHTS = { title: 40, term: 50, reference: 12, description: 10, body: 5 };
-/** What single words are worth, compared with the whole phrase. */
-const WORD_WEIGHT = 0.3;
-/** The factor for a lesson that the glossary names for one of the query's words. */
-const WORD_TERM_FACTOR = 1.5;
-const STOP_WORDS = new Set(words('a an and apache are can do does for how i in is it kafka my of or the to vs what when why with'));
+const isPair = (/** @type {string} */ token) => token.includes(' ');
 
-/** @param {{ name: string, also?: string[] }} entry */
-const forms = ({ name, also = [] }) => [name, ...also];
-
-/**
- * The entries with a positive score, best first. Equal scores keep the order of the index.
- * @template T
- * @param {T[]} entries
- * @param {(entry: T) => number} score
- */
-const best = (entries, score) => entries
-  .map((entry) => ({ entry, score: score(entry) }))
-  .filter((scored) => scored.score > 0)
-  .sort((a, b) => b.score - a.score)
-  .map(({ entry }) => entry);
-
-/**
- * How well a phrase matches a name. The more of the name it covers, the better.
- * @param {Field} name
- * @param {Field} phrase
- */
-function matchName(name, phrase) {
-  const bonus = phrase.stems.length / name.stems.length + (name.stems.startsWith(phrase.stems) ? 0.25 : 0);
-  return Math.min(1, match(name, phrase)) * (1 + bonus);
-}
-
-/**
- * Scores a query as a phrase, plus its words one by one if all of them match.
- * @param {string} query
- * @param {(phrase: Field) => number} score
- */
-function scoreQuery(query, score) {
-  const scores = words(query).filter((word) => !STOP_WORDS.has(word)).map((word) => score(field(word)));
-  const mean = scores.length > 0 && scores.every(Boolean) ? scores.reduce((a, b) => a + b) / scores.length : 0;
-  return score(field(query)) + WORD_WEIGHT * mean;
-}
-
-export class Search {
-  #index;
-  #lessons;
-
-  /** @param {Index} index */
-  constructor(index) {
-    this.#index = index;
-    this.#lessons = index.lessons.map((lesson) => ({
-      lesson,
-      title: field(lesson.title),
-      reference: field([...lesson.settings, ...lesson.commands].join(' ')),
-      description: field(lesson.description),
-      body: field(lesson.passages.join(' ')),
-    }));
-  }
+/** @template {Text} Page */
+export class Ranker {
+  #pages;
+  #language;
+  #headings;
+  #textIndex;
+  #headingIndex;
 
   /**
-   * @param {string} query
-   * @returns {Results}
+   * @param {Page[]} pages
+   * @param {import('./language.js').Language} language
    */
-  find(query) {
-    if (words(query).length === 0) return { groups: [] };
-    const error = this.#errorIn(query);
-    const results = error ? this.#explain(error) : this.#lookUp(query);
-    return { ...results, groups: results.groups.filter(({ hits }) => hits.length > 0) };
-  }
-
-  /**
-   * The error that a query names, also within a pasted log line. The longest name is the most specific one.
-   * @param {string} query
-   */
-  #errorIn(query) {
-    const text = field(query).words;
-    const length = (/** @type {string} */ form) => (text.includes(field(form).words) ? form.length : 0);
-    return best(this.#index.errors, (error) => Math.max(...forms(error).map(length)))[0];
-  }
-
-  /**
-   * @param {KnownError} error
-   * @returns {Results}
-   */
-  #explain(error) {
-    const reproductions = error.lessons.flatMap((id) => this.#lesson(id) ?? []).map((lesson) => lessonHit(lesson, ''));
-    if (error.link) reproductions.push({ route: `#/run/${error.link}`, title: error.name, label: 'search-run' });
-    if (reproductions[0]) reproductions[0].sample = error.sample;
-    // Related lessons cover the error itself or the settings that its explanation names.
-    const topics = [...forms(error), ...error.says.match(/`.*?`/g) ?? []].map(field);
-    const others = this.#lessons.filter(({ lesson }) => !error.lessons.includes(lesson.id));
-    const related = best(others, ({ body }) => topics.reduce((sum, topic) => sum + match(body, topic), 0));
-    const hits = related.slice(0, MAX_OTHERS).map(({ lesson }) => lessonHit(lesson, ''));
-    const entry = { route: `#/errors/${error.anchor}`, title: error.name, label: 'search-index-entry' };
-    return {
-      answer: error,
-      groups: [{ kind: 'reproductions', hits: reproductions }, { kind: 'index', hits: [entry] }, { kind: 'related', hits }],
-    };
-  }
-
-  /**
-   * @param {string} query
-   * @returns {Results}
-   */
-  #lookUp(query) {
-    const { terms, tools, metrics, errors, lessons } = this.#index;
-    // Of `linger.ms=5`, the setting's name is what lessons have in common.
-    const subject = /^\s*([\w.]+)\s*=/.exec(query)?.[1] ?? query;
-    const term = this.#termNamed(subject);
-    /**
-     * @template {{ name: string, also?: string[], says?: string }} T
-     * @param {T[]} entries
-     */
-    const matching = (entries) => best(entries, (entry) => scoreQuery(subject.replace(/\.sh\b/, ''), (phrase) => (
-      Math.max(...forms(entry).map((form) => matchName(field(form), phrase))) + match(field(entry.says ?? ''), phrase) / 10
-    ))).slice(0, MAX_OTHERS);
-    const settings = [...new Set(lessons.flatMap((lesson) => lesson.settings))].map((name) => ({ name }));
-    const ranked = this.#rankLessons(subject, term);
-    /** @type {Group[]} */
-    const groups = [
-      { kind: 'lessons', hits: ranked.slice(0, MAX_LESSONS).map((lesson) => lessonHit(lesson, subject)) },
-      { kind: 'settings', hits: matching(settings).map(({ name }) => referenceHit(name, this.#rankLessons(name)[0])) },
-      { kind: 'terms', hits: matching(terms).map(({ name, anchor, says }) => ({ route: `#/glossary/${anchor}`, title: name, text: says })) },
-      { kind: 'errors', hits: matching(errors).map(({ name, title, anchor, says }) => ({ route: `#/errors/${anchor}`, title: title ?? name, text: says })) },
-    ];
-    // A metric's exact name shows its meaning first.
-    const named = metrics.filter((metric) => forms(metric).includes(query.trim()));
-    const metricHits = (named.length > 0 ? named : matching(metrics)).map((metric) => this.#metricHit(metric));
-    groups.splice(named.length > 0 ? 0 : groups.length, 0, { kind: 'metrics', hits: metricHits });
-    // A tool's name leads to its reference page first, unless a lesson has the same name.
-    const command = subject.trim().toLowerCase().split(/\s/)[0]?.replace(/^.*\/|\.sh$/g, '');
-    const tool = tools.find(({ name }) => name === command);
-    const hits = (tool ? [tool] : matching(tools)).map(({ name, says }) => ({ route: `#/tool/${name}`, title: name, text: says }));
-    groups.splice(tool && ranked[0]?.title !== tool.name ? 0 : groups.length, 0, { kind: 'tools', hits });
-    return { answer: term, groups };
-  }
-
-  /**
-   * The glossary term that a query names, also in a question such as "what is a tombstone".
-   * @param {string} query
-   */
-  #termNamed(query) {
-    const keywords = words(query).filter((word) => !STOP_WORDS.has(word)).join(' ');
-    const phrases = [field(query), field(keywords)];
-    const likeness = (/** @type {Field} */ form) => Math.max(...phrases.map((phrase) => (
-      Number(form.words === phrase.words) + Number(form.stems === phrase.stems)
+  constructor(pages, language) {
+    this.#pages = pages;
+    this.#language = language;
+    this.#headings = pages.flatMap((page) => /** @type {const} */ (['names', 'questions']).flatMap((kind) => (
+      (page[kind] ?? []).map((text) => ({ page, kind, text, exact: phrase(text), length: new Set(language.terms(text)).size }))
     )));
-    return best(this.#index.terms, (term) => Math.max(...forms(term).map(field).map(likeness)))[0];
+    const options = {
+      // Pairs in the body would make the index several times larger.
+      tokenize: (/** @type {string} */ text, field = '') => text.split('\n').flatMap((line) => this.#tokens(line, field !== 'body')),
+      stringifyField: (/** @type {string | string[]} */ value) => [value].flat().join('\n'),
+      searchOptions: {
+        tokenize: (/** @type {string} */ query) => [...new Set(this.#tokens(query, true))],
+        boostTerm: (/** @type {string} */ token) => (isPair(token) || WEAK_TERMS.has(token) ? MINOR_BOOST : 1),
+        boost: FIELD_BOOSTS,
+        bm25: BM25,
+      },
+    };
+    this.#textIndex = new MiniSearch({ ...options, fields: Object.keys(FIELD_BOOSTS) });
+    this.#textIndex.addAll(pages.map((page, id) => ({ ...page, id })));
+    this.#headingIndex = new MiniSearch({ ...options, fields: ['text'] });
+    this.#headingIndex.addAll(this.#headings.map(({ text }, id) => ({ id, text })));
   }
 
   /**
+   * The pages that match, best first.
    * @param {string} query
-   * @param {Term} [term]
+   * @param {(page: Page) => number} [bonus] Is added to a page's score, even if the page does not match.
    */
-  #rankLessons(query, term) {
-    const explaining = term ? [] : words(query).map((word) => this.#termNamed(word)?.lesson);
-    return best(this.#lessons, ({ lesson, title, reference, description, body }) => {
-      const score = scoreQuery(query, (phrase) => (
-        WEIGHTS.title * matchName(title, phrase) + WEIGHTS.reference * Math.min(1, match(reference, phrase))
-        + WEIGHTS.description * match(description, phrase) + WEIGHTS.body * match(body, phrase)
-      ));
-      return score * (explaining.includes(lesson.id) ? WORD_TERM_FACTOR : 1) + (lesson.id === term?.lesson ? WEIGHTS.term : 0);
-    }).map(({ lesson }) => lesson);
+  rank(query, bonus = () => 0) {
+    const byText = relative(this.#textIndex.search(query).map((result) => [this.#pages[result.id], score(result)]));
+    const byHeading = relative(this.#headingIndex.search(query).map((result) => {
+      const { page, length } = this.#headings[result.id];
+      return [page, score(result) * (1 + Math.min(1, matchedWords(result) / length))];
+    }));
+    const exact = phrase(query);
+    const named = new Map(this.#headings.filter((heading) => heading.exact === exact).map(({ page, kind }) => [page, EXACT_BONUS[kind]]));
+    return this.#pages
+      .map((page) => {
+        const sum = (byText.get(page) ?? 0) + HEADING_WEIGHT * (byHeading.get(page) ?? 0) + (named.get(page) ?? 0);
+        return { page, score: page.weight * sum + bonus(page) };
+      })
+      .filter((ranked) => ranked.score > 0)
+      .sort((a, b) => b.score - a.score);
   }
 
   /**
-   * A metric leads to the first lesson that names it, or else to the lesson on monitoring.
-   * @param {Metric} metric
+   * @param {string} text
+   * @param {boolean} withPairs
    */
-  #metricHit({ name, says }) {
-    const lesson = this.#index.lessons.find(({ passages }) => passages.some((passage) => passage.includes(name)));
-    return referenceHit(name, lesson ?? this.#lesson('monitoring'), says);
-  }
-
-  /** @param {string | undefined} id */
-  #lesson(id) {
-    return this.#index.lessons.find((lesson) => lesson.id === id);
+  #tokens(text, withPairs) {
+    const terms = this.#language.terms(text);
+    const pairs = withPairs ? terms.slice(1).map((term, at) => [terms[at], term].sort().join(' ')) : [];
+    return [...terms, ...pairs, ...text.match(IDENTIFIER) ?? []];
   }
 }
 
-/**
- * A lesson with its description, or with the passage that matches if its title and description do not.
- * @param {Lesson} lesson
- * @param {string} query
- * @returns {Hit}
- */
-function lessonHit(lesson, query) {
-  const score = (/** @type {string} */ text) => scoreQuery(query, (phrase) => match(field(text), phrase));
-  const isEvident = query === '' || score(`${lesson.title} ${lesson.description}`) > 0;
-  const text = isEvident ? lesson.description : best(lesson.passages, score)[0] ?? lesson.description;
-  return { route: `#/lesson/${lesson.id}`, title: lesson.title, text, lesson };
-}
+/** @param {{ queryTerms: string[] }} result */
+const matchedWords = ({ queryTerms }) => queryTerms.filter((token) => !isPair(token)).length;
 
 /**
- * A setting or a metric, which leads to the lesson about it.
- * @param {string} title
- * @param {Lesson | undefined} lesson
- * @param {string} [text]
- * @returns {Hit}
+ * MiniSearch multiplies a score by the number of matching tokens, which lets the common words of a sentence outweigh its subject.
+ * @param {{ score: number, queryTerms: string[] }} result
  */
-const referenceHit = (title, lesson, text) => ({ route: `#/lesson/${lesson?.id}`, title, text, foundIn: lesson });
+const score = (result) => (result.score / result.queryTerms.length) * Math.sqrt(matchedWords(result));
+
+/**
+ * The best score of each page, as a fraction of the best of all.
+ * @template Page
+ * @param {[Page, number][]} scores
+ */
+function relative(scores) {
+  const ascending = scores.sort((a, b) => a[1] - b[1]);
+  const best = ascending.at(-1)?.[1] || 1;
+  return new Map(ascending.map(([page, value]) => [page, value / best]));
+}

@@ -46,11 +46,11 @@ pub fn npm_command() -> Result<()> {
     run("npm command", Command::new("node").args(["--test", "tests/install/command.test.mjs"]).current_dir(root()))
 }
 
-/// Checks that the CodeMirror bundle matches its lock file, and the JavaScript outside `tests/` against its JSDoc types.
+/// Checks that the library bundles match their lock file, and the JavaScript outside `tests/` against its JSDoc types.
 pub fn types() -> Result<()> {
-    let codemirror = root().join("tools/codemirror");
-    setup::node_packages_in(&codemirror)?;
-    run("CodeMirror bundle", Command::new("npm").args(["run", "--silent", "check"]).current_dir(codemirror))?;
+    let bundles = root().join("tools/bundles");
+    setup::node_packages_in(&bundles)?;
+    run("library bundles", Command::new("npm").args(["run", "--silent", "check"]).current_dir(bundles))?;
     let tsc = setup::end_to_end_dir().join("node_modules/.bin/tsc");
     for project in ["page", "service-worker"] {
         let project = root().join(format!("tests/types/{project}.json"));

@@ -4,6 +4,7 @@ use crate::{
     error::{Error, read},
     error_index::{self, KnownError},
     html,
+    search_data::SearchData,
 };
 use ottla_prose::{Block, Prose, Reference};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -22,6 +23,8 @@ pub struct Course {
     pub metrics: Vec<toml::Table>,
     /// The error index.
     pub errors: Vec<KnownError>,
+    /// The contents of `search.toml`.
+    pub search: SearchData,
 }
 
 /// A lesson with its text.
@@ -80,12 +83,14 @@ impl Course {
         }
         terms.sort_by(|a, b| a.anchor.cmp(&b.anchor));
         let tools: std::collections::BTreeMap<String, String> = read_toml(&folder.join("tools.toml"))?;
+        let tools: Vec<Tool> = tools.into_iter().map(|(name, says)| Tool { name, says }).collect();
         Ok(Course {
+            search: SearchData::load(&folder.join("search.toml"), &lessons, &tools)?,
             errors: error_index::load(&folder.join("errors.toml"), &lessons)?,
             lessons,
             metrics: read_toml::<MetricsFile>(&folder.join("metrics.toml"))?.metric,
             terms,
-            tools: tools.into_iter().map(|(name, says)| Tool { name, says }).collect(),
+            tools,
         })
     }
 }

@@ -7,7 +7,7 @@ use crate::{
     run_link::Run,
 };
 use serde::{Deserialize, Serialize};
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path};
 
 /// A section of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -29,6 +29,8 @@ pub struct KnownError {
     pub title: Option<String>,
     #[serde(default)]
     pub also: Vec<String>,
+    #[serde(default)]
+    pub clients: BTreeMap<String, Vec<String>>,
     pub area: Area,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<i16>,

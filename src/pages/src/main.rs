@@ -14,6 +14,7 @@ mod notices;
 mod render;
 mod run_link;
 mod search;
+mod search_data;
 
 use error::Error;
 use notices::{Notices, Product};

@@ -1,4 +1,4 @@
-//! The search index. `www/search/rank.js` describes its shape and ranks its entries.
+//! The search index. `www/search/pages.js` describes its shape.
 
 use crate::{
     course::{Course, Lesson},
@@ -7,12 +7,13 @@ use crate::{
 use ottla_prose::Block;
 use serde_json::{Value, json};
 
-/// The index of lessons, glossary terms, tools, metrics and errors.
+/// The index of lessons, glossary terms, tools, metrics and errors, with the contents of `search.toml`.
 pub fn index(course: &Course) -> Value {
     let lessons: Vec<Value> = course.lessons.iter().map(entry).collect();
     json!({
         "lessons": lessons, "terms": course.terms, "tools": course.tools, "metrics": course.metrics,
-        "errors": course.errors,
+        "errors": course.errors, "synonyms": course.search.synonyms, "questions": course.search.questions,
+        "clientErrors": course.search.client_errors, "uncovered": course.search.uncovered,
     })
 }
 

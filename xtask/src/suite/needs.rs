@@ -66,7 +66,7 @@ impl Need {
     fn local_installs(self) -> Option<&'static str> {
         match self {
             Need::NodePackages => {
-                Some("Playwright, Puppeteer, ESLint, TypeScript and CodeMirror, with npm, into node_modules folders")
+                Some("Playwright, Puppeteer, ESLint, TypeScript and the site's libraries, with npm, into node_modules")
             }
             Need::Clients => Some(
                 "Kafka clients and promtool, with pip, npm, Go, Maven and apt-get download, into target/ and tests/clients/",

@@ -7,10 +7,13 @@ use crate::error::{Error, read};
 use serde::Serialize;
 use std::{collections::BTreeMap, path::Path};
 
+/// The files that `tools/bundles/build.mjs` writes.
+const BUNDLES: [&str; 2] = ["www/code/codemirror.js", "www/search/libraries.js"];
+
 /// What is distributed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Product {
-    /// The site: three wasm modules and CodeMirror.
+    /// The site: three wasm modules and the JavaScript bundles.
     Site,
     /// The `ottla` binary for this machine. A site that it embeds has its own notices.
     Binary,
@@ -43,9 +46,10 @@ impl Notices {
         }
         let mut groups: Vec<_> = by_texts.into_iter().map(|(texts, libraries)| Group { libraries, texts }).collect();
         if product == Product::Site {
-            let path = root.join("www/code/codemirror.js");
-            let reason = "the comment with the licences is missing".to_owned();
-            groups.extend(bundled(&read(&path)?).ok_or(Error::Malformed { path, reason })?);
+            for path in BUNDLES.map(|bundle| root.join(bundle)) {
+                let reason = "the comment with the licences is missing".to_owned();
+                groups.extend(bundled(&read(&path)?).ok_or(Error::Malformed { path, reason })?);
+            }
         }
         groups.sort_by(|a, b| a.libraries.cmp(&b.libraries));
         let standard_library = read(&cargo::sysroot(root)?.join("share/doc/rust/COPYRIGHT-library.html"))?;
@@ -53,7 +57,7 @@ impl Notices {
     }
 }
 
-/// The notices that `tools/codemirror/build.mjs` writes at the start of its bundle.
+/// The notices that `tools/bundles/build.mjs` writes at the start of a bundle.
 fn bundled(bundle: &str) -> Option<Vec<Group>> {
     let (comment, _) = bundle.strip_prefix("/*!")?.split_once("\n*/")?;
     let (_, notices) = comment.split_once("\n\n")?;

@@ -1,0 +1,2 @@
+// The types of the bundle `libraries.js`.
+export * from '../../tools/bundles/search.js';

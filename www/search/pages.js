@@ -1,0 +1,77 @@
+// The search index as a list of pages: what is searched of each, and how it appears as a result.
+
+/**
+ * The index, as `src/pages/src/search.rs` writes it.
+ * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], metrics: Metric[], errors: KnownError[], clientErrors: Note[],
+ *   uncovered: Note[], synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
+ * @typedef {Record<string, string[]>} Lists
+ * @typedef {{ id: string, title: string, chapter: string, minutes: number, description: string, settings: string[],
+ *   commands: string[], passages: string[] }} Lesson
+ * @typedef {{ name: string, also: string[], says: string, lesson: string, anchor: string }} Term
+ * @typedef {{ name: string, says: string }} Tool
+ * @typedef {{ name: string, also: string[], says: string }} Metric
+ * @typedef {{ name: string, title: string | null, also: string[], clients: Lists, code?: number, retriable: boolean, says: string,
+ *   fix: string, lessons: string[], link?: string, sample: string, anchor: string }} KnownError
+ * @typedef {{ name: string, forms: string[], says: string, lessons: string[] }} Note
+ */
+
+/**
+ * @typedef {{ route: string, title: string, label?: string, text?: string, sample?: string, lesson?: Lesson,
+ *   foundIn?: Lesson }} Hit `label` is the ID of a message that is shown instead of the title.
+ * @typedef {keyof typeof WEIGHTS} Kind
+ * @typedef {import('./rank.js').Text & { kind: Kind, hit: Hit }} Page
+ */
+
+/** A lesson ranks above a reference entry that matches equally well. */
+const WEIGHTS = { lessons: 1, tools: 1, errors: 0.8, settings: 0.8, terms: 0.8, metrics: 0.7 };
+
+/**
+ * Every name of an entry.
+ * @param {{ name: string, also?: string[], forms?: string[], clients?: Lists }} entry
+ */
+export const namesOf = ({ name, also = [], forms = [], clients = {} }) => [name, ...also, ...forms, ...Object.values(clients).flat()];
+
+/**
+ * @param {Lesson} lesson
+ * @returns {Hit}
+ */
+export const lessonHit = (lesson) => ({ route: `#/lesson/${lesson.id}`, title: lesson.title, text: lesson.description, lesson });
+
+/**
+ * A setting or a metric, which opens the lesson about it.
+ * @param {string} title
+ * @param {Lesson | undefined} lesson
+ * @param {string} [text]
+ * @returns {Hit}
+ */
+export const referenceHit = (title, lesson, text) => ({ route: `#/lesson/${lesson?.id}`, title, text, foundIn: lesson });
+
+/**
+ * @param {Kind} kind
+ * @param {Hit} hit
+ * @param {Partial<import('./rank.js').Text>} [text]
+ * @returns {Page}
+ */
+const page = (kind, hit, text) => ({ kind, hit, weight: WEIGHTS[kind], names: [hit.title], description: hit.text, ...text });
+
+/** @param {Index} index */
+export function pagesOf({ lessons, terms, tools, metrics, errors, questions }) {
+  const metricLesson = (/** @type {string} */ name) => lessons.find(({ passages }) => passages.some((passage) => passage.includes(name)))
+    ?? lessons.find(({ id }) => id === 'monitoring');
+  const settings = new Map(lessons.flatMap((lesson) => lesson.settings.map((name) => [name, lesson])));
+  return [
+    ...lessons.map((lesson) => page('lessons', lessonHit(lesson), {
+      questions: questions.lesson[lesson.id],
+      reference: [...lesson.settings, ...lesson.commands, ...terms.filter((term) => term.lesson === lesson.id).map(({ name }) => name)],
+      body: lesson.passages,
+    })),
+    ...tools.map(({ name, says }) => page('tools', { route: `#/tool/${name}`, title: name, text: says }, { questions: questions.tool[name] })),
+    ...errors.map((error) => page('errors', { route: `#/errors/${error.anchor}`, title: error.title ?? error.name, text: error.says }, {
+      reference: namesOf(error),
+      body: [error.sample, error.fix],
+    })),
+    ...[...settings].map(([name, lesson]) => page('settings', referenceHit(name, lesson))),
+    ...terms.map(({ name, also, anchor, says }) => page('terms', { route: `#/glossary/${anchor}`, title: name, text: says }, { reference: also })),
+    ...metrics.map(({ name, also, says }) => page('metrics', referenceHit(name, metricLesson(name), says), { reference: also })),
+  ];
+}
