@@ -153,7 +153,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
       return passed;
     }
     await between(now);
-    if (now.at !== at) [at, since, clock, pressed] = [now.at, Date.now(), now.clock, ''];
+    if (now.at !== at) [at, since, clock, pressed, paced] = [now.at, Date.now(), now.clock, '', ''];
     // Test under faults shows its progress, and a faster clock would only take processor time from it.
     if (now.isTesting) since = Date.now();
     for (const place of now.said) said.add(`${now.step} ${place}`);
@@ -165,8 +165,8 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
     const reads = now.offer === 'next' && unsaid.length > 0 && waited < READING;
     if (now.offer && now.at !== pressed && !reads) {
       if (speed > 0) await hurry(speed = 0);
-      if (['show', 'run'].includes(now.offer) && paced !== now.done) {
-        paced = now.done;
+      if (['show', 'run'].includes(now.offer) && paced !== now.at) {
+        paced = now.at;
         await advance(page, PACE);
         continue;
       }

@@ -24,4 +24,16 @@ impl State {
         let is_about_output = self.steps.steps.get(self.step())?.is_about_output(self.stand());
         (is_about_output && !needs_cluster && terminal.queue.running().is_none()).then(|| terminal.buffer.last_output())
     }
+
+    /// Whether the current terminal takes most of the width for its last output. That costs the diagram nothing, so any step
+    /// allows it, unless a program is running whose terminal the step may be about.
+    pub fn widens_terminal(&self) -> bool {
+        let may_widen = self.featured_output().is_some() || (self.lesson.is_some() && !self.terminals.is_busy());
+        may_widen
+            && self
+                .terminals
+                .all
+                .get(self.terminals.current)
+                .is_some_and(|terminal| terminal.buffer.last_output().is_wide)
+    }
 }

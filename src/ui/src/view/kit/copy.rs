@@ -52,7 +52,8 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
         Some(true) => (Glyph::Check, words::COPIED),
         Some(false) => (Glyph::Warn, words::REFUSED),
     };
+    let short = props.short.map(|short| if *copied == Some(true) { label } else { short });
     html! {
-        <Button {label} {glyph} words={props.in_words.then_some(label).or(props.short)} {on} disabled={props.disabled} class={props.class.clone()} />
+        <Button {label} {glyph} words={props.in_words.then_some(label).or(short)} {on} disabled={props.disabled} class={props.class.clone()} />
     }
 }

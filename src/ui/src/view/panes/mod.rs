@@ -37,12 +37,14 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
         _ => None,
     });
     let mentioned: Vec<Place> = looks.collect();
-    let output = state.featured_output();
     let class = classes!(
         "panes",
         state.line.visit.is_some().then_some("is-past"),
-        output.is_some_and(|output| output.is_wide).then_some("has-wide-output"),
-        output.is_some_and(|output| output.rows > PHONE_ROWS).then_some("has-tall-output"),
+        state.widens_terminal().then_some("has-wide-output"),
+        state
+            .featured_output()
+            .is_some_and(|output| output.is_wide || output.rows > PHONE_ROWS)
+            .then_some("has-tall-output"),
     );
     let sizes = format!(
         "--lesson: {}%; --terminals: {}%",
