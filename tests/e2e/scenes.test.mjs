@@ -45,7 +45,7 @@ test('racks are labelled, and so is the replica that each consumer fetches from'
   await shows(page, '.rack-head', /^Rack zone-a\|Rack zone-b$/);
   assert.deepEqual(await violations(page), []);
   await learn(page, { until: 'Predict what the follower returns' });
-  await shows(page, '.copy-name', /Leader zone-a serves A\|3 Follower zone-b serves B/);
+  await shows(page, '.copy-name', /Leader zone-a serves [A-Z]\|3 Follower zone-b serves [A-Z]/);
   await shows(page, '.fetches', /broker 3 in zone-b/);
   assert.deepEqual(errors, []);
 });
@@ -53,7 +53,7 @@ test('racks are labelled, and so is the replica that each consumer fetches from'
 test('a stopped broker has offline replicas, and raises the plotted metric', async (t) => {
   const { page, errors } = await play(t, 'monitoring');
   await run(page, 'fault stop 3');
-  await shows(page, place('copy:audit-0/3'), /^Offline$/);
+  await shows(page, place('copy:audit-0/3'), /^Down$/);
   await shows(page, place('metric:UnderReplicatedPartitions'), /^UnderReplicatedPartitions 3 0 1 2 3 .*now$/);
   assert.deepEqual([await violations(page), errors], [[], []]);
 });
@@ -70,6 +70,14 @@ test('the producer of a rolling restart is drawn with its rejections', ONLY_WHOL
   const { page, errors } = await play(t, 'rolling-restart');
   await run(page, 'fault stop 2; fault stop 3');
   await shows(page, place('writer:order-producer'), /acknowledged.*NOT_ENOUGH_REPLICAS/);
+  assert.deepEqual(errors, []);
+});
+
+test('a producer with acks=0 counts the records that it sent', async (t) => {
+  const { page, errors } = await play(t, 'acks');
+  await type(page, 1, 'kafka-console-producer.sh --bootstrap-server localhost:9092 --topic tips --request-required-acks 0');
+  await type(page, 1, 'one euro');
+  await shows(page, place('writer:1'), / 1 sent$/);
   assert.deepEqual(errors, []);
 });
 

@@ -112,7 +112,7 @@ diagram-no-leader = no leader
 diagram-leader = Leader
 diagram-follower = Follower
 diagram-replica = Replica
-diagram-replica-offline = Offline
+diagram-replica-offline = Down
 diagram-leader-down = Leader, down
 # Followed by the letters of the consumers that fetch from a replica.
 diagram-serves = serves

@@ -70,6 +70,10 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
     };
     let clients = clients.unwrap_or_default();
     let member = lab.activity.members().get(pid).filter(|_| lab.activity.group_of(pid).is_some());
+    let producer = clients.producer.map(|producer| producer_row(&producer.view()));
+    // With `acks=0` there are no responses to count.
+    let unacknowledged = clients.producer.filter(|_| producer.as_ref().is_some_and(|row| row.acks == 0));
+    let sent = unacknowledged.map_or(0, |producer| producer.metrics().records_delivered);
     Some(ClientCard {
         pid: pid.0,
         command: info.command.clone(),
@@ -78,9 +82,9 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         group: lab.activity.group_of(pid).or_else(|| group(&clients)).map(str::to_owned),
         connected_to: connected_to.into_iter().collect(),
         positions: positions(lab, pid, member, clients.consumer),
-        producer: clients.producer.map(|producer| producer_row(&producer.view())),
+        producer,
         member: member.map(|member| member_row(member, clients.consumer)),
-        records: lab.activity.records_of(pid),
+        records: lab.activity.records_of(pid) + sent,
         writes: names(clients.target, clients.producer.map(Producer::topics)),
         reads: names(
             clients.source,

@@ -25,8 +25,8 @@ pub fn before(ms: u64) -> String {
     let duration = match ms {
         0 => return NOW.to_owned(),
         10_000_000.. => hours(ms / 3_600_000),
-        120_000.. => minutes(ms / 60_000),
-        10_000.. => seconds(ms / 1000),
+        120_000.. if ms >= 600_000 || ms.is_multiple_of(60_000) => minutes(ms / 60_000),
+        3_000.. => seconds(ms / 1000),
         _ => short_time(ms),
     };
     format!("\u{2212}{duration}")

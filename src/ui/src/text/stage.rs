@@ -154,7 +154,10 @@ pub fn bytes(number: &str) -> String {
 
 /// A size in bytes, abbreviated.
 pub fn size(count: u64) -> String {
-    bytes(&crate::model::stage::short(count))
+    match count {
+        1000..10_000 => bytes(&format!("{}.{}k", count / 1000, count % 1000 / 100)),
+        _ => bytes(&crate::model::stage::short(count)),
+    }
 }
 
 /// What a znode stores.

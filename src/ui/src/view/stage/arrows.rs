@@ -81,13 +81,18 @@ fn find(layer: &NodeRef) -> Option<Vec<Arrow>> {
                 draw((x, bottom), (x, below), between.class_list().contains("is-open"));
             }
         }
-        for reader in all(&part, ".readers .is-reader:not(.is-idle)") {
+        let readers = all(&part, ".readers .is-reader:not(.is-idle)");
+        // An arrow to a later row of cards would cross the first row.
+        let first_row_end = readers.first().map_or(0.0, |first| spot(first).2);
+        for reader in readers {
             let (x, top, _) = spot(&reader);
             let pid = reader.get_attribute("data-pid").unwrap_or_default();
             let place = slot.as_ref().and_then(|_| part.query_selector(&format!(".log [data-reader='{pid}']")).ok()?);
             match place {
                 Some(place) => draw((spot(&place).0, spot(&place).2), (x, top), false),
-                None if reader.closest(".squad").ok().flatten().is_none() => draw((x, spot(last).2), (x, top), false),
+                None if top < first_row_end && reader.closest(".squad").ok().flatten().is_none() => {
+                    draw((x, spot(last).2), (x, top), false)
+                }
                 None => {}
             }
         }

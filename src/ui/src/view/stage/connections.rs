@@ -26,16 +26,16 @@ pub(super) fn arrows(stage: &Element, layer: &Element) -> Vec<Arrow> {
         let is_named = |names: String| names.split_whitespace().any(|other| other == name);
         let target = endpoints.iter().find(|element| element.get_attribute("data-endpoint").is_some_and(is_named));
         let is_inside = address.closest(".is-docker").ok()?.is_some();
+        let has_failed = address.class_list().contains("is-failed");
         // `direction` is that of the arrow's end: 1 to the right.
         let (x, turn, to_x, to_y, direction) = match target.and_then(spot) {
             Some((to, _, to_y)) if to > right => (right, to - DETOUR, to, to_y, 1.0),
             Some((_, to, to_y)) if to < left => (left, to + DETOUR, to, to_y, -1.0),
-            Some((to, _, to_y)) if is_inside => (left, left.min(to) - DETOUR, to, to_y, 1.0),
+            Some((to, _, to_y)) if is_inside && !has_failed => (left, left.min(to) - DETOUR, to, to_y, 1.0),
             Some((_, to, to_y)) => (right, right.max(to) + DETOUR, to, to_y, -1.0),
             None if is_inside => (left, left, left - STUB, y, -1.0),
             None => (right, right, right + STUB, y, 1.0),
         };
-        let has_failed = address.class_list().contains("is-failed");
         let end = match (has_failed, direction > 0.0) {
             (true, _) => "m-4 -4l8 8m0 -8l-8 8",
             (_, true) => "m-6 -4l6 4l-6 4",

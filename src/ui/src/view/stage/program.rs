@@ -11,7 +11,7 @@ use crate::{
     state::Inspected,
     text::{stage as words, units::list},
 };
-use ottla_prose::Mark;
+use ottla_prose::{Mark, Show};
 use ottla_view::{ClientCard, EndedClient, GroupRow, PositionRow};
 use yew::prelude::*;
 
@@ -136,7 +136,8 @@ pub fn consumer_card(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&s
 pub fn consumers(s: &SceneContext<'_>, topic: &str) -> Html {
     let mut clients = s.consumers(topic);
     // If each consumer has one partition, sort them by position so that their arrows do not cross.
-    if clients.iter().all(|client| client.positions.len() < 2) {
+    // The replicas scene has no arrows from positions.
+    if s.scene.show != Show::Copies && clients.iter().all(|client| client.positions.len() < 2) {
         let place = |client: &ClientCard| client.positions.first().and_then(|row| row.position).unwrap_or(0);
         clients = in_order(clients, |a, b| place(a) > place(b));
     }
