@@ -68,7 +68,7 @@ function brokerAlerts(page, { id, state, faults, is_ready: isReady }) {
   const fix = (label, ...words) => () => actionButton(page, t(label, values), { command: ['fault', ...words], label: t(label, values) });
   const found = [];
   if (faults.disk_full || faults.disk_failing) {
-    found.push(alert('bad', faults.disk_full ? 'alert-disk-full' : 'alert-disk-failing', values, fix('heal-disk', `disk ${id} well`)));
+    found.push(alert('bad', faults.disk_full ? 'alert-disk-full' : 'alert-disk-failing', values, fix('heal-disk', `disk ${id} heal`)));
   }
   if (state === 'paused') found.push(alert('bad', 'alert-broker', values, fix('resume-broker', `resume ${id}`)));
   else if (state !== 'running') found.push(alert('bad', 'alert-broker', values, state === 'stopping' ? undefined : fix('start-broker', `start ${id}`)));

@@ -126,7 +126,7 @@ class Console {
   /** @param {number} run */
   async #poll(run) {
     try {
-      const cluster = await this.#query('cluster', {});
+      const cluster = await this.#query('cluster', { view: this.#route });
       if (run !== this.#run) return;
       this.#page ??= this.#createPage(cluster);
       this.#page.cluster = cluster;

@@ -23,7 +23,7 @@ fault-help =
       fault disk NODE slow DURATION add latency to every flush
       fault disk NODE full          fill the disk
       fault disk NODE failing       make every write fail
-      fault disk NODE well          heal the disk
+      fault disk NODE heal          heal the disk
       fault clock NODE +DURATION    set the clock ahead, or behind with -DURATION
       fault clock NODE right        remove the clock skew
       fault list                    list the active faults

@@ -1,6 +1,7 @@
 //! The history of a lab, built from the frames that clients and brokers exchange and from the events that they report.
 //! The diagram, the delivery ledger and lesson predicates read it.
 
+mod behavior;
 mod bounded_log;
 mod cached;
 mod causes;
@@ -28,6 +29,7 @@ use crate::{
     Cluster, Ledger,
     protocol::{ClientRoute, EventLine, LAPTOP, NodeState, OffsetHistory, ProducerHistory},
 };
+pub use behavior::{Behavior, ClientSetup, FetchStart, SentRecord};
 pub use bounded_log::BoundedLog;
 pub(crate) use causes::link;
 pub use client_history::{ClientHistory, EmptyFetch, Refusal, TopicCreation};
@@ -160,6 +162,7 @@ pub struct Activity {
     kinds: BTreeMap<Pid, (bool, bool)>,
     groups: BTreeMap<Pid, String>,
     commands: Vec<Command>,
+    behaviors: behavior::Behaviors,
     node_faults: Vec<NodeFault>,
     client_history: ClientHistory,
     refusals: Refusals,
@@ -211,6 +214,11 @@ impl Activity {
     /// Programs started on the laptop.
     pub fn commands(&self) -> &[Command] {
         &self.commands
+    }
+
+    /// What a recent program on the laptop did.
+    pub fn behavior(&self, pid: Pid) -> Option<&Behavior> {
+        self.behaviors.get(pid)
     }
 
     /// Faults that hit nodes.
@@ -293,7 +301,7 @@ impl Activity {
     }
 
     /// The number of records that a process has consumed, or has produced and had acknowledged.
-    pub(crate) fn records_of(&self, pid: Pid) -> u64 {
+    pub fn records_of(&self, pid: Pid) -> u64 {
         self.records_of.get(&pid).copied().unwrap_or(0)
     }
 
@@ -355,6 +363,7 @@ impl Activity {
     /// Records a trace event and returns the event log lines that it produces.
     pub(crate) fn observe(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) -> Vec<EventLine> {
         self.poll(world, cluster, event);
+        self.behaviors.observe(world, cluster.laptop(), event);
         match event {
             TraceEvent::Note { at, pid, note } => {
                 if let Some(fact) = note.fact() {
@@ -403,12 +412,9 @@ impl Activity {
                     command.ended = Some((*at, status.map_or(137, ottla_world::ExitStatus::shell_code)));
                 }
                 self.members.ended(*at, *pid, status.map_or(137, ottla_world::ExitStatus::shell_code));
-                self.writers.ended(*at, *pid);
-                self.kinds.remove(pid);
-                self.positions.remove(pid);
-                self.groups.remove(pid);
-                self.client_history.forget(*pid);
+                self.forget(*at, *pid);
             }
+            TraceEvent::Printed { sink: ottla_world::Sink::Pipe(_), .. } => {}
             TraceEvent::Printed { at, pid, data, .. } => self.complaints.printed(*at, *pid, data),
             TraceEvent::Connecting { pid, address, error, .. } if ottla_shell::clients_of(world, *pid).is_some() => {
                 self.routes.connecting(world, *pid, address, *error);
@@ -422,6 +428,15 @@ impl Activity {
         lines.iter().for_each(|line| self.ledger.handle_event(line));
         self.ledger.look(world, cluster, self.partitions.steps());
         lines
+    }
+
+    /// Drops what is tracked only while a process runs.
+    fn forget(&mut self, at: Time, pid: Pid) {
+        self.writers.ended(at, pid);
+        self.kinds.remove(&pid);
+        self.positions.remove(&pid);
+        self.groups.remove(&pid);
+        self.client_history.forget(pid);
     }
 
     fn fault(&mut self, at: Time, world: &World, cluster: &Cluster, fault: &ottla_world::Fault) {

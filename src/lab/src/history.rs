@@ -2,12 +2,17 @@
 //!
 //! Lessons judge tasks from this history. It is derived from the journal's inputs, so a replay rebuilds it.
 
-use crate::{Lab, programs::terminal_of, protocol::LabInput, xray::Xray};
+use crate::{
+    Lab,
+    programs::terminal_of,
+    protocol::{LabInput, NodeAction},
+    xray::Xray,
+};
 use ottla_shell::{
     Shell, WRAPPERS,
     files::{Files, resolve},
 };
-use ottla_world::{ExitStatus, Pid, Time, TraceEvent, World};
+use ottla_world::{ExitStatus, Fault, Pid, Signal, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -37,7 +42,7 @@ pub enum Action {
     Line(TypedLine),
     /// A program started from a terminal.
     Program(ProgramRun),
-    /// A fault, injected or healed by menu or with the `fault` command.
+    /// A fault, injected or healed by menu or with the `fault` command, or a node that a program signalled or started.
     Fault(InjectedFault),
 }
 
@@ -87,6 +92,8 @@ pub(crate) struct History {
     running: BTreeMap<Pid, ActionId>,
     unconnected: BTreeMap<Pid, ActionId>,
     count: u64,
+    /// The console's latest view and when it was refreshed. Browsing is not an input, so a replay does not have it.
+    pub(crate) console_view: Option<(ActionId, Vec<String>)>,
 }
 
 impl History {
@@ -174,6 +181,21 @@ impl Lab {
 
     fn shell_of(&self, terminal: u32) -> Option<&Shell> {
         self.world.process(*self.shells.get(terminal as usize)?)
+    }
+
+    /// Records a signal to a node as the fault that it amounts to, so that `kill -9` and `fault kill` have the same history.
+    pub(crate) fn signal_as_fault(&mut self, event: &TraceEvent) -> Option<TraceEvent> {
+        let TraceEvent::Signalled { at, pid, signal } = *event else { return None };
+        let node = *self.cluster.nodes.iter().find(|(_, node)| node.pid == Some(pid))?.0;
+        let (action, signal) = match signal {
+            Signal::Kill => (NodeAction::Kill, signal),
+            Signal::Terminate | Signal::Interrupt => (NodeAction::Stop, Signal::Terminate),
+            Signal::Stop => (NodeAction::Pause, signal),
+            Signal::Continue => (NodeAction::Resume, signal),
+            _ => return None,
+        };
+        self.record_fault(LabInput::Node { node, action });
+        Some(TraceEvent::Fault { at, fault: Fault::Signal { pid, signal } })
     }
 
     /// Records a fault that is about to be applied. Faults of a lesson's setup come before the terminals and are left out.

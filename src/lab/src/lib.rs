@@ -38,11 +38,11 @@ mod messages {
 }
 
 pub use activity::{
-    AcknowledgeType, Acknowledged, AcknowledgedRecord, AcquiredRecord, Activity, AssignmentSpan, BoundedLog,
-    ClientHistory, Command, Deletion, EmptyFetch, FetchStats, Generation, LastDelivery, LoggedDiagnostic, Member,
-    MemberEvent, MemberStep, Members, NodeFault, ObservedRecord, PartitionAt, PartitionStep, ReadRecord, RecordHistory,
-    Refusal, Sampled, Samples, SegmentDeletion, SegmentDeletionReason, ShareHistory, TimestampLookup, TopicCreation,
-    Truncation,
+    AcknowledgeType, Acknowledged, AcknowledgedRecord, AcquiredRecord, Activity, AssignmentSpan, Behavior, BoundedLog,
+    ClientHistory, ClientSetup, Command, Deletion, EmptyFetch, FetchStart, FetchStats, Generation, LastDelivery,
+    LoggedDiagnostic, Member, MemberEvent, MemberStep, Members, NodeFault, ObservedRecord, PartitionAt, PartitionStep,
+    ReadRecord, RecordHistory, Refusal, Sampled, Samples, SegmentDeletion, SegmentDeletionReason, SentRecord,
+    ShareHistory, TimestampLookup, TopicCreation, Truncation,
 };
 /// Aliases of the share group types.
 pub use activity::{AcknowledgeType as Judgement, AcknowledgedRecord as Judged, AcquiredRecord as Lent};

@@ -31,4 +31,6 @@ pub enum TraceEvent {
     Fault { at: Time, fault: Fault },
     /// A process connects to `HOST:PORT`; `error` says why that will fail. Only worlds with containers report this.
     Connecting { at: Time, pid: Pid, address: String, error: Option<ConnectError> },
+    /// A process got a signal that was not injected as a fault.
+    Signalled { at: Time, pid: Pid, signal: crate::Signal },
 }

@@ -49,6 +49,36 @@ pub(crate) struct ConsumerConfig {
     pub(crate) allow_auto_create_topics: bool,
 }
 
+impl super::Consumer {
+    /// The main settings in effect, under the Java client's names, however they were given.
+    pub fn settings(&self) -> Vec<(&'static str, String)> {
+        let config = &self.config;
+        let reset = match config.reset {
+            Some(Reset::Earliest) => "earliest".to_owned(),
+            Some(Reset::Latest) => "latest".to_owned(),
+            Some(Reset::ByDuration(ms)) => format!("by_duration:PT{}S", ms / 1000),
+            None => "none".to_owned(),
+        };
+        vec![
+            ("allow.auto.create.topics", config.allow_auto_create_topics.to_string()),
+            ("auto.offset.reset", reset),
+            ("client.id", config.client_id.clone()),
+            ("client.rack", config.client_rack.clone()),
+            ("fetch.max.wait.ms", config.fetch_max_wait_ms.to_string()),
+            ("fetch.min.bytes", config.fetch_min_bytes.to_string()),
+            ("group.id", config.group_id.clone().unwrap_or_default()),
+            ("group.instance.id", config.group_instance_id.clone().unwrap_or_default()),
+            ("group.protocol", if config.is_consumer_protocol { "consumer" } else { "classic" }.to_owned()),
+            ("isolation.level", if config.read_committed { "read_committed" } else { "read_uncommitted" }.to_owned()),
+            ("max.partition.fetch.bytes", config.max_partition_fetch_bytes.to_string()),
+            ("max.poll.interval.ms", config.max_poll_interval_ms.to_string()),
+            ("max.poll.records", config.max_poll_records.to_string()),
+            ("partition.assignment.strategy", config.assignors.first().map_or("", |first| first.name()).to_owned()),
+            ("session.timeout.ms", config.session_timeout_ms.to_string()),
+        ]
+    }
+}
+
 impl ConsumerConfig {
     /// Reads and checks the settings, and what they share with other clients.
     pub(crate) fn read(

@@ -50,6 +50,29 @@ pub(crate) struct ProducerConfig {
     pub(crate) adaptive: bool,
 }
 
+impl super::Producer {
+    /// The main settings in effect, under the Java client's names, however they were given.
+    pub fn settings(&self) -> Vec<(&'static str, String)> {
+        let config = &self.config;
+        vec![
+            ("acks", if config.acks < 0 { "all".to_owned() } else { config.acks.to_string() }),
+            ("batch.size", config.batch_size.to_string()),
+            ("buffer.memory", config.buffer_memory.to_string()),
+            ("client.id", config.client_id.clone()),
+            ("compression.type", config.compression.name().to_owned()),
+            ("delivery.timeout.ms", config.delivery_timeout_ms.to_string()),
+            ("enable.idempotence", config.idempotent.to_string()),
+            ("linger.ms", config.linger_ms.to_string()),
+            ("max.block.ms", config.max_block_ms.to_string()),
+            ("max.request.size", config.max_request_size.to_string()),
+            ("request.timeout.ms", config.request_timeout_ms.to_string()),
+            ("retries", config.retries.to_string()),
+            ("transaction.timeout.ms", config.transaction_timeout_ms.to_string()),
+            ("transactional.id", config.transactional_id.clone().unwrap_or_default()),
+        ]
+    }
+}
+
 impl ProducerConfig {
     /// Whether the producer follows librdkafka where that differs from Java.
     pub(crate) fn is_librdkafka(&self) -> bool {

@@ -1,7 +1,7 @@
 //! Tracks the requests and responses on one connection. A response is decoded using its request's API key and version.
 //! Frames that cannot be decoded are skipped.
 
-use super::{Acknowledged, Activity, Refusal, coordination::PendingCommit, refused::is_refusal};
+use super::{Acknowledged, Activity, FetchStart, Refusal, coordination::PendingCommit, refused::is_refusal};
 use crate::{ledger::ProduceExchange, messages::msg, protocol::EventKind};
 use bytes::Bytes;
 use ottla_records::{Batch, Batches, Limits};
@@ -172,6 +172,7 @@ impl Activity {
         self.share_request(at, pid, &request.body);
         let Some(asked) = talk.asked(request.correlation_id) else { return };
         (asked.at, asked.committing) = (at, committing);
+        self.behaviors.requested(pid, asked.api_key);
         match request.body {
             RequestKind::Produce(produce) => {
                 asked.acks = produce.acks;
@@ -183,6 +184,7 @@ impl Activity {
                     {
                         for batch in Batches::new(records.clone()).map_while(Result::ok) {
                             self.ledger.asked(by, (&name, index), &batch.header);
+                            self.behaviors.produced(at, pid, &name, &batch);
                         }
                         asked.written.push((name.clone(), index, records));
                     }
@@ -283,6 +285,7 @@ impl Activity {
                         let place = (topic.name.to_string(), p.partition_index);
                         if let Some(time) = asked.times.get(&place) {
                             self.members.resets((at, client), &place, *time);
+                            self.behaviors.looked_up(client, &place, *time, p.offset);
                             self.story.time(at, (&place.0, place.1), *time, p.offset);
                         }
                     }
@@ -318,6 +321,11 @@ impl Activity {
                 }
                 let Some(reading) = talk.readings.get_mut(&place) else { continue };
                 reading.high_watermark = partition.high_watermark;
+                if partition.error_code == 0 {
+                    let PartitionFetch { offset, high_watermark } = *reading;
+                    let start = FetchStart { at, offset, log_start_offset: partition.log_start_offset, high_watermark };
+                    self.behaviors.fetched(talk.client, &place, start);
+                }
                 if let Some(records) = partition.records.filter(|records| !records.is_empty()) {
                     let aborted = partition.aborted_transactions.unwrap_or_default();
                     let hidden = aborted.iter().map(|txn| (txn.first_offset, txn.producer_id.0)).collect();

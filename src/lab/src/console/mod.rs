@@ -13,7 +13,7 @@ mod topics;
 #[cfg(test)]
 mod typescript;
 
-use crate::{Lab, messages::msg};
+use crate::{ActionId, Lab, messages::msg};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -23,7 +23,11 @@ use thiserror::Error;
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 enum Query {
     /// Nodes, quotas and a summary of each topic and group.
-    Cluster {},
+    Cluster {
+        /// The route of the view that is open.
+        #[serde(default)]
+        view: Vec<String>,
+    },
     /// The partitions of a topic.
     Topic { name: String },
     /// The first offset at or after a timestamp, for each partition.
@@ -74,6 +78,18 @@ enum Response<T> {
 }
 
 impl Lab {
+    /// Remembers the view that a query of the console refreshes, so that a lesson can tell what the learner has seen.
+    pub fn note_console_view(&mut self, request: &str) {
+        if let Ok(Query::Cluster { view }) = serde_json::from_str(request) {
+            self.history.console_view = Some((self.action_cursor(), view));
+        }
+    }
+
+    /// The route of the console's latest view, if it was refreshed at or after `since`.
+    pub fn console_view(&self, since: ActionId) -> Option<&[String]> {
+        self.history.console_view.as_ref().filter(|(at, _)| *at >= since).map(|(_, route)| &route[..])
+    }
+
     /// Answers a query of the console with `{"ok": RESULT}` or `{"error": MESSAGE}`.
     #[inline(never)] // `lazy.rules` can only move a function that exists.
     pub fn console_query(&self, request: &str) -> String {
@@ -83,7 +99,7 @@ impl Lab {
 
 fn answer(lab: &Lab, request: &str) -> Result<String, QueryError> {
     Ok(match serde_json::from_str(request)? {
-        Query::Cluster {} => ok(cluster::describe(lab)),
+        Query::Cluster { .. } => ok(cluster::describe(lab)),
         Query::Topic { name } => ok(topics::describe(lab, &name)?),
         Query::Offsets { topic, timestamp } => ok(topics::offsets_at(lab, &topic, timestamp)?),
         Query::PartitionForKey { topic, key } => ok(topics::partition_for_key(lab, &topic, &key)?),

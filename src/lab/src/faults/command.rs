@@ -12,7 +12,7 @@ pub const HELP: &str = msg!(fault_help);
 /// The subcommands of `fault`.
 pub const ACTIONS: &str = "kill, stop, start, pause, resume, power-cut, link, disk, clock, list, heal";
 const LINK_ACTIONS: &str = "cut, one-way, slow DURATION, lossy PERCENT, lose NUMBER, heal";
-const DISK_ACTIONS: &str = "slow DURATION, full, failing, well";
+const DISK_ACTIONS: &str = "slow DURATION, full, failing, heal";
 /// The maximum delay, one day, in milliseconds.
 const MAX_MS: u64 = 86_400_000;
 /// The maximum clock skew, one year, in milliseconds.
@@ -142,7 +142,7 @@ fn disk(words: &[&str]) -> Result<FaultCommand, String> {
         ["slow", duration] => NodeAction::SlowDisk(millis(duration, MAX_MS)?),
         ["full"] => NodeAction::FullDisk,
         ["failing"] => NodeAction::FailDisk,
-        ["well"] => NodeAction::HealDisk,
+        ["heal" | "well"] => NodeAction::HealDisk,
         [] => return Err(msg!(fault_missing_disk_action, actions = DISK_ACTIONS)),
         words => return Err(msg!(fault_unknown_disk_action, action = words.join(" "), actions = DISK_ACTIONS)),
     };

@@ -100,6 +100,7 @@ impl Lab {
             self.programs.observe(&self.world, &self.cluster, &self.shells, &event);
             self.python_exits.observe(&event);
             self.handle_trace_event(&event, &mut last_note);
+            let event = self.signal_as_fault(&event).unwrap_or(event);
             let lines = self.activity.observe(&self.world, &self.cluster, &event);
             self.stopped_at_interesting |= lines.iter().any(|line| line.interesting);
             self.events.extend(lines);

@@ -2,7 +2,11 @@
 //! server. A port or directory that is already in use is rejected before anything runs, with Kafka's error message.
 
 use super::{ServerNode, ServerPlan, ZooKeeperServer, plan::Properties, restart, server_log};
-use crate::{Cluster, Lab, NodeKind, cluster::ZOOKEEPER_MAIN};
+use crate::{
+    Cluster, Lab, NodeKind,
+    cluster::ZOOKEEPER_MAIN,
+    protocol::{LabInput, NodeAction},
+};
 use ottla_client::JavaError;
 use ottla_wire::{KafkaVersion, config::server_absences_in};
 use ottla_world::{HostId, Pid, Process, World};
@@ -74,7 +78,9 @@ impl Launch<'_> {
             cluster.adopt(world, &plan, Some(pid));
             (plan, command)
         };
+        let node = plan.id;
         world.go_on_as(pid, plan.into_process(), command, STARTUP_US);
+        lab.record_fault(LabInput::Node { node, action: NodeAction::Start });
         Ok(())
     }
 

@@ -42,6 +42,12 @@ impl Lab {
         topics::metadata(self)?.config(&resource, key).map(str::to_owned)
     }
 
+    /// A quota of a client ID, or the default quota of all clients.
+    pub fn client_quota(&self, client_id: Option<&str>, key: &str) -> Option<f64> {
+        let entity = vec![("client-id".to_owned(), client_id.map(str::to_owned))];
+        topics::metadata(self)?.quotas().get(&entity)?.get(key).map(|bits| f64::from_bits(*bits))
+    }
+
     /// The leader's segments of a partition, oldest first. Empty if there is no live leader.
     pub fn leader_segments(&self, topic: &str, partition: i32) -> Vec<LogSegment> {
         let Some((_, view)) = self.leader_view(topic, partition) else { return Vec::new() };

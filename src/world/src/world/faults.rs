@@ -10,7 +10,7 @@ impl World {
         self.record(|| TraceEvent::Fault { at, fault: fault.clone() });
         self.digest.fault(fault);
         match *fault {
-            Fault::Signal { pid, signal } => self.signal(pid, signal),
+            Fault::Signal { pid, signal } => self.deliver_signal(pid, signal),
             Fault::PowerCut { host } => self.power_cut(host),
             Fault::PowerOn { host } => self.hosts[host.0 as usize].up = true,
             Fault::CutLink { from, to } => self.link(from, to).cut = true,

@@ -295,7 +295,11 @@ impl World {
                 }
             }
             Sink::Capture(id) => self.captures.entry(*id).or_default().extend_from_slice(&data),
-            Sink::Pipe(id) => return self.write_pipe(pid, *id, data),
+            Sink::Pipe(id) => {
+                // A broken pipe ends the process, and its output must come before its exit.
+                self.record(|| TraceEvent::Printed { at, pid, fd, sink: sink.clone(), data: data.clone() });
+                return self.write_pipe(pid, *id, data);
+            }
         }
         self.record(|| TraceEvent::Printed { at, pid, fd, sink, data });
     }

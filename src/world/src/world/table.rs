@@ -204,6 +204,14 @@ impl World {
 
     /// Sends a signal from outside, as `kill` does.
     pub fn signal(&mut self, pid: Pid, signal: Signal) {
+        let at = self.now;
+        if self.infos.contains_key(&pid) {
+            self.record(|| TraceEvent::Signalled { at, pid, signal });
+        }
+        self.deliver_signal(pid, signal);
+    }
+
+    pub(super) fn deliver_signal(&mut self, pid: Pid, signal: Signal) {
         let Some(info) = self.infos.get_mut(&pid) else { return };
         // A program that is still being loaded has no handler yet.
         let loading = self.slots.get(&pid).is_some_and(|slot| !slot.started);

@@ -1,0 +1,198 @@
+//! What each program did, in terms that are the same for every tool: its clients' settings, its requests and its output.
+//! Lessons judge tasks by this.
+
+use super::Place;
+use ottla_client::{Consumer, Producer, ShareConsumer};
+use ottla_records::{Batch, Limits};
+use ottla_world::{HostId, Pid, Sink, Time, TraceEvent, World};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+/// Beyond this many programs, the oldest one that has exited is dropped.
+const MAX_PROGRAMS: usize = 200;
+/// How much of a program's output is stored. A broker's whole configuration fits.
+const MAX_OUTPUT_BYTES: usize = 96 << 10;
+/// The same for a producer or consumer, whose output keeps growing from one checkpoint to the next.
+const MAX_CLIENT_OUTPUT_BYTES: usize = 16 << 10;
+/// How many records and partitions of a program are stored.
+const MAX_ITEMS: usize = 64;
+/// How much of a key or value is stored.
+const MAX_FIELD_BYTES: usize = 100;
+/// A program's clients are inspected at this many of its first requests.
+const MAX_INSPECTIONS: u32 = 100;
+
+/// What one program did.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Behavior {
+    /// Its producer.
+    pub producer: Option<ClientSetup>,
+    /// Its consumer or share consumer.
+    pub consumer: Option<ClientSetup>,
+    /// The API keys of its requests that reached a node.
+    pub apis: BTreeSet<i16>,
+    /// The timestamp and the result of its `ListOffsets` lookups, by partition.
+    pub lookups: Vec<(Place, i64, i64)>,
+    /// Where it began to fetch each partition.
+    pub starts: BTreeMap<Place, FetchStart>,
+    /// Its first records that reached a broker, acknowledged or not.
+    pub sent: Vec<SentRecord>,
+    /// The beginning of what it printed in a terminal.
+    pub displayed: String,
+    /// The beginning of what it wrote to pipes and files.
+    pub redirected: String,
+    inspections: u32,
+    batch_crcs: BTreeSet<u32>,
+}
+
+/// The settings and topics of a client.
+#[derive(Clone, Debug, Default)]
+pub struct ClientSetup {
+    /// The settings in effect. One that is not set is empty.
+    pub settings: Vec<(&'static str, String)>,
+    /// The topics that it has used.
+    pub topics: BTreeSet<String>,
+}
+
+/// A consumer's first successful fetch of a partition.
+#[derive(Clone, Copy, Debug)]
+pub struct FetchStart {
+    /// When the response arrived.
+    pub at: Time,
+    /// The fetch offset.
+    pub offset: i64,
+    /// The log start offset in the response.
+    pub log_start_offset: i64,
+    /// The high watermark in the response.
+    pub high_watermark: i64,
+}
+
+/// A record in a `Produce` request.
+#[derive(Clone, Debug)]
+pub struct SentRecord {
+    /// When it reached the broker.
+    pub at: Time,
+    /// The topic.
+    pub topic: String,
+    /// The beginning of its key.
+    pub key: Option<String>,
+    /// The beginning of its value.
+    pub value: Option<String>,
+}
+
+/// The behavior of the latest programs. Checkpoints share what no longer changes.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Behaviors(Arc<BTreeMap<Pid, Arc<Behavior>>>);
+
+impl Behaviors {
+    pub(super) fn get(&self, pid: Pid) -> Option<&Behavior> {
+        self.0.get(&pid).map(Arc::as_ref)
+    }
+
+    /// Unshares a program's entry only if it is about to change.
+    fn get_mut_if(&mut self, pid: Pid, changes: impl FnOnce(&Behavior) -> bool) -> Option<&mut Behavior> {
+        if !changes(self.get(pid)?) {
+            return None;
+        }
+        Arc::make_mut(&mut self.0).get_mut(&pid).map(Arc::make_mut)
+    }
+
+    pub(super) fn observe(&mut self, world: &World, laptop: HostId, event: &TraceEvent) {
+        match event {
+            TraceEvent::Started { pid, host, .. } if *host == laptop => self.started(world, *pid),
+            TraceEvent::Sent { from, .. } => self.inspect_clients(world, *from),
+            TraceEvent::Printed { pid, sink, data, .. } => self.printed(*pid, sink, data),
+            _ => {}
+        }
+    }
+
+    fn started(&mut self, world: &World, pid: Pid) {
+        let all = Arc::make_mut(&mut self.0);
+        if all.len() >= MAX_PROGRAMS
+            && let Some(oldest) = all.keys().copied().find(|pid| world.process_info(*pid).is_none())
+        {
+            all.remove(&oldest);
+        }
+        all.insert(pid, Arc::default());
+    }
+
+    fn inspect_clients(&mut self, world: &World, pid: Pid) {
+        let Some(behavior) = self.get_mut_if(pid, |known| known.inspections < MAX_INSPECTIONS) else { return };
+        behavior.inspections += 1;
+        let Some(clients) = ottla_shell::clients_of(world, pid) else { return };
+        let update = |setup: &mut Option<ClientSetup>, settings, given: Option<&str>, known: Option<BTreeSet<&str>>| {
+            let Some(settings) = settings else { return };
+            let setup = setup.get_or_insert_default();
+            setup.settings = settings;
+            setup.topics.extend(known.into_iter().flatten().chain(given).map(str::to_owned));
+        };
+        let (producer, consumer, member) = (clients.producer, clients.consumer, clients.share_consumer);
+        let of_share_group =
+            |member: &ShareConsumer| vec![("group.id", member.group().into()), ("group.protocol", "share".into())];
+        update(
+            &mut behavior.producer,
+            producer.map(Producer::settings),
+            clients.target,
+            producer.map(Producer::topics),
+        );
+        update(
+            &mut behavior.consumer,
+            consumer.map(Consumer::settings),
+            clients.source,
+            consumer.map(Consumer::topics),
+        );
+        update(&mut behavior.consumer, member.map(of_share_group), clients.source, member.map(ShareConsumer::topics));
+    }
+
+    pub(super) fn requested(&mut self, pid: Pid, api_key: i16) {
+        if let Some(behavior) = self.get_mut_if(pid, |known| !known.apis.contains(&api_key)) {
+            behavior.apis.insert(api_key);
+        }
+    }
+
+    pub(super) fn looked_up(&mut self, pid: Pid, place: &Place, timestamp: i64, offset: i64) {
+        if let Some(behavior) = self.get_mut_if(pid, |known| known.lookups.len() < 4 * MAX_ITEMS) {
+            behavior.lookups.push((place.clone(), timestamp, offset));
+        }
+    }
+
+    pub(super) fn fetched(&mut self, pid: Pid, place: &Place, start: FetchStart) {
+        let is_first = |known: &Behavior| known.starts.len() < MAX_ITEMS && !known.starts.contains_key(place);
+        if let Some(behavior) = self.get_mut_if(pid, is_first) {
+            behavior.starts.insert(place.clone(), start);
+        }
+    }
+
+    pub(super) fn produced(&mut self, at: Time, pid: Pid, topic: &str, batch: &Batch) {
+        // A retry has the CRC of its first attempt.
+        let is_new = |known: &Behavior| known.sent.len() < MAX_ITEMS && !known.batch_crcs.contains(&batch.header.crc);
+        let Some(behavior) = self.get_mut_if(pid, is_new) else { return };
+        behavior.batch_crcs.insert(batch.header.crc);
+        let text = |field: &[u8]| prefix(field, MAX_FIELD_BYTES);
+        for record in batch.records(&Limits::default()).iter().flatten().take(MAX_ITEMS) {
+            let (key, value) = (record.key.as_deref().map(text), record.value.as_deref().map(text));
+            behavior.sent.push(SentRecord { at, topic: topic.to_owned(), key, value });
+        }
+    }
+
+    fn printed(&mut self, pid: Pid, sink: &Sink, data: &[u8]) {
+        let room = |known: &Behavior| {
+            let is_client = known.producer.is_some() || known.consumer.is_some();
+            let limit = if is_client { MAX_CLIENT_OUTPUT_BYTES } else { MAX_OUTPUT_BYTES };
+            limit.saturating_sub(known.displayed.len() + known.redirected.len())
+        };
+        let Some(behavior) = self.get_mut_if(pid, |known| room(known) > 0) else { return };
+        let text = prefix(data, room(behavior));
+        match sink {
+            Sink::Terminal(_) => behavior.displayed.push_str(&text),
+            Sink::Null => {}
+            _ => behavior.redirected.push_str(&text),
+        }
+    }
+}
+
+fn prefix(data: &[u8], max_bytes: usize) -> String {
+    String::from_utf8_lossy(&data[..data.len().min(max_bytes)]).into_owned()
+}
