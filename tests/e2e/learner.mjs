@@ -143,6 +143,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
   const said = new Set();
   const passed = [];
   let [at, since, clock, pressed, paced, speed] = ['', 0, 0, '', '', 0];
+  let lastRun = '';
   await see(0);
   for (;;) {
     const now = await look(page);
@@ -163,7 +164,9 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
 
     const isQuiet = now.clock - clock > UNEVENTFUL || waited > 10 * DAWDLE;
     const reads = now.offer === 'next' && unsaid.length > 0 && waited < READING;
-    if (now.offer && now.at !== pressed && !reads) {
+    // The verdict follows a command by a moment, during which its button is offered again.
+    const isRepeat = now.offer === 'run' && now.at === lastRun && waited < DAWDLE;
+    if (now.offer && now.at !== pressed && !reads && !isRepeat) {
       if (speed > 0) await hurry(speed = 0);
       if (['show', 'run'].includes(now.offer) && paced !== now.at) {
         paced = now.at;
@@ -173,6 +176,7 @@ export async function learn(page, { by = 'mouse', places = [], until, instead = 
       if (now.offer === 'next') await see(now.step + 1);
       if (!(now.asked && await instead(now.asked)) && !await press(OFFERS[now.offer])) continue;
       pressed = now.at;
+      if (now.offer === 'run') lastRun = now.at;
       if (now.offer === 'next') passed.push(...unsaid);
     } else if (now.isBusy) {
       await advance(page, EXIT_GRACE);

@@ -40,7 +40,7 @@ test('a step that was missed says why, and gives the lab back with its programs 
   const cut = lesson.getByRole('button', { name: /^Run in terminal 2: fault link/ });
   await cut.waitFor();
   for (const name of ['ben', 'carla']) await type(page, 1, name);
-  const missed = lesson.getByRole('alert');
+  const missed = lesson.locator('.step-missed', { has: page.getByRole('alert') });
   await missed.getByText('The producer received its acknowledgements').waitFor();
   await shot(page, 'steps-missed');
   assert.deepEqual(await violations(page), []);

@@ -341,7 +341,7 @@ test('a step that was missed says why, and begins again', async (t) => {
   await verdict(page, [1]);
   await lesson.getByRole('button', { name: 'Type in terminal 1: hello' }).waitFor();
   await page.evaluate((message) => window.engineSays(message), { missed: [[1, 'The producer gave up after two minutes.']] });
-  const missed = lesson.getByRole('alert');
+  const missed = lesson.locator('.step-missed', { has: page.getByRole('alert') });
   await missed.getByText('The producer gave up after two minutes.').waitFor();
   await shot(page, 'ui-missed');
   assert.deepEqual(await violations(page), []);

@@ -1,3 +1,115 @@
 elapsed-time = { $minutes } min { $seconds } s
 goal-holds-succeeded = { $command } ran successfully.
 goal-not-succeeded = { $command } has not run successfully yet.
+goal-any-client = The client
+goal-client = { $topic ->
+    [none] { $role }
+   *[other] { $role } for { $topic }
+}
+goal-no-client = No { $client } has done this yet.
+goal-holds-client = A { $client } has the wrong settings.
+goal-holds-shown = You have seen { $information }.
+goal-not-shown = No command or console view has shown { $information } yet.
+
+# A refusal is a difference followed by advice. Text between backticks is set as code.
+
+advice-topic = Restart the step to undo the command, or delete the topic and create it again.
+advice-change = Run a corrected command, or restart the step to undo what you did.
+advice-running-client = Stop it with Ctrl-C and run a corrected command, or restart the step to undo what it did.
+advice-inspection = Check the command's options and filters, and run it again.
+advice-fault = Restart the step to undo it.
+
+information-missing = The output does not show { $information }.
+information-all-topics = every topic
+information-name = { $kind ->
+    [topics] the names of all topics
+    [partitions] the leaders and replicas of { $subject }
+    [under_replicated] which partitions are under-replicated
+    [ledger] the entries of the ledger
+    [brokers] the brokers of the cluster
+    [quorum] the state of the controller quorum
+    [start_offsets] the log start offsets of { $subject }
+    [end_offsets] the end offsets of { $subject }
+    [offset_for_time] the offset of { $subject } at that time
+    [log_sizes] the size of { $subject }
+    [config] the setting that this task asks about
+    [quotas] the client quotas
+    [groups] the list of consumer groups
+    [lag] the offsets and lag of group { $subject }
+    [members] the members of group { $subject }
+    [transaction] the open transaction
+    [metric] the metric that this task asks about
+   *[output] what this task asks for
+}
+
+role-producer = producer
+role-consumer = consumer
+role-program = program
+client-missing = That command did not start the kind of client that this task needs.
+client-needs-option = This task needs the option `{ $option }`.
+client-needs-value = The option `{ $option }` is missing, and this task needs { $wanted }.
+client-option-differs = You used `{ $option } { $actual }`, and this task needs { $wanted }.
+client-extra-option = This task needs a run without `{ $option }`.
+client-differs = { $property ->
+    [name] You ran `{ $actual }`, and this task is about `{ $wanted }`.
+    [exit] The { $role } exited with status { $actual }, and this task expects { $wanted }.
+    [running] The { $role } has exited, and this task needs it to keep running.
+    [output] The { $role } did not print what this task asks for.
+    [bootstrap] The bootstrap address was `{ $actual }`, and this task needs { $wanted }.
+    [container] { $wanted ->
+        [none] The { $role } ran in the container `{ $actual }`, and this task needs it on the host.
+       *[other] The { $role } has to run in the container `{ $wanted }`.
+    }
+    [topic] { $actual ->
+        [none] The { $role } did not use a topic, and this task needs `{ $wanted }`.
+       *[other] The { $role } uses the topic `{ $actual }`, and this task needs `{ $wanted }`.
+    }
+    [records] { $actual ->
+        [one] The { $role } ended after { $actual } record, and this task needs { $wanted }.
+       *[other] The { $role } ended after { $actual } records, and this task needs { $wanted }.
+    }
+    [key] { $actual ->
+        [none] The producer sent no record with a key, and this task needs { $wanted }.
+       *[other] The record has the key `{ $actual }`, and this task needs { $wanted }.
+    }
+    [value] No record has a value of the form that this task needs.
+    [from] { $actual ->
+        [none] The consumer ended before it fetched anything.
+       *[other] The consumer started at the { $actual } of the log, and this task needs it to start at the { $wanted }.
+    }
+    [partition] The consumer's partition is { $actual }, and this task needs { $wanted }.
+    [offset] The consumer's first offset is { $actual }, and this task needs { $wanted }.
+   *[setting] { $actual ->
+        [none] The { $role } does not use `{ $property }`, and this task needs { $wanted }.
+       *[other] The { $role } has `{ $property }={ $actual }`, and this task needs { $wanted }.
+    }
+}
+
+fault-differs = You caused { $actual }, and this task needs { $wanted }.
+fault-none = a cluster without faults
+fault-node = { $id ->
+    [0] the clients
+   *[other] node { $id }
+}
+fault-active-controller = the active controller
+fault-leader = the leader of { $topic }-{ $partition }
+fault-of-node = { $action ->
+    [kill] a crash (SIGKILL) of { $node }
+    [stop] a controlled shutdown (SIGTERM) of { $node }
+    [start] { $node } to start
+    [pause] a pause (SIGSTOP) of { $node }
+    [resume] { $node } to resume
+    [power] a power cut on { $node }
+    [slow] a slow disk on { $node }
+    [full] a full disk on { $node }
+    [failing] a failing disk on { $node }
+    [healthy] a healthy disk on { $node }
+    [behind] the clock of { $node } to be behind
+   *[ahead] the clock of { $node } to be ahead
+}
+fault-of-link = { $action ->
+    [cut] a cut link from { $from } to { $to }
+    [heal] a working link from { $from } to { $to }
+    [slow] a slow link from { $from } to { $to }
+   *[lossy] packet loss from { $from } to { $to }
+}

@@ -33,6 +33,9 @@ mistake-failed = { $status ->
    *[other] The command failed with exit status { $status }. Read the error in Terminal { $terminal } and try again.
 }
 mistake-refused = The broker rejected the request with { $error }. Read the error in Terminal { $terminal } and try again.
+task-ahead = That command counts for a later task of this step. This task is still open.
+task-subject = This task is about `{ $program }`, so another tool does not complete it.
+mistake-input-not-sent = kcat has not sent that line yet, because it buffers its input. Press Ctrl-D once in its terminal.
 mistake-interrupted = The command was stopped before it finished. Run it again, or restart the step to undo what it did.
 mistake-succeeded = The command succeeded, but this step expects it to fail. Restart the step and follow it as written.
 mistake-unreachable = No broker responds at { $address }. Press Ctrl-C and use the address of a running broker.

@@ -10,7 +10,6 @@ use crate::{
 };
 use ottla_lab::{Action, FaultCommand, FaultTarget, Lab, ProgramRun, protocol::LabInput};
 use ottla_prose::Outcome;
-use ottla_view::LessonStatus;
 use ottla_world::Signal;
 
 /// The page has eight terminals, and lessons use the first four.
@@ -20,6 +19,8 @@ const OTHER_TERMINALS: u32 = 4;
 enum Attempt {
     /// Runs this command in the task's terminal.
     Run(String),
+    /// Runs a command that is close enough to the task's that it may have the same effect.
+    Variation(String),
     /// Runs this command, unless it does not fail: some of Kafka's scripts ignore unknown options.
     Failing(String),
     /// Starts the task's command and presses Ctrl-C before it has finished.
@@ -114,21 +115,31 @@ fn check_wrong_attempts(mut walker: Walker<'_>) -> Result<(), Finding> {
     }
 }
 
-/// Makes each wrong attempt at the current task. None may be accepted, and each must get feedback.
+/// Makes each wrong attempt at the current task. Each must be refused with feedback, unless it has the task's effect and the
+/// lesson can be completed from there.
 fn refuse(walker: &mut Walker<'_>, block: &Block, task: &Task) -> Result<(), String> {
+    let status = walker.status();
+    if walker.is_done(&status) {
+        return Ok(());
+    }
     for attempt in attempts(block, task, &walker.lab) {
-        let Some(name) = make(walker, task, &attempt) else { continue };
-        let is_explained = |status: &LessonStatus| {
-            let task = status.task.as_ref();
-            task.is_some_and(|task| !task.is_running && (task.mistake.is_some() || task.start_first.is_some()))
+        let mut trial = walker.clone();
+        let Some(name) = make(&mut trial, task, &attempt) else { continue };
+        let Err(problem) = trial.expect_refusal() else {
+            *walker = trial;
+            continue;
         };
-        let waited = walker.wait(|walker, status| walker.is_done(status) || is_explained(status));
-        let status = walker.status();
-        if walker.is_done(&status) {
-            return Err(format!("{name} is accepted"));
+        let status = trial.status();
+        let has_effect = task.effect.is_some() && trial.is_done(&status) && trial.session.overruled.is_none();
+        if !has_effect || !matches!(attempt, Attempt::Variation(_) | Attempt::Interrupt) {
+            return Err(format!("{name} {problem}"));
         }
-        if waited.is_err() && !status.is_stuck {
-            return Err(format!("{name} gets no feedback"));
+        // Earlier wrong attempts may be what blocks the lesson.
+        let mut control = walker.clone();
+        if let Err(blocked) = trial.finish()
+            && control.complete(task).and_then(|()| control.finish()).is_ok()
+        {
+            return Err(format!("{name} is accepted, but {}", Finding::from(blocked).0));
         }
     }
     Ok(())
@@ -163,7 +174,7 @@ fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
             let target =
                 arguments.strip_prefix('-').and_then(|rest| rest.split_once(' ')).map_or(arguments, |(_, rest)| rest);
             let other = if signal.signal == Signal::Kill { "-TERM" } else { "-KILL" };
-            all.push(Attempt::Run(format!("{command} {other} {target}")));
+            all.push(Attempt::Variation(format!("{command} {other} {target}")));
         }
         Requirement::Code(_) => return Vec::new(),
         Requirement::File(_) | Requirement::Shell(_) => {}
@@ -190,14 +201,14 @@ fn wrong_blanks(block: &Block, task: &Task) -> Vec<Attempt> {
         Err(_) => format!("{answer}x"),
     };
     let answers = std::iter::once(String::new()).chain((!takes_other).then_some(other));
-    answers.map(|answer| Attempt::Run(format!("{before}{answer}{after}"))).collect()
+    answers.map(|answer| Attempt::Variation(format!("{before}{answer}{after}"))).collect()
 }
 
 /// Makes an attempt and returns its description; `None` if it does not apply.
 fn make(walker: &mut Walker<'_>, task: &Task, attempt: &Attempt) -> Option<String> {
     let terminal = task.terminal;
     Some(match attempt {
-        Attempt::Run(command) => {
+        Attempt::Run(command) | Attempt::Variation(command) => {
             walker.run(terminal, command, LOOK_MS / 4);
             format!("the attempt {command:?}")
         }

@@ -4,8 +4,8 @@
 //! may complete it, and each task must pass the generated attempts. Its code is tested by [`Tester`].
 
 use crate::{
-    AutoPause, Block, ErrorIndex, Lesson, PauseReason, Session, Step, Term, attempts::check_attempts,
-    check_code::Tester, code::upload, glossary, lint::lint, walk::Walker,
+    AutoPause, Block, ErrorIndex, Lesson, PauseReason, Session, Step, Term, alternatives::check_alternatives,
+    attempts::check_attempts, audit::Audit, check_code::Tester, code::upload, glossary, lint::lint, walk::Walker,
 };
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::TerminalStream;
@@ -133,20 +133,32 @@ pub fn check_with_options(lesson: &Lesson, glossary: &[Term], options: CheckOpti
 
 fn walk<'l>(tester: &'l Tester<'l>, lab: &Lab, options: CheckOptions<'_>) -> Vec<Finding> {
     let lesson = tester.lesson;
+    let is_current = !lesson.predates_checks();
     let mut quick = Walker::quick(tester, lab.clone());
+    quick.audit = is_current.then(|| Audit::new(lesson, true));
     if let Err(blocked) = quick.finish() {
         return vec![blocked.into()];
     }
-    let indexed =
-        options.errors.map(|index| index.check(&lesson.id, &terminal_output(&mut quick.lab))).unwrap_or_default();
-    if options.is_quick {
-        return indexed;
+    let mut findings = quick.audit.as_ref().map(Audit::findings).unwrap_or_default();
+    let has_true_texts = is_current && findings.is_empty();
+    findings.extend(options.errors.iter().flat_map(|index| index.check(&lesson.id, &terminal_output(&mut quick.lab))));
+    if is_current {
+        findings.extend(check_alternatives(tester, lab.clone(), options.is_quick));
     }
-    let slow = Walker::slow(tester, lab.clone()).finish().err();
-    let slow =
-        slow.map(|blocked| Finding(format!("with a minute of reading before each task: {}", Finding::from(blocked).0)));
-    let attempts = if lesson.predates_checks() { Vec::new() } else { check_attempts(tester, lab.clone()) };
-    indexed.into_iter().chain(slow).chain(attempts).collect()
+    if options.is_quick {
+        return findings;
+    }
+    let mut slow = Walker::slow(tester, lab.clone());
+    slow.audit = has_true_texts.then(|| Audit::new(lesson, false));
+    let late = match slow.finish() {
+        Ok(()) => slow.audit.as_ref().map(Audit::findings).unwrap_or_default(),
+        Err(blocked) => vec![blocked.into()],
+    };
+    findings.extend(late.iter().map(|late| Finding(format!("with a minute of reading before each task: {}", late.0))));
+    if is_current {
+        findings.extend(check_attempts(tester, lab.clone()));
+    }
+    findings
 }
 
 /// Everything that programs have printed, one terminal after the other.
@@ -266,6 +278,73 @@ fn prose<'l>(tester: &'l Tester<'l>, lab: Lab) -> Vec<Finding> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    const LESSON: &str = r#"+++
+id = "offsets"
+title = "T"
+minutes = 3
+lab = { brokers = 1, controllers = 1, seed = 1 }
+[[goal]]
+id = "made"
+text = "G"
+when = "partitions t = 2"
+hints = ["A.", "B.", "kafka-topics.sh --bootstrap-server HOST:PORT --topic NAME --create --partitions N"]
++++
+:::step Create
+scene = { show = "lanes" }
+goals = ["made"]
+:::
+:::predict
+question = "Q"
+answers = ["A"]
+correct = 0
+because = "B"
+:::
+:::run 1
+kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 2
+:::
+:::check
+state = "partitions t = 2"
+refuses = ["kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 3"]
+:::
+:::look lane:t-1
+It has {{2: partitions t}}.
+:::
+:::when
+holds = "records t = 0"
+:::
+:::summary
+S
+:::
+"#;
+
+    #[test]
+    fn false_sentences_missing_places_refused_hints_and_second_verdicts_are_found() {
+        let findings = |text: &str| {
+            let lesson = Lesson::parse(text).unwrap();
+            let options = CheckOptions { is_quick: true, ..CheckOptions::default() };
+            walk(&Tester::new(&lesson, None), &open(&lesson).unwrap(), options)
+        };
+        assert_eq!(findings(LESSON), []);
+        for (right, wrong, expected) in [
+            ("records t = 0", "records t = 1", "its condition does not hold: t has 0 records"),
+            ("{{2:", "{{3:", "its placeholders have the values [\"2\"]"),
+            ("holds =", "unusual = true\nholds =", "marked as unusual"),
+            ("lane:t-1", "lane:t-2", "the diagram does not show lane:t-2"),
+            (" --partitions N", "", "Topic t has 1 partition, and this lesson needs 2."),
+            (
+                "when = \"partitions t =",
+                "when = \"partitions t >=",
+                "meets the step's goals, although the task refuses it",
+            ),
+            ("state = \"partitions t = 2", "state = \"state 1 = running", "is done before it is run"),
+        ] {
+            let found = findings(&LESSON.replace(right, wrong));
+            assert!(matches!(&found[..], [Finding(text)] if text.contains(expected)), "{wrong}: {found:?}");
+        }
+        let error = Lesson::parse(&LESSON.replace("records t", "recrods t")).unwrap_err().to_string();
+        assert!(error.contains(":::when in step \"Create\": unknown measure"), "{error}");
+    }
 
     #[test]
     fn only_the_full_check_notices_that_a_slow_learner_misses_a_step() {

@@ -212,6 +212,7 @@ impl Lesson {
         let head: Head = toml::from_str(head).map_err(Box::new)?;
         let lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
         lesson.complete()?;
+        lesson.validate_conditions()?;
         lesson.check_code()?;
         Ok(lesson)
     }
@@ -262,6 +263,23 @@ impl Lesson {
             return missing("a lesson needs a :::summary");
         }
         self.lab_config().check().map_err(|e| LessonError::Missing(format!("{}: {e}", self.id)))
+    }
+
+    fn validate_conditions(&self) -> Result<(), LessonError> {
+        let mut step = "";
+        for block in &self.blocks {
+            let (name, result) = match block {
+                Block::Step(head) => {
+                    step = &head.name;
+                    continue;
+                }
+                Block::Check(check) => ("check", crate::task::validate(check)),
+                Block::When(condition) => ("when", crate::results::Claim::parse(condition).map(drop)),
+                _ => continue,
+            };
+            result.map_err(|error| LessonError::Body(format!(":::{name} in step {step:?}: {error}")))?;
+        }
+        Ok(())
     }
 
     /// The headers of its steps, in order.

@@ -3,17 +3,25 @@
 //! A lesson reads a lab through its views and changes it only with inputs that a user could give. The check fails any
 //! lesson that does not behave as its text says.
 
+mod alternatives;
 mod attempts;
+mod audit;
 mod check;
 mod check_code;
 mod code;
+mod comparison;
 mod compat;
 mod course;
 mod error_index;
 mod facts;
 mod format;
 mod glossary;
+mod hints;
+mod information;
 mod lint;
+mod measure;
+mod places;
+mod results;
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }

@@ -100,6 +100,7 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
             | Block::Type { .. }
             | Block::Find { .. }
             | Block::Check(_)
+            | Block::When(_)
             | Block::File { .. }
             | Block::Code(_) => {}
         }

@@ -2,9 +2,13 @@
 //!
 //! Progress is a log with a position in the run for each entry, so the progress at any earlier point is a prefix of it.
 
-use crate::task::{Attempts, CodeRequirement, CodeState, Met, Task};
+use crate::{
+    Facts,
+    task::{Attempts, CodeRequirement, CodeState, Judgement, Met, Task, changes_cluster},
+};
 use ottla_lab::{Action, ActionId, Lab};
-use ottla_view::{LessonStatus, TaskStatus};
+use ottla_view::{LessonStatus, Mistake, TaskStatus};
+use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 
 /// A step that waits this long for a running command or a goal counts as stuck. `lesson check` proves that no step of the
@@ -41,6 +45,14 @@ enum Event {
     Done { task: u32, met: Met },
     /// In this step the learner changed the cluster in a way that the lesson did not ask for.
     Detour { step: u32 },
+}
+
+/// What tasks are judged on.
+#[derive(Clone, Copy)]
+pub(crate) struct Run<'a> {
+    pub(crate) tasks: &'a [Task],
+    pub(crate) facts: &'a Facts<'a>,
+    pub(crate) code: &'a CodeState,
 }
 
 /// The log of a learner's progress.
@@ -100,9 +112,67 @@ impl Progress {
         (0..).zip(tasks).find(is_next).map_or(tasks.len() as u32, |(number, _)| number)
     }
 
-    fn attempts<'l>(&self, lab: &'l Lab, code: &'l CodeState) -> Attempts<'l> {
-        let opened = self.opened_at();
-        Attempts { lab, after: self.done().map(|(_, action)| action).max().unwrap_or_default(), opened, code }
+    /// The last action that completed a task.
+    fn last_done(&self) -> ActionId {
+        self.done().map(|(_, action)| action).max().unwrap_or_default()
+    }
+
+    /// The step in which the learner last did something that may have changed the cluster.
+    pub(crate) fn step_of_last_change(&self, lab: &Lab) -> u32 {
+        let last = lab.actions_after(ActionId::default()).rfind(|(_, action)| may_change_cluster(lab, action));
+        let opened = last.and_then(|(id, _)| self.opened().rfind(|(_, cursor)| *cursor < id));
+        opened.map_or(self.step(), |(step, _)| step)
+    }
+
+    /// Calls `judge` with the actions that count for a task.
+    fn with_attempts<T>(&self, run: Run<'_>, task: &Task, judge: impl FnOnce(Attempts<'_>) -> T) -> T {
+        let Run { tasks, facts, code } = run;
+        let comes_first = |number: u32| tasks.get(number as usize).is_none_or(|earlier| !task.may_precede(earlier));
+        let after =
+            self.done().filter(|(number, _)| comes_first(*number)).map(|(_, action)| action).max().unwrap_or_default();
+        let claimed: Vec<ActionId> = self.done().map(|(_, action)| action).collect();
+        let last = self.0.iter().rfind(|(_, event)| !matches!(event, Event::Detour { .. }));
+        let since = Time::from_micros(last.map_or(0, |(at, _)| at.at_us));
+        judge(Attempts { lab: facts.lab, facts, claimed: &claimed, since, after, opened: self.opened_at(), code })
+    }
+
+    /// Judges a task in the light of the later tasks of its step, which the learner may have done first.
+    fn judge(&self, run: Run<'_>, number: usize) -> Judgement {
+        let judge = |task: &Task| self.with_attempts(run, task, |attempts| task.judge(attempts));
+        let task = &run.tasks[number];
+        let mut status = match judge(task) {
+            Ok(met) => return Ok(met),
+            Err(status) => status,
+        };
+        let mut later = run.tasks[number + 1..].iter().take_while(|later| later.may_precede(task));
+        let purpose = later.clone().find(|later| !later.is_preparation());
+        if task.is_preparation() && purpose.is_some_and(|purpose| purpose.is_change() && judge(purpose).is_ok()) {
+            return Ok(Met::default());
+        }
+        let is_last_attempt = |met: Met| Some(met.action) >= last_line(run.facts.lab);
+        if status.mistake.is_some() && later.any(|later| judge(later).is_ok_and(is_last_attempt)) {
+            (status.mistake, status.is_ahead) = (None, true);
+        }
+        Err(status)
+    }
+
+    /// Accepts the open task if it refuses the very attempt that met the step's goals, so that there is only one verdict.
+    /// `goals_met` is the position at which they were met.
+    pub(crate) fn defer_to_goals(&mut self, run: Run<'_>, status: &TaskStatus, goals_met: ActionId) -> bool {
+        use Mistake::{Differs, ExtraArgument, Incomplete, MissingArgument, WrongArgument};
+        let (lab, task) = (run.facts.lab, &run.tasks[status.number as usize]);
+        let is_difference = matches!(
+            status.mistake,
+            Some(Differs(_) | ExtraArgument(_) | Incomplete | MissingArgument(_) | WrongArgument(_))
+        );
+        let Some((action, _)) = lab.actions_after(self.last_done()).next_back() else { return false };
+        if !is_difference || task.is_preparation() || action > goals_met {
+            return false;
+        }
+        let met =
+            self.with_attempts(run, task, |attempts| task.with_choices(attempts, Met { action, ..Met::default() }));
+        self.0.push((RunPosition::from_lab(lab), Event::Done { task: status.number, met }));
+        true
     }
 
     /// Reopens a task of the open step that needs passing code, unless the step itself goes on to ask for an edit.
@@ -117,22 +187,22 @@ impl Progress {
     }
 
     /// Completes the tasks of the open step whose effects have happened, and returns the state of the first other one.
-    pub(crate) fn advance(&mut self, tasks: &[Task], lab: &Lab, code: &CodeState) -> Option<TaskStatus> {
-        if !code.passes() {
+    pub(crate) fn advance(&mut self, run: Run<'_>) -> Option<TaskStatus> {
+        let (tasks, lab) = (run.tasks, run.facts.lab);
+        if !run.code.passes() {
             self.reopen_test(tasks);
         }
         loop {
-            let (number, step) = (self.next_task(tasks), self.step());
-            let attempts = self.attempts(lab, code);
-            let Some(task) = tasks.get(number as usize).filter(|task| task.step == step) else {
-                self.note_detour(lab, attempts.after.max(attempts.opened));
+            let number = self.next_task(tasks);
+            if tasks.get(number as usize).is_none_or(|task| task.step != self.step()) {
+                self.note_detour(lab);
                 return None;
-            };
-            match task.judge(attempts) {
+            }
+            match self.judge(run, number as usize) {
                 Ok(met) => self.0.push((RunPosition::from_lab(lab), Event::Done { task: number, met })),
                 Err(status) => {
                     if status.mistake.is_some() {
-                        self.note_detour(lab, attempts.after.max(attempts.opened));
+                        self.note_detour(lab);
                     }
                     return Some(TaskStatus { number, ..status });
                 }
@@ -140,33 +210,40 @@ impl Progress {
         }
     }
 
-    /// Remembers the open step if an action after `after` may have changed the cluster.
-    fn note_detour(&mut self, lab: &Lab, after: ActionId) {
+    /// Remembers the open step if an action since its last completed task may have changed the cluster.
+    fn note_detour(&mut self, lab: &Lab) {
         let detour = Event::Detour { step: self.step() };
-        let changes = |(_, action): (ActionId, &Action)| match action {
-            Action::Program(run) => run.connected.is_some() && !is_read_only(&run.command),
-            Action::Line(line) => lab.command_line(line.number).is_none(),
-            Action::Fault(_) => true,
-        };
-        if self.0.iter().all(|(_, event)| *event != detour) && lab.actions_after(after).any(changes) {
+        let mut actions = lab.actions_after(self.last_done().max(self.opened_at()));
+        if self.0.iter().all(|(_, event)| *event != detour)
+            && actions.any(|(_, action)| may_change_cluster(lab, action))
+        {
             self.0.push((RunPosition::from_lab(lab), detour));
         }
     }
 
     /// Derives the progress of a finished run whose steps were not recorded, such as a shared link.
-    pub(crate) fn infer(tasks: &[Task], lab: &Lab, code: &CodeState) -> Progress {
+    pub(crate) fn infer(run: Run<'_>) -> Progress {
         let mut progress =
             Progress(vec![(RunPosition::default(), Event::Opened { step: 0, cursor: ActionId::default() })]);
-        for (number, task) in (0..).zip(tasks) {
-            let attempts = Attempts { opened: ActionId::default(), ..progress.attempts(lab, code) };
+        for (number, task) in (0..).zip(run.tasks) {
+            let (next, cursor) = (progress.next_task(run.tasks), progress.last_done());
             // A task that was left out may end its step, but the steps after that one prove nothing.
-            if number >= progress.next_task(tasks) + 2 && task.step > progress.step() + 2 {
+            if number >= next + 2 && task.step > progress.step() + 2 {
                 break;
             }
-            let Ok(met) = task.judge(attempts) else { continue };
-            let at = RunPosition { at_us: met.action.at_us, inputs: 0 };
+            let met = progress.with_attempts(run, task, |attempts| {
+                let attempts = Attempts { opened: ActionId::default(), ..attempts };
+                // Only the final state is known, so the lesson's own command is better evidence of when a task was done.
+                task.judge_command(attempts).ok().or_else(|| {
+                    let met = task.judge(attempts).ok()?;
+                    Some(if task.is_change() { Met { action: cursor, ..Met::default() } } else { met })
+                })
+            });
+            // A state such as "no faults" also holds in a run that never got that far.
+            let Some(met) = met.filter(|met| number == next || met.action > cursor) else { continue };
+            let at = RunPosition { at_us: met.action.max(cursor).at_us, inputs: 0 };
             if task.step != progress.step() {
-                progress.0.push((at, Event::Opened { step: task.step, cursor: attempts.after }));
+                progress.0.push((at, Event::Opened { step: task.step, cursor }));
             }
             progress.0.push((at, Event::Done { task: number, met }));
         }
@@ -196,6 +273,11 @@ impl Progress {
             Event::Done { met, .. } => met.name.clone().filter(|(own, chosen)| own != chosen),
             _ => None,
         });
+        let places = self.0.iter().filter_map(|(_, event)| match event {
+            Event::Done { met, .. } => met.place.clone(),
+            _ => None,
+        });
+        let places: std::collections::BTreeMap<String, String> = places.collect();
         let texts = self.0.iter().filter_map(|(_, event)| match event {
             Event::Done { task, met } => Some((*task, met.text.clone()?)),
             _ => None,
@@ -204,15 +286,28 @@ impl Progress {
             step,
             done: self.done().map(|(task, _)| task).collect(),
             task,
-            names: names.collect(),
+            names: names.chain(places.into_iter().filter(|(own, chosen)| own != chosen)).collect(),
             texts: texts.collect(),
             is_stuck,
             go_back_to: if is_stuck { detour.or(step.checked_sub(1)) } else { detour.filter(|_| has_mistake) },
-            is_completed: false,
+            ..LessonStatus::default()
         }
     }
 }
 
-fn is_read_only(command: &str) -> bool {
-    command.split_whitespace().any(|word| ["--describe", "--list", "describe", "list"].contains(&word))
+fn last_line(lab: &Lab) -> Option<ActionId> {
+    lab.actions_after(ActionId::default()).rfind(|(_, action)| matches!(action, Action::Line(_))).map(|(id, _)| id)
+}
+
+fn may_change_cluster(lab: &Lab, action: &Action) -> bool {
+    match action {
+        // A consumer changes its group, and a program without Kafka requests may change the ledger or ZooKeeper.
+        Action::Program(run) => {
+            let is_admin =
+                lab.activity().behavior(run.pid).is_some_and(|it| it.consumer.is_none() && !it.apis.is_empty());
+            run.connected.is_some() && (!is_admin || changes_cluster(lab, run))
+        }
+        Action::Line(line) => lab.command_line(line.number).is_none(),
+        Action::Fault(_) => true,
+    }
 }

@@ -5,10 +5,11 @@ use crate::{
     Facts, Goal, Lesson, TestResult, Verdict,
     code::{TestResults, digest},
     messages::msg,
-    progress::Progress,
+    progress::{Progress, Run},
+    results::{Claim, Results, claims},
     task::{CodeState, Task, tasks},
 };
-use ottla_lab::{Lab, fault_test::TestPlan};
+use ottla_lab::{ActionId, Lab, fault_test::TestPlan};
 use ottla_view::{LessonStatus, TestReport};
 use serde::{Deserialize, Serialize};
 use std::{
@@ -45,6 +46,10 @@ pub struct SavedSession {
     tests: TestResults,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     files_at_step: BTreeMap<String, u32>,
+    #[serde(skip_serializing_if = "Results::is_empty")]
+    results: Results,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    missed_in: BTreeMap<u32, u32>,
 }
 
 /// Progress in one lesson.
@@ -57,6 +62,14 @@ pub struct Session {
     hints: BTreeMap<String, usize>,
     said: BTreeSet<usize>,
     missed: Vec<(u32, String)>,
+    /// For each step that can no longer be completed, the step in which that happened.
+    missed_in: BTreeMap<u32, u32>,
+    claims: Arc<[Claim]>,
+    results: Results,
+    /// Where the open step's goals were met, if that happened while it was open.
+    goals_met: Option<ActionId>,
+    /// The last refusal that was dropped because the attempt met the step's goals. `lesson check` reports it.
+    pub(crate) overruled: Option<ottla_view::TaskStatus>,
     tests: TestResults,
     /// The digests of the lesson's files when the open step was opened.
     files_at_step: BTreeMap<String, u32>,
@@ -69,6 +82,11 @@ impl Session {
     pub fn new(lesson: Lesson, done: BTreeSet<String>) -> Session {
         let (tasks, lesson) = (tasks(&lesson).into(), Arc::new(lesson));
         Session {
+            claims: claims(&lesson).into(),
+            results: Results::default(),
+            missed_in: BTreeMap::new(),
+            goals_met: None,
+            overruled: None,
             lesson,
             tasks,
             progress: Progress::default(),
@@ -91,6 +109,8 @@ impl Session {
             progress: self.progress.clone(),
             tests: self.tests.clone(),
             files_at_step: self.files_at_step.clone(),
+            results: self.results.clone(),
+            missed_in: self.missed_in.clone(),
         }
     }
 
@@ -98,6 +118,7 @@ impl Session {
     pub fn restore(&mut self, saved: SavedSession) {
         (self.done, self.hints, self.said) = (saved.goals, saved.hints, saved.feedback_given);
         (self.progress, self.tests, self.files_at_step) = (saved.progress, saved.tests, saved.files_at_step);
+        (self.results, self.missed_in, self.goals_met) = (saved.results, saved.missed_in, None);
     }
 
     /// The lesson.
@@ -129,6 +150,7 @@ impl Session {
     pub fn open_step(&mut self, step: u32, lab: &Lab) {
         if self.progress.is_empty() || step != self.step() {
             self.files_at_step = self.code_state(lab).files;
+            self.goals_met = None;
         }
         self.progress.open(step.min(self.lesson.steps().count() as u32), lab);
     }
@@ -155,16 +177,35 @@ impl Session {
 
     /// Derives the steps and tasks from the lab's history, for a run that was recorded without them.
     pub fn infer_progress(&mut self, lab: &Lab) {
-        self.progress = Progress::infer(&self.tasks, lab, &self.code_state(lab));
+        self.progress =
+            Progress::infer(Run { tasks: &self.tasks, facts: &Facts::from_lab(lab), code: &self.code_state(lab) });
     }
 
     /// Judges the open step's tasks. `is_held` says that time is paused until the learner does something.
     pub fn status(&mut self, lab: &Lab, is_held: bool) -> LessonStatus {
         let code = self.code_state(lab);
-        let task = self.progress.advance(&self.tasks, lab, &code);
+        let facts = Facts { test: code.result.clone(), ..Facts::from_lab(lab) };
+        let run = Run { tasks: &self.tasks, facts: &facts, code: &code };
+        let mut task = self.progress.advance(run);
+        if let (Some(refused), Some(goals_met)) = (&task, self.goals_met)
+            && self.progress.defer_to_goals(run, refused, goals_met)
+        {
+            self.overruled = std::mem::replace(&mut task, self.progress.advance(run));
+        }
+        let is_attempting = task.as_ref().is_some_and(|task| task.is_running || task.mistake.is_some());
+        self.results.update(&self.claims, self.step(), self.next_task(), is_attempting, &facts);
         let steps = self.lesson.steps().count() as u32;
         let is_completed = if steps == 0 { self.is_won() } else { self.step() == steps };
-        LessonStatus { is_completed, ..self.progress.status(task, lab, !self.has_reached_step_goals(), is_held) }
+        let status = self.progress.status(task, lab, !self.has_reached_step_goals(), is_held);
+        let go_back_to = match self.missed_in.get(&status.step) {
+            Some(cause) => (*cause < status.step).then_some(*cause),
+            None => status.go_back_to,
+        };
+        LessonStatus { is_completed, go_back_to, results: self.results.to_vec(), ..status }
+    }
+
+    pub(crate) fn claims(&self) -> &[Claim] {
+        &self.claims
     }
 
     pub(crate) fn has_reached_step_goals(&self) -> bool {
@@ -257,6 +298,9 @@ impl Session {
         let passed = self.lesson.missed.iter().filter(|missed| missed.when.verdict(&facts).is_done());
         let place = |name: &str| self.lesson.steps().position(|step| step.name == name);
         self.missed = passed.filter_map(|missed| Some((place(&missed.step)? as u32, missed.say.clone()))).collect();
+        let cause = |step| self.missed_in.get(step).copied().unwrap_or_else(|| self.progress.step_of_last_change(lab));
+        self.missed_in = self.missed.iter().map(|(step, _)| (*step, cause(step))).collect();
+        let had_goals = self.has_reached_step_goals();
         let mut states = Vec::new();
         for goal in &self.lesson.goals {
             if self.is_provisional(goal) && !facts.test.as_ref().is_some_and(|result| result.passed) {
@@ -279,6 +323,9 @@ impl Session {
                 hints: goal.hints[..shown].to_vec(),
                 more_hints: (goal.hints.len() - shown) as u32,
             });
+        }
+        if !had_goals && self.has_reached_step_goals() {
+            self.goals_met = Some(lab.action_cursor());
         }
         (states, said)
     }

@@ -3,6 +3,7 @@
 
 use crate::{
     AutoPause, Block, Finding, PauseReason, Session, Step,
+    audit::Audit,
     check::{LOOK_MS, READING_MS},
     check_code::Tester,
     code::upload,
@@ -10,11 +11,13 @@ use crate::{
     task::{CodeRequirement, Task},
 };
 use ottla_lab::Lab;
-use ottla_view::LessonStatus;
+use ottla_view::{LessonStatus, Mistake};
 use std::collections::BTreeSet;
 
 /// How often the learner looks at the lesson while waiting.
 const POLL_MS: u64 = 500;
+/// How long a result sentence may take to become true.
+const RESULT_MS: u64 = 30_000;
 
 /// Why the learner cannot continue.
 #[derive(Clone, Debug)]
@@ -39,6 +42,8 @@ pub(crate) struct Walker<'l> {
     pub(crate) session: Session,
     /// Set for a learner who reads for a minute before each task, while time pauses as it does on the page.
     auto_pause: Option<AutoPause>,
+    /// Set for a learner who checks the text against the run.
+    pub(crate) audit: Option<Audit<'l>>,
     /// The next block.
     position: usize,
     steps: u32,
@@ -49,7 +54,7 @@ pub(crate) struct Walker<'l> {
 impl<'l> Walker<'l> {
     pub(crate) fn quick(tester: &'l Tester<'l>, lab: Lab) -> Walker<'l> {
         let session = Session::new(tester.lesson.clone(), BTreeSet::new());
-        Walker { tester, lab, session, auto_pause: None, position: 0, steps: 0, tasks: 0, questions: 0 }
+        Walker { tester, lab, session, auto_pause: None, audit: None, position: 0, steps: 0, tasks: 0, questions: 0 }
     }
 
     pub(crate) fn slow(tester: &'l Tester<'l>, lab: Lab) -> Walker<'l> {
@@ -58,10 +63,52 @@ impl<'l> Walker<'l> {
 
     /// Does the remaining tasks as they are written.
     pub(crate) fn finish(&mut self) -> Result<(), Blocked> {
-        while let Some((_, task)) = self.next_task()? {
+        self.play_through(u32::MAX)
+    }
+
+    /// Does the remaining tasks up to the end of a step.
+    pub(crate) fn play_through(&mut self, step: u32) -> Result<(), Blocked> {
+        while let Some((_, task)) = self.next_task()?.filter(|(_, task)| task.step <= step) {
             self.complete(&task)?;
         }
         Ok(())
+    }
+
+    /// Waits for the texts after this many tasks, in a copy of the run, so that the lesson's timing does not depend on it.
+    fn await_texts(&mut self, tasks: u32) {
+        let awaits =
+            |walker: &Self| walker.audit.as_ref().is_some_and(|audit| audit.awaits(walker.session.step(), tasks));
+        if !awaits(self) {
+            return;
+        }
+        let mut patient = self.clone();
+        for _ in 0..RESULT_MS / POLL_MS {
+            if awaits(&patient) {
+                patient.pass(POLL_MS);
+            }
+        }
+        self.audit = patient.audit;
+    }
+
+    /// Waits for the verdict on a wrong attempt, which must be a refusal with feedback.
+    pub(crate) fn expect_refusal(&mut self) -> Result<(), &'static str> {
+        let is_explained = |status: &LessonStatus| {
+            let task = status.task.as_ref();
+            task.is_some_and(|task| {
+                !task.is_running && (task.mistake.is_some() || task.is_ahead || task.start_first.is_some())
+            })
+        };
+        let waited = self.wait(|walker, status| walker.is_done(status) || is_explained(status));
+        let status = self.status();
+        if self.session.overruled.is_some() {
+            Err("meets the step's goals, although the task refuses it")
+        } else if self.is_done(&status) {
+            Err("is accepted")
+        } else if waited.is_err() && !status.is_stuck {
+            Err("gets no feedback")
+        } else {
+            Ok(())
+        }
     }
 
     /// Reads on to the next task, ending steps and answering questions on the way; `None` at the end of the lesson.
@@ -110,6 +157,9 @@ impl<'l> Walker<'l> {
                 .collect();
             self.blocked(status, &format!("the tasks are done, but goals are not met: {}", missing.join("; ")))
         })?;
+        if self.steps > 0 {
+            self.await_texts(self.tasks);
+        }
         self.session.open_step(self.steps, &self.lab);
         self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.opened(self.steps, self.lab.now()));
         self.steps += 1;
@@ -122,19 +172,37 @@ impl<'l> Walker<'l> {
             self.pass(READING_MS);
         }
         let status = self.status();
+        self.await_texts(self.task_number());
+        if self.audit.is_some() && self.auto_pause.is_none() && task.code().is_none() && self.is_done(&status) {
+            return Err(self.blocked(Box::new(status), &format!("{:?} is done before it is run", task.text)));
+        }
         if let Some(code) = task.code() {
             self.do_code_task(code);
         } else if !self.is_done(&status) {
             if task.is_input() {
                 let status = status.task.unwrap_or_default();
                 status.start_first.iter().for_each(|command| self.run(task.terminal, command, LOOK_MS));
-                self.take(&Step::Type(status.terminal.unwrap_or(task.terminal), task.text.clone()));
+                let terminal = status.terminal.unwrap_or(task.terminal);
+                self.take(&Step::Type(terminal, task.text.clone()));
+                if self.status().task.is_some_and(|task| task.mistake == Some(Mistake::InputNotSent)) {
+                    self.take(&Step::EndOfInput(terminal));
+                }
                 self.pass(LOOK_MS);
             } else {
                 self.run(task.terminal, &task.text, LOOK_MS);
             }
         }
-        self.wait(Walker::is_done).map_err(|status| {
+        self.await_acceptance(task, &format!("{:?}", task.text))
+    }
+
+    /// Waits until the current task is done by its own verdict.
+    pub(crate) fn await_acceptance(&mut self, task: &Task, attempt: &str) -> Result<(), Blocked> {
+        let waited = self.wait(Walker::is_done);
+        if let Some(mistake) = self.session.overruled.take().and_then(|refused| refused.mistake) {
+            let status = Box::new(self.status());
+            return Err(self.blocked(status, &format!("{attempt} meets the goals, but is refused: {mistake:?}")));
+        }
+        waited.map_err(|status| {
             let state = status.task.clone().unwrap_or_default();
             let why = match state.mistake {
                 Some(mistake) => format!("{mistake:?}"),
@@ -144,7 +212,7 @@ impl<'l> Walker<'l> {
                 }
                 None => "it has no effect".to_owned(),
             };
-            self.blocked(status, &format!("{:?} is not accepted: {why}", task.text))
+            self.blocked(status, &format!("{attempt} is not accepted: {why}"))
         })
     }
 
@@ -207,7 +275,9 @@ impl<'l> Walker<'l> {
     pub(crate) fn status(&mut self) -> LessonStatus {
         self.session.look(&self.lab);
         let is_held = self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.holds() == Some(PauseReason::Step));
-        self.session.status(&self.lab, is_held)
+        let status = self.session.status(&self.lab, is_held);
+        self.audit.iter_mut().for_each(|audit| audit.look(&self.session, &status, &self.lab));
+        status
     }
 
     pub(crate) fn take(&mut self, step: &Step) {
@@ -218,7 +288,17 @@ impl<'l> Walker<'l> {
     }
 
     /// Lets this much of the learner's time pass.
-    pub(crate) fn pass(&mut self, ms: u64) {
+    pub(crate) fn pass(&mut self, mut ms: u64) {
+        // A sentence may be true only for a moment.
+        while ms > 0 && self.audit.as_ref().is_some_and(|audit| audit.awaits(self.session.step(), self.tasks)) {
+            self.advance(ms.min(POLL_MS));
+            self.status();
+            ms = ms.saturating_sub(POLL_MS);
+        }
+        self.advance(ms);
+    }
+
+    fn advance(&mut self, ms: u64) {
         let Some(auto_pause) = &mut self.auto_pause else { return self.lab.run_for_ms(ms) };
         for _ in 0..ms.div_ceil(POLL_MS) {
             if auto_pause.holds().is_some() {

@@ -98,7 +98,11 @@ impl Course {
 impl Lesson {
     fn load(path: &Path, chapter: &'static str) -> Result<Lesson, Error> {
         let parsed = Prose::parse(&read(path)?).map_err(|reason| Error::Malformed { path: path.to_owned(), reason });
-        let Prose { id, title, minutes, blocks } = parsed?;
+        let Prose { id, title, minutes, mut blocks } = parsed?;
+        // A static page describes the lesson's own run.
+        while let Some(at) = blocks.iter().position(|block| matches!(block, Block::When(when) if when.unusual)) {
+            blocks.drain(at - 1..=at);
+        }
         let description = blocks.iter().find_map(|block| match block {
             Block::Objective(html) => Some(html::to_text(html)),
             Block::Prose(html) => html.split("</p>").next().map(html::to_text),

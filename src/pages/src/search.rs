@@ -45,6 +45,7 @@ fn passages(block: &Block) -> Vec<String> {
         Block::Objective(_)
         | Block::Reference(_)
         | Block::Check(_)
+        | Block::When(_)
         | Block::Type { .. }
         | Block::File { .. }
         | Block::Code(_) => Vec::new(),

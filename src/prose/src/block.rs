@@ -1,10 +1,11 @@
 //! The blocks that make up a lesson's text. All HTML in them is generated from markdown.
 
-use crate::{CodeFile, Place, Scene, TaskCheck, TestTask};
+use crate::{CodeFile, Condition, Place, Scene, TaskCheck, TestTask};
 use serde::{Deserialize, Serialize};
 
 /// A block of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "a lesson has few blocks, and boxing would change a public variant")]
 pub enum Block {
     /// Prose, as HTML.
     Prose(String),
@@ -65,6 +66,8 @@ pub enum Block {
     Reference(Reference),
     /// How the task before it is judged.
     Check(TaskCheck),
+    /// The condition under which the text before it is shown.
+    When(Condition),
     /// A task: change one of the lesson's files.
     Edit {
         /// The file's path in the lab.
@@ -92,6 +95,16 @@ pub enum Block {
     },
     /// The files of the Code view. This is the last block of a [`Prose`](crate::Prose) that has any.
     Code(Vec<CodeFile>),
+}
+
+impl Block {
+    /// Whether it asks the learner to do something other than answer a question.
+    pub fn is_task(&self) -> bool {
+        matches!(
+            self,
+            Block::Run { .. } | Block::Type { .. } | Block::Find { .. } | Block::Edit { .. } | Block::Test { .. }
+        )
+    }
 }
 
 /// The settings, commands and documentation that a lesson refers to.

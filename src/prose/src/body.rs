@@ -2,7 +2,10 @@
 //!
 //! HTML is generated only from Markdown. Raw HTML in a lesson is shown as text.
 
-use crate::{Block, CommandHint, Place, Reference, SOLUTION, STARTER, Scene, StepHead, TestTask, code_digest};
+use crate::{
+    Block, CommandHint, Condition, Place, Reference, SOLUTION, STARTER, Scene, StepHead, TaskCheck, TestTask,
+    code_digest,
+};
 use pulldown_cmark::{Event, Options, Parser, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -51,7 +54,12 @@ pub fn blocks(body: &str) -> Result<Vec<Block>, String> {
                 None => return Err(format!(":::{name} is not closed")),
             }
         }
-        out.extend(read(name.trim(), inner.trim_end())?);
+        if name.trim() == "when" {
+            let condition = Condition::attach(&inner, out.last_mut()).map_err(|error| format!(":::when: {error}"))?;
+            out.push(Block::When(condition));
+        } else {
+            out.extend(read(name.trim(), inner.trim_end())?);
+        }
     }
     flush(&mut out, &mut prose);
     link_edits(&mut out)?;
@@ -200,7 +208,7 @@ fn block(name: &str, inner: &str) -> Result<Block, String> {
             Ok(Block::Predict { question, answers, correct, because, after })
         }
         "remember" => Ok(Block::Remember(inner.to_owned())),
-        "check" => toml::from_str(inner).map(Block::Check).map_err(|error| format!(":::check: {error}")),
+        "check" => TaskCheck::parse(inner).map(Block::Check).map_err(|error| format!(":::check: {error}")),
         "objective" => Ok(Block::Objective(to_html(inner))),
         "summary" => Ok(Block::Summary(to_html(inner))),
         "reference" => reference(inner).map(Block::Reference),

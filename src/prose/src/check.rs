@@ -1,8 +1,8 @@
-//! The `:::check` block, which adjusts how the task before it is judged.
+//! The `:::check` block, which says how the task before it is judged.
 
 use serde::{Deserialize, Serialize};
 
-/// Exceptions to the rules that are derived from a task's command.
+/// The effect that completes a task. Without one, the task's command is compared with the learner's.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct TaskCheck {
@@ -14,6 +14,41 @@ pub struct TaskCheck {
     pub exact: bool,
     /// For `kill` and `pkill`: words in the command line of the process that must get the signal.
     pub process: Option<String>,
+    /// A predicate about the cluster, as JSON.
+    pub state: Option<String>,
+    /// Comparisons that a program with a producer must meet.
+    pub producer: Vec<String>,
+    /// Comparisons that a program with a consumer must meet.
+    pub consumer: Vec<String>,
+    /// Comparisons that a program of any kind must meet.
+    pub program: Vec<String>,
+    /// Information that the learner must be given, such as `partitions orders`.
+    pub shown: Option<String>,
+    /// Regular expressions that the output in the terminal must match.
+    pub prints: Vec<String>,
+    /// The way forward after a refusal, if the usual advice does not fit.
+    pub advice: Option<String>,
+    /// Explanations that replace a refusal, each after a regular expression for the line that was typed.
+    pub mistakes: Vec<(String, String)>,
+    /// Other commands that must complete the task.
+    pub accepts: Vec<String>,
+    /// Commands that must be refused.
+    pub refuses: Vec<String>,
+}
+
+impl TaskCheck {
+    pub(crate) fn parse(text: &str) -> Result<TaskCheck, toml::de::Error> {
+        with_predicate_as_json(text, "state")?.try_into()
+    }
+}
+
+/// Parses a TOML table and turns one value into JSON text. Only the engine knows the predicates.
+pub(crate) fn with_predicate_as_json(text: &str, key: &str) -> Result<toml::Table, toml::de::Error> {
+    let mut table: toml::Table = toml::from_str(text)?;
+    if let Some(value) = table.get_mut(key) {
+        *value = serde_json::to_string(value).map_err(<toml::de::Error as serde::de::Error>::custom)?.into();
+    }
+    Ok(table)
 }
 
 /// The outcome that a program must have to complete its task.

@@ -26,6 +26,7 @@ pub fn lab_part(text: &str) -> Result<String, String> {
                 | Block::Test { .. }
                 | Block::Step(_)
                 | Block::Check(_)
+                | Block::When(_)
                 | Block::Remember(_)
         )
     };

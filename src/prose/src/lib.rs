@@ -9,6 +9,7 @@ mod check;
 mod code;
 mod command_name;
 mod compat;
+mod condition;
 mod course;
 mod definitions;
 mod lab_part;
@@ -24,6 +25,7 @@ pub use code::{
 #[allow(deprecated)]
 pub use command_name::does;
 pub use command_name::tool;
+pub use condition::{Condition, fill_values};
 pub use course::{Chapter, LearningPath, course, paths};
 pub use definitions::Definitions;
 pub use lab_part::lab_part;

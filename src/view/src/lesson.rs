@@ -22,6 +22,8 @@ pub struct LessonStatus {
     pub go_back_to: Option<u32>,
     /// The learner has finished the last step.
     pub is_completed: bool,
+    /// The `:::when` blocks whose sentences are true of this run, by number, with the values for their placeholders.
+    pub results: Vec<(u32, Vec<String>)>,
 }
 
 /// The state of a task that is not done yet.
@@ -38,6 +40,10 @@ pub struct TaskStatus {
     pub mistake: Option<Mistake>,
     /// For a line of input whose program is not running: the command that starts it.
     pub start_first: Option<String>,
+    /// The program that the task is about, if no other one can complete it.
+    pub subject: Option<String>,
+    /// The last attempt will complete a later task of the step.
+    pub is_ahead: bool,
 }
 
 /// Why an attempt does not complete its task.
@@ -84,4 +90,8 @@ pub enum Mistake {
     WrongSignal,
     /// The process that the task is about has ended.
     ProcessGone,
+    /// kcat is waiting for the end of its input before it sends the line.
+    InputNotSent,
+    /// The effect is not the one that the task asks for. The text says how, and what to do; code is between backticks.
+    Differs(String),
 }

@@ -2,7 +2,11 @@
 //! responded.
 
 use super::{Verdict, done_if};
-use crate::{Facts, messages::msg};
+use crate::{
+    Facts,
+    messages::msg,
+    task::{ADDRESS, Arguments},
+};
 use ottla_lab::Command;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -71,24 +75,15 @@ impl AddressPredicate {
 
 /// The ports that a command line names as bootstrap servers.
 fn ports(command: &Command) -> Vec<u16> {
-    let mut words = command.line.split_whitespace();
-    let list = words.find_map(|word| match word.strip_prefix("--bootstrap-server") {
-        Some("") => Some(None),
-        Some(rest) => rest.strip_prefix('=').map(Some),
-        None => None,
-    });
-    let list = match list {
-        Some(Some(list)) => list,
-        Some(None) => words.next().unwrap_or_default(),
-        None => "",
-    };
+    let arguments = Arguments::parse(&command.line);
+    let list = arguments.get(ADDRESS).map_or("", |address| &address.value);
     list.split(',')
         .filter_map(|address| address.rsplit_once(':')?.1.trim_end_matches(['"', '\'']).parse().ok())
         .collect()
 }
 
 impl Facts<'_> {
-    fn was_answered(&self, command: &Command) -> bool {
+    pub(super) fn was_answered(&self, command: &Command) -> bool {
         self.activity.client_history().answered(command.pid).next().is_some()
     }
 

@@ -32,13 +32,20 @@ mod replication;
 mod segments;
 mod share_groups;
 #[cfg(test)]
-mod table;
+pub(crate) mod table;
 mod tools;
 mod topics;
 mod transactions;
 
-use crate::{Facts, messages::msg};
+use crate::{
+    Facts,
+    information::Information,
+    measure::MeasurePredicate,
+    messages::msg,
+    task::{ClientRequirement, Role},
+};
 pub use logs::Retention;
+use ottla_lab::ActionId;
 use serde::{
     Deserialize, Deserializer,
     de::{DeserializeOwned, Error},
@@ -54,7 +61,13 @@ macro_rules! concerns {
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Predicate {
             $($(#[$about])* $name($concern),)+
-            /// `all = [..]`: true if all of these are.
+            /// A comparison of a measure: `"partitions orders = 3"`.
+            Measure(MeasurePredicate),
+            /// `shown = "lag billing"` or `prints = [..]`: true if the learner was given this information.
+            Shown(Information),
+            /// `producer = [..]` or `consumer = [..]`: true if one of the learner's programs meets these comparisons.
+            Client(ClientRequirement),
+            /// `all = [..]`, or only the list: true if all of these are.
             All(Vec<Predicate>),
             /// `any = [..]`: true if at least one of these is.
             Any(Vec<Predicate>),
@@ -68,6 +81,11 @@ macro_rules! concerns {
             pub fn verdict(&self, facts: &Facts<'_>) -> Verdict {
                 match self {
                     $(Predicate::$name(one) => one.verdict(facts),)+
+                    Predicate::Measure(one) => one.verdict(facts),
+                    Predicate::Shown(one) => done_if(one.find(facts, ActionId::default()).is_some(), || {
+                        msg!(goal_not_shown, information = one.name())
+                    }),
+                    Predicate::Client(one) => done_if(one.has_run(facts.lab), || msg!(goal_no_client, client = one.describe())),
                     Predicate::All(all) => all_of(all, facts),
                     Predicate::Any(any) => any_of(any, facts),
                     Predicate::Not(one) => none_of(one, facts),
@@ -79,6 +97,9 @@ macro_rules! concerns {
                 let joined = |all: &[Predicate]| all.iter().map(|one| one.describe(facts)).collect::<Vec<_>>().join(" ");
                 match self {
                     $(Predicate::$name(one) => one.describe(),)+
+                    Predicate::Measure(one) => one.describe(facts),
+                    Predicate::Shown(one) => msg!(goal_holds_shown, information = one.name()),
+                    Predicate::Client(one) => msg!(goal_holds_client, client = one.describe()),
                     Predicate::All(all) => joined(all),
                     Predicate::Any(any) => {
                         let hold = any.iter().filter(|one| one.verdict(facts).is_done()).cloned();
@@ -217,7 +238,14 @@ fn none_of(one: &Predicate, facts: &Facts<'_>) -> Verdict {
 
 impl<'de> Deserialize<'de> for Predicate {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let table = Map::deserialize(deserializer)?;
+        let table = match Value::deserialize(deserializer)? {
+            Value::String(text) => {
+                return MeasurePredicate::parse(&text).map(Predicate::Measure).map_err(D::Error::custom);
+            }
+            all @ Value::Array(_) => return read(all).map(Predicate::All).map_err(D::Error::custom),
+            Value::Object(table) => table,
+            _ => Map::new(),
+        };
         let mut entries = table.into_iter();
         let (Some((name, value)), None) = (entries.next(), entries.next()) else {
             return Err(D::Error::custom(
@@ -229,7 +257,17 @@ impl<'de> Deserialize<'de> for Predicate {
 }
 
 fn named(name: &str, value: Value) -> Result<Predicate, String> {
+    let shown = |kind: &str, prints: &[String]| {
+        Information::parse(kind, prints).map(Predicate::Shown).map_err(|error| error.to_string())
+    };
+    let client = |role, texts: Vec<String>| {
+        ClientRequirement::parse(role, &texts).map(Predicate::Client).map_err(|error| error.to_string())
+    };
     match name {
+        "producer" => return client(Role::Producer, read(value)?),
+        "consumer" => return client(Role::Consumer, read(value)?),
+        "shown" => return shown(&read::<String>(value)?, &[]),
+        "prints" => return shown("output", &read::<Vec<String>>(value)?),
         "all" => return Ok(Predicate::All(read(value)?)),
         "any" => return Ok(Predicate::Any(read(value)?)),
         "not" => return Ok(Predicate::Not(Box::new(read(value)?))),
@@ -270,7 +308,11 @@ mod tests {
     #[test]
     fn names_are_unique() {
         let mut seen = BTreeSet::new();
-        for name in all_names().into_iter().chain([&["all", "any", "not"][..]]).flatten() {
+        for name in all_names()
+            .into_iter()
+            .chain([&["all", "any", "not", "shown", "prints", "producer", "consumer"][..]])
+            .flatten()
+        {
             assert!(seen.insert(name), "two predicates are called {name}");
         }
     }

@@ -137,7 +137,13 @@ impl Facts<'_> {
         let Some(records) = self.records_of(topic) else { return Verdict::Missing(no_topic(topic)) };
         let documents = self.documents(index);
         let values = records.iter().filter_map(|(_, record)| std::str::from_utf8(record.value.as_deref()?).ok());
-        let missing = values.filter(|value| !documents.contains_key(*value)).count();
+        // A record is also accounted for if a later one with the same ID has replaced its document.
+        let id = |text: &str| Some(serde_json::from_str::<serde_json::Value>(text).ok()?.get("id")?.to_string());
+        let replaced: Vec<String> =
+            documents.iter().filter(|(_, (_, version))| *version > 1).filter_map(|(text, _)| id(text)).collect();
+        let missing = values
+            .filter(|value| !documents.contains_key(*value) && id(value).is_none_or(|id| !replaced.contains(&id)))
+            .count();
         let twice = documents.values().filter(|(times, _)| *times > 1).count();
         if (records.len() as u64) < u64::from(at_least) {
             return Verdict::Missing(msg!(goal_records_produced, count = records.len() as u64, wanted = at_least));

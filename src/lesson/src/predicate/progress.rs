@@ -224,9 +224,9 @@ impl Facts<'_> {
 
     fn refused_to_guess(&self, topic: &str) -> Verdict {
         let refused = self.activity.commands().iter().any(|command| {
-            let words: Vec<&str> = command.line.split_whitespace().collect();
+            let consumer = self.activity.behavior(command.pid).and_then(|program| program.consumer.as_ref());
             let steps = || self.activity.members().steps().iter().filter(|step| step.pid == command.pid);
-            words.contains(&topic)
+            consumer.is_some_and(|consumer| consumer.topics.contains(topic))
                 && matches!(command.ended, Some((_, ..128)))
                 && steps().any(|step| matches!(step.what, MemberEvent::Joined { .. }))
                 && !steps().any(|step| matches!(step.what, MemberEvent::Reset { .. }))
@@ -276,7 +276,7 @@ impl Facts<'_> {
                 self.holds(group).iter().any(|hold| hold.from <= run.at && hold.to.is_none_or(|to| to > run.at));
             let did =
                 |pid| self.member_steps(group).any(|s| s.pid == pid && matches!(s.what, MemberEvent::Committed(..)));
-            active && run.ended.is_some() && !did(run.pid)
+            active && run.ended.is_some() && self.was_answered(run) && !did(run.pid)
         });
         done_if(refused, || msg!(goal_reset_not_tried, group))
     }

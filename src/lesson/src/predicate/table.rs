@@ -18,7 +18,7 @@ struct When {
 }
 
 /// A lab of three brokers and one controller with two terminals.
-pub(super) fn lab() -> Lab {
+pub(crate) fn lab() -> Lab {
     let mut lab = Lab::new(LabConfig { controllers: 1, ..LabConfig::default() }).unwrap();
     assert!(lab.settle());
     lab.apply(&LabInput::OpenTerminal);

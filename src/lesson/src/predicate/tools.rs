@@ -20,7 +20,8 @@ pub enum ToolPredicate {
     /// A tool reported a warning or an error that matches every field given: a Kafka `error` code, an `exception` class without
     /// its package, or the client `setting` that caused it.
     ToolReported {
-        /// Its name without `.sh`.
+        /// Its name without `.sh`; empty for any program.
+        #[serde(default)]
         tool: String,
         /// A Kafka error code in a client's log line, such as `REQUEST_TIMED_OUT`.
         error: Option<String>,
@@ -54,8 +55,8 @@ impl ToolPredicate {
         match self {
             P::ToolRan { tool, with } => msg!(goal_holds_tool_ran, command = command_line(tool, with)),
             P::ToolReported { tool, error, exception, setting } => match problem([error, exception, setting]) {
-                Some(problem) => msg!(goal_holds_tool_reported, tool, problem),
-                None => msg!(goal_holds_tool_reported_any, tool),
+                Some(problem) => msg!(goal_holds_tool_reported, tool = reporter(tool), problem),
+                None => msg!(goal_holds_tool_reported_any, tool = reporter(tool)),
             },
             P::ToolComplained { tool, of } => msg!(goal_holds_tool_complained, tool, text = of),
             P::ToolFailed { tool, with } => msg!(goal_holds_tool_failed, command = command_line(tool, with)),
@@ -74,10 +75,11 @@ impl ToolPredicate {
                         && setting.as_deref().is_none_or(|name| cause.setting == Some(name))
                 };
                 let mut reports = facts.activity.diagnostics().iter().filter(|report| matches(&report.cause));
-                let done = reports.any(|report| facts.runs(tool, &[]).any(|run| run.pid == report.pid));
+                let done =
+                    reports.any(|report| tool.is_empty() || facts.runs(tool, &[]).any(|run| run.pid == report.pid));
                 done_if(done, || match problem([error, exception, setting]) {
-                    Some(problem) => msg!(goal_tool_not_reported, tool, problem),
-                    None => msg!(goal_tool_not_reported_any, tool),
+                    Some(problem) => msg!(goal_tool_not_reported, tool = reporter(tool), problem),
+                    None => msg!(goal_tool_not_reported_any, tool = reporter(tool)),
                 })
             }
             ToolPredicate::ToolComplained { tool, of } => {
@@ -95,6 +97,10 @@ impl ToolPredicate {
     }
 }
 
+fn reporter(tool: &str) -> &str {
+    if tool.is_empty() { msg!(goal_any_client) } else { tool }
+}
+
 /// The names that `tool_reported` asks for, or `None` if any warning or error will do.
 fn problem(fields: [&Option<String>; 3]) -> Option<String> {
     let names: Vec<&str> = fields.into_iter().filter_map(Option::as_deref).collect();
@@ -106,6 +112,11 @@ pub(super) fn command_line(tool: &str, with: &[String]) -> String {
     std::iter::once(tool).chain(with.iter().map(String::as_str)).collect::<Vec<_>>().join(" ")
 }
 
+/// Whether a word is this argument, or has it on either side of `--option=value`.
+fn is_argument(word: &str, wanted: &str) -> bool {
+    word == wanted || (word.starts_with("--") && word.splitn(2, '=').any(|part| part == wanted))
+}
+
 /// Exit codes from this value up mean that a signal ended the program.
 const BY_SIGNAL: u8 = 128;
 
@@ -115,7 +126,7 @@ impl<'a> Facts<'a> {
         self.activity.commands().iter().filter(move |command| {
             let words: Vec<&str> = command.line.split_whitespace().collect();
             let name = words.first().map(|w| w.rsplit('/').next().unwrap_or(w).trim_end_matches(".sh"));
-            name == Some(tool) && with.iter().all(|w| words.contains(&w.as_str()))
+            name == Some(tool) && with.iter().all(|w| words.iter().any(|word| is_argument(word, w)))
         })
     }
 }

@@ -112,7 +112,7 @@ pub(super) fn no_topic(topic: &str) -> String {
 
 impl Facts<'_> {
     /// Looks up a topic in the metadata.
-    pub(super) fn topic(&self, name: &str) -> Option<&TopicRow> {
+    pub(crate) fn topic(&self, name: &str) -> Option<&TopicRow> {
         self.view.topics.iter().find(|t| t.name == name)
     }
 

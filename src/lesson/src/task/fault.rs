@@ -1,11 +1,11 @@
-//! Judges faults by what was done to the cluster, whether by command or by menu.
+//! Judges faults by what was done to the cluster, whether with `fault`, the menu, `kill` or Kafka's own scripts.
 
-use super::{Attempts, Judgement, met, open};
+use super::{Attempts, Judgement, differs, met, open, running};
+use crate::messages::msg;
 use ottla_lab::{
-    Action, FaultCommand, FaultTarget, InjectedFault, Lab,
+    Action, ActionId, FaultCommand, FaultTarget, InjectedFault, Lab,
     protocol::{LabInput, LinkAction, NodeAction},
 };
-use ottla_view::Mistake;
 use std::mem::discriminant;
 
 pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgement {
@@ -14,7 +14,10 @@ pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgemen
         Action::Fault(fault) => Some((id, fault)),
         _ => None,
     });
-    let first = |order| faults.clone().find(|(_, fault)| fulfils(attempts.lab, fault, order)).map(|(id, _)| id);
+    let first = |order| {
+        let injected = faults.clone().find(|(_, fault)| fulfils(attempts.lab, fault, order)).map(|(id, _)| id);
+        injected.or_else(|| is_in_effect(attempts.lab, order).then_some(attempts.after))
+    };
     if let Some(last) = wanted.iter().map(first).collect::<Option<Vec<_>>>().and_then(|ids| ids.into_iter().max()) {
         // One command can inject several faults at one instant. None of them is an attempt at the next task.
         return met(faults.map(|(id, _)| id).filter(|id| id.at_us == last.at_us).max().unwrap_or(last));
@@ -22,8 +25,85 @@ pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgemen
     // Healing is never wrong: it may be the first part of the task, or undo a wrong fault.
     let is_wrong =
         |fault: &InjectedFault| !heals(&fault.input) && !wanted.iter().any(|order| fulfils(attempts.lab, fault, order));
-    let last = faults.clone().next_back().filter(|(id, _)| *id > attempts.opened);
-    open(last.filter(|(_, fault)| is_wrong(fault)).map(|_| Mistake::WrongFault))
+    let last = faults.clone().next_back().filter(|(id, fault)| attempts.is_new(*id) && is_wrong(fault));
+    match (last.and_then(|(_, fault)| as_order(&fault.input)), wanted.iter().find(|order| first(*order).is_none())) {
+        (Some(actual), Some(wanted)) => {
+            differs(msg!(fault_differs, actual = describe(&actual), wanted = describe(wanted)))
+        }
+        // The rest of a line such as `fault stop 1; sleep 5; fault start 1` is still to come.
+        _ if faults.clone().any(|(id, _)| attempts.is_new(id)) && is_sleeping(attempts) => running(),
+        _ => open(None),
+    }
+}
+
+fn is_sleeping(attempts: Attempts<'_>) -> bool {
+    attempts.unclaimed_programs().any(|(_, run)| run.exit.is_none() && ottla_prose::tool(&run.command) == "sleep")
+}
+
+/// Whether the learner did it ahead of the task, and nothing has happened to that node or link since.
+fn is_in_effect(lab: &Lab, order: &FaultCommand) -> bool {
+    let has_target = |fault: &InjectedFault| match (order, &fault.input) {
+        (FaultCommand::Node(FaultTarget::Node(id), _), LabInput::Node { node, .. }) => id == node,
+        (FaultCommand::Link { from, to, .. }, LabInput::Link { from: a, to: b, .. }) => (from, to) == (a, b),
+        _ => false,
+    };
+    match order {
+        FaultCommand::HealAll => !lab.has_faults(),
+        FaultCommand::Link { from, to, action: LinkAction::Heal, .. } => !lab.has_link_fault(*from, *to),
+        FaultCommand::Node(FaultTarget::Node(id), NodeAction::Start) if !lab.node_is_alive(*id) => false,
+        _ => {
+            lab.actions_after(ActionId::default()).rev().find_map(|(_, action)| match action {
+                Action::Fault(fault) if has_target(fault) => Some(fulfils(lab, fault, order)),
+                _ => None,
+            }) == Some(true)
+        }
+    }
+}
+
+fn as_order(input: &LabInput) -> Option<FaultCommand> {
+    match *input {
+        LabInput::Node { node, action } => Some(FaultCommand::Node(FaultTarget::Node(node), action)),
+        LabInput::Link { from, to, action } => Some(FaultCommand::Link { from, to, action, both: false }),
+        _ => None,
+    }
+}
+
+/// A fault as a noun phrase.
+fn describe(order: &FaultCommand) -> String {
+    match order {
+        FaultCommand::Node(target, action) => {
+            let node = match target {
+                FaultTarget::Node(id) => msg!(fault_node, id),
+                FaultTarget::Controller => msg!(fault_active_controller).to_owned(),
+                FaultTarget::LeaderOf(topic, partition) => msg!(fault_leader, topic, partition),
+            };
+            let action = match action {
+                NodeAction::Kill => "kill",
+                NodeAction::Stop => "stop",
+                NodeAction::Start => "start",
+                NodeAction::Pause => "pause",
+                NodeAction::Resume => "resume",
+                NodeAction::PowerCut => "power",
+                NodeAction::SlowDisk(_) => "slow",
+                NodeAction::FullDisk => "full",
+                NodeAction::FailDisk => "failing",
+                NodeAction::HealDisk => "healthy",
+                NodeAction::SkewClock(..0) => "behind",
+                NodeAction::SkewClock(_) => "ahead",
+            };
+            msg!(fault_of_node, action, node)
+        }
+        FaultCommand::Link { from, to, action, .. } => {
+            let action = match action {
+                LinkAction::Cut => "cut",
+                LinkAction::Heal => "heal",
+                LinkAction::Slow(_) => "slow",
+                LinkAction::Lossy(_) | LinkAction::LoseNext(_) => "lossy",
+            };
+            msg!(fault_of_link, action, from = msg!(fault_node, id = from), to = msg!(fault_node, id = to))
+        }
+        _ => msg!(fault_none).to_owned(),
+    }
 }
 
 fn each_direction(order: &FaultCommand) -> Vec<FaultCommand> {

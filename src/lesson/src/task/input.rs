@@ -1,9 +1,11 @@
-//! Judges a line that is typed into a running program, usually a record for the console producer.
+//! Judges a line of input: a record that is typed into a running producer, or that any fitting producer sends.
 
 use super::{
     Attempts, Judgement, Met,
     arguments::Arguments,
+    client::ClientRequirement,
     program::{ProgramRequirement, failure},
+    property::{Program, Role, key_separator},
 };
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_view::{Mistake, TaskStatus};
@@ -17,6 +19,8 @@ const MAX_SHOWN_CHARS: usize = 100;
 #[derive(Clone, Debug)]
 pub(crate) struct InputRequirement {
     pub(super) program: Box<ProgramRequirement>,
+    /// The effect of the task that starts the program, if it names one.
+    pub(super) client: Option<ClientRequirement>,
     /// The command that starts the program.
     pub(super) command: String,
     pub(super) line: String,
@@ -26,48 +30,120 @@ pub(crate) struct InputRequirement {
 impl InputRequirement {
     /// The part of the line that the learner may not change: the key and its separator.
     pub(crate) fn key(&self) -> Option<&str> {
-        let arguments = &self.program.wanted;
-        arguments.get("format:parse.key").filter(|parses| parses.value == "true")?;
-        let separator = arguments.get("format:key.separator").map_or("\t", |separator| &separator.value);
+        let separator = key_separator(&self.program.wanted)?;
         self.line.find(separator).map(|at| &self.line[..at + separator.len()])
     }
 
     pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
         let lab = attempts.lab;
-        let is_right = |run: &&ProgramRun| self.program.compare(lab, run, &Arguments::parse(&run.command)).is_none();
-        let runs = self.program.runs(lab.actions_after(ActionId::default())).map(|(_, run)| run);
-        let runs: Vec<&ProgramRun> = runs.filter(is_right).collect();
-        let mut status = TaskStatus::default();
-        for (id, action) in attempts.in_step() {
-            let Action::Line(line) = action else { continue };
-            let receiver = lab.receiver_of(line, id.at());
-            let Some(run) = runs.iter().find(|run| receiver.is_some() && run.line == receiver) else { continue };
-            if line.text.trim().is_empty() {
-                continue;
-            }
-            let read_at = run.connected.map(|at| at.max(id.at()).plus_millis(SETTLE_MS));
-            let has_read = read_at.is_some_and(|at| run.exit.map_or(lab.now(), |(exit, _)| exit) >= at);
-            let failure = failure(lab, run).filter(|_| !has_read);
-            status.mistake = failure.or_else(|| self.compare(&line.text));
-            status.is_running = status.mistake.is_none() && run.exit.is_none();
-            if has_read && status.mistake.is_none() {
-                return Ok(Met {
-                    action: id,
-                    name: None,
-                    text: Some(line.text.chars().take(MAX_SHOWN_CHARS).collect()),
-                });
+        let programs = lab.actions_after(ActionId::default()).filter_map(|(_, action)| match action {
+            Action::Program(run) => Some(Program::new(lab, run, Role::Producer)),
+            _ => None,
+        });
+        let (programs, others): (Vec<_>, Vec<_>) = programs.partition(|program| self.fits(lab, program));
+        let (mut status, mut last) = (TaskStatus::default(), ActionId::default());
+        for program in &programs {
+            let is_open = |record: &Record| {
+                record.id > attempts.after.max(attempts.opened) && !attempts.claimed.contains(&record.id)
+            };
+            for record in records(lab, program).into_iter().filter(is_open) {
+                let mistake = failure(lab, program.run).filter(|_| !record.is_read).or_else(|| self.compare(&record));
+                if record.is_read && mistake.is_none() {
+                    let text = Some(record.text.chars().take(MAX_SHOWN_CHARS).collect());
+                    return Ok(Met { action: record.id, text, ..Met::default() });
+                }
+                if record.id > last && attempts.is_new(record.id) {
+                    status.is_running = mistake.is_none() && program.run.exit.is_none();
+                    (status.mistake, last) = (mistake, record.id);
+                }
             }
         }
-        status.terminal = runs.iter().rev().find(|run| is_in_foreground(lab, run)).map(|run| run.terminal);
+        let has_sent = |other: &&Program<'_>| {
+            other.has_role()
+                && records(lab, other).first().is_some_and(|first| first.id > last && attempts.is_new(first.id))
+        };
+        if let (Some(client), Some(other)) = (&self.client, others.iter().rfind(has_sent)) {
+            status.mistake = client.difference(other).map(Mistake::Differs);
+        }
+        if programs.iter().any(|program| is_held_back(attempts, program)) {
+            status.mistake = Some(Mistake::InputNotSent);
+        }
+        status.terminal = programs.iter().rev().find(|one| is_in_foreground(lab, one.run)).map(|one| one.run.terminal);
         status.start_first = status.terminal.is_none().then(|| self.command.clone());
         Err(status)
     }
 
-    fn compare(&self, text: &str) -> Option<Mistake> {
+    fn fits(&self, lab: &Lab, program: &Program<'_>) -> bool {
+        let is_own_command = || {
+            program.name() == self.program.name()
+                && self.program.compare(lab, program.run, &Arguments::parse(&program.run.command)).is_none()
+        };
+        // A producer's settings are known only once it connects.
+        self.client.as_ref().filter(|_| program.has_role()).map_or_else(is_own_command, |client| client.fits(program))
+    }
+
+    fn compare(&self, record: &Record) -> Option<Mistake> {
+        let (key, value) = split(&self.line, key_separator(&self.program.wanted));
         match self.key() {
-            Some(key) if !text.starts_with(key) => Some(Mistake::WrongKey(key.to_owned())),
-            _ => (self.is_exact && text.trim() != self.line).then_some(Mistake::WrongRecord),
+            Some(prefix) if record.key != key => Some(Mistake::WrongKey(prefix.to_owned())),
+            _ => (self.is_exact && record.value.trim() != value).then_some(Mistake::WrongRecord),
         }
+    }
+}
+
+/// A record that the learner gave to a producer.
+struct Record {
+    id: ActionId,
+    key: Option<String>,
+    value: String,
+    text: String,
+    is_read: bool,
+}
+
+/// The lines that were typed into a program, which count even while no broker is reachable; without any, the records that it sent.
+fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
+    let (run, arguments) = (program.run, Arguments::parse(&program.run.command));
+    let typed = lab.actions_after(ActionId::default()).filter_map(|(id, action)| {
+        let Action::Line(line) = action else { return None };
+        if line.text.trim().is_empty() || lab.receiver_of(line, id.at())? != run.line? {
+            return None;
+        }
+        let read_at = run.connected.map(|at| at.max(id.at()).plus_millis(SETTLE_MS));
+        let is_read = read_at.is_some_and(|at| run.exit.map_or(lab.now(), |(exit, _)| exit) >= at);
+        let (key, value) = split(&line.text, key_separator(&arguments));
+        Some(Record { id, key, value, text: line.text.clone(), is_read })
+    });
+    let sent = (0..).zip(program.sent()).map(|(number, sent)| {
+        let value = sent.value.clone().unwrap_or_default();
+        let text = sent.key.as_ref().map_or_else(|| value.clone(), |key| format!("{key}:{value}"));
+        Record {
+            id: ActionId { at_us: sent.at.as_micros(), number },
+            key: sent.key.clone(),
+            value,
+            text,
+            is_read: true,
+        }
+    });
+    // Other producers hold their input back, as kcat does, or treat it in a way that only their requests show.
+    let takes_lines =
+        !program.has_role() || (program.name() == "kafka-console-producer" && !program.has_reader_config());
+    let typed: Vec<Record> = typed.filter(|_| takes_lines).collect();
+    if typed.is_empty() { sent.collect() } else { typed }
+}
+
+/// Whether a line was typed into kcat, which sends nothing until its buffer is full or its input ends.
+fn is_held_back(attempts: Attempts<'_>, program: &Program<'_>) -> bool {
+    let is_input = |(id, action): (ActionId, &Action)| matches!(action, Action::Line(line) if attempts.lab.receiver_of(line, id.at()) == program.run.line);
+    program.name() == "kcat"
+        && program.run.exit.is_none()
+        && program.sent().is_empty()
+        && attempts.in_step().any(is_input)
+}
+
+fn split(line: &str, separator: Option<&str>) -> (Option<String>, String) {
+    match separator.and_then(|separator| line.split_once(separator)) {
+        Some((key, value)) => (Some(key.to_owned()), value.to_owned()),
+        None => (None, line.to_owned()),
     }
 }
 

@@ -1,28 +1,39 @@
 //! A lesson's tasks, and the verdict on the learner's attempts at them.
 //!
-//! A task is a `:::run` or `:::find` block, or one line of a `:::type` block. Its command is parsed into requirements, and
-//! each requirement is compared with the lab's history of programs, exit statuses, input lines and faults. Printed text is
-//! never consulted. `:::edit` and `:::test` blocks are tasks too.
+//! A task is a `:::run` or `:::find` block, or one line of a `:::type` block. It is judged by the effect that its
+//! `:::check` block names. Without one, requirements are derived from its command. `:::edit` and `:::test` blocks are tasks too.
 
 mod arguments;
+mod client;
 mod code;
+mod effect;
 mod fault;
 mod input;
 mod program;
+mod property;
 mod requirement;
 mod script;
 mod signal;
 #[cfg(test)]
 mod tests;
+mod verdict;
 
-pub(crate) use arguments::Arguments;
+pub(crate) use arguments::{ADDRESS, Arguments};
+pub(crate) use client::ClientRequirement;
 pub(crate) use code::{CodeRequirement, CodeState};
-pub(crate) use requirement::Requirement;
+pub(crate) use effect::changes_cluster;
+pub(crate) use property::Role;
+pub(crate) use requirement::{Requirement, is_plumbing};
 
-use crate::{Block, CommandHint, Lesson};
-use ottla_lab::{Action, ActionId, Lab};
+use crate::{
+    Block, CommandHint, Facts, Lesson,
+    comparison::{Pattern, SyntaxError},
+};
+use effect::Effect;
+use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_prose::{TaskCheck, TestTask};
 use ottla_view::{Mistake, TaskStatus};
+use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 
 /// One thing that a lesson asks the learner to do.
@@ -34,14 +45,24 @@ pub(crate) struct Task {
     pub(crate) terminal: u32,
     /// The command, or the line of input.
     pub(crate) text: String,
+    /// What its command consists of. They decide the verdict only if there is no effect.
     pub(crate) requirements: Vec<Requirement>,
+    pub(crate) effect: Option<Effect>,
+    pub(crate) check: TaskCheck,
+    /// The explanations of anticipated mistakes, by the line that was typed.
+    pub(crate) mistakes: Vec<(Pattern, String)>,
 }
 
 /// The actions that a task is judged on.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Attempts<'a> {
     pub(crate) lab: &'a Lab,
-    /// The action that completed the previous task.
+    pub(crate) facts: &'a Facts<'a>,
+    /// The actions that completed other tasks.
+    pub(crate) claimed: &'a [ActionId],
+    /// When the task became the open one.
+    pub(crate) since: Time,
+    /// The last action of the tasks that must come first.
     pub(crate) after: ActionId,
     /// Where the task's step was opened. Of what came before, only lasting effects count, and no mistakes.
     pub(crate) opened: ActionId,
@@ -49,6 +70,21 @@ pub(crate) struct Attempts<'a> {
 }
 
 impl<'a> Attempts<'a> {
+    /// Whether an action was an attempt at this task. Earlier ones can complete it, but are no mistakes.
+    pub(crate) fn is_new(self, id: ActionId) -> bool {
+        id > self.opened && id.at() >= self.since && self.claimed.iter().all(|claimed| id > *claimed)
+    }
+
+    /// The programs of this step, and earlier ones that still run, unless they have completed another task.
+    fn unclaimed_programs(self) -> impl Iterator<Item = (ActionId, &'a ProgramRun)> {
+        self.actions().filter_map(move |(id, action)| match action {
+            Action::Program(run) if (id > self.opened || run.exit.is_none()) && !self.claimed.contains(&id) => {
+                Some((id, run))
+            }
+            _ => None,
+        })
+    }
+
     fn actions(self) -> impl DoubleEndedIterator<Item = (ActionId, &'a Action)> + Clone {
         self.lab.actions_after(self.after)
     }
@@ -65,8 +101,11 @@ pub(crate) struct Met {
     pub(crate) action: ActionId,
     /// The lesson's own name, and the one that the learner chose instead.
     pub(crate) name: Option<(String, String)>,
-    /// What the learner typed, where they were free to choose.
+    /// What the learner typed, if it may differ from the task.
     pub(crate) text: Option<String>,
+    /// The place of the task's client in the diagram, and that of the learner's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) place: Option<(String, String)>,
 }
 
 /// The verdict on a requirement or task.
@@ -84,7 +123,37 @@ fn open(mistake: Option<Mistake>) -> Judgement {
     Err(TaskStatus { mistake, ..TaskStatus::default() })
 }
 
+fn differs(difference: String) -> Judgement {
+    open(Some(Mistake::Differs(difference)))
+}
+
 impl Task {
+    fn client(&self) -> Option<&ClientRequirement> {
+        self.effect.as_ref()?.client.as_ref()
+    }
+
+    /// Whether it only asks the learner to look at something.
+    pub(crate) fn is_inspection(&self) -> bool {
+        self.effect.as_ref().is_some_and(|effect| effect.information.is_some() && effect.state.is_none())
+    }
+
+    /// Whether it only leads up to a later task of its step: a look at the cluster, or a file for the next command.
+    pub(crate) fn is_preparation(&self) -> bool {
+        self.is_inspection() || self.requirements.iter().all(|requirement| matches!(requirement, Requirement::File(_)))
+    }
+
+    /// Whether it asks for a state of the cluster.
+    pub(crate) fn is_change(&self) -> bool {
+        self.effect.as_ref().is_some_and(|effect| effect.state.is_some())
+    }
+
+    /// Whether it means the same if it is done before `earlier`.
+    pub(crate) fn may_precede(&self, earlier: &Task) -> bool {
+        let only_starts = earlier.is_input() || earlier.client().is_some_and(|client| !client.has_result());
+        let uses_client = self.is_input() || self.client().is_some();
+        self.step == earlier.step && (earlier.is_preparation() || (only_starts && uses_client))
+    }
+
     /// Whether it is a line for a running program.
     pub(crate) fn is_input(&self) -> bool {
         matches!(self.requirements[..], [Requirement::Input(_)])
@@ -103,8 +172,8 @@ impl Task {
         matches!(self.code(), Some(CodeRequirement::Test(TestTask::Passes)))
     }
 
-    /// Judges the attempts. Programs must run in the task's order; its faults may come in any order.
-    pub(crate) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
+    /// Compares the attempts with the command. Programs must run in its order; its faults may come in any order.
+    pub(crate) fn judge_command(&self, attempts: Attempts<'_>) -> Judgement {
         let mut done = Met { action: attempts.after, ..Met::default() };
         for (index, requirement) in self.requirements.iter().enumerate() {
             let after = if matches!(requirement, Requirement::Faults(_)) { attempts.after } else { done.action };
@@ -165,17 +234,30 @@ pub(crate) fn tasks(lesson: &Lesson) -> Vec<Task> {
             }
             _ => continue,
         };
-        tasks.push(Task { step: steps.saturating_sub(1), terminal: *terminal, text: text.clone(), requirements });
+        // `validate` has refused a lesson file in which this fails.
+        let (effect, mistakes) =
+            (Effect::parse(&check, text).unwrap_or_default(), mistakes(&check).unwrap_or_default());
+        let (step, terminal, text) = (steps.saturating_sub(1), *terminal, text.clone());
+        tasks.push(Task { step, terminal, text, requirements, effect, check, mistakes });
     }
     program::compare_tasks(&mut tasks, lesson.predates_checks());
     tasks
+}
+
+/// Checks the comparisons, predicates and patterns of a `:::check` block.
+pub(crate) fn validate(check: &TaskCheck) -> Result<(), SyntaxError> {
+    Effect::parse(check, "").and(mistakes(check)).map(drop)
+}
+
+fn mistakes(check: &TaskCheck) -> Result<Vec<(Pattern, String)>, SyntaxError> {
+    check.mistakes.iter().map(|(typed, say)| Ok((Pattern::parse(typed)?, say.clone()))).collect()
 }
 
 /// The `:::check` block after the first of `blocks`. It applies to all lines of a `:::type` block.
 fn check_of(blocks: &[Block]) -> TaskCheck {
     let is_input = |block: &Block| matches!(block, Block::Type { .. });
     match blocks.iter().skip(1).find(|block| !(is_input(block) && is_input(&blocks[0]))) {
-        Some(Block::Check(check)) => check.clone(),
+        Some(Block::Check(check)) => TaskCheck::clone(check),
         _ => TaskCheck::default(),
     }
 }

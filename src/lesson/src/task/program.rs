@@ -1,4 +1,5 @@
-//! Judges runs of a Kafka tool or an application by their arguments and their outcome.
+//! Judges runs of a Kafka tool or an application by their arguments and their outcome. This is for tasks whose subject is the
+//! command, and for lesson files that name no effect.
 
 use super::{
     Attempts, Judgement, Met, Requirement, Task,
@@ -12,13 +13,13 @@ use ottla_view::Mistake;
 use ottla_world::Time;
 
 /// How long a program must survive its first response, which is when a broker would reject its settings.
-const SETTLE_MS: u64 = 300;
+pub(super) const SETTLE_MS: u64 = 300;
 /// After this long without a response the bootstrap address counts as unreachable.
 const CONNECT_MS: u64 = 2_000;
 /// How long a program with wrong arguments gets to report its own error first.
 const FIRST_ERROR_MS: u64 = 1_000;
 /// The exit statuses of Ctrl-C and SIGTERM.
-const STOPPED: [u8; 2] = [130, 143];
+pub(super) const STOPPED: [u8; 2] = [130, 143];
 
 /// A program that must run.
 #[derive(Clone, Debug)]
@@ -62,7 +63,7 @@ impl ProgramRequirement {
     }
 
     /// The runs of this program among `actions`.
-    pub(super) fn runs<'a>(
+    fn runs<'a>(
         &self,
         actions: impl DoubleEndedIterator<Item = (ActionId, &'a Action)>,
     ) -> impl DoubleEndedIterator<Item = (ActionId, &'a ProgramRun)> {
@@ -102,7 +103,7 @@ impl ProgramRequirement {
         let is_over = run.exit.is_some() || lab.now() >= id.at().plus_millis(CONNECT_MS);
         match self.outcome_of(lab, id.at(), run, &typed) {
             Err(status) if !(is_own_command && is_over) => Err(status),
-            _ => Ok(Met { action: id, text: name.is_some().then(|| run.command.clone()), name }),
+            _ => Ok(Met { action: id, name, ..Met::default() }),
         }
     }
 
@@ -214,7 +215,15 @@ impl ProgramRequirement {
     }
 }
 
-fn line_is_running(lab: &Lab, run: &ProgramRun) -> bool {
+/// The mistake of a run that has waited in vain for its bootstrap server.
+pub(super) fn unreachable(lab: &Lab, id: ActionId, run: &ProgramRun) -> Option<Mistake> {
+    if run.connected.is_some() || run.exit.map_or(lab.now(), |(at, _)| at) < id.at().plus_millis(CONNECT_MS) {
+        return None;
+    }
+    Arguments::parse(&run.command).get(ADDRESS).map(|address| Mistake::Unreachable(address.value.clone()))
+}
+
+pub(super) fn line_is_running(lab: &Lab, run: &ProgramRun) -> bool {
     run.line.and_then(|line| lab.command_line(line)).is_some_and(|line| line.status.is_none())
 }
 

@@ -56,7 +56,7 @@ pub(super) fn derive(command: &str, shown: Option<&str>, check: &TaskCheck) -> V
             }
         } else if SignalRequirement::is_sent_by(&program) {
             requirements.push(Requirement::Signal(SignalRequirement::new(&words, check)));
-        } else if !PLUMBING.contains(&&*program) && !SCRIPT_RUNNERS.contains(&&*program) && !is_builtin(&program) {
+        } else if !is_plumbing(&program) {
             requirements.push(Requirement::Program(Box::new(ProgramRequirement::new(call, shown, check))));
         } else if let Some(file) = &call.writes {
             requirements.push(Requirement::File(file.clone()));
@@ -68,20 +68,26 @@ pub(super) fn derive(command: &str, shown: Option<&str>, check: &TaskCheck) -> V
     requirements
 }
 
-fn is_builtin(program: &str) -> bool {
-    ottla_lab::BUILTINS.iter().any(|builtin| builtin.name == program)
+pub(crate) fn is_plumbing(program: &str) -> bool {
+    PLUMBING.contains(&program)
+        || SCRIPT_RUNNERS.contains(&program)
+        || ottla_lab::BUILTINS.iter().any(|builtin| builtin.name == program)
 }
 
 /// The requirement of a line of input. `earlier` are the tasks of its terminal, newest first.
 pub(super) fn for_input<'t>(line: &str, mut earlier: impl Iterator<Item = &'t Task>, check: &TaskCheck) -> Requirement {
     let program = earlier.find_map(|task| match task.requirements.last()? {
-        Requirement::Program(program) => Some((program.clone(), task.text.clone())),
+        Requirement::Program(program) => Some((program.clone(), task.client().cloned(), task.text.clone())),
         _ => None,
     });
     match program {
-        Some((program, command)) => {
-            Requirement::Input(InputRequirement { program, command, line: line.to_owned(), is_exact: check.exact })
-        }
+        Some((program, client, command)) => Requirement::Input(InputRequirement {
+            program,
+            client,
+            command,
+            line: line.to_owned(),
+            is_exact: check.exact,
+        }),
         None => Requirement::Shell(ottla_prose::tool(line).to_owned()),
     }
 }
@@ -126,13 +132,13 @@ fn succeeded(attempts: Attempts<'_>, test: impl Fn(&ottla_lab::TypedLine) -> boo
 }
 
 /// The mistake in the last typed line if it never ran, or failed before `program` could start; otherwise `earlier`.
-fn line_mistake(attempts: Attempts<'_>, program: &str, earlier: Option<Mistake>) -> Option<Mistake> {
+pub(super) fn line_mistake(attempts: Attempts<'_>, program: &str, earlier: Option<Mistake>) -> Option<Mistake> {
     const NOT_FOUND: u8 = 127;
     let last = attempts.in_step().rev().find_map(|(id, action)| match action {
         Action::Line(line) => Some((id, line)),
         _ => None,
     });
-    let Some((id, line)) = last else { return earlier };
+    let Some((id, line)) = last.filter(|(id, _)| attempts.is_new(*id)) else { return earlier };
     let failed = |status| Some(Mistake::Failed { terminal: line.terminal, status, error: None });
     // The tools of clusters with ZooKeeper are not among the commands that every lab has.
     let is_command = || ottla_lab::is_command(&line.text) || (!program.is_empty() && uses(&line.text, program));

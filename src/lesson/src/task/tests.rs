@@ -1,7 +1,8 @@
 //! Verdicts on attempts in the course's own lessons. `lesson check` generates such attempts for every task.
 
-use crate::{Lesson, Step, check::open, check_code::Tester, walk::Walker};
+use crate::{Block, Lesson, Step, check::open, check_code::Tester, walk::Walker};
 use ottla_lab::protocol::LabInput;
+use ottla_prose::{Outcome, TaskCheck};
 use ottla_view::{LessonStatus, Mistake, TaskStatus};
 
 const SERVER: &str = "--bootstrap-server localhost:9092";
@@ -29,6 +30,25 @@ fn mistake(walker: &mut Walker<'_>, terminal: u32, command: &str) -> Mistake {
     attempt(walker, terminal, command).and_then(|task| task.mistake).expect("the attempt is refused")
 }
 
+/// The text of a refusal that states a difference.
+fn difference(walker: &mut Walker<'_>, terminal: u32, command: &str) -> String {
+    match mistake(walker, terminal, command) {
+        Mistake::Differs(text) => text,
+        other => panic!("{command}: {other:?}"),
+    }
+}
+
+/// A lesson as an earlier release would have it, whose tasks name no effects.
+fn without_effects(id: &str, outcome: Option<Outcome>) -> Lesson {
+    let mut lesson = lesson(id);
+    for block in &mut lesson.blocks {
+        if let Block::Check(check) = block {
+            *check = TaskCheck { expect: outcome, free: check.free.take(), ..TaskCheck::default() };
+        }
+    }
+    lesson
+}
+
 fn lesson(id: &str) -> Lesson {
     Lesson::by_id(id).unwrap()
 }
@@ -46,7 +66,7 @@ fn a_refused_request_leaves_the_task_open_and_names_the_error() {
 
 #[test]
 fn a_producer_that_logs_an_error_has_failed_although_it_exits_with_0() {
-    let lesson = lesson("record-too-large");
+    let lesson = without_effects("record-too-large", Some(Outcome::Failure));
     let mut walker = at_task(&lesson, "console-producer");
     let produce = format!("kafka-console-producer.sh {SERVER} --topic reports");
     assert_eq!(mistake(&mut walker, 0, &format!("echo small | {produce}")), Mistake::Succeeded);
@@ -64,7 +84,8 @@ fn input_follows_its_program_to_another_terminal() {
     walker.take(&Step::Type(1, "my own words".to_owned()));
     walker.pass(500);
     let LessonStatus { done, texts, .. } = walker.status();
-    assert_eq!((done, texts), (vec![0, 1, 2], vec![(2, "my own words".to_owned())]));
+    assert_eq!((done, texts.last()), (vec![0, 1, 2], Some(&(2, "my own words".to_owned()))));
+    assert_eq!(walker.status().names, [("writer:1".to_owned(), "writer:2".to_owned())]);
 }
 
 #[test]
@@ -97,14 +118,14 @@ fn any_new_group_name_is_accepted() {
     let lesson = lesson("groups");
     let mut walker = at_task(&lesson, "invoices");
     let consume = |group: &str| format!("kafka-console-consumer.sh {SERVER} --topic orders --group {group}");
-    assert_eq!(mistake(&mut walker, 3, &consume("packing")), Mistake::NameInUse("packing".to_owned()));
+    assert!(difference(&mut walker, 3, &consume("packing")).contains("packing"));
     assert_eq!(attempt(&mut walker, 3, &consume("billing")), None);
     assert_eq!(walker.status().names, [("invoices".to_owned(), "billing".to_owned())]);
 }
 
 #[test]
-fn a_wrong_blank_does_not_reveal_the_answer() {
-    let lesson = lesson("offsets");
+fn a_task_without_an_effect_compares_the_command() {
+    let lesson = without_effects("offsets", None);
     let mut walker = at_task(&lesson, "--partition 2");
     let consume = |blank: &str| format!("kafka-console-consumer.sh {SERVER} --topic orders {blank} --max-messages 1");
     assert_eq!(mistake(&mut walker, 0, &consume("")), Mistake::Incomplete);
@@ -135,7 +156,10 @@ fn a_dead_bootstrap_server_is_named() {
 fn a_fault_counts_from_the_menu_too_but_not_on_another_broker() {
     let lesson = lesson("acks");
     let mut walker = at_task(&lesson, "fault kill 1");
-    assert_eq!(mistake(&mut walker.clone(), 2, "fault kill 2"), Mistake::WrongFault);
+    assert_eq!(
+        difference(&mut walker.clone(), 2, "fault kill 2"),
+        "You caused a crash (SIGKILL) of node 2, and this task needs a crash (SIGKILL) of node 1. Restart the step to undo it."
+    );
     walker.lab.apply(&LabInput::Node { node: 1, action: ottla_view::NodeAction::Kill });
     let status = walker.status();
     assert!(walker.is_done(&status));
@@ -161,4 +185,73 @@ fn the_steps_of_a_recorded_run_are_inferred() {
     inferred.infer_progress(&walker.lab);
     let status = inferred.status(&walker.lab, false);
     assert_eq!((status.step, status.done), (step, done));
+}
+
+#[test]
+fn a_refusal_states_the_difference_and_a_way_forward_that_works() {
+    let lesson = lesson("first-records");
+    let mut walker = at_task(&lesson, "--create");
+    let topics = |options: &str| format!("kafka-topics.sh {SERVER} --topic greetings {options}");
+    let refusal = difference(&mut walker, 0, &topics("--create"));
+    assert!(refusal.contains("1 replica") && refusal.contains("delete the topic"), "{refusal}");
+    assert!(walker.session.done().is_empty(), "the goal agrees");
+    assert_eq!(difference(&mut walker, 0, &topics("--create --replication-factor 3")), refusal);
+    walker.run(0, &topics("--delete"), 3000);
+    assert_eq!(attempt(&mut walker, 0, &topics("--create --replica-assignment 3:1:2")), None);
+}
+
+#[test]
+fn one_pipe_into_kcat_starts_the_producer_and_types_its_lines() {
+    let lesson = lesson("first-records");
+    let mut walker = at_task(&lesson, "console-producer");
+    walker.run(1, "seq 2 | kcat -b localhost:9093 -P -t greetings", 3000);
+    assert_eq!(walker.status().done, [0, 1, 2, 3], "two records are not three");
+}
+
+#[test]
+fn the_inspections_of_a_step_may_come_in_any_order() {
+    let lesson = lesson("on-call-2");
+    let mut walker = at_task(&lesson, "--list");
+    assert!(attempt(&mut walker, 0, "echo billing").is_some());
+    let open = attempt(&mut walker, 0, &format!("kafka-consumer-groups.sh {SERVER} --describe --group billing"));
+    assert_eq!(open.and_then(|task| task.mistake), None);
+    assert_eq!(attempt(&mut walker, 0, &format!("kafka-groups.sh {SERVER} --list")), None);
+    assert_eq!(walker.status().done, [0, 1]);
+}
+
+#[test]
+fn the_console_gives_information_only_in_the_view_that_has_it() {
+    let lesson = lesson("on-call-2");
+    let mut walker = at_task(&lesson, "--describe");
+    for (view, is_done) in [(r#""topics""#, false), (r#""group","other""#, false), (r#""group","billing""#, true)] {
+        walker.lab.note_console_view(&format!(r#"{{"cluster":{{"view":[{view}]}}}}"#));
+        let status = walker.status();
+        assert_eq!(walker.is_done(&status), is_done, "{view}");
+    }
+}
+
+#[test]
+fn an_outage_offers_the_step_in_which_it_happened() {
+    let lesson = lesson("rolling-restart");
+    let mut walker = at_task(&lesson, "fault stop 2");
+    let step = walker.session.step();
+    walker.run(1, "fault stop 2; fault stop 3; sleep 6; fault start 2; fault start 3", 20_000);
+    walker.status();
+    walker.session.open_step(step + 1, &walker.lab);
+    let mut reloaded = crate::Session::new(lesson.clone(), Default::default());
+    reloaded.restore(serde_json::from_str(&serde_json::to_string(&walker.session.save()).unwrap()).unwrap());
+    reloaded.look(&walker.lab);
+    assert!(reloaded.missed().iter().any(|(missed, _)| *missed == step + 1));
+    assert_eq!(reloaded.status(&walker.lab, false).go_back_to, Some(step));
+}
+
+#[test]
+fn the_course_compares_commands_only_where_they_are_the_subject() {
+    let about_commands =
+        ["start-by-hand", "commits", "offsets-topic", "cluster-id", "start-zookeeper-by-hand", "old-tutorials"];
+    for id in crate::course().iter().flat_map(crate::Chapter::ids).filter(|id| !about_commands.contains(id)) {
+        for task in super::tasks(&lesson(id)).iter().filter(|task| task.effect.is_none()) {
+            assert!(task.subject().is_none_or(|program| program == "python3"), "{id}: {}", task.text);
+        }
+    }
 }

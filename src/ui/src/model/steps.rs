@@ -30,15 +30,25 @@ pub struct Piece {
     pub number: u32,
     /// The block.
     pub block: Block,
+    /// The number of the `:::when` block that applies to it.
+    pub condition: Option<u32>,
+    /// Whether it describes a run that went differently from the lesson's own.
+    pub is_unusual: bool,
 }
 
 impl Piece {
     /// Whether it is a task.
     pub fn is_task(&self) -> bool {
-        matches!(
-            self.block,
-            Block::Run { .. } | Block::Type { .. } | Block::Find { .. } | Block::Edit { .. } | Block::Test { .. }
-        )
+        self.block.is_task()
+    }
+
+    /// The block with the values of the run; `None` while its condition does not hold.
+    pub fn in_run(&self, results: &[(u32, Vec<String>)]) -> Option<Block> {
+        let mut block = self.block.clone();
+        if let (Some(number), Block::Prose(html) | Block::Look { text: html, .. }) = (self.condition, &mut block) {
+            *html = ottla_prose::fill_values(html, &results.iter().find(|(result, _)| *result == number)?.1);
+        }
+        Some(block)
     }
 
     /// Whether it is a question.
@@ -73,17 +83,23 @@ impl StepRow {
     /// Splits a lesson's blocks into steps.
     pub fn from_blocks(blocks: &[Block]) -> StepRow {
         let mut row = StepRow::default();
-        let (mut tasks, mut questions) = (0, 0);
+        let (mut tasks, mut questions, mut conditions) = (0, 0, 0);
         for block in blocks {
             match block {
                 Block::Step(head) => row.steps.push(Step { head: head.clone(), pieces: Vec::new() }),
                 Block::Remember(_) | Block::Summary(_) | Block::Reference(_) | Block::Production(_) => {
                     row.end.push(block.clone())
                 }
+                Block::When(condition) => {
+                    if let Some(piece) = row.steps.last_mut().and_then(|step| step.pieces.last_mut()) {
+                        (piece.condition, piece.is_unusual) = (Some(conditions), condition.unusual);
+                    }
+                    conditions += 1;
+                }
                 Block::Check(_) | Block::Code(_) => {}
                 _ => {
                     let Some(step) = row.steps.last_mut() else { continue };
-                    let mut piece = Piece { number: 0, block: block.clone() };
+                    let mut piece = Piece { number: 0, block: block.clone(), condition: None, is_unusual: false };
                     if piece.is_task() {
                         (piece.number, tasks) = (tasks, tasks + 1);
                     } else if piece.is_question() {

@@ -50,6 +50,8 @@ pub fn mistake(mistake: &Mistake) -> String {
         Mistake::ExtraArgument(argument) => return msg!(mistake_extra_argument, argument),
         Mistake::NameInUse(name) => return msg!(mistake_name_in_use, name),
         Mistake::WrongKey(key) => return msg!(mistake_wrong_key, key),
+        Mistake::Differs(text) => text,
+        Mistake::InputNotSent => msg!(mistake_input_not_sent),
         Mistake::Interrupted => msg!(mistake_interrupted),
         Mistake::Succeeded => msg!(mistake_succeeded),
         Mistake::NothingProduced => msg!(mistake_nothing_produced),

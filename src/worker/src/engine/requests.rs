@@ -103,6 +103,7 @@ impl Engine {
                 vec![InspectUpdate::Script { terminal, text: self.lab.script(terminal) }.into()]
             }
             InspectRequest::Console { id, query } => {
+                self.lab.note_console_view(query);
                 vec![InspectUpdate::Console { id: *id, response: Some(self.lab.console_query(query)) }.into()]
             }
             InspectRequest::DownloadJournal => vec![InspectUpdate::Journal(self.newest().journal().to_text()).into()],

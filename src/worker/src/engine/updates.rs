@@ -10,6 +10,7 @@ impl Engine {
     pub(super) fn news(&mut self, elapsed_us: u64) -> Vec<Update> {
         let is_past = self.times.is_away();
         let lines = if is_past { Vec::new() } else { self.unsent_journal_lines() };
+        let mut has_acted = !lines.is_empty();
         let mut all = if lines.is_empty() { Vec::new() } else { vec![SessionUpdate::Run(lines).into()] };
         if std::mem::take(&mut self.playback.has_diverged) {
             all.push(SessionUpdate::Notice(Notice::Astray).into());
@@ -17,6 +18,7 @@ impl Engine {
         // Send this before the text, so that the page knows a typed line's effect when it sees the echo.
         let running = self.lab.running();
         if running != self.last_running {
+            has_acted = true;
             self.last_running.clone_from(&running);
             all.push(TerminalUpdate::Running(running).into());
         }
@@ -58,7 +60,10 @@ impl Engine {
             all.extend(self.goals());
             self.auto_pause.look(&self.lab);
         }
-        all.extend(self.progress());
+        // Judging needs a view of the whole lab, which costs too much for every frame.
+        if self.since_goals_us == 0 || elapsed_us == 0 || has_acted {
+            all.extend(self.progress());
+        }
         if self.waits != self.waits_for() {
             self.waits = self.waits_for();
             if self.waits.is_some() {

@@ -17,20 +17,20 @@ pub fn feedback(status: &LessonStatus, steps: &StepRow, act: &Callback<Action>) 
     let task = status.task.as_ref();
     let mistake = task.and_then(|task| task.mistake.as_ref()).map(sentence);
     let problem = mistake.or_else(|| status.is_stuck.then(|| html! { msg!(steps_stuck) }));
-    let earlier = status.go_back_to.and_then(|step| Some((step, &steps.steps.get(step as usize)?.head.name)));
     html! {
         <div class="task-feedback" aria-live="polite">
             if let Some(problem) = problem {
                 <InView class="task-error">
                     <p>{ Glyph::Warn }<span>{ problem }</span></p>
                     <Button label={words::TRY_AGAIN} class="is-quiet" on={act.reform(|_| Action::TryAgain)} />
-                    if let Some((step, name)) = earlier {
-                        <Button label={msg!(steps_go_back, number = step + 1, name)} class="is-quiet task-go-back"
-                            on={act.reform(move |_| Action::GoBackTo(step))} />
-                    }
+                    { go_back(status, steps, "is-quiet task-go-back", act) }
                 </InView>
             } else if task.is_some_and(|task| task.is_running) {
                 <p class="task-running">{ msg!(task_running) }</p>
+            } else if task.is_some_and(|task| task.is_ahead) {
+                <p class="task-subject">{ msg!(task_ahead) }</p>
+            } else if let Some(program) = task.and_then(|task| task.subject.as_ref()) {
+                <p class="task-subject">{ with_code(&msg!(task_subject, program)) }</p>
             }
         </div>
     }
@@ -40,6 +40,9 @@ pub fn feedback(status: &LessonStatus, steps: &StepRow, act: &Callback<Action>) 
 fn sentence(mistake: &Mistake) -> Html {
     use Mistake::{ExtraArgument, MissingArgument, NameInUse, Unreachable, WrongArgument, WrongKey};
     let text = words::mistake(mistake);
+    if matches!(mistake, Mistake::Differs(_)) {
+        return with_code(&text);
+    }
     let (ExtraArgument(code)
     | MissingArgument(code)
     | NameInUse(code)
@@ -53,6 +56,35 @@ fn sentence(mistake: &Mistake) -> Html {
         Some((before, after)) => html! { <>{ before }<code>{ code }</code>{ after }</> },
         None => html! { text.clone() },
     }
+}
+
+/// Sets the parts between backticks as code.
+pub(super) fn with_code(text: &str) -> Html {
+    let part = |(index, part): (usize, &str)| {
+        if index % 2 == 1 {
+            html! { <code>{ part }</code> }
+        } else {
+            part.into()
+        }
+    };
+    text.split('`').enumerate().map(part).collect()
+}
+
+/// The notice on a step that can no longer be completed, with a button for the step in which that happened.
+pub fn missed(why: &str, status: &LessonStatus, steps: &StepRow, act: &Callback<Action>) -> Html {
+    let earlier = go_back(status, steps, "is-main task-go-back", act);
+    html! {
+        <InView class="step-missed">
+            <div role="alert"><b>{ words::MISSED }</b><p>{ why }</p></div>
+            { earlier.unwrap_or_else(|| html! { <Button label={words::TRY_AGAIN} class="is-main" on={act.reform(|_| Action::TryAgain)} /> }) }
+        </InView>
+    }
+}
+
+fn go_back(status: &LessonStatus, steps: &StepRow, class: &'static str, act: &Callback<Action>) -> Option<Html> {
+    let step = status.go_back_to?;
+    let label = msg!(steps_go_back, number = step + 1, name = steps.steps.get(step as usize)?.head.name);
+    Some(html! { <Button {label} {class} on={act.reform(move |_| Action::GoBackTo(step))} /> })
 }
 
 #[derive(Properties, PartialEq)]

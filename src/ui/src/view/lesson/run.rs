@@ -93,7 +93,7 @@ pub fn RunCommand(props: &RunCommandProps) -> Html {
     let (class, style) = box_attributes(&props.command);
     html! {
         <div ref={frame} {class} ~style={style} data-terminal={props.terminal.to_string()}>
-            if let Some(instruction) = &props.instruction { <p>{ instruction }</p> }
+            if let Some(instruction) = &props.instruction { <p>{ super::feedback::with_code(instruction) }</p> }
             <pre tabindex="0" role="group" aria-label={words::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
             <div class="command-foot">
                 { run_button(props.terminal, words::run(&props.command, props.terminal), Some(run)) }

@@ -4,7 +4,7 @@ use super::{
     block_html,
     code_task::code_task,
     diagram_note::DiagramNote,
-    feedback::feedback,
+    feedback::{self, feedback},
     finished_step::{FinishedStep, go_back},
     goals::goal_rows,
     predict::{Question, predict},
@@ -72,8 +72,8 @@ pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
 
 /// The content of a finished step. The diagram has moved on, so sentences about it are plain text.
 fn finished(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> Html {
-    let pieces = step.pieces.iter().enumerate().map(|(nth, piece)| match &piece.block {
-        Block::Look { text, .. } => html! { <div key={nth} class="prose">{ raw(text) }</div> },
+    let pieces = step.pieces.iter().enumerate().map(|(nth, piece)| match piece.in_run(&props.status.results) {
+        Some(Block::Look { text, .. }) => html! { <div key={nth} class="prose">{ raw(&text) }</div> },
         _ => piece_html(props, &format!("{at}-{nth}"), piece, act),
     });
     html! { <>{ for pieces } if props.can_go_back { { go_back(at, act) } }</> }
@@ -87,7 +87,11 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
     let is_done = step.is_done(stand) && !props.all;
     let missed = props.missed.iter().find(|(missed, _)| *missed as usize == at && !is_done).map(|(_, why)| why);
     let is_through = step.pieces.iter().rposition(Piece::is_task).is_none_or(|last| last < pieces.len());
-    let goals: Vec<GoalRow> = props.goals.iter().filter(|goal| step.head.goals.contains(&goal.id)).cloned().collect();
+    // A tick beside an open task would read as a second verdict on it.
+    let is_shown = |goal: &&GoalRow| {
+        step.head.goals.contains(&goal.id) && (props.all || !goal.done || props.status.task.is_none())
+    };
+    let goals: Vec<GoalRow> = props.goals.iter().filter(is_shown).cloned().collect();
     let onward = next.map_or_else(
         || words::FINISH.to_owned(),
         |next| words::next(next.head.later.as_ref().unwrap_or(&next.head.name)),
@@ -97,14 +101,9 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
             <span class="tick">{ at + 1 }</span>
             <div class="step-body">
                 <h3><span class="sr">{ words::OPEN }</span>{ &step.head.name }</h3>
-                if let Some(why) = missed {
-                    <div class="step-missed" role="alert">
-                        <b>{ words::MISSED }</b><p>{ why }</p>
-                        <Button label={words::TRY_AGAIN} class="is-main" on={act.reform(|_| Action::TryAgain)} />
-                    </div>
-                }
                 { for pieces.iter().enumerate().map(|(nth, piece)| piece_html(props, &format!("{at}-{nth}"), piece, act)) }
-                if !is_done && !props.all && props.status.step as usize == at { { feedback(props.status, props.steps, act) } }
+                if let Some(why) = missed { { feedback::missed(why, props.status, props.steps, act) } }
+                else if !is_done && !props.all && props.status.step as usize == at { { feedback(props.status, props.steps, act) } }
                 if !goals.is_empty() && is_through && (!is_done || !step.pieces.iter().any(Piece::is_task)) { { goal_rows(&goals, act) } }
                 if !is_done && !props.all { { said(props.said) } }
                 if props.can_go_back && at < props.progress.step as usize { { go_back(at, act) } }
@@ -117,11 +116,13 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
     }
 }
 
-/// A place in the diagram, under the name that the learner chose for it.
+/// A place in the diagram, under the name or in the terminal that the learner chose for it.
 fn renamed(place: &Place, names: &[(String, String)]) -> Place {
-    let chosen = place.as_str().split_once(':').and_then(|(kind, own)| {
-        let (_, chosen) = names.iter().find(|(name, _)| name == own)?;
-        Place::parse(&format!("{kind}:{chosen}")).ok()
+    let (kind, own) = place.as_str().split_once(':').unwrap_or_default();
+    let chosen = names.iter().find_map(|(name, chosen)| match name {
+        _ if name == place.as_str() => Place::parse(chosen).ok(),
+        _ if name == own => Place::parse(&format!("{kind}:{chosen}")).ok(),
+        _ => None,
     });
     chosen.unwrap_or_else(|| place.clone())
 }
@@ -144,8 +145,8 @@ fn Next(props: &NextProps) -> Html {
             let mut looks = 0;
             let timer = Interval::new(WAIT_MS, move || {
                 looks += 1;
-                let unsaid =
-                    dom::element(OPEN_STEP).and_then(|step| step.query_selector("[data-look][hidden]").ok()?);
+                let unsaid = dom::element(OPEN_STEP)
+                    .and_then(|step| step.query_selector("[data-look][hidden], [data-pending]").ok()?);
                 if unsaid.is_none() || looks >= MAX_WAITS {
                     ready.set(true);
                 }
@@ -172,7 +173,11 @@ fn Next(props: &NextProps) -> Html {
 
 fn piece_html(props: &Steps<'_>, nth: &str, piece: &Piece, act: &Callback<Action>) -> Html {
     let key = nth.to_owned();
-    match &piece.block {
+    let usual = || (props.all && !piece.is_unusual).then(|| piece.in_run(&[(piece.condition?, Vec::new())]))?;
+    let Some(block) = piece.in_run(&props.status.results).or_else(usual) else {
+        return html! { <div {key} data-pending={(!piece.is_unusual).then_some("")} hidden=true /> };
+    };
+    match &block {
         Block::Predict { question, answers, correct, because, .. } => {
             let chosen = props.progress.answers.get(&piece.number).copied();
             {

@@ -1,5 +1,6 @@
 //! A task of a step: a command to run, a line to type, or a command to work out.
 
+use super::feedback::with_code;
 use super::run::{RunCommand, box_attributes, highlighted, highlighted_rest, run_button};
 use crate::{
     state::action::Action,
@@ -112,7 +113,7 @@ fn Find(props: &FindProps) -> Html {
         CommandHint::Words(words) => {
             return html! {
                 <div class="command is-find" data-terminal={props.terminal.to_string()}>
-                    <p><b>{ words }</b>{ " " }<span class="muted">{ words::in_terminal(props.terminal) }</span></p>
+                    <p><b>{ with_code(words) }</b>{ " " }<span class="muted">{ words::in_terminal(props.terminal) }</span></p>
                     <Button label={words::SHOW} class="is-quiet" on={show} />
                 </div>
             };
@@ -129,7 +130,7 @@ fn Find(props: &FindProps) -> Html {
     let (class, style) = box_attributes(&props.command);
     html! {
         <form class={classes!(class, "is-gap")} ~style={style} data-terminal={props.terminal.to_string()} {onsubmit}>
-            if let CommandHint::Blank { instruction, .. } = &props.given { <p>{ instruction }</p> }
+            if let CommandHint::Blank { instruction, .. } = &props.given { <p>{ with_code(instruction) }</p> }
             <div class="command-gap">
                 <code>{ highlighted(&before) }</code>
                 <input ref={gap} type="text" class="mono" aria-label={words::GAP} placeholder={words::GAP} autocapitalize="off"

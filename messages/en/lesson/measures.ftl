@@ -1,0 +1,130 @@
+# The current value of a measure, and how it differs from what a lesson needs. A value of "none" means that there is none.
+
+measure-differs = { $state }, and this lesson needs { $wanted }.
+measure-holds = { $state }.
+measure-still-exists = { $name ->
+    [partitions] Topic { $first } still exists.
+    [members] Group { $first } still exists.
+    [documents] Index { $first } still exists.
+   *[file] The file { $first } still exists.
+}
+measure-no-file = The file { $path } does not exist.
+measure-file-differs = The file { $path } does not have the content that this task needs.
+measure-value = { $name ->
+    [partitions] Topic { $first } has { $value } { $value ->
+        [one] partition
+       *[other] partitions
+    }
+    [replication_factor] Topic { $first } has { $value } { $value ->
+        [one] replica
+       *[other] replicas
+    }
+    [replicas] The replica list of { $first } is { $value }
+    [isr] The ISR of { $first } is { $value }
+    [leader] The leader of { $first } is { $value }
+    [leader_epoch] The leader epoch of { $first } is { $value }
+    [led_by] Broker { $second } is the leader of { $value } of the partitions of { $first }
+    [under_replicated] Topic { $first } has { $value } under-replicated { $value ->
+        [one] partition
+       *[other] partitions
+    }
+    [setting] { $value ->
+        [none] Topic { $first } does not set { $second }
+       *[other] Topic { $first } has { $second }={ $value }
+    }
+    [create_requests] The cluster has received { $value } { $value ->
+        [one] request
+       *[other] requests
+    } to create { $first }
+    [start_offset] The log start offset of { $first } is { $value }
+    [end_offset] The end offset of { $first } is { $value }
+    [last_offset] The last offset of { $first } is { $value }
+    [high_watermark] The high watermark of { $first } is { $value }
+    [replica_end] The end offset of { $first } on broker { $third } is { $value }
+    [records] { $first } has { $value } { $value ->
+        [one] record
+       *[other] records
+    }
+    [segments] { $first } has { $value } { $value ->
+        [one] segment
+       *[other] segments
+    }
+    [active_segment] The active segment of { $first } starts at offset { $value }
+    [kilobytes] The size of { $first } in kilobytes is { $value }
+    [key] The key at offset { $third } of { $first } is { $value }
+    [value] The value at offset { $third } of { $first } is { $value }
+    [sent] The value of record number { $second } that was sent to { $first } is { $value }
+    [partitions_of_key] In topic { $first }, the key { $second } is in partition { $value }
+    [acknowledged] Topic { $first } has { $value } acknowledged { $value ->
+        [one] record
+       *[other] records
+    }
+    [batches] Topic { $first } has { $value } acknowledged { $value ->
+        [one] batch
+       *[other] batches
+    }
+    [lost] Topic { $first } has lost { $value } acknowledged { $value ->
+        [one] record
+       *[other] records
+    }
+    [duplicates] Topic { $first } has { $value } { $value ->
+        [one] duplicate
+       *[other] duplicates
+    }
+    [received] The consumer of { $first } has received { $value } { $value ->
+        [one] record
+       *[other] records
+    }
+    [first_received] The first offset that the consumer of { $first } received is { $value }
+    [members] { $value ->
+        [none] Group { $first } has no members
+        [one] Group { $first } has { $value } member
+       *[other] Group { $first } has { $value } members
+    }
+    [idle_members] Group { $first } has { $value } idle { $value ->
+        [one] member
+       *[other] members
+    }
+    [assignment] The numbers of partitions per member of { $first } are { $value }
+    [group_state] The state of group { $first } is { $value }
+    [group_type] The type of group { $first } is { $value }
+    [generation] The generation of group { $first } is { $value }
+    [committed] The committed offsets of group { $first } add up to { $value }
+    [lag] The lag of group { $first } is { $value }
+    [state] The state of node { $first } is { $value }
+    [controller] The active controller is { $value }
+    [metric] { $first } is { $value }
+    [quota] The { $first } quota of client { $second } is { $value }
+    [default_quota] The default { $first } quota of clients is { $value }
+    [ledger_entries] The ledger has { $value } such { $value ->
+        [one] entry
+       *[other] entries
+    }
+    [ledger_duplicates] The ledger has { $value } duplicated { $value ->
+        [one] order
+       *[other] orders
+    }
+    [ledger_ignored] The ledger has ignored { $value } { $value ->
+        [one] duplicate
+       *[other] duplicates
+    }
+    [documents] Index { $first } has { $value } { $value ->
+        [one] document
+       *[other] documents
+    }
+    [storage] { $value ->
+        [formatted] The storage of { $first } is formatted
+        [foreign] The storage of { $first } has the ID of another cluster
+       *[other] The storage of { $first } is not formatted
+    }
+   *[file] The file { $first } has that content
+}
+
+wanted-either = { $first } or { $second }
+wanted-any = one
+wanted-other = something other than { $value }
+wanted-at-least = at least { $low }
+wanted-at-most = at most { $high }
+wanted-between = { $low } to { $high }
+wanted-list = it to include { $items }
+wanted-pattern = something else

@@ -1,0 +1,108 @@
+//! Checks, while a lesson is played, that each result sentence becomes true and that each `:::look` has its place drawn.
+
+use crate::{Block, Facts, Finding, Lesson, Session, places::is_drawn};
+use ottla_lab::Lab;
+use ottla_prose::{Condition, Place, Scene};
+use ottla_view::LessonStatus;
+
+/// A text that must appear in its step.
+#[derive(Clone)]
+struct Expected<'l> {
+    step: u32,
+    tasks_before: u32,
+    html: &'l str,
+    place: Option<(&'l Place, Scene)>,
+    /// Its condition, with its number.
+    condition: Option<(u32, &'l Condition)>,
+    /// Why it was not shown at the last look, or what is wrong with showing it.
+    problem: Option<String>,
+}
+
+/// The texts that have not appeared yet.
+#[derive(Clone)]
+pub(crate) struct Audit<'l> {
+    expected: Vec<Expected<'l>>,
+    /// Whether placeholders must have the values that the lesson file gives.
+    compares_values: bool,
+}
+
+impl<'l> Audit<'l> {
+    pub(crate) fn new(lesson: &'l Lesson, compares_values: bool) -> Audit<'l> {
+        let (mut expected, mut scene) = (Vec::<Expected<'l>>::new(), Scene::default());
+        let (mut steps, mut tasks_before, mut conditions) = (0_u32, 0, 0);
+        for block in &lesson.blocks {
+            let step = steps.saturating_sub(1);
+            let text = move |html, place| Expected { step, tasks_before, html, place, condition: None, problem: None };
+            match block {
+                Block::Step(head) => (steps, scene) = (steps + 1, head.scene.clone().unwrap_or(scene)),
+                Block::Prose(html) => expected.push(text(html.as_str(), None)),
+                Block::Look { place, text: html } => expected.push(text(html, Some((place, scene.clone())))),
+                Block::When(condition) => {
+                    expected.last_mut().into_iter().for_each(|text| text.condition = Some((conditions, condition)));
+                    conditions += 1;
+                }
+                other => tasks_before += u32::from(other.is_task()),
+            }
+        }
+        expected.retain(|text| text.place.is_some() || text.condition.is_some());
+        Audit { expected, compares_values }
+    }
+
+    /// Whether a text that comes no later than this many tasks has yet to appear in the step.
+    pub(crate) fn awaits(&self, step: u32, tasks: u32) -> bool {
+        self.expected.iter().any(|text| text.step == step && text.tasks_before <= tasks && !text.is_unusual())
+    }
+
+    pub(crate) fn look(&mut self, session: &Session, status: &LessonStatus, lab: &Lab) {
+        self.expected.retain_mut(|text| {
+            if text.step != status.step || text.tasks_before > session.next_task() {
+                return true;
+            }
+            let problem = text.why_not_shown(session, status, lab, self.compares_values);
+            if !text.is_unusual() {
+                text.problem = problem;
+                return text.problem.is_some();
+            }
+            if problem.is_none() {
+                text.problem = Some("it is marked as unusual, but is shown".to_owned());
+            }
+            true
+        });
+    }
+
+    pub(crate) fn findings(&self) -> Vec<Finding> {
+        let finding = |text: &Expected<'_>| {
+            let plain = text.html.split('<').map(|part| part.split_once('>').map_or(part, |(_, after)| after));
+            let start: String = plain.flat_map(str::chars).take(60).collect();
+            Some(Finding(format!("in step {}, {:?}: {}", text.step + 1, start.trim(), text.problem.as_ref()?)))
+        };
+        self.expected.iter().filter_map(finding).collect()
+    }
+}
+
+impl Expected<'_> {
+    fn is_unusual(&self) -> bool {
+        self.condition.is_some_and(|(_, condition)| condition.unusual)
+    }
+
+    fn why_not_shown(
+        &self,
+        session: &Session,
+        status: &LessonStatus,
+        lab: &Lab,
+        compares_values: bool,
+    ) -> Option<String> {
+        if let Some((number, condition)) = self.condition {
+            let Some((_, values)) = status.results.iter().find(|(shown, _)| *shown == number) else {
+                let reason =
+                    session.claims()[number as usize].evaluate(&Facts::from_lab(lab)).err().unwrap_or_default();
+                return Some(format!("its condition does not hold: {reason}"));
+            };
+            if compares_values && !condition.unusual && !condition.values.iter().map(|(usual, _)| usual).eq(values) {
+                return Some(format!("its placeholders have the values {values:?}"));
+            }
+        }
+        let (place, scene) = self.place.as_ref()?;
+        (!is_drawn(place, scene, lab)).then(|| format!("the diagram does not show {}", place.as_str()))
+    }
+}

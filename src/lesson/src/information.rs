@@ -1,0 +1,146 @@
+//! Whether the learner was given some information, by any tool: a program asked the cluster for it and printed the answer, or
+//! the console displayed it.
+
+use crate::{
+    Facts,
+    comparison::{Pattern, SyntaxError},
+    measure::check_arguments,
+    messages::msg,
+    task::is_plumbing,
+};
+use ottla_lab::{Action, ActionId, Behavior, ProgramRun};
+use ottla_wire::ApiKey::{self, *};
+
+/// The form of each kind of information, the requests that return it, and the console's views of it. `*` is its argument.
+const KINDS: &[(&str, &[ApiKey], &[&str])] = &[
+    ("topics", &[Metadata], &["topics"]),
+    ("partitions [TOPIC]", &[Metadata, DescribeTopicPartitions], &["topic * partitions"]),
+    ("under_replicated", &[], &["overview", "topics"]),
+    ("brokers", &[Metadata, DescribeCluster], &["overview"]),
+    ("quorum", &[DescribeQuorum], &["overview"]),
+    ("start_offsets TOPIC", &[ListOffsets], &["topic * partitions"]),
+    ("end_offsets TOPIC", &[ListOffsets], &["topic * partitions"]),
+    ("offset_for_time TOPIC", &[ListOffsets], &[]),
+    ("log_sizes TOPIC", &[], &["topics", "topic *"]),
+    ("config NAME", &[DescribeConfigs], &["topic * configuration", "broker *"]),
+    ("quotas", &[DescribeClientQuotas], &["quotas"]),
+    ("groups", &[ListGroups], &["groups"]),
+    ("lag GROUP", &[OffsetFetch, DescribeShareGroupOffsets], &["group *"]),
+    ("members GROUP", &[DescribeGroups, ConsumerGroupDescribe, ShareGroupDescribe], &["group *"]),
+    ("transaction ID", &[ListTransactions, DescribeTransactions], &[]),
+    ("metric NAME", &[], &["metrics"]),
+    ("ledger", &[], &[]),
+    ("output", &[], &[]),
+];
+
+/// The timestamps with which `ListOffsets` asks for the two ends of a log.
+pub(crate) const LATEST: i64 = -1;
+const EARLIEST: i64 = -2;
+
+/// Something that the learner must have been shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Information {
+    /// Its row in [`KINDS`].
+    index: usize,
+    kind: String,
+    subject: String,
+    /// What must also be left in the terminal after the learner's filters.
+    prints: Vec<Pattern>,
+}
+
+impl Information {
+    pub(crate) fn parse(shown: &str, prints: &[String]) -> Result<Information, SyntaxError> {
+        let (kind, subject) = shown.split_once(' ').unwrap_or((shown, ""));
+        let index = KINDS.iter().position(|(form, ..)| form.split(' ').next() == Some(kind));
+        let index = index.ok_or_else(|| SyntaxError::Unknown("information", shown.to_owned()))?;
+        check_arguments(shown, KINDS[index].0)?;
+        let prints = prints.iter().map(|text| Pattern::parse(text)).collect::<Result<_, _>>()?;
+        Ok(Information { index, kind: kind.to_owned(), subject: subject.trim().to_owned(), prints })
+    }
+
+    /// A noun phrase for it.
+    pub(crate) fn name(&self) -> String {
+        let subject = if self.subject.is_empty() { msg!(information_all_topics) } else { &self.subject };
+        msg!(information_name, kind = self.kind, subject)
+    }
+
+    /// The first program after `after` that showed it. If the console did, that is `after` itself.
+    pub(crate) fn find(&self, facts: &Facts<'_>, after: ActionId) -> Option<ActionId> {
+        let programs = facts.lab.actions_after(after).filter_map(|(id, action)| match action {
+            Action::Program(run) if !is_only_text(run) => Some((id, run, facts.activity.behavior(run.pid)?)),
+            _ => None,
+        });
+        let is_printed = |pattern: &Pattern| programs.clone().any(|(.., other)| pattern.is_match(&other.displayed));
+        let is_source = |(_, run, behavior): &(ActionId, &ProgramRun, &Behavior)| match &*self.kind {
+            "output" => self.prints.iter().any(|pattern| pattern.is_match(&behavior.displayed)),
+            _ if matches!(run.exit, Some((_, 1..128))) => false,
+            "metric" if is_plumbing(ottla_prose::tool(&run.command)) => false,
+            "ledger" => run.connected.is_some() && behavior.apis.is_empty() && has_entry(facts, behavior),
+            "under_replicated" => run.exit.is_some() && shows_isr(run, behavior),
+            _ => self.was_requested(behavior) && self.is_named(facts, behavior),
+        };
+        let found = programs.clone().find(is_source).filter(|_| self.prints.iter().all(is_printed));
+        found.map(|(id, ..)| id).or_else(|| self.is_in_console(facts.lab.console_view(after)?).then_some(after))
+    }
+
+    fn is_in_console(&self, route: &[String]) -> bool {
+        let fits = |(at, part): (usize, &str)| match (route.get(at), part) {
+            (Some(name), "*") => self.subject.is_empty() || *name == self.subject,
+            (name, _) => name.is_some_and(|name| name == part),
+        };
+        KINDS[self.index].2.iter().any(|view| view.split(' ').enumerate().all(fits))
+    }
+
+    fn was_requested(&self, behavior: &Behavior) -> bool {
+        let used = |apis: &[ApiKey]| apis.iter().any(|api| behavior.apis.contains(&(*api as i16)));
+        let mut lookups = behavior.lookups.iter().filter(|((topic, _), ..)| *topic == self.subject);
+        let apis = KINDS[self.index].1;
+        // Producers and consumers ask for metadata and offsets too, but print records.
+        !used(&[Produce, Fetch, JoinGroup])
+            && match &*self.kind {
+                "start_offsets" => lookups.any(|(_, timestamp, _)| *timestamp == EARLIEST),
+                "end_offsets" => lookups.any(|(_, timestamp, _)| *timestamp == LATEST),
+                "offset_for_time" => lookups.any(|(_, timestamp, offset)| *timestamp >= 0 && *offset > 0),
+                _ => apis.is_empty() || used(apis),
+            }
+    }
+
+    /// Whether the output, before any filter, names everything that the information is about.
+    fn is_named(&self, facts: &Facts<'_>, behavior: &Behavior) -> bool {
+        let has = |word: &str| has_printed(behavior, word);
+        let view = &facts.view;
+        let has_topics = || view.topics.iter().all(|topic| topic.internal || has(&topic.name));
+        let has_output = !behavior.displayed.is_empty() || !behavior.redirected.is_empty();
+        has_output
+            && has(&self.subject)
+            && match &*self.kind {
+                "topics" => has_topics() && !behavior.apis.contains(&(CreateTopics as i16)),
+                "partitions" => (has("Leader") || has("leader")) && (!self.subject.is_empty() || has_topics()),
+                "brokers" => view.brokers.iter().all(|broker| !broker.unfenced || has(&broker.port.to_string())),
+                "groups" => view.groups.iter().all(|group| group.id.starts_with("console-") || has(&group.id)),
+                _ => true,
+            }
+    }
+}
+
+fn has_printed(behavior: &Behavior, word: &str) -> bool {
+    behavior.displayed.contains(word) || behavior.redirected.contains(word)
+}
+
+fn has_entry(facts: &Facts<'_>, behavior: &Behavior) -> bool {
+    facts
+        .lab
+        .book()
+        .is_some_and(|ledger| ledger.entries().first().is_none_or(|entry| has_printed(behavior, &entry.record)))
+}
+
+/// With `--under-replicated-partitions`, no output is an answer too.
+fn shows_isr(run: &ProgramRun, behavior: &Behavior) -> bool {
+    ["Isr:", "isrs", "UnderReplicatedPartitions"].iter().any(|word| has_printed(behavior, word))
+        || (run.connected.is_some() && run.command.contains(" --under-rep"))
+}
+
+/// Whether a program prints its arguments or its manual, which say nothing about the cluster.
+fn is_only_text(run: &ProgramRun) -> bool {
+    ["echo", "printf", "man"].contains(&ottla_prose::tool(&run.command)) || run.command.contains(" --help")
+}

@@ -1,0 +1,100 @@
+//! Named values of the cluster, such as `end_offset orders 2`. Conditions compare them, and result sentences show them.
+
+mod readings;
+#[cfg(test)]
+mod tests;
+
+use crate::{
+    Facts, Verdict,
+    comparison::{Comparison, NONE, SyntaxError},
+    messages::msg,
+};
+use readings::{MEASURES, Reading};
+
+/// A measure with its arguments.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Measure {
+    /// Its row in [`MEASURES`].
+    index: usize,
+    words: Vec<String>,
+}
+
+impl Measure {
+    pub(crate) fn parse(text: &str) -> Result<Measure, SyntaxError> {
+        let words: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
+        let index = MEASURES.iter().position(|(form, _)| form.split(' ').next() == text.split_whitespace().next());
+        let index = index.ok_or_else(|| SyntaxError::Unknown("measure", text.to_owned()))?;
+        check_arguments(text, MEASURES[index].0)?;
+        Ok(Measure { index, words })
+    }
+
+    fn word(&self, index: usize) -> &str {
+        self.words.get(index).map_or("", String::as_str)
+    }
+
+    /// The current value; `None` if its subject does not exist.
+    pub(crate) fn read(&self, facts: &Facts<'_>) -> Option<String> {
+        MEASURES[self.index].1(Reading { facts, first: self.word(1), second: self.word(2), third: self.word(3) })
+    }
+
+    /// The current value as a clause, such as "orders has 3 partitions".
+    fn describe(&self, facts: &Facts<'_>) -> String {
+        let (name, second, third) = (self.word(0), self.word(2), self.word(3));
+        let has_partition = MEASURES[self.index].0.contains("PARTITION") && !second.is_empty();
+        let first = if has_partition { format!("{}-{second}", self.word(1)) } else { self.word(1).to_owned() };
+        msg!(measure_value, name, first, second, third, value = self.read(facts).as_deref().unwrap_or(NONE))
+    }
+}
+
+/// Checks the arguments in `text` against a form such as `leader TOPIC [PARTITION]`.
+pub(crate) fn check_arguments(text: &str, form: &'static str) -> Result<(), SyntaxError> {
+    let mut words = text.split_whitespace();
+    let fits = |name: &str| match words.next() {
+        Some(word) => {
+            !["PARTITION", "OFFSET", "NODE"].contains(&name.trim_matches(['[', ']'])) || word.parse::<i64>().is_ok()
+        }
+        None => name.starts_with('['),
+    };
+    if form.split(' ').all(fits) && words.next().is_none() {
+        Ok(())
+    } else {
+        Err(SyntaxError::Arguments(text.to_owned(), form))
+    }
+}
+
+/// A comparison of a measure, such as `partitions orders = 3`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MeasurePredicate {
+    measure: Measure,
+    comparison: Comparison,
+}
+
+impl MeasurePredicate {
+    pub(crate) fn parse(text: &str) -> Result<MeasurePredicate, SyntaxError> {
+        let comparison = Comparison::parse(text)?;
+        Ok(MeasurePredicate { measure: Measure::parse(&comparison.subject)?, comparison })
+    }
+
+    pub(crate) fn describe(&self, facts: &Facts<'_>) -> String {
+        msg!(measure_holds, state = self.measure.describe(facts))
+    }
+
+    pub(crate) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
+        let value = self.measure.read(facts);
+        if self.comparison.accepts(value.as_deref().unwrap_or(NONE)) {
+            return Verdict::Done;
+        }
+        let (name, first, wanted) = (self.measure.word(0), self.measure.word(1), self.comparison.wanted());
+        let is_about_topic = MEASURES[self.measure.index].0.contains("TOPIC");
+        Verdict::Missing(match (name, value) {
+            ("partitions" | "members" | "documents" | "file", Some(_)) if wanted == NONE => {
+                msg!(measure_still_exists, name, first)
+            }
+            ("storage", _) => self.describe(facts),
+            ("file", None) => msg!(measure_no_file, path = first),
+            ("file", Some(_)) => msg!(measure_file_differs, path = first),
+            (_, None) if is_about_topic && facts.topic(first).is_none() => msg!(goal_no_topic, topic = first),
+            _ => msg!(measure_differs, state = self.measure.describe(facts), wanted),
+        })
+    }
+}

@@ -1,0 +1,223 @@
+//! How each measure is read. `docs/lesson-checks.md` lists them.
+
+use crate::Facts;
+use ottla_lab::{
+    LogRecord,
+    metrics::MetricOwner,
+    protocol::{GroupRow, NodeState, PartitionRow, ReplicaStrip},
+};
+
+/// A lab and the arguments of a measure. An argument that is left out is empty.
+#[derive(Clone, Copy)]
+pub(super) struct Reading<'a> {
+    pub(super) facts: &'a Facts<'a>,
+    pub(super) first: &'a str,
+    pub(super) second: &'a str,
+    pub(super) third: &'a str,
+}
+
+type Read = fn(Reading<'_>) -> Option<String>;
+
+/// The form of each measure, and its reader.
+pub(super) const MEASURES: &[(&str, Read)] = &[
+    ("partitions TOPIC", |r| text(r.partitions()?.count())),
+    ("replication_factor TOPIC", |r| text(r.partitions()?.map(|row| row.replicas.len()).min()?)),
+    ("replicas TOPIC [PARTITION]", |r| r.brokers_in_all(|row| &row.replicas)),
+    ("isr TOPIC [PARTITION]", |r| r.brokers_in_all(|row| &row.isr)),
+    ("leader TOPIC [PARTITION]", |r| text(r.partitions()?.next()?.leader?)),
+    ("leader_epoch TOPIC [PARTITION]", |r| text(r.partitions()?.next()?.leader_epoch)),
+    ("led_by TOPIC NODE", |r| {
+        text(r.facts.topic(r.first)?.partitions.iter().filter(|row| row.leader == r.second.parse().ok()).count())
+    }),
+    ("under_replicated TOPIC", |r| text(r.partitions()?.filter(|row| row.isr.len() < row.replicas.len()).count())),
+    ("setting TOPIC KEY", |r| r.facts.lab.topic_setting(r.first, r.second)),
+    ("create_requests TOPIC", |r| {
+        let creations = r.facts.activity.client_history().creations().iter();
+        text(creations.filter(|creation| creation.topics.iter().any(|topic| topic == r.first)).count())
+    }),
+    ("start_offset TOPIC [PARTITION]", |r| r.sum(|log| log.log_start_offset)),
+    ("end_offset TOPIC [PARTITION]", |r| r.sum(|log| log.log_end_offset)),
+    ("last_offset TOPIC PARTITION", |r| r.sum(|log| log.log_end_offset - 1)),
+    ("high_watermark TOPIC [PARTITION]", |r| r.sum(|log| log.high_watermark)),
+    ("replica_end TOPIC PARTITION NODE", |r| {
+        text(r.replica(r.third.parse().ok()?, r.second.parse().ok()?)?.log_end_offset)
+    }),
+    ("records TOPIC [PARTITION]", |r| r.sum(|log| log.earlier_records as i64 + log.cells.len() as i64)),
+    ("segments TOPIC [PARTITION]", |r| r.sum(|log| log.older_segments as i64 + log.segments.len() as i64)),
+    ("active_segment TOPIC PARTITION", |r| r.sum(|log| log.segments.last().map_or(0, |last| last.base_offset))),
+    ("kilobytes TOPIC [PARTITION]", |r| {
+        let segments = r.partitions()?.flat_map(|row| r.facts.lab.leader_segments(r.first, row.partition));
+        text((segments.map(|segment| segment.size_bytes).sum::<u64>() + 500) / 1000)
+    }),
+    ("key TOPIC PARTITION OFFSET", |r| excerpt(&r.record()?.key?)),
+    ("value TOPIC PARTITION OFFSET", |r| excerpt(&r.record()?.value?)),
+    ("sent TOPIC NUMBER", |r| {
+        let programs = r.facts.activity.commands().iter().filter_map(|run| r.facts.activity.behavior(run.pid));
+        let mut sent: Vec<_> =
+            programs.flat_map(|program| &program.sent).filter(|sent| sent.topic == r.first).collect();
+        sent.sort_by_key(|record| record.at);
+        sent.dedup_by(|retry, first| (&retry.key, &retry.value) == (&first.key, &first.value));
+        excerpt(sent.get(r.second.parse::<usize>().ok()?.checked_sub(1)?)?.value.as_ref()?.as_bytes())
+    }),
+    ("partitions_of_key TOPIC KEY", |r| {
+        let written = r.facts.activity.story().written().iter();
+        list(
+            written.filter(|one| one.topic == r.first && one.key.as_deref() == Some(r.second)).map(|one| one.partition),
+        )
+    }),
+    ("acknowledged TOPIC", |r| text(r.acknowledged().sum::<u32>())),
+    ("batches TOPIC", |r| text(r.acknowledged().count())),
+    ("lost TOPIC", |r| text(r.facts.ledger.lost_in(r.first))),
+    ("duplicates TOPIC", |r| text(r.facts.ledger.duplicated_in(r.first))),
+    ("received TOPIC [NUMBER]", |r| text(r.received()?.count())),
+    ("first_received TOPIC [NUMBER]", |r| text(r.received()?.min()?)),
+    ("members GROUP", |r| text(r.group()?.members.len())),
+    ("idle_members GROUP", |r| text(r.group()?.members.iter().filter(|member| member.assigned.is_empty()).count())),
+    ("assignment GROUP", |r| {
+        let mut sizes: Vec<usize> = r.group()?.members.iter().map(|member| member.assigned.len()).collect();
+        sizes.sort_unstable();
+        text(sizes.iter().rev().map(usize::to_string).collect::<Vec<_>>().join(","))
+    }),
+    ("group_state GROUP", |r| text(&r.group()?.state)),
+    ("group_type GROUP", |r| text(&r.group()?.kind)),
+    ("generation GROUP", |r| text(r.group()?.generation)),
+    ("committed GROUP", |r| text(r.group()?.committed.iter().map(|(.., offset)| *offset).reduce(|a, b| a + b)?)),
+    ("lag GROUP", |r| {
+        let latest = r.group()?.past.iter().filter_map(|history| history.points.last());
+        text(latest.map(|(_, offsets)| offsets.end - offsets.committed.unwrap_or(0)).sum::<i64>())
+    }),
+    ("state NODE", |r| {
+        text(match r.facts.lab.cluster().state(r.facts.lab.world(), r.first.parse().ok()?) {
+            NodeState::Running => "running",
+            NodeState::Paused => "paused",
+            NodeState::Stopping => "stopping",
+            NodeState::Down | NodeState::NoPower => "down",
+        })
+    }),
+    ("controller", |r| {
+        text(r.facts.activity.active_controller().filter(|(node, _)| r.facts.lab.node_is_alive(*node))?.0)
+    }),
+    ("metric NAME [NODE]", |r| {
+        let counts = |owner: &MetricOwner| r.second.parse().ok().is_none_or(|node| *owner == MetricOwner::Node(node));
+        let values = r.facts.lab.metric_values(r.first).into_iter().filter(|(owner, _)| counts(owner));
+        text(values.map(|(_, value)| value).reduce(|a, b| a + b)? as i64)
+    }),
+    ("quota KEY CLIENT", |r| text(r.facts.lab.client_quota(Some(r.second), r.first)? as i64)),
+    ("default_quota KEY", |r| text(r.facts.lab.client_quota(None, r.first)? as i64)),
+    ("ledger_entries [ORDER]", |r| {
+        text(r.facts.lab.book()?.entries().iter().filter(|entry| r.first.is_empty() || entry.order == r.first).count())
+    }),
+    ("ledger_duplicates", |r| text(r.facts.view.book.as_ref()?.repeated)),
+    ("ledger_ignored", |r| text(r.facts.view.book.as_ref()?.ignored)),
+    ("documents INDEX", |r| {
+        text(r.facts.view.search.as_ref()?.indices.iter().find(|index| index.name == r.first)?.documents)
+    }),
+    ("file PATH", |r| r.file(r.first)),
+    ("storage CONFIG", |r| {
+        let cluster_id = |directory: String| r.property(&format!("{directory}/meta.properties"), "cluster.id");
+        let (lab, own) = (r.facts.lab, cluster_id(r.property(r.first, "log.dirs")?));
+        let controller =
+            r.facts.activity.active_controller().and_then(|(node, _)| cluster_id(lab.cluster().log_dir(node)));
+        text(match own {
+            None => "unformatted",
+            Some(own) if controller.is_some_and(|id| id != own) => "foreign",
+            Some(_) => "formatted",
+        })
+    }),
+];
+
+/// How much of a key or value a sentence shows.
+const MAX_EXCERPT_CHARS: usize = 40;
+
+fn text(value: impl ToString) -> Option<String> {
+    Some(value.to_string())
+}
+
+fn excerpt(bytes: &[u8]) -> Option<String> {
+    Some(String::from_utf8_lossy(bytes).chars().take(MAX_EXCERPT_CHARS).collect())
+}
+
+/// Distinct numbers in ascending order, as in `1,3`.
+fn list(numbers: impl Iterator<Item = i32>) -> Option<String> {
+    let sorted: std::collections::BTreeSet<i32> = numbers.collect();
+    sorted.iter().map(i32::to_string).reduce(|all, next| format!("{all},{next}"))
+}
+
+impl<'a> Reading<'a> {
+    /// The given partition, or all of the topic.
+    fn partitions(self) -> Option<impl Iterator<Item = &'a PartitionRow> + Clone> {
+        let wanted = self.second.parse::<i32>().ok();
+        Some(
+            self.facts
+                .topic(self.first)?
+                .partitions
+                .iter()
+                .filter(move |row| wanted.is_none_or(|n| n == row.partition)),
+        )
+    }
+
+    fn brokers_in_all(self, brokers: fn(&PartitionRow) -> &Vec<i32>) -> Option<String> {
+        let rows = self.partitions()?;
+        let is_in_all = |id: &i32| rows.clone().all(|row| brokers(row).contains(id));
+        list(brokers(rows.clone().next()?).iter().copied().filter(is_in_all))
+    }
+
+    fn replica(self, broker: i32, partition: i32) -> Option<&'a ReplicaStrip> {
+        let broker = self.facts.view.brokers.iter().find(|card| card.id == broker)?;
+        broker.replicas.iter().find(|log| log.topic == self.first && log.partition == partition)
+    }
+
+    /// A sum over the leaders' logs; `None` if a partition has no leader.
+    fn sum(self, of: fn(&ReplicaStrip) -> i64) -> Option<String> {
+        text(
+            self.partitions()?
+                .map(|row| self.replica(row.leader?, row.partition).map(of))
+                .reduce(|a, b| Some(a? + b?))??,
+        )
+    }
+
+    fn record(self) -> Option<LogRecord> {
+        let offset: i64 = self.third.parse().ok()?;
+        self.facts
+            .lab
+            .leader_records(self.first, self.second.parse().ok()?)
+            .into_iter()
+            .find(|one| one.offset == offset)
+    }
+
+    /// The number of records in each acknowledged batch.
+    fn acknowledged(self) -> impl Iterator<Item = u32> {
+        let partitions = self.facts.activity.acknowledged().iter().filter(move |((topic, _), _)| topic == self.first);
+        partitions.flat_map(|(_, batches)| batches).map(|batch| batch.records)
+    }
+
+    /// The offsets that the newest consumer of the topic has fetched, or the second newest and so on.
+    fn received(self) -> Option<impl Iterator<Item = i64>> {
+        let activity = self.facts.activity;
+        let mut consumers = activity.commands().iter().rev().map(|run| run.pid).filter(|pid| {
+            let consumer = activity.behavior(*pid).and_then(|program| program.consumer.as_ref());
+            consumer.is_some_and(|consumer| consumer.topics.contains(self.first))
+        });
+        let pid = consumers.nth(self.second.parse::<usize>().unwrap_or(1).checked_sub(1)?)?;
+        Some(
+            activity
+                .reads()
+                .iter()
+                .filter(move |read| read.pid == pid && read.topic == self.first)
+                .map(|read| read.offset),
+        )
+    }
+
+    fn file(self, path: &str) -> Option<String> {
+        text(String::from_utf8_lossy(&self.facts.lab.download(path).ok()?))
+    }
+
+    fn property(self, path: &str, key: &str) -> Option<String> {
+        let file = self.file(path)?;
+        text(file.lines().filter_map(|line| line.split_once('=')).rfind(|(name, _)| name.trim() == key)?.1.trim())
+    }
+
+    fn group(self) -> Option<&'a GroupRow> {
+        self.facts.view.groups.iter().find(|group| group.id == self.first)
+    }
+}

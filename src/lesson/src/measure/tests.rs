@@ -1,0 +1,55 @@
+//! Measures, read from a real lab.
+
+use super::*;
+use crate::{Step, predicate::table};
+
+#[test]
+fn measures_read_the_cluster() {
+    let mut lab = table::lab();
+    for line in [
+        "kafka-topics.sh S --create --topic t --replica-assignment 2:1,1:3 --config retention.ms=99000000",
+        "printf 'a:x\\nb:y\\n' | kcat -b localhost:9092 -P -t t -p 0 -K :",
+        "kafka-console-consumer.sh S --topic t --group g --from-beginning --max-messages 1",
+        "kafka-configs.sh S --alter --client c --add-config producer_byte_rate=700",
+        "fault stop 3",
+    ] {
+        Step::Type(0, line.replace(" S ", " --bootstrap-server localhost:9092 ")).take(&mut lab);
+        lab.run_for_ms(8000);
+    }
+    let facts = Facts::from_lab(&lab);
+    let verdict = |text| MeasurePredicate::parse(text).unwrap().verdict(&facts);
+    let expected = "partitions t = 2; partitions u = none; replicas t 0 = 1,2; replicas t = 1; isr t 1 = 1; leader t = 2; \
+        led_by t 1 = 1; under_replicated t = 1; setting t retention.ms = 99000000; end_offset t = 2; end_offset t 1 = 0; \
+        end_offset t 7 = none; last_offset t 0 = 1; replica_end t 0 1 = 2; records t = 2; segments t = 2; key t 0 1 = b; \
+        value t 0 0 = x; sent t 2 = y; partitions_of_key t a = 0; acknowledged t = 2; lost t = 0; received t = 2; \
+        received t 2 = none; members g = 0; committed g = 1; lag g = 1; state 3 = down; state 1 = running; controller = 11; \
+        metric UnderReplicatedPartitions = 1; quota producer_byte_rate c = 700; default_quota producer_byte_rate = none";
+    for text in expected.split("; ") {
+        assert_eq!(verdict(text), Verdict::Done, "{text}");
+    }
+    for (text, message) in [
+        ("replication_factor t = 3", "Topic t has 2 replicas, and this lesson needs 3."),
+        ("partitions t = none", "Topic t still exists."),
+        ("partitions u = 1", "Topic u does not exist yet."),
+        ("end_offset t 0 >= 5", "The end offset of t-0 is 2, and this lesson needs at least 5."),
+    ] {
+        assert_eq!(verdict(text), Verdict::Missing(message.to_owned()));
+    }
+}
+
+#[test]
+fn wrong_names_and_arguments_are_refused() {
+    for text in ["", "colour t", "partitions", "partitions t 0", "leader t first", "state one"] {
+        assert!(Measure::parse(text).is_err(), "{text:?}");
+    }
+}
+
+#[test]
+fn every_measure_has_a_message_and_is_in_the_manual() {
+    let messages = include_str!("../../../../messages/en/lesson/measures.ftl");
+    let manual = include_str!("../../../../docs/lesson-checks.md");
+    for (form, _) in MEASURES {
+        assert!(messages.contains(&format!("[{}]", form.split(' ').next().unwrap())), "{form}");
+        assert!(manual.contains(&format!("`{form}`")), "{form}");
+    }
+}

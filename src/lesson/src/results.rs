@@ -1,0 +1,94 @@
+//! Result sentences: which `:::when` conditions hold in this run, and the values of their placeholders.
+
+use crate::{Block, Facts, Lesson, Predicate, Verdict, comparison::SyntaxError, measure::Measure};
+use ottla_prose::Condition;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The condition of one sentence, and its position in the lesson.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Claim {
+    pub(crate) step: u32,
+    /// How many tasks come before it.
+    tasks_before: u32,
+    /// Whether no task of its step follows it.
+    is_last: bool,
+    holds: Option<Predicate>,
+    measures: Vec<Measure>,
+}
+
+impl Claim {
+    pub(crate) fn parse(condition: &Condition) -> Result<Claim, SyntaxError> {
+        let holds = condition.holds.as_deref().map(serde_json::from_str).transpose()?;
+        let measures = condition.values.iter().map(|(_, measure)| Measure::parse(measure)).collect::<Result<_, _>>()?;
+        Ok(Claim { holds, measures, ..Claim::default() })
+    }
+
+    /// The values of its placeholders, or why the sentence is not true.
+    pub(crate) fn evaluate(&self, facts: &Facts<'_>) -> Result<Vec<String>, String> {
+        if let Some(Verdict::Missing(reason)) = self.holds.as_ref().map(|holds| holds.verdict(facts)) {
+            return Err(reason);
+        }
+        let values = self.measures.iter().map(|measure| measure.read(facts)).collect::<Option<_>>();
+        values.ok_or_else(|| "a placeholder has no value".to_owned())
+    }
+}
+
+/// The claims of a lesson, in order.
+pub(crate) fn claims(lesson: &Lesson) -> Vec<Claim> {
+    let (mut claims, mut steps, mut tasks_before) = (Vec::<Claim>::new(), 0_u32, 0);
+    for block in &lesson.blocks {
+        let step = steps.saturating_sub(1);
+        match block {
+            Block::Step(_) => steps += 1,
+            Block::When(condition) => {
+                claims.push(Claim { step, tasks_before, is_last: true, ..Claim::parse(condition).unwrap_or_default() });
+            }
+            task if task.is_task() => {
+                tasks_before += 1;
+                claims.iter_mut().filter(|claim| claim.step == step).for_each(|claim| claim.is_last = false);
+            }
+            _ => {}
+        }
+    }
+    claims
+}
+
+/// The sentences that are shown, by number, with their values.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Results(BTreeMap<u32, Vec<String>>);
+
+impl Results {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Evaluates the sentences that the learner has reached in the open step. One that a task follows describes the
+    /// moment before that task, so it stays as it was when the learner moves on.
+    pub(crate) fn update(
+        &mut self,
+        claims: &[Claim],
+        step: u32,
+        next_task: u32,
+        is_attempting: bool,
+        facts: &Facts<'_>,
+    ) {
+        for (number, claim) in
+            (0..).zip(claims).filter(|(_, claim)| claim.step == step && claim.tasks_before <= next_task)
+        {
+            let has_moved_on = !claim.is_last && (claim.tasks_before < next_task || is_attempting);
+            if has_moved_on && self.0.contains_key(&number) {
+                continue;
+            }
+            match claim.evaluate(facts) {
+                Ok(values) => drop(self.0.insert(number, values)),
+                Err(_) if claim.is_last => drop(self.0.remove(&number)),
+                Err(_) => {}
+            }
+        }
+    }
+
+    pub(crate) fn to_vec(&self) -> Vec<(u32, Vec<String>)> {
+        self.0.iter().map(|(number, values)| (*number, values.clone())).collect()
+    }
+}

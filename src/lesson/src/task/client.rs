@@ -1,0 +1,152 @@
+//! Judges a task that asks for a producer, a consumer or another program by what the learner's programs did.
+
+use super::{
+    Attempts, Judgement, Met, differs, open,
+    program::{SETTLE_MS, STOPPED, failure, line_is_running, unreachable},
+    property::{Program, Role},
+    running,
+};
+use crate::{
+    comparison::{Comparison, NONE, SyntaxError},
+    messages::msg,
+};
+use ottla_lab::{Action, ActionId, Lab, ProgramRun};
+use ottla_view::Mistake;
+
+/// How long a program that does not fit gets to report its own error first.
+const FIRST_ERROR_MS: u64 = 500;
+/// How long a consumer that has records gets to fetch and print the rest.
+const OUTPUT_MS: u64 = 2_000;
+
+/// A program that must run, whichever tool it is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientRequirement {
+    pub(super) role: Role,
+    comparisons: Vec<Comparison>,
+}
+
+impl ClientRequirement {
+    pub(crate) fn parse(role: Role, texts: &[String]) -> Result<ClientRequirement, SyntaxError> {
+        let comparisons: Vec<Comparison> =
+            texts.iter().map(|text| Comparison::parse(text)).collect::<Result<_, _>>()?;
+        match comparisons.iter().find(|comparison| !Program::has_property(&comparison.subject)) {
+            Some(unknown) => Err(SyntaxError::Unknown("property", unknown.subject.clone())),
+            None => Ok(ClientRequirement { role, comparisons }),
+        }
+    }
+
+    pub(super) fn get(&self, subject: &str) -> Option<&Comparison> {
+        self.comparisons.iter().find(|comparison| comparison.subject == subject)
+    }
+
+    /// Whether it asks for a result that later tasks build on, and not only for a program to be there.
+    pub(super) fn has_result(&self) -> bool {
+        self.get("exit").is_some() || (self.role == Role::Producer && self.get("records").is_some())
+    }
+
+    /// Whether a program has the role and meets all comparisons except that of the number of records.
+    pub(super) fn fits(&self, program: &Program<'_>) -> bool {
+        program.has_role() && self.comparisons.iter().all(|one| one.subject == "records" || program.meets(one))
+    }
+
+    /// Whether any program that the learner has run meets all comparisons.
+    pub(crate) fn has_run(&self, lab: &Lab) -> bool {
+        lab.actions_after(ActionId::default()).any(|(_, action)| {
+            let Action::Program(run) = action else { return false };
+            let program = Program::new(lab, run, self.role);
+            program.has_role() && self.comparisons.iter().all(|one| program.meets(one))
+        })
+    }
+
+    /// A noun phrase for such a program.
+    pub(crate) fn describe(&self) -> String {
+        let topic = self.get("topic").map_or(NONE.to_owned(), Comparison::wanted);
+        msg!(goal_client, role = self.role.name(), topic)
+    }
+
+    /// The first way in which a program does not fit.
+    pub(super) fn difference(&self, program: &Program<'_>) -> Option<String> {
+        self.comparisons.iter().find(|one| !program.meets(one)).map(|one| self.explain(program, one))
+    }
+
+    /// `own_tools` are the programs in the lesson's own command. Their failures are attempts even if no client started.
+    pub(super) fn judge(&self, attempts: Attempts<'_>, own_tools: &[String]) -> Judgement {
+        let (mut last, mut produced) = (open(None), 0);
+        for (id, run) in attempts.unclaimed_programs() {
+            let mut program = Program::new(attempts.lab, run, self.role);
+            if !program.has_role() && !own_tools.iter().any(|tool| tool == program.name()) {
+                continue;
+            }
+            // Records may come from several runs, such as those of a loop.
+            if self.role == Role::Producer && self.fits(&program) {
+                produced += program.records;
+                program.records = produced;
+            }
+            match self.judge_program(attempts.lab, id, &program) {
+                Ok(met) => return Ok(met),
+                Err(status) if status.is_running || attempts.is_new(id) => last = Err(status),
+                Err(_) => {}
+            }
+        }
+        last
+    }
+
+    fn judge_program(&self, lab: &Lab, id: ActionId, program: &Program<'_>) -> Judgement {
+        let run = program.run;
+        let status = run.exit.map(|(_, status)| status);
+        let has_run_for =
+            |ms| run.connected.is_some_and(|at| run.exit.map_or(lab.now(), |(end, _)| end) >= at.plus_millis(ms));
+        let unmet = || self.comparisons.iter().filter(|comparison| !program.meets(comparison));
+        let has_outcome = ["exit", "output", "records"].iter().any(|subject| self.get(subject).is_some());
+        if program.has_role()
+            && unmet().next().is_none()
+            && (has_outcome || status == Some(0) || has_run_for(SETTLE_MS))
+        {
+            return Ok(Met { action: id, ..Met::default() });
+        }
+        if let Some(mistake) = unreachable(lab, id, run) {
+            return open(Some(mistake));
+        }
+        let difference = unmet().find(|comparison| program.has_role() && is_final(lab, program, comparison));
+        let is_outcome = |comparison: &Comparison| ["exit", "records"].contains(&&*comparison.subject);
+        match (status, difference) {
+            (None, Some(comparison)) if has_run_for(FIRST_ERROR_MS) => differs(self.explain(program, comparison)),
+            (None, _) => running(),
+            (Some(0), _) if line_is_running(lab, run) => running(),
+            (Some(1..128), _) if self.get("exit").is_none() || difference.is_none() => open(failure(lab, run)),
+            (Some(status), _) if STOPPED.contains(&status) && difference.is_none_or(is_outcome) => {
+                open(Some(Mistake::Interrupted))
+            }
+            (_, Some(comparison)) => differs(self.explain(program, comparison)),
+            (_, None) => without_client(run),
+        }
+    }
+
+    fn explain(&self, program: &Program<'_>, comparison: &Comparison) -> String {
+        let (property, wanted) = (&comparison.subject, comparison.wanted());
+        let (role, actual) = (self.role.name(), program.values(property).first().cloned().unwrap_or(NONE.to_owned()));
+        match (property.starts_with("--"), &*actual, &*wanted) {
+            (true, NONE, "true") => msg!(client_needs_option, option = property),
+            (true, NONE, _) => msg!(client_needs_value, option = property, wanted),
+            (true, _, NONE) => msg!(client_extra_option, option = property),
+            (true, ..) => msg!(client_option_differs, option = property, actual, wanted),
+            _ => msg!(client_differs, role, property, actual, wanted),
+        }
+    }
+}
+
+/// Whether waiting cannot change a property any more.
+fn is_final(lab: &Lab, program: &Program<'_>, comparison: &Comparison) -> bool {
+    program.run.exit.is_some()
+        || match &*comparison.subject {
+            "exit" | "records" => false,
+            "output" => {
+                program.records > 0 && program.first_fetch().is_some_and(|at| lab.now() >= at.plus_millis(OUTPUT_MS))
+            }
+            subject => !program.values(subject).is_empty(),
+        }
+}
+
+fn without_client(run: &ProgramRun) -> Judgement {
+    if run.command.contains(" --help") { open(None) } else { differs(msg!(client_missing).to_owned()) }
+}

@@ -1,0 +1,150 @@
+//! The effect that a `:::check` block asks for: a state of the cluster, a program that does something, or information.
+
+use super::{
+    Attempts, Judgement, Met,
+    client::ClientRequirement,
+    differs, met, open,
+    program::{STOPPED, failure, line_is_running, unreachable},
+    property::{Program, Role},
+    requirement::{is_plumbing, line_mistake, uses},
+    running,
+    script::calls,
+};
+use crate::{Predicate, Verdict, comparison::SyntaxError, information::Information, messages::msg};
+use ottla_lab::{Action, ActionId, Lab, ProgramRun};
+use ottla_prose::TaskCheck;
+use ottla_view::Mistake;
+use ottla_wire::ApiKey;
+
+/// How long a change takes to reach the brokers after its command has ended.
+const PROPAGATION_MS: u64 = 1_200;
+/// How long a node may take to start or to shut down.
+const NODE_MS: u64 = 12_000;
+
+/// What completes a task.
+#[derive(Clone, Debug)]
+pub(crate) struct Effect {
+    pub(super) state: Option<Predicate>,
+    pub(super) client: Option<ClientRequirement>,
+    pub(super) information: Option<Information>,
+    /// The programs in the lesson's own command. They only decide which runs count as attempts and get feedback.
+    own_tools: Vec<String>,
+}
+
+impl Effect {
+    pub(super) fn parse(check: &TaskCheck, command: &str) -> Result<Option<Effect>, SyntaxError> {
+        let roles = [(Role::Producer, &check.producer), (Role::Consumer, &check.consumer), (Role::Any, &check.program)];
+        let mut clients = roles.into_iter().filter(|(_, comparisons)| !comparisons.is_empty());
+        let client = clients.next().map(|(role, texts)| ClientRequirement::parse(role, texts)).transpose()?;
+        let shown = check.shown.as_deref().or((!check.prints.is_empty()).then_some("output"));
+        if clients.next().is_some() || (client.is_some() && shown.is_some()) {
+            return Err(SyntaxError::SeveralEffects);
+        }
+        let information = shown.map(|shown| Information::parse(shown, &check.prints)).transpose()?;
+        let state = check.state.as_deref().map(serde_json::from_str).transpose()?;
+        let mut own_tools: Vec<String> = calls(command).iter().map(|call| call.program()).collect();
+        if !own_tools.iter().all(|tool| is_plumbing(tool)) {
+            own_tools.retain(|tool| !is_plumbing(tool));
+        }
+        let is_given = state.is_some() || client.is_some() || information.is_some();
+        Ok(is_given.then_some(Effect { state, client, information, own_tools }))
+    }
+
+    pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
+        match self.judge_action(attempts).and_then(|met| self.judge_state(attempts, met)) {
+            Err(status) if !status.is_running => {
+                open(line_mistake(attempts, self.own_tools.first().map_or("", String::as_str), status.mistake))
+            }
+            other => other,
+        }
+    }
+
+    /// The verdict without the state.
+    fn judge_action(&self, attempts: Attempts<'_>) -> Judgement {
+        match (&self.client, &self.information) {
+            (Some(client), _) => client.judge(attempts, &self.own_tools),
+            (_, Some(information)) => match information.find(attempts.facts, attempts.after.max(attempts.opened)) {
+                Some(id) => met(id),
+                None => self.refuse(attempts, msg!(information_missing, information = information.name())),
+            },
+            _ => met(self.last_attempt(attempts).map_or(attempts.after, |(id, _)| id)),
+        }
+    }
+
+    fn judge_state(&self, attempts: Attempts<'_>, met: Met) -> Judgement {
+        match self.state.as_ref().map(|state| state.verdict(attempts.facts)) {
+            Some(Verdict::Missing(difference)) => self.refuse(attempts, difference),
+            _ => Ok(met),
+        }
+    }
+
+    fn last_attempt<'a>(&self, attempts: Attempts<'a>) -> Option<(ActionId, &'a Action)> {
+        let changes = self.state.is_some();
+        attempts.in_step().rfind(|(_, action)| match action {
+            Action::Program(run) if run.command.contains(" --help") => false,
+            Action::Program(run) => {
+                let is_own = self.own_tools.iter().any(|tool| tool == ottla_prose::tool(&run.command));
+                is_own
+                    || self
+                        .client
+                        .as_ref()
+                        .is_some_and(|client| client.fits(&Program::new(attempts.lab, run, client.role)))
+                    || (changes && changes_cluster(attempts.lab, run))
+            }
+            Action::Line(line) => {
+                let writes_file = || changes && calls(&line.text).iter().any(|call| call.writes.is_some());
+                attempts.lab.command_line(line.number).is_some()
+                    && self.own_tools.iter().any(|tool| is_plumbing(tool) && (uses(&line.text, tool) || writes_file()))
+            }
+            Action::Fault(_) => changes,
+        })
+    }
+
+    /// Reports the difference once the last attempt has had time to take effect.
+    fn refuse(&self, attempts: Attempts<'_>, difference: String) -> Judgement {
+        let lab = attempts.lab;
+        let Some((id, action)) = self.last_attempt(attempts).filter(|(id, _)| attempts.is_new(*id)) else {
+            return open(None);
+        };
+        let settled = match action {
+            Action::Program(run) => match (run.exit, unreachable(lab, id, run).or_else(|| failure(lab, run))) {
+                // Repeating that command can never work, so the learner needs to hear what differs.
+                (_, Some(Mistake::Failed { error: Some(error), .. })) if error == "TOPIC_ALREADY_EXISTS" => id.at(),
+                (_, Some(mistake)) => return open(Some(mistake)),
+                (Some((_, status)), _) if STOPPED.contains(&status) => return open(Some(Mistake::Interrupted)),
+                (Some((at, _)), _) if !line_is_running(lab, run) => at.plus_millis(PROPAGATION_MS),
+                _ => return running(),
+            },
+            Action::Line(line) if lab.command_line(line.number).is_some_and(|line| line.status.is_none()) => {
+                return running();
+            }
+            Action::Line(_) => id.at(),
+            Action::Fault(_) => id.at().plus_millis(NODE_MS),
+        };
+        if lab.now() < settled { running() } else { differs(difference) }
+    }
+}
+
+/// Whether a program sent a request that changes topics, records, settings or groups.
+pub(crate) fn changes_cluster(lab: &Lab, run: &ProgramRun) -> bool {
+    use ApiKey::*;
+    const WRITES: &[ApiKey] = &[
+        Produce,
+        CreateTopics,
+        DeleteTopics,
+        CreatePartitions,
+        DeleteRecords,
+        AlterConfigs,
+        IncrementalAlterConfigs,
+        AlterClientQuotas,
+        ElectLeaders,
+        AlterPartitionReassignments,
+        OffsetDelete,
+        DeleteGroups,
+        InitProducerId,
+    ];
+    lab.activity().behavior(run.pid).is_some_and(|behavior| {
+        let used = |api: &ApiKey| behavior.apis.contains(&(*api as i16));
+        WRITES.iter().any(used) || (used(&OffsetCommit) && !used(&Fetch))
+    })
+}

@@ -1,0 +1,170 @@
+//! The properties of a program that a task can compare. Apart from `name` and options, they are the same for every tool.
+
+use super::arguments::{ADDRESS, Arguments};
+use crate::{
+    comparison::{Comparison, NONE},
+    information::LATEST,
+    messages::msg,
+};
+use ottla_lab::{Behavior, ClientSetup, FetchStart, Lab, ProgramRun, SentRecord};
+use ottla_wire::config::{ConfigKind, config_key_in};
+use ottla_world::Time;
+
+/// An empty partition answers after `fetch.max.wait.ms`, so the first response does not tell where a consumer started.
+const ALL_PARTITIONS_MS: u64 = 600;
+
+const PROPERTIES: &[&str] = &[
+    "name",
+    "exit",
+    "running",
+    "output",
+    "bootstrap",
+    "container",
+    "topic",
+    "records",
+    "key",
+    "value",
+    "key.separator",
+    "from",
+    "partition",
+    "offset",
+];
+
+/// The client of a program that a task is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    Producer,
+    Consumer,
+    Any,
+}
+
+impl Role {
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Role::Producer => msg!(role_producer),
+            Role::Consumer => msg!(role_consumer),
+            Role::Any => msg!(role_program),
+        }
+    }
+}
+
+/// One run of a program, seen in one role.
+pub(super) struct Program<'a> {
+    lab: &'a Lab,
+    pub(super) run: &'a ProgramRun,
+    behavior: Option<&'a Behavior>,
+    role: Role,
+    /// The records that it fetched, or that were acknowledged to it.
+    pub(super) records: u64,
+}
+
+impl<'a> Program<'a> {
+    pub(super) fn new(lab: &'a Lab, run: &'a ProgramRun, role: Role) -> Program<'a> {
+        let activity = lab.activity();
+        let mut program =
+            Program { lab, run, behavior: activity.behavior(run.pid), role, records: activity.records_of(run.pid) };
+        if program.setting("acks") == Some("0") {
+            program.records = program.sent().len() as u64;
+        }
+        program
+    }
+
+    pub(super) fn has_property(name: &str) -> bool {
+        let is_setting = |kind| config_key_in(ottla_lab::KafkaVersion::default(), kind, name).is_some();
+        name.starts_with("--")
+            || PROPERTIES.contains(&name)
+            || is_setting(ConfigKind::Producer)
+            || is_setting(ConfigKind::Consumer)
+    }
+
+    pub(super) fn name(&self) -> &'a str {
+        ottla_prose::tool(&self.run.command)
+    }
+
+    fn client(&self) -> Option<&'a ClientSetup> {
+        let Behavior { producer, consumer, .. } = self.behavior?;
+        if self.role == Role::Producer { producer.as_ref() } else { consumer.as_ref() }
+    }
+
+    pub(super) fn has_role(&self) -> bool {
+        if self.role == Role::Any { self.run.connected.is_some() } else { self.client().is_some() }
+    }
+
+    pub(super) fn setting(&self, name: &str) -> Option<&'a str> {
+        self.client()?.settings.iter().find(|(key, value)| *key == name && !value.is_empty()).map(|(_, value)| &**value)
+    }
+
+    pub(super) fn sent(&self) -> &'a [SentRecord] {
+        self.behavior.map_or(&[], |behavior| &behavior.sent)
+    }
+
+    pub(super) fn first_fetch(&self) -> Option<Time> {
+        self.behavior?.starts.values().map(|start| start.at).min()
+    }
+
+    /// Whether a file says how the console producer parses lines. Then only its records show their keys.
+    pub(super) fn has_reader_config(&self) -> bool {
+        self.run.command.contains(" --reader-config")
+    }
+
+    pub(super) fn meets(&self, comparison: &Comparison) -> bool {
+        // How a record got its key no longer matters once it has one.
+        let has_keys = comparison.subject == "key.separator"
+            && (self.sent().iter().any(|record| record.key.is_some()) || self.has_reader_config());
+        has_keys || self.values(&comparison.subject).iter().any(|value| comparison.accepts(value))
+    }
+
+    /// The values of a property, such as each topic of a consumer. There are none until it is known.
+    pub(super) fn values(&self, property: &str) -> Vec<String> {
+        let or_none = |value: Option<&str>| value.unwrap_or(NONE).to_owned();
+        let option =
+            |name| Arguments::parse(&self.run.command).get(Arguments::canonical(name)).map(|one| one.value.clone());
+        let starts = self.behavior.iter().flat_map(|behavior| &behavior.starts);
+        match property {
+            "name" => vec![self.name().to_owned()],
+            "running" => vec![self.run.exit.is_none().to_string()],
+            "exit" => self.run.exit.iter().map(|(_, status)| status.to_string()).collect(),
+            "output" => self.behavior.iter().flat_map(|all| [all.displayed.clone(), all.redirected.clone()]).collect(),
+            "bootstrap" => vec![or_none(option(ADDRESS).as_deref())],
+            "container" => {
+                let routes = self.lab.activity().routes().iter().filter(|route| route.pid == self.run.pid.0);
+                routes.map(|route| or_none(route.container.as_deref())).collect()
+            }
+            "topic" => self.client().iter().flat_map(|client| client.topics.iter().cloned()).collect(),
+            "records" => vec![self.records.to_string()],
+            "key" => self.sent().iter().map(|record| or_none(record.key.as_deref())).collect(),
+            "value" => self.sent().iter().map(|record| or_none(record.value.as_deref())).collect(),
+            "key.separator" => vec![or_none(key_separator(&Arguments::parse(&self.run.command)))],
+            "from" => self.start_positions().unwrap_or_default(),
+            "partition" => starts.map(|((_, partition), _)| partition.to_string()).collect(),
+            "offset" => starts.map(|(_, start)| start.offset.to_string()).collect(),
+            name if name.starts_with("--") => {
+                vec![or_none(option(name).as_deref().map(|value| if value.is_empty() { "true" } else { value }))]
+            }
+            name => vec![or_none(self.setting(name))],
+        }
+    }
+
+    /// Where a consumer started. In an empty topic, that is both the beginning and the end.
+    fn start_positions(&self) -> Option<Vec<String>> {
+        let Behavior { starts, lookups, .. } = self.behavior?;
+        let is_known = self.lab.now() >= self.first_fetch()?.plus_millis(ALL_PARTITIONS_MS);
+        let is_at_end = |(place, start): (&(String, i32), &FetchStart)| {
+            start.offset >= start.high_watermark || lookups.contains(&(place.clone(), LATEST, start.offset))
+        };
+        let (end, beginning) =
+            (starts.iter().all(is_at_end), starts.values().all(|start| start.offset <= start.log_start_offset));
+        let positions = [("end", end), ("beginning", beginning), ("middle", !end && !beginning)];
+        (is_known || self.records > 0 || self.run.exit.is_some())
+            .then(|| positions.iter().filter(|(_, holds)| *holds).map(|(name, _)| (*name).to_owned()).collect())
+    }
+}
+
+/// The text at which the console producer or kcat splits a line into key and value.
+pub(super) fn key_separator(arguments: &Arguments) -> Option<&str> {
+    if let Some(option) = arguments.all.iter().find(|argument| argument.name.starts_with("-K")) {
+        return Some(if option.name == "-K" { &option.value } else { &option.name[2..] });
+    }
+    arguments.get("format:parse.key").filter(|parses| parses.value.eq_ignore_ascii_case("true"))?;
+    Some(arguments.get("format:key.separator").map_or("\t", |separator| &separator.value))
+}

@@ -1,0 +1,105 @@
+//! The verdict on a task as the learner reads it: what they did, or what differs and how to go on.
+
+use super::{
+    Arguments, Attempts, Judgement, Met, Requirement, Task,
+    property::{Program, Role},
+};
+use crate::messages::msg;
+use ottla_lab::{Action, ActionId, Lab, ProgramRun};
+use ottla_view::{Mistake, TaskStatus};
+
+/// How much of the learner's command a completed task shows.
+const MAX_SHOWN_CHARS: usize = 300;
+
+impl Task {
+    pub(crate) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
+        match self.effect.as_ref().map_or_else(|| self.judge_command(attempts), |effect| effect.judge(attempts)) {
+            Ok(met) => Ok(self.with_choices(attempts, met)),
+            Err(status) => {
+                let mistake = status.mistake.map(|mistake| self.explain(attempts, mistake));
+                Err(TaskStatus { mistake, subject: self.subject(), ..status })
+            }
+        }
+    }
+
+    /// The program that the learner has to use, if the task is about one.
+    pub(crate) fn subject(&self) -> Option<String> {
+        if self.effect.is_some() {
+            return Some(self.client()?.get("name")?.wanted());
+        }
+        self.requirements.iter().find_map(|requirement| match requirement {
+            Requirement::Program(program) => Some(program.name().to_owned()),
+            _ => None,
+        })
+    }
+
+    /// Adds the learner's own command, terminal and group, so that the lesson's text can refer to them.
+    pub(crate) fn with_choices(&self, attempts: Attempts<'_>, mut met: Met) -> Met {
+        let lab = attempts.lab;
+        if self.is_input() || met.action <= attempts.after {
+            return met;
+        }
+        let line = command_behind(lab, met.action).filter(|line| !self.text.contains(line.trim()));
+        met.text = line.map(|line| line.chars().take(MAX_SHOWN_CHARS).collect());
+        let run = attempts.unclaimed_programs().find(|(id, _)| *id == met.action);
+        if let (Some(client), Some((_, run))) = (self.client(), run) {
+            let kind = if client.role == Role::Producer { "writer" } else { "reader" };
+            met.place = Some((format!("{kind}:{}", self.terminal + 1), format!("{kind}:{}", run.terminal + 1)));
+            met.name = self.chosen_name(lab, run, client.role);
+        }
+        met
+    }
+
+    fn chosen_name(&self, lab: &Lab, run: &ProgramRun, role: Role) -> Option<(String, String)> {
+        let Some(Requirement::Program(program)) = self.requirements.last() else { return None };
+        let own = program.free()?;
+        let chosen = Program::new(lab, run, role).values(own.name.trim_start_matches("client:")).pop()?;
+        Some((own.value.clone(), chosen))
+    }
+
+    fn explain(&self, attempts: Attempts<'_>, mistake: Mistake) -> Mistake {
+        let typed = attempts.in_step().rev().find_map(|(_, action)| match action {
+            Action::Line(line) => Some(&line.text),
+            _ => None,
+        });
+        let anticipated = self.mistakes.iter().find(|(pattern, _)| typed.is_some_and(|line| pattern.is_match(line)));
+        match (mistake, anticipated) {
+            (busy @ Mistake::TerminalBusy(_), _) => busy,
+            (_, Some((_, say))) => Mistake::Differs(say.clone()),
+            (Mistake::Differs(difference), _) => Mistake::Differs(format!("{difference} {}", self.advice(attempts))),
+            (other, _) => other,
+        }
+    }
+
+    fn advice(&self, attempts: Attempts<'_>) -> &str {
+        let own = Arguments::parse(&self.text);
+        let created = own.get("--topic").filter(|_| own.has("--create"));
+        let has_client = self.client().is_some() || self.is_input();
+        let is_running = || attempts.unclaimed_programs().last().is_some_and(|(_, run)| run.exit.is_none());
+        match &self.check.advice {
+            Some(advice) => advice,
+            None if self.is_inspection() => msg!(advice_inspection),
+            None if created.is_some_and(|topic| attempts.facts.topic(&topic.value).is_some()) => msg!(advice_topic),
+            None if has_client && is_running() => msg!(advice_running_client),
+            None if has_client || self.is_change() => msg!(advice_change),
+            None => msg!(advice_fault),
+        }
+    }
+}
+
+/// The command line that caused an action; `None` for a fault from the menu.
+fn command_behind(lab: &Lab, id: ActionId) -> Option<&str> {
+    /// A program that injects a fault does so this soon after its start.
+    const FAULT_MS: u64 = 1_000;
+    let mut earlier = lab.actions_after(ActionId::default()).rev().skip_while(|(other, _)| *other > id);
+    let number = match earlier.find(|(_, action)| !matches!(action, Action::Fault(_)))? {
+        (cause, _) if id.at() > cause.at().plus_millis(FAULT_MS) => return None,
+        (_, Action::Line(line)) => return Some(&line.text),
+        (_, Action::Program(run)) => run.line?,
+        (_, Action::Fault(_)) => return None,
+    };
+    earlier.find_map(|(_, action)| match action {
+        Action::Line(line) if line.number == number => Some(&*line.text),
+        _ => None,
+    })
+}

@@ -1,0 +1,76 @@
+//! The `:::when` block, which ties the text before it to the run: a condition, and placeholders such as `{{3: records orders}}`.
+
+use crate::{Block, check::with_predicate_as_json};
+use serde::{Deserialize, Serialize};
+
+const VALUE_START: &str = "<span data-value>";
+const VALUE_END: &str = "</span>";
+
+/// The condition under which a text is true.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Condition {
+    /// A predicate, as JSON.
+    pub holds: Option<String>,
+    /// The text describes a run that went differently from the lesson's own.
+    pub unusual: bool,
+    /// For each placeholder, its value in the lesson's own run and its measure.
+    pub values: Vec<(String, String)>,
+}
+
+impl Condition {
+    /// Parses the block, and replaces the placeholders in the block before it with their usual values.
+    pub(crate) fn attach(text: &str, before: Option<&mut Block>) -> Result<Condition, String> {
+        let Some(Block::Prose(html) | Block::Look { text: html, .. }) = before else {
+            return Err("it must follow text or a :::look".to_owned());
+        };
+        let parsed = with_predicate_as_json(text, "holds").and_then(toml::Table::try_into);
+        let mut condition = Condition { values: Vec::new(), ..parsed.map_err(|error| error.to_string())? };
+        let mut parts = html.split("{{");
+        let mut marked = parts.next().unwrap_or_default().to_owned();
+        for part in parts {
+            let placeholder = part.split_once("}}").and_then(|(inner, rest)| Some((inner.split_once(": ")?, rest)));
+            let ((usual, measure), rest) = placeholder.ok_or("write a placeholder as {{USUAL VALUE: MEASURE}}")?;
+            condition.values.push((usual.to_owned(), measure.to_owned()));
+            marked.extend([VALUE_START, usual, VALUE_END, rest]);
+        }
+        *html = marked;
+        Ok(condition)
+    }
+}
+
+/// Puts the values of a run into the placeholders of a text. A value may come from the learner, so it is escaped.
+pub fn fill_values(html: &str, values: &[String]) -> String {
+    let mut parts = html.split(VALUE_START);
+    let mut filled = parts.next().unwrap_or_default().to_owned();
+    for (index, part) in parts.enumerate() {
+        let (usual, rest) = part.split_once(VALUE_END).unwrap_or_default();
+        let value =
+            values.get(index).map(|value| value.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;"));
+        filled.extend([value.as_deref().unwrap_or(usual), rest]);
+    }
+    filled
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Block, blocks, fill_values};
+
+    #[test]
+    fn placeholders_take_the_values_of_the_run_as_text() {
+        let all = blocks("It has {{3: records a}}: `{{x: value a 0 0}}`.\n:::when\nholds = 'lost a = 0'\n:::").unwrap();
+        let [Block::Prose(html), Block::When(condition)] = &all[..] else { panic!("{all:?}") };
+        assert_eq!(condition.holds.as_deref(), Some("\"lost a = 0\""));
+        assert_eq!(condition.values[1], ("x".to_owned(), "value a 0 0".to_owned()));
+        assert_eq!(fill_values(html, &[]), "<p>It has 3: <code>x</code>.</p>\n");
+        assert_eq!(fill_values(html, &["4".into(), "<b>".into()]), "<p>It has 4: <code>&lt;b></code>.</p>\n");
+    }
+
+    #[test]
+    fn braces_are_text_without_a_condition() {
+        assert_eq!(blocks("{{a}}"), Ok(vec![Block::Prose("<p>{{a}}</p>\n".into())]));
+        for bad in ["{{a}}\n:::when\n:::", ":::run 1\nls\n:::\n:::when\n:::", "a\n:::when\nhold = 1\n:::"] {
+            assert!(blocks(bad).unwrap_err().starts_with(":::when: "), "{bad}");
+        }
+    }
+}
