@@ -117,7 +117,11 @@ is_dynamic: boolean, };
 /**
  * A request of the console.
  */
-export type Query = { "cluster": { view: Array<string> } } | { "topic": { name: string, } } | { "offsets": { topic: string, timestamp: number, } } | { "partition_for_key": { topic: string, key: string, } } | { "group": { id: string, } } | { "topic_config": { name: string, } } | { "broker_config": { id: number, } } | { "messages": Scan } | { "message": { topic: string, partition: number, offset: number, } } | { "metrics": Record<symbol, never> };
+export type Query = { "cluster": {
+/**
+ * The route of the view that is open.
+ */
+view: Array<string>, } } | { "topic": { name: string, } } | { "offsets": { topic: string, timestamp: number, } } | { "partition_for_key": { topic: string, key: string, } } | { "group": { id: string, } } | { "topic_config": { name: string, } } | { "broker_config": { id: number, } } | { "messages": Scan } | { "message": { topic: string, partition: number, offset: number, } } | { "metrics": Record<symbol, never> };
 
 export type Quota = {
 /**

@@ -23,7 +23,8 @@ fn measures_read_the_cluster() {
         end_offset t 7 = none; last_offset t 0 = 1; replica_end t 0 1 = 2; records t = 2; segments t = 2; key t 0 1 = b; \
         value t 0 0 = x; sent t 2 = y; partitions_of_key t a = 0; acknowledged t = 2; lost t = 0; received t = 2; \
         received t 2 = none; members g = 0; committed g = 1; lag g = 1; state 3 = down; state 1 = running; controller = 11; \
-        metric UnderReplicatedPartitions = 1; quota producer_byte_rate c = 700; default_quota producer_byte_rate = none";
+        under_replicated __consumer_offsets = 3; \
+        metric UnderReplicatedPartitions = 4; quota producer_byte_rate c = 700; default_quota producer_byte_rate = none";
     for text in expected.split("; ") {
         assert_eq!(verdict(text), Verdict::Done, "{text}");
     }

@@ -93,7 +93,7 @@ fn the_wrong_signal_is_not_accepted() {
     let lesson = lesson("on-call-2");
     let mut walker = at_task(&lesson, "kill -CONT");
     assert_eq!(mistake(&mut walker, 0, "pkill -CONT -f billing-a"), Mistake::WrongSignal);
-    assert_eq!(mistake(&mut walker, 0, "pkill -9 -f billing-b"), Mistake::ProcessGone);
+    assert!(difference(&mut walker, 0, "pkill -9 -f billing-b").starts_with("A killed consumer cannot leave"));
 }
 
 #[test]
