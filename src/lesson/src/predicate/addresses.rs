@@ -11,6 +11,9 @@ use ottla_lab::Command;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 
+/// A tool that exits sooner than this, as after a usage error, has not waited for a broker.
+const WAIT_MS: u64 = 1_500;
+
 /// A predicate about bootstrap addresses.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
@@ -60,7 +63,8 @@ impl AddressPredicate {
             }
             AddressPredicate::OnlyDeadAddresses {} => {
                 let dead = |c: &Command| !ports(c).is_empty() && ports(c).iter().all(|port| c.down.contains(port));
-                let tried = facts.activity.commands().iter().any(|c| dead(c) && !facts.was_answered(c));
+                let waited = |c: &Command| c.ended.map_or(facts.lab.now(), |(at, _)| at) >= c.at.plus_millis(WAIT_MS);
+                let tried = facts.activity.commands().iter().any(|c| dead(c) && waited(c) && !facts.was_answered(c));
                 done_if(tried, || msg!(goal_bootstrap_dead_untried).to_owned())
             }
             AddressPredicate::ConnectedPastDeadAddress {} => {
