@@ -18,7 +18,7 @@ pub(super) struct Reading<'a> {
 
 type Read = fn(Reading<'_>) -> Option<String>;
 
-/// The form of each measure, and its reader.
+/// The form of each measure, and the function that reads it.
 pub(super) const MEASURES: &[(&str, Read)] = &[
     ("partitions TOPIC", |r| text(r.partitions()?.count())),
     ("replication_factor TOPIC", |r| text(r.partitions()?.map(|row| row.replicas.len()).min()?)),
