@@ -41,7 +41,6 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
   assert.deepEqual(errors, []);
   await page.goto(`${url}icon.svg`);
   await storedValue(page, 'run:sandbox', '');
-  errors.length = 0; // an image has no icon of its own
   await reopen(page, url);
   await type(page, 1, `kafka-console-consumer.sh ${SERVERS} --topic orders --from-beginning --max-messages 4`);
   await sees(page, 1, 'Processed a total of 4 messages');

@@ -86,7 +86,6 @@ test('after a run that replays differently the step restarts with its programs',
   await saved(page, 'acks');
   await page.goto(`${url}icon.svg`);
   await storedValue(page, 'resume:acks', (await storedValue(page, 'resume:acks')).replace(/"history_hash":\d+/, '"history_hash":1'));
-  errors.length = 0; // an image has no icon of its own
   await page.goto(`${url}#/lesson/acks`);
   await notice(page).waitFor();
   await show(page, 3);
@@ -117,7 +116,6 @@ test('without its journal a lesson has its records and offers to restart', async
 test('the labs, progress and history of format 2 open, twice', async (t) => {
   const { page, errors, url } = await open(t, { path: 'icon.svg', ready: false });
   await restore(page, 'page-2.json');
-  errors.length = 0; // an image has no icon of its own
   for (const visit of [1, 2]) {
     await page.goto(`${url}#/lesson/acks`);
     await record(page, 'payments', 'table five').waitFor();

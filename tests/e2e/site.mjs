@@ -73,6 +73,9 @@ export async function settles(page, read, wanted) {
   await retry(async () => assert.deepEqual(await read(), wanted));
 }
 
+/** Tests open an image to reach the storage without an engine. The browser then asks for this icon, at a time of its own choosing. */
+const isDefaultIcon = (url) => url === new URL('/favicon.ico', site.url).href;
+
 /// A page with a storage of its own; `prepare` is called with it before it opens the site. `errors` holds every uncaught error, console error, and failed or outside request.
 export async function open(t, { path = '#/lesson/first-records', ready = true, prepare = async () => {}, ...options } = {}) {
   // What tests put in a file's place comes from the network: only those that say so let the site be kept for offline use.
@@ -82,13 +85,15 @@ export async function open(t, { path = '#/lesson/first-records', ready = true, p
   page.setDefaultTimeout(60_000);
   const errors = [];
   page.on('pageerror', (error) => errors.push(String(error)));
-  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  page.on('console', (message) => {
+    if (message.type() === 'error' && !isDefaultIcon(message.location().url)) errors.push(message.text());
+  });
   page.on('requestfailed', (request) => {
     // Leaving the page cancels its background downloads. A missing file is still reported, as a console error.
     if (request.failure()?.errorText !== 'net::ERR_ABORTED') errors.push(`failed: ${request.url()}`);
   });
   page.on('request', (request) => {
-    const local = request.url().startsWith(site.url) || request.url().startsWith('data:');
+    const local = request.url().startsWith(site.url) || request.url().startsWith('data:') || isDefaultIcon(request.url());
     if (!local) errors.push(`outside: ${request.url()}`);
   });
   await prepare(page);

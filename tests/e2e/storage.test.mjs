@@ -34,7 +34,6 @@ async function keptLabs(page) {
 test('a lab of format 1 opens whole, twice', async (t) => {
   const { page, errors, url } = await open(t, { path: 'icon.svg', ready: false });
   await restore(page, 'page-1.json');
-  errors.length = 0; // a picture has no icon of its own
   for (const visit of [1, 2]) {
     await reopen(page, url);
     await type(page, 1, `kafka-console-consumer.sh ${SERVER} --topic orders --from-beginning --max-messages 600 | tail -n 1`);

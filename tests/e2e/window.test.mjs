@@ -177,7 +177,6 @@ test('a lab that recovers from its disks has its leaders and text, and says what
   await savedToDisks(page);
   await page.goto(`${url}icon.svg`);
   await storedValue(page, 'run:offsets', '');
-  errors.length = 0; // an image has no icon of its own
   await page.goto(`${url}#/lesson/offsets`);
   await output.getByText('Programs that were running here have exited').waitFor();
   await output.locator('.is-past').getByText('orders', { exact: true }).waitFor();
