@@ -94,3 +94,9 @@ test('a connection has an arrow, and is reachable only while the broker listens'
   }
   assert.deepEqual(errors, []);
 });
+
+test('a cluster that is down does not claim to have no topics', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/cluster-id' });
+  await shows(page, '.muted', /No broker is running/);
+  assert.deepEqual(errors, []);
+});

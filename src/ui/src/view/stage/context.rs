@@ -1,6 +1,7 @@
 //! The read-only context in which scenes are drawn, with queries on the latest view.
 
 use crate::{
+    messages::msg,
     model::marks::is_reader,
     state::{action::Action, cluster::ClusterSnapshot},
 };
@@ -74,6 +75,16 @@ impl<'a> SceneContext<'a> {
     /// Whether a broker has no process, so that its replicas are offline.
     pub fn is_down(&self, id: i32) -> bool {
         matches!(self.state(id), NodeState::Down | NodeState::NoPower)
+    }
+
+    /// The text in place of the topics. A cluster that is down may have topics on its disks.
+    pub fn why_no_topics(&self) -> &'static str {
+        let brokers = &self.picture.brokers;
+        if !brokers.is_empty() && brokers.iter().all(|broker| self.is_down(broker.id)) {
+            msg!(diagram_topics_unknown)
+        } else {
+            msg!(diagram_no_topics)
+        }
     }
 
     /// A partition's replica on a broker.

@@ -45,7 +45,7 @@ fn row(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, past: Option<&Offs
     let was = points.iter().rev().find(|(at, _)| at + A_WHILE_US <= now).and_then(|(_, value)| *value).unwrap_or(0);
     let (class, word) = trend(lag, was);
     let series = Series { name: name.clone(), points };
-    let scaled = Series { name: String::new(), points: vec![(0, Some(scale)), (0, Some(0))] };
+    let scaled = Series { name: String::new(), points: vec![(now, Some(scale)), (now, Some(0))] };
     let frame = Frame::fit(&[series.clone(), scaled], now, Some(SPAN_US));
     let style = format!("inline-size: {}%; --each: calc(100% / {})", (100 * lag / scale.max(1)).min(100), lag.max(1));
     html! {

@@ -249,7 +249,7 @@ pub fn board(_: &SceneContext<'_>, topic: &TopicRow, class: &'static str, body: 
 pub fn draw(s: &SceneContext<'_>) -> Html {
     let topics = s.topics();
     if topics.is_empty() {
-        return html! { <div class="empty"><strong>{ msg!(diagram_no_topics) }</strong><p>{ msg!(diagram_no_topics_about) }</p></div> };
+        return html! { <div class="empty"><strong>{ s.why_no_topics() }</strong><p>{ msg!(diagram_no_topics_about) }</p></div> };
     }
     let lanes: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
     let (is_large, beside) = (lanes == 1, topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() < 3));

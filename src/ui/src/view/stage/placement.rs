@@ -115,7 +115,7 @@ pub fn homes(s: &SceneContext<'_>) -> Html {
                     <tbody>{ for topics.iter().flat_map(|topic| topic.partitions.iter().map(|one| row(topic, one))) }</tbody>
                     if s.marks(Mark::Disks) { { disks(&brokers) } }
                 </table>
-                if topics.is_empty() { <p class="muted">{ msg!(diagram_no_topics) }</p> }
+                if topics.is_empty() { <p class="muted">{ s.why_no_topics() }</p> }
             </section>
         </div></div>
     }
