@@ -2,7 +2,7 @@
 # A message named goal-holds-* describes a condition that is true; it is shown when a goal forbids that condition.
 
 goal-holds-not = This is not true: { $state }
-goal-forbidden = The goal does not allow this: { $state }
+goal-forbidden = This must change first: { $state }
 goal-holds-tool-ran = You ran { $command }.
 goal-holds-tool-reported = { $tool } reported an error ({ $problem }).
 goal-holds-tool-reported-any = { $tool } reported a warning or an error.

@@ -112,6 +112,10 @@ measure-value = { $name ->
         [one] document
        *[other] documents
     }
+    [variable] { $value ->
+        [none] The shell variable { $first } is not set
+       *[other] The shell variable { $first } is { $value }
+    }
     [storage] { $value ->
         [formatted] The storage of { $first } is formatted
         [foreign] The storage of { $first } has the ID of another cluster

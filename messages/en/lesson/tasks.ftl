@@ -16,10 +16,12 @@ goal-not-shown = No command or console view has shown { $information } yet.
 advice-topic = Restart the step to undo the command, or delete the topic and create it again.
 advice-change = Run a corrected command, or restart the step to undo what you did.
 advice-running-client = Stop it with Ctrl-C and run a corrected command, or restart the step to undo what it did.
+advice-more-instances = Leave it running, and start another one in a free terminal.
 advice-inspection = Check the command's options and filters, and run it again.
 advice-fault = Restart the step to undo it.
 
 information-missing = The output does not show { $information }.
+information-missing-port = The output does not show that metric for JMX port { $port }. Each process reports only its own values.
 information-all-topics = every topic
 information-name = { $kind ->
     [topics] the names of all topics
@@ -54,6 +56,10 @@ client-differs = { $property ->
     [name] You ran `{ $actual }`, and this task is about `{ $wanted }`.
     [exit] The { $role } exited with status { $actual }, and this task expects { $wanted }.
     [running] The { $role } has exited, and this task needs it to keep running.
+    [instances] { $actual ->
+        [one] This is the only such { $role } that you have running, and this task needs { $wanted }.
+       *[other] You have { $actual } such { $role }s running, and this task needs { $wanted }.
+    }
     [output] The { $role } did not print what this task asks for.
     [bootstrap] The bootstrap address was `{ $actual }`, and this task needs { $wanted }.
     [container] { $wanted ->

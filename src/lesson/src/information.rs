@@ -28,7 +28,7 @@ const KINDS: &[(&str, &[ApiKey], &[&str])] = &[
     ("lag GROUP", &[OffsetFetch, DescribeShareGroupOffsets], &["group *"]),
     ("members GROUP", &[DescribeGroups, ConsumerGroupDescribe, ShareGroupDescribe], &["group *"]),
     ("transaction ID", &[ListTransactions, DescribeTransactions], &[]),
-    ("metric NAME", &[], &["metrics"]),
+    ("metric NAME [PORTS]", &[], &["metrics"]),
     ("ledger", &[], &[]),
     ("output", &[], &[]),
 ];
@@ -36,6 +36,8 @@ const KINDS: &[(&str, &[ApiKey], &[&str])] = &[
 /// The timestamps with which `ListOffsets` asks for the two ends of a log.
 pub(crate) const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
+/// The port that `kafka-jmx.sh` reads without `--jmx-url`.
+const DEFAULT_JMX_PORT: u16 = 9999;
 
 /// Something that the learner must have been shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,6 +46,8 @@ pub struct Information {
     index: usize,
     kind: String,
     subject: String,
+    /// The JMX ports from each of which a metric must be read.
+    ports: Vec<u16>,
     /// What must also be left in the terminal after the learner's filters.
     prints: Vec<Pattern>,
 }
@@ -55,7 +59,10 @@ impl Information {
         let index = index.ok_or_else(|| SyntaxError::Unknown("information", shown.to_owned()))?;
         check_arguments(shown, KINDS[index].0)?;
         let prints = prints.iter().map(|text| Pattern::parse(text)).collect::<Result<_, _>>()?;
-        Ok(Information { index, kind: kind.to_owned(), subject: subject.trim().to_owned(), prints })
+        let (subject, ports) = subject.trim().split_once(' ').unwrap_or((subject.trim(), ""));
+        let ports = ports.trim().split_terminator(',').map(str::parse).collect::<Result<_, _>>();
+        let ports = ports.map_err(|_| SyntaxError::Arguments(shown.to_owned(), KINDS[index].0))?;
+        Ok(Information { index, kind: kind.to_owned(), subject: subject.to_owned(), ports, prints })
     }
 
     /// A noun phrase for it.
@@ -64,23 +71,40 @@ impl Information {
         msg!(information_name, kind = self.kind, subject)
     }
 
-    /// The first program after `after` that showed it. If the console did, that is `after` itself.
+    /// The program after `after` that completed it. If the console showed it, that is `after` itself.
     pub(crate) fn find(&self, facts: &Facts<'_>, after: ActionId) -> Option<ActionId> {
+        let with_port = |last: ActionId, port: &u16| Some(last.max(self.first_source(facts, after, Some(*port))?));
+        let found =
+            self.first_source(facts, after, None).and_then(|first| self.ports.iter().try_fold(first, with_port));
+        found.or_else(|| self.is_in_console(facts.lab.console_view(after)?).then_some(after))
+    }
+
+    /// What the programs after `after` have left out.
+    pub(crate) fn difference(&self, facts: &Facts<'_>, after: ActionId) -> String {
+        let is_shown = |port| self.first_source(facts, after, port).is_some();
+        match self.ports.iter().find(|port| is_shown(None) && !is_shown(Some(**port))) {
+            Some(port) => msg!(information_missing_port, port = port.to_string()),
+            None => msg!(information_missing, information = self.name()),
+        }
+    }
+
+    fn first_source(&self, facts: &Facts<'_>, after: ActionId, port: Option<u16>) -> Option<ActionId> {
         let programs = facts.lab.actions_after(after).filter_map(|(id, action)| match action {
             Action::Program(run) if !is_only_text(run) => Some((id, run, facts.activity.behavior(run.pid)?)),
             _ => None,
         });
-        let is_printed = |pattern: &Pattern| programs.clone().any(|(.., other)| pattern.is_match(&other.displayed));
+        let printer = |pattern: &Pattern| programs.clone().find(|(.., other)| pattern.is_match(&other.displayed));
         let is_source = |(_, run, behavior): &(ActionId, &ProgramRun, &Behavior)| match &*self.kind {
             "output" => self.prints.iter().any(|pattern| pattern.is_match(&behavior.displayed)),
             _ if matches!(run.exit, Some((_, 1..128))) => false,
+            "metric" if port.is_some_and(|port| !reads_jmx_port(run, port)) => false,
             "metric" if is_plumbing(ottla_prose::tool(&run.command)) => false,
             "ledger" => run.connected.is_some() && behavior.apis.is_empty() && has_entry(facts, behavior),
             "under_replicated" => run.exit.is_some() && shows_isr(run, behavior),
             _ => self.was_requested(behavior) && self.is_named(facts, behavior),
         };
-        let found = programs.clone().find(is_source).filter(|_| self.prints.iter().all(is_printed));
-        found.map(|(id, ..)| id).or_else(|| self.is_in_console(facts.lab.console_view(after)?).then_some(after))
+        let (source, ..) = programs.clone().find(is_source)?;
+        self.prints.iter().try_fold(source, |last, pattern| Some(last.max(printer(pattern)?.0)))
     }
 
     fn is_in_console(&self, route: &[String]) -> bool {
@@ -120,6 +144,13 @@ impl Information {
                 "groups" => view.groups.iter().all(|group| group.id.starts_with("console-") || has(&group.id)),
                 _ => true,
             }
+    }
+}
+
+fn reads_jmx_port(run: &ProgramRun, port: u16) -> bool {
+    match run.command.split_once("/jndi/rmi://") {
+        Some((_, address)) => address.contains(&format!(":{port}/")),
+        None => port == DEFAULT_JMX_PORT,
     }
 }
 

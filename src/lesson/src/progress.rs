@@ -147,7 +147,7 @@ impl Progress {
         let mut later = run.tasks[number + 1..].iter().take_while(|later| later.may_precede(task));
         let purpose = later.clone().find(|later| !later.is_preparation());
         if task.is_preparation() && purpose.is_some_and(|purpose| purpose.is_change() && judge(purpose).is_ok()) {
-            return Ok(Met::default());
+            return Ok(Met { text: Some(String::new()), ..Met::default() });
         }
         let is_last_attempt = |met: Met| Some(met.action) >= last_line(run.facts.lab);
         if status.mistake.is_some() && later.any(|later| judge(later).is_ok_and(is_last_attempt)) {

@@ -14,7 +14,7 @@ pub struct LessonStatus {
     pub task: Option<TaskStatus>,
     /// Names that the learner chose, each after the lesson's own name that it replaces.
     pub names: Vec<(String, String)>,
-    /// What the learner typed for completed tasks that left them a choice, by task.
+    /// What the learner typed for completed tasks that left them a choice, by task. It is empty if they typed nothing.
     pub texts: Vec<(u32, String)>,
     /// The open step has waited too long for its task or its goals.
     pub is_stuck: bool,

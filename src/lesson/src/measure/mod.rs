@@ -90,7 +90,7 @@ impl MeasurePredicate {
             ("partitions" | "members" | "documents" | "file", Some(_)) if wanted == NONE => {
                 msg!(measure_still_exists, name, first)
             }
-            ("storage", _) => self.describe(facts),
+            ("storage" | "variable", _) => self.describe(facts),
             ("file", None) => msg!(measure_no_file, path = first),
             ("file", Some(_)) => msg!(measure_file_differs, path = first),
             (_, None) if is_about_topic && facts.topic(first).is_none() => msg!(goal_no_topic, topic = first),

@@ -112,6 +112,15 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("documents INDEX", |r| {
         text(r.facts.view.search.as_ref()?.indices.iter().find(|index| index.name == r.first)?.documents)
     }),
+    ("variable NAME", |r| {
+        let terminals = 0..r.facts.lab.running().len() as u32;
+        // The longest value, so that an earlier mistake in another terminal does not hide a more precise one.
+        text(
+            terminals
+                .filter_map(|terminal| r.facts.lab.shell_variable(terminal, r.first))
+                .max_by_key(|value| value.len())?,
+        )
+    }),
     ("file PATH", |r| r.file(r.first)),
     ("storage CONFIG", |r| {
         let cluster_id = |directory: String| r.property(&format!("{directory}/meta.properties"), "cluster.id");

@@ -170,15 +170,11 @@ mod tests {
                 ),
                 row(r#"{ records_logged = { topic = "t", at_least = 2 } }"#, "0 of 2 records in the log.", "done"),
                 row(r#"{ in_sync = { topic = "t", broker = 3 } }"#, "done", "done"),
-                row(
-                    "{ not = { node_is_paused = { node = 3 } } }",
-                    "done",
-                    "The goal does not allow this: Node 3 is paused.",
-                ),
+                row("{ not = { node_is_paused = { node = 3 } } }", "done", "This must change first: Node 3 is paused."),
                 row(
                     r#"{ not = { any = [{ node_is_paused = { node = 2 } }, { all = [{ link_is_cut = { from = 1, to = 2 } }, { records_logged = { topic = "t", at_least = 2 } }] }] } }"#,
                     "done",
-                    "The goal does not allow this: The link from node 1 to node 2 is cut. The log of t has at least 2 records.",
+                    "This must change first: The link from node 1 to node 2 is cut. The log of t has at least 2 records.",
                 ),
                 row(
                     "{ not = { not = { node_is_paused = { node = 2 } } } }",

@@ -48,8 +48,7 @@ pub(super) fn check(steps: &[&str], rows: &[Row]) {
         compare(&lab, row.when, row.after);
         let opposite = verdict(&lab, &format!("{{ not = {} }}", row.when));
         if row.after == "done" {
-            let describe =
-                opposite.strip_prefix("The goal does not allow this: ").and_then(|rest| rest.strip_suffix('.'));
+            let describe = opposite.strip_prefix("This must change first: ").and_then(|rest| rest.strip_suffix('.'));
             assert!(
                 describe.is_some_and(|describe| !describe.is_empty() && !describe.ends_with('.')),
                 "{}: {opposite}",

@@ -49,6 +49,11 @@ impl ClientRequirement {
         program.has_role() && self.comparisons.iter().all(|one| one.subject == "records" || program.meets(one))
     }
 
+    /// Whether a program is right, and the task needs more of its kind.
+    pub(super) fn needs_more_like(&self, program: &Program<'_>) -> bool {
+        self.comparisons.iter().find(|one| !program.meets(one)).is_some_and(|one| one.subject == "instances")
+    }
+
     /// Whether any program that the learner has run meets all comparisons.
     pub(crate) fn has_run(&self, lab: &Lab) -> bool {
         lab.actions_after(ActionId::default()).any(|(_, action)| {

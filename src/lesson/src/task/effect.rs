@@ -3,14 +3,16 @@
 use super::{
     Attempts, Judgement, Met,
     client::ClientRequirement,
-    differs, met, open,
+    differs,
+    fault::failed_script,
+    met, open,
     program::{STOPPED, failure, line_is_running, unreachable},
     property::{Program, Role},
     requirement::{is_plumbing, line_mistake, uses},
     running,
     script::calls,
 };
-use crate::{Predicate, Verdict, comparison::SyntaxError, information::Information, messages::msg};
+use crate::{Predicate, Verdict, comparison::SyntaxError, information::Information};
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_prose::TaskCheck;
 use ottla_view::Mistake;
@@ -63,10 +65,13 @@ impl Effect {
     fn judge_action(&self, attempts: Attempts<'_>) -> Judgement {
         match (&self.client, &self.information) {
             (Some(client), _) => client.judge(attempts, &self.own_tools),
-            (_, Some(information)) => match information.find(attempts.facts, attempts.after.max(attempts.opened)) {
-                Some(id) => met(id),
-                None => self.refuse(attempts, msg!(information_missing, information = information.name())),
-            },
+            (_, Some(information)) => {
+                let (facts, after) = (attempts.facts, attempts.after.max(attempts.opened));
+                match information.find(facts, after) {
+                    Some(id) => met(id),
+                    None => self.refuse(attempts, information.difference(facts, after)),
+                }
+            }
             _ => met(self.last_attempt(attempts).map_or(attempts.after, |(id, _)| id)),
         }
     }
@@ -104,7 +109,8 @@ impl Effect {
     fn refuse(&self, attempts: Attempts<'_>, difference: String) -> Judgement {
         let lab = attempts.lab;
         let Some((id, action)) = self.last_attempt(attempts).filter(|(id, _)| attempts.is_new(*id)) else {
-            return open(None);
+            let is_fault = self.own_tools.iter().any(|tool| tool == "fault");
+            return open(failed_script(attempts).filter(|_| is_fault));
         };
         let settled = match action {
             Action::Program(run) => match (run.exit, unreachable(lab, id, run).or_else(|| failure(lab, run))) {

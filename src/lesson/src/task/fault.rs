@@ -1,11 +1,12 @@
 //! Judges faults by what was done to the cluster, whether with `fault`, the menu, `kill` or Kafka's own scripts.
 
-use super::{Attempts, Judgement, differs, met, open, running};
+use super::{Attempts, Judgement, differs, met, open, program::failure, running};
 use crate::messages::msg;
 use ottla_lab::{
     Action, ActionId, FaultCommand, FaultTarget, InjectedFault, Lab,
     protocol::{LabInput, LinkAction, NodeAction},
 };
+use ottla_view::Mistake;
 use std::mem::discriminant;
 
 pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgement {
@@ -32,8 +33,15 @@ pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgemen
         }
         // The rest of a line such as `fault stop 1; sleep 5; fault start 1` is still to come.
         _ if faults.clone().any(|(id, _)| attempts.is_new(id)) && is_sleeping(attempts) => running(),
-        _ => open(None),
+        _ => open(failed_script(attempts)),
     }
+}
+
+/// The failure of the last program, if it was meant to start, stop or signal a node.
+pub(super) fn failed_script(attempts: Attempts<'_>) -> Option<Mistake> {
+    let (_, run) = attempts.unclaimed_programs().last().filter(|(id, _)| attempts.is_new(*id))?;
+    let tool = ottla_prose::tool(&run.command);
+    failure(attempts.lab, run).filter(|_| tool.contains("-server-st") || ["docker", "pkill"].contains(&tool))
 }
 
 fn is_sleeping(attempts: Attempts<'_>) -> bool {

@@ -101,7 +101,7 @@ pub(crate) struct Met {
     pub(crate) action: ActionId,
     /// The lesson's own name, and the one that the learner chose instead.
     pub(crate) name: Option<(String, String)>,
-    /// What the learner typed, if it may differ from the task.
+    /// What the learner typed, if it may differ from the task. It is empty if the task needed no command.
     pub(crate) text: Option<String>,
     /// The place of the task's client in the diagram, and that of the learner's.
     #[serde(default, skip_serializing_if = "Option::is_none")]

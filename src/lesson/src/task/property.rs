@@ -6,7 +6,7 @@ use crate::{
     information::LATEST,
     messages::msg,
 };
-use ottla_lab::{Behavior, ClientSetup, FetchStart, Lab, ProgramRun, SentRecord};
+use ottla_lab::{Action, ActionId, Behavior, ClientSetup, FetchStart, Lab, ProgramRun, SentRecord};
 use ottla_wire::config::{ConfigKind, config_key_in};
 use ottla_world::Time;
 
@@ -28,6 +28,7 @@ const PROPERTIES: &[&str] = &[
     "from",
     "partition",
     "offset",
+    "instances",
 ];
 
 /// The client of a program that a task is about.
@@ -135,6 +136,7 @@ impl<'a> Program<'a> {
             "key" => self.sent().iter().map(|record| or_none(record.key.as_deref())).collect(),
             "value" => self.sent().iter().map(|record| or_none(record.value.as_deref())).collect(),
             "key.separator" => vec![or_none(key_separator(&Arguments::parse(&self.run.command)))],
+            "instances" => vec![self.instances().to_string()],
             "from" => self.start_positions().unwrap_or_default(),
             "partition" => starts.map(|((_, partition), _)| partition.to_string()).collect(),
             "offset" => starts.map(|(_, start)| start.offset.to_string()).collect(),
@@ -143,6 +145,21 @@ impl<'a> Program<'a> {
             }
             name => vec![or_none(self.setting(name))],
         }
+    }
+
+    /// How many of the learner's programs with its group or transactional ID were running when it started, itself included.
+    fn instances(&self) -> usize {
+        let key = if self.role == Role::Producer { "transactional.id" } else { "group.id" };
+        let mut earlier = self.lab.actions_after(ActionId::default()).rev().filter_map(|(id, action)| match action {
+            Action::Program(run) => Some((id.at(), run)),
+            _ => None,
+        });
+        let (Some((started, _)), Some(id)) = (earlier.find(|(_, run)| run.pid == self.run.pid), self.setting(key))
+        else {
+            return 1;
+        };
+        let running = earlier.filter(|(_, run)| run.exit.is_none_or(|(ended, _)| ended > started));
+        1 + running.filter(|(_, run)| Program::new(self.lab, run, self.role).setting(key) == Some(id)).count()
     }
 
     /// Where a consumer started. In an empty topic, that is both the beginning and the end.

@@ -255,3 +255,46 @@ fn the_course_compares_commands_only_where_they_are_the_subject() {
         }
     }
 }
+
+#[test]
+fn a_restarted_consumer_is_not_another_one() {
+    let lesson = lesson("groups");
+    let mut walker = at_task(&lesson, "--group packing");
+    let consume = format!("kafka-console-consumer.sh {SERVER} --topic orders --group packing");
+    assert_eq!(attempt(&mut walker, 0, &consume), None);
+    loop {
+        let (_, task) = walker.next_task().unwrap().unwrap();
+        if task.text.contains("console-consumer") {
+            break;
+        }
+        walker.complete(&task).unwrap();
+    }
+    assert_eq!(
+        difference(&mut walker, 0, &consume),
+        "This is the only such consumer that you have running, and this task needs at least 2. \
+         Leave it running, and start another one in a free terminal."
+    );
+    assert_eq!(attempt(&mut walker, 1, &consume), None);
+}
+
+#[test]
+fn a_metric_must_come_from_each_node_that_the_task_names() {
+    let lesson = lesson("monitoring");
+    let mut walker = at_task(&lesson, "for port in");
+    let read = "kafka-jmx.sh --one-time --object-name kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions";
+    assert!(difference(&mut walker, 0, read).contains("JMX port 10000"));
+    let second = format!("{read} --jmx-url service:jmx:rmi:///jndi/rmi://127.0.0.1:10000/jmxrmi");
+    assert_eq!(attempt(&mut walker, 0, &second), None);
+}
+
+#[test]
+fn a_start_script_that_fails_is_reported_and_a_start_from_the_menu_shows_no_command() {
+    let lesson = lesson("monitoring");
+    let mut walker = at_task(&lesson, "fault start");
+    assert!(matches!(mistake(&mut walker, 0, "kafka-server-start.sh missing.properties"), Mistake::Failed { .. }));
+    for node in [2, 3] {
+        walker.lab.apply(&LabInput::Node { node, action: ottla_lab::protocol::NodeAction::Start });
+    }
+    walker.pass(500);
+    assert!(walker.status().texts.contains(&(walker.task_number(), String::new())));
+}

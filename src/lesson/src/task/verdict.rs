@@ -36,11 +36,14 @@ impl Task {
     /// Adds the learner's own command, terminal and group, so that the lesson's text can refer to them.
     pub(crate) fn with_choices(&self, attempts: Attempts<'_>, mut met: Met) -> Met {
         let lab = attempts.lab;
-        if self.is_input() || met.action <= attempts.after {
+        if self.is_input() || self.code().is_some() {
             return met;
         }
-        let line = command_behind(lab, met.action).filter(|line| !self.text.contains(line.trim()));
-        met.text = line.map(|line| line.chars().take(MAX_SHOWN_CHARS).collect());
+        let is_new = attempts.actions().any(|(id, _)| id == met.action);
+        met.text = match command_behind(lab, met.action).filter(|_| is_new) {
+            Some(line) if self.text.contains(line.trim()) => None,
+            line => Some(line.unwrap_or_default().chars().take(MAX_SHOWN_CHARS).collect()),
+        };
         let run = attempts.unclaimed_programs().find(|(id, _)| *id == met.action);
         if let (Some(client), Some((_, run))) = (self.client(), run) {
             let kind = if client.role == Role::Producer { "writer" } else { "reader" };
@@ -75,12 +78,17 @@ impl Task {
         let own = Arguments::parse(&self.text);
         let created = own.get("--topic").filter(|_| own.has("--create"));
         let has_client = self.client().is_some() || self.is_input();
-        let is_running = || attempts.unclaimed_programs().last().is_some_and(|(_, run)| run.exit.is_none());
+        let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
+        let needs_more = self
+            .client()
+            .zip(running)
+            .is_some_and(|(client, run)| client.needs_more_like(&Program::new(attempts.lab, run, client.role)));
         match &self.check.advice {
+            _ if needs_more => msg!(advice_more_instances),
             Some(advice) => advice,
             None if self.is_inspection() => msg!(advice_inspection),
             None if created.is_some_and(|topic| attempts.facts.topic(&topic.value).is_some()) => msg!(advice_topic),
-            None if has_client && is_running() => msg!(advice_running_client),
+            None if has_client && running.is_some() => msg!(advice_running_client),
             None if has_client || self.is_change() => msg!(advice_change),
             None => msg!(advice_fault),
         }

@@ -48,7 +48,7 @@ fn did(key: &str, block: &Block, act: &Callback<Action>) -> Html {
     html! {
         <p key={key} class="deed-done">
             <span class="deed-told">{ Glyph::Check }{ words::DID }</span>
-            <code title={text.clone()}>{ short(text) }</code>
+            if !text.is_empty() { <code title={text.clone()}>{ short(text) }</code> }
             if is_harmless { <Button label={words::AGAIN} class="is-quiet" on={run} /> }
         </p>
     }
