@@ -277,4 +277,4 @@ failure: FailingRun | null, };
 /**
  * Why a run failed. If a run has several violations, the first in this order names it.
  */
-export type Violation = "setup_failed" | "crashed" | "stuck" | "no_output" | "lost" | "duplicated" | "reordered" | "not_dead_lettered" | "unexpected" | "uncommitted";
+export type Violation = "setup_failed" | "crashed" | "stuck" | "no_output" | "lost" | "duplicated" | "reordered" | "not_dead_lettered" | "unexpected" | "uncommitted" | "altered" | "unavailable" | "not_shared";

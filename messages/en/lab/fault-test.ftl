@@ -6,13 +6,13 @@ test-headline-passed = { $runs ->
 }
 test-headline-failed = { $failed } of { $runs } runs failed
 test-headline-crashed = The program fails even without faults
-test-headline-stuck = The program hangs even without faults
+test-headline-stuck = The program gets stuck even without faults
 test-headline-no-output = The program has no effect
 test-headline-setup = The test could not be set up
 test-stopped-early = The test stopped after the first run.
 test-runs = { $failed } of { $runs } runs { $what }
 test-runs-crashed = ended with an error
-test-runs-stuck = did not finish
+test-runs-stuck = got stuck
 test-runs-no-output = had no effect
 test-runs-lost = lost records
 test-runs-duplicated = processed records twice
@@ -20,6 +20,9 @@ test-runs-reordered = processed records out of order
 test-runs-not-dead-lettered = dropped a poison record
 test-runs-unexpected = put records in the wrong place
 test-runs-uncommitted = left offsets uncommitted
+test-runs-altered = wrote wrong data
+test-runs-unavailable = could not write with one broker down
+test-runs-not-shared = did not share the work
 test-none-lost = No run lost a record
 test-none-duplicated = No run processed a record twice
 test-none-reordered = No run processed records out of order
@@ -30,14 +33,19 @@ test-with-crashes = crashes
 test-with-rebalances = rebalances
 test-with-broker-failures = broker failures
 test-with-lost-responses = lost responses
-test-with-outages = network outages
+test-with-outages = outages
 test-with-ledger-outages = ledger outages
+test-with-slow-processing = slow processing
+test-with-rejected-writes = rejected writes
 test-if-no-loss = no record is lost
 test-if-no-silent-loss = every record is delivered or reported as failed
 test-if-no-duplicates = no record is processed twice
 test-if-key-order = records with the same key stay in order
 test-if-dead-lettered = poison records reach the dead-letter topic
 test-if-filtered = filtered records are left out
+test-if-intact = the data arrives unchanged
+test-if-writable = the topic stays writable without any one broker
+test-if-shared = three consumers can share the work
 test-if-committed = all offsets are committed
 
 test-summary = { $faults ->
@@ -85,6 +93,7 @@ test-exits-unsent = { $count ->
     [one] { $who } exits while 1 record is still waiting for delivery.
    *[other] { $who } exits while { $count } records are still waiting for delivery.
 }
+test-delivery-fails = { $who } gets the report of a failed delivery during { $name } on line { $line }.
 test-all-acknowledged = { $who } gets an acknowledgement for every record.
 test-still-blocked = { $who } is still in { $name } on line { $line } after { $seconds } seconds.
 
@@ -102,6 +111,21 @@ test-responses-lost = Broker { $broker } still receives requests, but its respon
 test-acknowledgement-lost = Broker { $broker } receives a request ({ $request }), and shuts down before it can acknowledge it.
 test-outage = No broker can be reached for { $seconds } seconds.
 test-ledger-frozen = The ledger stops answering for { $seconds } seconds, and then handles the requests that it has received.
+
+## Scenarios
+
+test-starts-now = The test runs { $command }.
+test-starts-slowly = The test runs { $command }, and slows it down to { $ms } ms per record.
+test-scales-out = The test runs { $command } in three terminals.
+test-killed-processing = { $who } is killed on line { $line }, before the slow { $name } has taken effect.
+test-broker-leaves = Broker { $broker } shuts down.
+test-broker-returns = Broker { $broker } starts again.
+test-last-broker-loses-power = Broker { $broker }, the only one left in the ISR, loses power, and with it the data that it had not flushed.
+test-responses-delayed = The responses of broker { $broker } are delayed, so a producer can send more requests before it learns that one was rejected.
+test-all-brokers-stop = All brokers shut down.
+test-topic-rejects = The topic { $topic } starts to reject records with MESSAGE_TOO_LARGE.
+test-topic-accepts = The topic { $topic } accepts records again.
+test-healed = All faults are healed, { $seconds } s after the first one.
 
 ## Conclusions. $output is one of the first three messages.
 
@@ -134,4 +158,15 @@ test-nothing-written = Nothing was written to { $output }.
 test-first-record = The first record of the test's input is: { $value }
 test-never-committed = Group { $group } never commits an offset for { $topic }-{ $partition }, which ends at offset { $end }.
 test-committed-behind = The committed offset of group { $group } for { $topic }-{ $partition } stays at { $offset }, but the partition ends at { $end }.
-test-would-be-redelivered = After a restart, the group would receive processed records again.
+test-would-be-redelivered = After a crash, the group would receive processed records again.
+test-still-waiting = Record { $id } is not lost. It is at offset { $offset } of { $topic }-{ $partition }, and the group has not committed past it.
+test-check-subscription = No consumer receives it. Check the subscription and auto.offset.reset.
+test-altered-amount = The charge for record { $id } does not have the amount of its order: { $value }
+test-altered-key = Record { $id } must be produced with the key { $key }.
+test-altered-value = Record { $id } must be produced with its original value: { $value }
+test-no-header = The dead letter for record { $id } has no header that says why it failed.
+test-no-leader = While broker { $broker } is down, { $topic }-{ $partition } has no leader, because it has no other replica.
+test-under-min-isr = While broker { $broker } is down, the ISR of { $topic }-{ $partition } has size { $isr }, and min.insync.replicas requires { $min_isr }. Writes with acks=all fail with NOT_ENOUGH_REPLICAS.
+test-not-one-group = The three consumers are not members of one group. Each must subscribe with the same group.id, and they cannot share a group.instance.id.
+test-idle-consumers = Group { $group } has partitions for only { $busy } of its three consumers. The topic needs at least one partition for each.
+test-one-partition = All records of { $topic } are in one partition and their keys do not differ, so one consumer does all the work.

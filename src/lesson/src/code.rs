@@ -3,6 +3,10 @@
 //! A result belongs to a digest of the files, not to a moment of the run. It therefore survives a reload, a rewind and the
 //! restart of a step, and stops counting as soon as a file is edited.
 
+mod imports;
+
+pub use imports::add_imported_files;
+
 use crate::{Block, Lesson, LessonError};
 use ottla_lab::{Lab, fault_test::TestPlan, protocol::LabInput};
 use ottla_prose::{SOLUTION, STARTER, TestTask, code_digest};
@@ -91,14 +95,16 @@ pub(crate) fn digest(files: &BTreeMap<String, String>) -> u32 {
     files.values().fold(0, |all: u32, text| all.rotate_left(5).wrapping_mul(31) ^ code_digest(text))
 }
 
+/// The text of a file in a lab.
+pub(crate) fn text_in(lab: &Lab, path: &str) -> Option<String> {
+    let bytes = lab.download(path).ok()?;
+    Some(ottla_text::text_of(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
+}
+
 impl Lesson {
     /// The lesson's files as they are in a lab. A file that is missing is empty.
     pub fn files_in(&self, lab: &Lab) -> BTreeMap<String, String> {
-        let read = |name: &str| {
-            let bytes = lab.download(name).unwrap_or_default();
-            ottla_text::text_of(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned())
-        };
-        self.files.iter().map(|file| (file.name.clone(), read(&file.name))).collect()
+        self.files.iter().map(|file| (file.name.clone(), text_in(lab, &file.name).unwrap_or_default())).collect()
     }
 
     /// The lesson's test of these files; `None` if it has no test.

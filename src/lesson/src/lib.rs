@@ -35,7 +35,7 @@ mod walk;
 
 pub use auto_pause::AutoPause;
 pub use check::{CheckOptions, Finding, check, check_with_errors, check_with_glossary, check_with_options};
-pub use code::{TestResult, WrongCode};
+pub use code::{TestResult, WrongCode, add_imported_files};
 pub use course::lesson_text;
 pub use error_index::ErrorIndex;
 pub use facts::Facts;

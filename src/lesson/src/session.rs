@@ -3,7 +3,7 @@
 
 use crate::{
     Facts, Goal, Lesson, TestResult, Verdict,
-    code::{TestResults, digest},
+    code::{TestResults, add_imported_files, digest, text_in},
     messages::msg,
     progress::{Progress, Run},
     results::{Claim, Results, claims},
@@ -263,6 +263,7 @@ impl Session {
                 text.clone_from(draft);
             }
         }
+        add_imported_files(&mut files, |path| self.drafts.get(path).cloned().or_else(|| text_in(lab, path)));
         files
     }
 

@@ -5,7 +5,7 @@ use ottla_lab::{
     fault_test::{FaultTest, TestPlan},
     protocol::TestReport,
 };
-use ottla_lesson::Lesson;
+use ottla_lesson::{Lesson, add_imported_files};
 use std::{
     collections::BTreeMap,
     fs,
@@ -66,6 +66,7 @@ fn test(options: &Options) -> Result<TestReport, String> {
 /// The solution, with each argument applied in turn: a version replaces all files, and a file replaces the one of its name.
 fn code(lesson: &Lesson, arguments: &[PathBuf]) -> Result<BTreeMap<String, String>, String> {
     let mut all = lesson.code.version("solution");
+    let imported: Vec<_> = arguments.iter().flat_map(|path| imported_by(path)).collect();
     for path in arguments {
         let version = path.to_string_lossy();
         if !path.is_file() && !lesson.code.folder(&version).is_empty() {
@@ -75,13 +76,26 @@ fn code(lesson: &Lesson, arguments: &[PathBuf]) -> Result<BTreeMap<String, Strin
         let text = files::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
         let names: Vec<&str> = lesson.files.iter().map(|file| file.name.as_str()).collect();
         let same = names.iter().find(|name| Path::new(name).file_name() == path.file_name());
+        if same.is_none() && imported.iter().any(|(name, _)| path.ends_with(name)) {
+            continue;
+        }
         let name = same.or(names.first().filter(|_| names.len() == 1));
         let name =
             name.ok_or_else(|| msg!(cli_lesson_test_which_file, path = path.display(), names = names.join(", ")))?;
         all.insert((*name).to_owned(), text);
     }
     all.retain(|name, _| lesson.files.iter().any(|file| file.name == *name));
-    Ok(all)
+    Ok(imported.into_iter().chain(all).collect())
+}
+
+/// The files beside a program that it needs.
+fn imported_by(path: &Path) -> BTreeMap<String, String> {
+    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    let read = |path: &Path| path.is_file().then(|| files::read(path).ok()).flatten();
+    let mut all = BTreeMap::from([(name.clone(), read(path).unwrap_or_default())]);
+    add_imported_files(&mut all, |other| read(&path.with_file_name(other)));
+    all.remove(&name);
+    all
 }
 
 /// Shards the seeds. The report does not depend on the number of processors.

@@ -71,7 +71,7 @@ fn a_program_that_cannot_work_gets_its_own_reason() {
                     c = Consumer({'bootstrap.servers': 'localhost:9092', 'group.id': 'billing'})\nc.subscribe(['orders'])\n";
     fails(&folder, "", &["fails even without faults", "exits with status 0", "must keep running"]);
     fails(&folder, "x = 1\nx['a']\n", &["fails even without faults", "ends on line 2 with TypeError", "Traceback"]);
-    fails(&folder, "import time\ntime.sleep(9999)\n", &["hangs", "still in sleep() on line 2", "4 of 4"]);
+    fails(&folder, "import time\ntime.sleep(9999)\n", &["gets stuck", "still in sleep() on line 2", "4 of 4"]);
     fails(
         &folder,
         &format!("{consumer}while True:\n    c.poll(1)\n"),
@@ -131,4 +131,51 @@ fn the_check_runs_every_version() {
     assert_eq!(status, 1);
     has_in_order(&quick, &["the starter passes", "the test does not give the expected result"]);
     assert!(!quick.contains("wrong/no-commit"), "{quick}");
+}
+
+/// Tests a version of a course lesson's code, or a case in `tests/fault-test`, with one seed after run 1.
+fn course_run(lesson: &str, code: &str, seed: u32) -> (i32, String) {
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/fault-test");
+    let case = format!("python-{lesson}/{code}");
+    let files = fs::read_dir(cases.join(&case)).map_or(vec![code.to_owned()], |files| {
+        files.map(|file| format!("{case}/{}", file.unwrap().file_name().display())).collect()
+    });
+    ottla(&cases, &format!("lesson test python-{lesson} {} --seed {seed}", files.join(" ")))
+}
+
+#[test]
+fn a_record_that_waits_for_a_timeout_is_not_lost() {
+    for (lesson, code, seed) in [("payments", "pass-default-partitioner", 906), ("commit", "pass-batches", 5)] {
+        let (status, report) = course_run(lesson, code, seed);
+        assert_eq!(status, 0, "{report}");
+    }
+}
+
+#[test]
+fn each_scenario_finds_its_mistake() {
+    for (lesson, code, seed, story) in [
+        ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),
+        ("payments", "fail-no-key", 2, ["out of order", "100 ms per record", "in different partitions"]),
+        ("payments", "fail-min-isr-1", 3, ["9 records lost", "an acknowledgement", "only one left in the ISR"]),
+        ("payments", "wrong/min-isr-3", 4, ["could not write", "Broker 1 shuts down", "has size 2"]),
+        ("payments", "wrong/two-partitions", 5, ["did not share", "three terminals", "only 2 of its three"]),
+        ("payments", "wrong/no-idempotence", 7, ["out of order", "are delayed", "before record order-4"]),
+        ("payments", "wrong/delivery-timeout", 15, ["out of order", "All brokers shut down", "a failed delivery"]),
+        ("dead-letters", "wrong/result-ignored", 3, ["starts to reject", "commits offset 3", "is missing"]),
+        ("dead-letters", "wrong/no-header", 1, ["wrote wrong data", "0 faults", "has no header"]),
+    ] {
+        let (status, report) = course_run(lesson, code, seed);
+        assert_eq!(status, 1, "{report}");
+        has_in_order(&report, &story);
+    }
+}
+
+#[test]
+fn a_consumer_that_stops_making_progress_is_stuck_and_loses_nothing() {
+    let folder = lesson("paused", &[]);
+    fs::write(folder.join("settings.py"), "LAST_OFFSET = 1\n").unwrap();
+    let solution = LESSON.split(":::file solution/app.py\n").nth(1).unwrap().split(":::").next().unwrap();
+    let pause = "    if msg.offset() == settings.LAST_OFFSET:\n        consumer.pause(consumer.assignment())\n";
+    let story = ["gets stuck", "still in poll() on line 10", "2 of 4", "Record 3 is not lost"];
+    fails(&folder, &format!("import settings\n{solution}{pause}"), &story);
 }

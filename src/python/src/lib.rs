@@ -22,6 +22,7 @@ mod stdin;
 mod system;
 mod values;
 
+pub use pacing::PROCESSING_VARIABLE;
 pub use command::PYTHON;
 pub use status::{Blocked, CallRecord, Ending, Exited, Outcome, Position, Status};
 

@@ -3,6 +3,9 @@
 //! A program's own computation takes no virtual time, so a loop of non-blocking calls would keep the clock almost still. The
 //! delay therefore grows while the program does not block.
 
+/// The environment variable that makes processing slow: the milliseconds before each charge, document or produced record.
+pub const PROCESSING_VARIABLE: &str = "OTTLA_PROCESSING_MS";
+
 /// The delay of an ordinary call, in microseconds.
 const CALL_US: u64 = 20;
 /// A call that blocked this long resets the delay. This is also the longest delay while calls have effects.

@@ -135,13 +135,20 @@ impl PythonProcess {
                 let since = self.interrupted.take_if(|(other, _)| *other == call).map_or(cx.now(), |(_, since)| since);
                 self.status.calls += 1;
                 self.status.blocked = Some(Blocked { name: call.name.clone(), line: call.line, since: cx.now() });
-                let starts_at = cx.now() + self.pacing.delay_us();
+                let starts_at = cx.now().plus_millis(self.processing_ms()) + self.pacing.delay_us();
                 let is_interruptible = !is_continuation(&call);
                 let pending =
                     PendingCall { call, since, starts_at, is_started: false, is_interruptible, deadline: None };
                 self.phase = Phase::Running(interpreter, pending);
             }
         }
+    }
+
+    /// How long the program works before the pending call has its effect. Its clients keep running meanwhile.
+    fn processing_ms(&self) -> u64 {
+        let call = self.status.blocked.as_ref().filter(|call| call.is_processing());
+        let value = call.and_then(|_| self.invocation.env.variables.get(crate::PROCESSING_VARIABLE));
+        value.and_then(|ms| ms.parse::<u32>().ok()).map_or(0, u64::from)
     }
 
     /// Attempts the pending call, and resumes the program if the call returns or a signal interrupts it.

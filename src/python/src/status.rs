@@ -37,6 +37,13 @@ pub struct Blocked {
     pub since: Time,
 }
 
+impl Blocked {
+    /// Whether the call gives a record its effect, so that [`PROCESSING_VARIABLE`](crate::PROCESSING_VARIABLE) delays it.
+    pub fn is_processing(&self) -> bool {
+        matches!(&*self.name, "ledger.charge" | "search.index" | "producer.produce")
+    }
+}
+
 /// A finished call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CallRecord {

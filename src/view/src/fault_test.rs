@@ -27,6 +27,12 @@ pub enum Violation {
     Unexpected,
     /// The group's committed offsets do not reach the end of the input.
     Uncommitted,
+    /// An effect does not have the data of its record.
+    Altered,
+    /// A partition rejects writes while one broker is down.
+    Unavailable,
+    /// Three consumers cannot share the work.
+    NotShared,
 }
 
 /// The state of a running test.

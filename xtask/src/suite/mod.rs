@@ -4,6 +4,7 @@
 pub mod browser;
 pub mod needs;
 mod stages;
+mod verdicts;
 
 use std::{collections::BTreeMap, time::Instant};
 

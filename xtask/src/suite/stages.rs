@@ -1,7 +1,7 @@
 //! The stages of `cargo xtask test`, in the order in which they run.
 use std::process::Command;
 
-use super::{Stage, browser, needs::Need::*};
+use super::{Stage, browser, needs::Need::*, verdicts};
 use crate::{
     clients,
     process::{Result, WASM, cargo, executable, root, run},
@@ -71,6 +71,12 @@ pub const SLOW: &[Stage] = &[
         about: "The full check of every lesson, with all seeds",
         needs: &[ReleaseBinary],
         check: || ottla("release", &format!("{LESSON_CHECK} lessons")),
+    },
+    Stage {
+        name: "verdicts",
+        about: "Test under faults: the solutions with ten times their seeds, and the sample programs",
+        needs: &[ReleaseBinary],
+        check: verdicts::check,
     },
     Stage {
         name: "export",

@@ -2,7 +2,7 @@
 
 use super::{
     Guarantee, InputRecord, RecordKind,
-    effects::{Effect, Effects},
+    effects::{Effect, Effects, Part},
 };
 use crate::protocol::Violation;
 
@@ -43,10 +43,20 @@ impl<'a> Checker<'a> {
         self.effects.dead_letters.iter().any(|effect| effect.record == record)
     }
 
-    /// The number of records that have not reached the place where they belong.
+    /// Whether a record has not reached the place where it belongs.
+    pub(super) fn is_outstanding(self, record: usize) -> bool {
+        self.has(record, Violation::Lost) || self.has(record, Violation::NotDeadLettered)
+    }
+
+    /// The number of such records.
     pub(super) fn outstanding(self) -> usize {
-        let is_outstanding = |record| self.has(record, Violation::Lost) || self.has(record, Violation::NotDeadLettered);
-        (0..self.records.len()).filter(|record| is_outstanding(*record)).count()
+        (0..self.records.len()).filter(|record| self.is_outstanding(*record)).count()
+    }
+
+    /// What differs from a record in one of its effects.
+    pub(super) fn altered(self, record: usize) -> Option<Part> {
+        let dead_letters = self.effects.dead_letters.iter().filter(|effect| effect.record == record);
+        self.outputs(record).chain(dead_letters).find_map(|effect| effect.altered)
     }
 
     /// A later record with the same key that is not known to take effect after this one.
@@ -71,6 +81,7 @@ impl<'a> Checker<'a> {
             (Violation::NotDeadLettered, RecordKind::Poison) => !self.is_dead_lettered(record),
             (Violation::Unexpected, RecordKind::Valid) => self.is_dead_lettered(record),
             (Violation::Unexpected, RecordKind::Poison | RecordKind::Filtered) => self.is_output(record),
+            (Violation::Altered, _) => self.altered(record).is_some(),
             _ => false,
         }
     }
@@ -94,6 +105,7 @@ impl Guarantee {
             Guarantee::NoLoss => Violation::Lost,
             Guarantee::NoDuplicates => Violation::Duplicated,
             Guarantee::KeyOrder => Violation::Reordered,
+            Guarantee::Intact => Violation::Altered,
         }
     }
 }

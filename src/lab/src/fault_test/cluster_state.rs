@@ -1,5 +1,6 @@
 //! A cheap summary of the cluster, which a run samples to know whether it has drained.
 
+use super::TestSpec;
 use crate::{Lab, NodeKind};
 use ottla_broker::{BrokerNode, GroupView, ReplicaMarks};
 use ottla_controller::MetadataImage;
@@ -59,6 +60,11 @@ impl ClusterState {
 
     pub(super) fn records_in(&self, topic: &str) -> i64 {
         self.ends.iter().filter(|((name, _), _)| name == topic).map(|(_, end)| end).sum()
+    }
+
+    /// The topics between the programs' input and their output.
+    pub(super) fn sources(&self, spec: &TestSpec) -> BTreeSet<&str> {
+        self.ends.keys().map(|(topic, _)| &**topic).filter(|topic| spec.is_source(topic)).collect()
     }
 
     /// The committed offsets of all groups. Where groups share a partition, the highest counts.

@@ -22,6 +22,45 @@ pub(super) struct Effect {
     pub(super) offset: i64,
     /// The id of the ledger's order or of the document.
     pub(super) name: String,
+    /// The first part of it that differs from the record.
+    pub(super) altered: Option<Part>,
+}
+
+/// A part of an effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Part {
+    Amount,
+    Key,
+    Value,
+    Headers,
+}
+
+/// A record in a topic. A null key or value is empty.
+pub(super) struct StoredRecord {
+    pub(super) partition: i32,
+    offset: i64,
+    pub(super) key: String,
+    value: String,
+    has_headers: bool,
+}
+
+impl StoredRecord {
+    fn effect(&self, records: &[InputRecord], needs_header: bool) -> Option<Effect> {
+        let record = identify_any(records, [&self.value, &self.key])?;
+        let InputRecord { key, value, .. } = &records[record];
+        let is_same = self.value.trim() == value || json(value).is_some_and(|value| Some(value) == json(&self.value));
+        let parts = [
+            (Part::Value, is_same),
+            (Part::Key, key.as_ref().is_none_or(|key| *key == self.key)),
+            (Part::Headers, self.has_headers || !needs_header),
+        ];
+        let altered = parts.into_iter().find(|(_, is_intact)| !is_intact).map(|(part, _)| part);
+        Some(Effect { record, partition: self.partition, offset: self.offset, name: String::new(), altered })
+    }
+}
+
+fn json(text: &str) -> Option<serde_json::Value> {
+    serde_json::from_str(text).ok()
 }
 
 /// Everything that the programs have done.
@@ -38,27 +77,38 @@ pub(super) struct Effects {
 impl Effects {
     pub(super) fn read(lab: &Lab, spec: &TestSpec, records: &[InputRecord]) -> Effects {
         let mut effects = Effects::default();
-        let mut add = |texts: [&str; 2], partition, offset, name: &str| match identify_any(records, texts) {
-            Some(record) => effects.output.push(Effect { record, partition, offset, name: name.to_owned() }),
-            None => _ = effects.unknown.get_or_insert_with(|| texts[0].to_owned()),
+        let mut add = |effect: Option<Effect>, text: &str| match effect {
+            Some(effect) => effects.output.push(effect),
+            None => _ = effects.unknown.get_or_insert_with(|| text.to_owned()),
         };
         match &spec.output {
             TestOutput::Ledger => {
-                for (position, entry) in (0..).zip(lab.book().into_iter().flat_map(crate::OrderLedger::entries)) {
-                    add([&entry.order, ""], 0, position, &entry.order);
+                for (offset, entry) in (0..).zip(lab.book().into_iter().flat_map(crate::OrderLedger::entries)) {
+                    let effect = identify(records, &entry.order).map(|record| {
+                        let amount = json(&records[record].value).and_then(|order| order["amount"].as_i64());
+                        let altered = amount.filter(|amount| *amount != entry.amount).map(|_| Part::Amount);
+                        Effect { record, partition: 0, offset, name: entry.order.clone(), altered }
+                    });
+                    add(effect, &entry.order);
                 }
             }
             TestOutput::Index(name) => {
                 for (id, document) in lab.documents().and_then(|all| all.indices().get(name)).into_iter().flatten() {
-                    add([&document.text, id], 0, document.sequence as i64, id);
+                    let (record, offset) = (identify_any(records, [&document.text, id]), document.sequence as i64);
+                    add(
+                        record.map(|record| Effect { record, offset, name: id.clone(), ..Effect::default() }),
+                        &document.text,
+                    );
                 }
             }
             TestOutput::Topic(topic) => {
-                read_committed(lab, topic, |texts, partition, offset| add(texts, partition, offset, ""));
+                read_committed(lab, topic, |stored| add(stored.effect(records, false), &stored.value))
             }
         }
         effects.output.sort_by_key(|effect| (effect.partition, effect.offset));
-        effects.dead_letters = spec.dead_letters.iter().flat_map(|topic| in_topic(lab, topic, records)).collect();
+        if let Some(topic) = &spec.dead_letters {
+            read_committed(lab, topic, |stored| effects.dead_letters.extend(stored.effect(records, true)));
+        }
         if let Some(bytes) = spec.failure_file.as_ref().and_then(|path| lab.download(path).ok()) {
             effects.reported =
                 String::from_utf8_lossy(&bytes).lines().filter_map(|line| identify(records, line)).collect();
@@ -84,14 +134,7 @@ pub(super) fn writes_outside_kafka(lab: &Lab, spec: &TestSpec) -> u64 {
 /// Where the records of the input are in a topic.
 pub(super) fn in_topic(lab: &Lab, topic: &str, records: &[InputRecord]) -> Vec<Effect> {
     let mut all = Vec::new();
-    read_committed(lab, topic, |texts, partition, offset| {
-        all.extend(identify_any(records, texts).map(|record| Effect {
-            record,
-            partition,
-            offset,
-            name: String::new(),
-        }));
-    });
+    read_committed(lab, topic, |stored| all.extend(stored.effect(records, false)));
     all
 }
 
@@ -99,17 +142,18 @@ fn identify_any(records: &[InputRecord], texts: [&str; 2]) -> Option<usize> {
     texts.into_iter().find_map(|text| identify(records, text))
 }
 
-/// Visits the value and key, the partition and the offset of each record that a `read_committed` consumer would receive.
-fn read_committed(lab: &Lab, topic: &str, mut visit: impl FnMut([&str; 2], i32, i64)) {
+/// Visits each record that a `read_committed` consumer would receive.
+pub(super) fn read_committed(lab: &Lab, topic: &str, mut visit: impl FnMut(&StoredRecord)) {
     let partitions = metadata(lab).and_then(|image| image.topic(topic)).into_iter().flat_map(|topic| &topic.partitions);
     for (partition, state) in partitions {
         for record in committed_batches(lab, state.leader, topic, *partition)
             .iter()
             .flat_map(|batch| batch.records(&Limits::default()).unwrap_or_default())
         {
-            let [value, key] =
-                [&record.value, &record.key].map(|bytes| String::from_utf8_lossy(bytes.as_deref().unwrap_or_default()));
-            visit([&value, &key], *partition, record.offset);
+            let [value, key] = [&record.value, &record.key]
+                .map(|bytes| String::from_utf8_lossy(bytes.as_deref().unwrap_or_default()).into_owned());
+            let has_headers = !record.headers.is_empty();
+            visit(&StoredRecord { partition: *partition, offset: record.offset, key, value, has_headers });
         }
     }
 }

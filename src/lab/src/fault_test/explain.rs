@@ -3,6 +3,7 @@
 use super::{
     RecordKind, TestOutput, TestSpec,
     checker::Breach,
+    effects::Part,
     run::{End, Run},
     setup::Checkpoint,
     story::{Moment, MomentKind, Story, call_name},
@@ -27,6 +28,8 @@ struct Account {
     /// The line to open, and a time at which the program is there.
     focus: Option<(CodePlace, Time)>,
     output: String,
+    /// When the violation was found, if that was before the end of the run.
+    until: Option<Time>,
 }
 
 /// Explains a finished run; `None` if it passed.
@@ -38,9 +41,12 @@ pub(super) fn explain(run: &Run, checkpoint: &Checkpoint, spec: &TestSpec) -> Op
         (_, _, Some(record)) => about_record(story, breach.violation, *record),
         (_, Violation::Stuck, _) => hang(story),
         (_, Violation::Uncommitted, _) => Account { conclusion: uncommitted(story), ..Account::default() },
+        (_, Violation::Unavailable | Violation::NotShared, _) => unmet_requirement(run),
         _ => no_output(story),
     };
-    account.moments.extend(story.faults());
+    account.moments.extend(
+        story.faults().chain(story.scenario()).filter(|moment| account.until.is_none_or(|until| moment.at < until)),
+    );
     account.moments.sort_by_key(|moment| moment.at);
     let last = |kind| {
         account.moments.iter().rev().filter(|moment| moment.kind == kind).find_map(|moment| moment.place.clone())
@@ -60,7 +66,9 @@ pub(super) fn explain(run: &Run, checkpoint: &Checkpoint, spec: &TestSpec) -> Op
         summary: summary(run, &breach),
         explanation: account.moments.into_iter().map(|moment| moment.sentence).chain(account.conclusion).collect(),
         output: account.output,
-        at_us: focus.as_ref().map_or(run.lab.now(), |(_, at)| *at).as_micros(),
+        at_us: focus
+            .as_ref()
+            .map_or(account.until.map_or(run.lab.now().as_micros(), |at| at.as_micros() - 1), |(_, at)| at.as_micros()),
         place: focus.map(|(place, _)| place),
         notes,
         journal: run.lab.journal().to_text(),
@@ -78,8 +86,11 @@ fn summary(run: &Run, breach: &Breach) -> String {
         Violation::Stuck => msg!(test_runs_stuck).to_owned(),
         Violation::NoOutput => msg!(test_runs_no_output).to_owned(),
         Violation::Uncommitted => msg!(test_runs_uncommitted).to_owned(),
+        Violation::Altered => msg!(test_runs_altered).to_owned(),
+        Violation::Unavailable => msg!(test_runs_unavailable).to_owned(),
+        Violation::NotShared => msg!(test_runs_not_shared).to_owned(),
     };
-    msg!(test_summary, seed = run.seed, faults = run.injector.injected.len(), outcome)
+    msg!(test_summary, seed = run.seed, faults = run.faults(), outcome)
 }
 
 /// Where the effects belong, as the object of a sentence.
@@ -107,6 +118,7 @@ fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Accoun
             let other = checker.overtaken_by(record).unwrap_or(record);
             moments.extend(story.record_moments(other));
             moments.retain(|moment| moment.kind == MomentKind::Effect);
+            moments.extend((0..story.run.supervisor.executions.len()).find_map(|one| story.failed_delivery(one)));
             reordering(story, record, other)
         }
         Violation::NotDeadLettered => vec![msg!(test_not_dead_lettered, id, topic)],
@@ -114,6 +126,12 @@ fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Accoun
             vec![msg!(test_valid_dead_lettered, id, topic)]
         }
         Violation::Unexpected => vec![msg!(test_unexpected_output, id, output)],
+        Violation::Altered => vec![match checker.altered(record) {
+            Some(Part::Amount) => msg!(test_altered_amount, id, value = &records[record].value),
+            Some(Part::Key) => msg!(test_altered_key, id, key = records[record].key.as_deref().unwrap_or_default()),
+            Some(Part::Headers) => msg!(test_no_header, id),
+            Some(Part::Value) | None => msg!(test_altered_value, id, value = &records[record].value),
+        }],
         _ => loss(story, record, &moments),
     };
     moments.sort_by_key(|moment| moment.at);
@@ -197,6 +215,7 @@ fn crash(story: Story<'_>, execution: usize) -> Account {
         conclusion: remark.map(str::to_owned).into_iter().collect(),
         focus,
         output: stderr(story, execution),
+        until: None,
     }
 }
 
@@ -223,7 +242,27 @@ fn hang(story: Story<'_>) -> Account {
         0 => msg!(test_must_exit).to_owned(),
         count => msg!(test_outstanding, count, total = story.checkpoint.records.len()),
     });
+    if let Some((record, Position { topic, partition, offset })) = run.waiting(story.checkpoint, story.spec).pop_first()
+    {
+        let moments = story.record_moments(record);
+        let is_skipped = moments.iter().all(|moment| moment.kind != MomentKind::Receipt)
+            && run.supervisor.hanging(story.spec, now).is_none();
+        account.conclusion.push(msg!(
+            test_still_waiting,
+            id = &story.checkpoint.records[record].id,
+            topic,
+            partition,
+            offset
+        ));
+        account.conclusion.extend(is_skipped.then(|| msg!(test_check_subscription).to_owned()));
+        account.moments.extend(moments.into_iter().take(MAX_MOMENTS));
+    }
     account
+}
+
+fn unmet_requirement(run: &Run) -> Account {
+    let Some((_, at, why)) = &run.director.finding else { return Account::default() };
+    Account { conclusion: vec![why.clone()], until: Some(*at), ..Account::default() }
 }
 
 fn no_output(story: Story<'_>) -> Account {
@@ -233,21 +272,23 @@ fn no_output(story: Story<'_>) -> Account {
         .flat_map(|execution| story.calls(execution))
         .any(|call| matches!(call.outcome, Outcome::Received(_)));
     let output = output_name(story.spec);
-    let mut conclusion = vec![match (&story.run.effects.unknown, &story.spec.input.topic) {
-        (Some(text), _) => {
-            msg!(test_unknown_effect, output, text = text.chars().take(MAX_QUOTE_CHARS).collect::<String>())
-        }
-        (None, Some(topic)) if !has_received => msg!(test_nothing_received, topic),
-        (None, _) => msg!(test_nothing_written, output),
-    }];
+    let waiting = story.run.waiting(story.checkpoint, story.spec).pop_first();
+    let mut conclusion =
+        vec![match (&story.run.effects.unknown, waiting.map(|(_, at)| at.topic).or(story.spec.input.topic.clone())) {
+            (Some(text), _) => {
+                msg!(test_unknown_effect, output, text = text.chars().take(MAX_QUOTE_CHARS).collect::<String>())
+            }
+            (None, Some(topic)) if !has_received => msg!(test_nothing_received, topic),
+            (None, _) => msg!(test_nothing_written, output),
+        }];
     conclusion.extend(story.checkpoint.records.first().map(|record| msg!(test_first_record, value = &record.value)));
     Account { conclusion, output: executions.map(|execution| stderr(story, execution)).collect(), ..Account::default() }
 }
 
 fn uncommitted(story: Story<'_>) -> Vec<String> {
-    let (group, topic) =
-        (story.spec.group.as_deref().unwrap_or_default(), story.spec.input.topic.as_deref().unwrap_or_default());
-    let first = story.run.lag(story.spec).into_iter().take(1).map(|(partition, committed, end)| match committed {
+    let group = story.spec.group.as_deref().unwrap_or_default();
+    let first = story.run.uncommitted(story.spec).into_iter();
+    let first = first.map(|(Position { topic, partition, offset: end }, committed)| match committed {
         Some(offset) => msg!(test_committed_behind, group, topic, partition, offset, end),
         None => msg!(test_never_committed, group, topic, partition, end),
     });

@@ -20,7 +20,7 @@ use ottla_shell::{
 use ottla_world::{ConnectionId, Time, TraceEvent};
 
 /// The machine of the programs, as the end of a link.
-const CLIENTS: i32 = 0;
+pub(super) const CLIENTS: i32 = 0;
 /// The time in which a write reaches the followers.
 const REPLICATION_MS: u64 = 50;
 /// How often healing is tried while a broker is still shutting down.
@@ -76,6 +76,12 @@ impl Injector {
     /// Whether the cluster and the ledger work as they did at the start.
     pub(super) fn is_healthy(&self) -> bool {
         self.active.is_none() && !self.is_recovering
+    }
+
+    /// The number of produce requests that the programs have sent.
+    pub(super) fn produce_requests(&self) -> u64 {
+        let is_produce = |trigger: &Trigger| trigger.request == Some(ottla_wire::ApiKey::Produce as i16);
+        self.counts.iter().filter(|(trigger, _)| is_produce(trigger)).map(|(_, count)| count).sum()
     }
 
     pub(super) fn set_in_sync(&mut self, is_in_sync: bool) {
@@ -192,11 +198,14 @@ fn disturb_program(lab: &mut Lab, spec: &TestSpec, supervisor: &mut Supervisor, 
     true
 }
 
+pub(super) fn cut(from: i32, to: i32) -> LabInput {
+    LabInput::Link { from, to, action: LinkAction::Cut }
+}
+
 /// Injects a fault that acts on the cluster or the ledger. Returns the milliseconds until its next phase.
 fn disturb_cluster(lab: &mut Lab, fault: &Injection) -> u64 {
     let broker = fault.target;
     let node = |action| vec![LabInput::Node { node: broker, action }];
-    let cut = |from, to| LabInput::Link { from, to, action: LinkAction::Cut };
     let brokers = lab.config().broker_ids();
     let inputs = match fault.plan.action {
         FaultAction::KillBroker => node(NodeAction::Kill),

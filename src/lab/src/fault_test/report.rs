@@ -1,6 +1,6 @@
 //! Summarizes the outcomes of a test's runs.
 
-use super::{Guarantee, RunResult, TestFault, TestPlan, TestSpec, setup::SetupError};
+use super::{Guarantee, RunResult, Scenario, TestFault, TestPlan, TestSpec, setup::SetupError};
 use crate::{
     messages::msg,
     protocol::{FailingRun, TestReport, Violation},
@@ -36,10 +36,11 @@ pub(super) fn report(plan: &TestPlan, runs: u32, results: &[RunResult], failure:
     };
     let others = counts.iter().filter(|(violation, _)| Some(**violation) != named);
     let held = plan.spec.guarantees.iter().filter(|guarantee| !counts.contains_key(&guarantee.violation()));
-    let held = held.map(|guarantee| match guarantee {
-        Guarantee::NoLoss => msg!(test_none_lost),
-        Guarantee::NoDuplicates => msg!(test_none_duplicated),
-        Guarantee::KeyOrder => msg!(test_none_reordered),
+    let held = held.filter_map(|guarantee| match guarantee {
+        Guarantee::NoLoss => Some(msg!(test_none_lost)),
+        Guarantee::NoDuplicates => Some(msg!(test_none_duplicated)),
+        Guarantee::KeyOrder => Some(msg!(test_none_reordered)),
+        Guarantee::Intact => None,
     });
     // A run that crashed or hung was not checked against the guarantees.
     let are_all_checked = counts.keys().all(|violation| *violation >= Violation::Lost);
@@ -89,6 +90,9 @@ fn failed_runs(violation: Violation, failed: u32, runs: u32) -> String {
         Violation::NotDeadLettered => msg!(test_runs_not_dead_lettered),
         Violation::Unexpected => msg!(test_runs_unexpected),
         Violation::Uncommitted => msg!(test_runs_uncommitted),
+        Violation::Altered => msg!(test_runs_altered),
+        Violation::Unavailable => msg!(test_runs_unavailable),
+        Violation::NotShared => msg!(test_runs_not_shared),
     };
     msg!(test_runs, failed, runs, what)
 }
@@ -108,12 +112,24 @@ fn describe(spec: &TestSpec) -> String {
         Guarantee::NoLoss => msg!(test_if_no_loss),
         Guarantee::NoDuplicates => msg!(test_if_no_duplicates),
         Guarantee::KeyOrder => msg!(test_if_key_order),
+        Guarantee::Intact => msg!(test_if_intact),
     });
+    let scenarios = spec.scenarios.iter().map(|scenario| match scenario {
+        Scenario::SlowProcessing | Scenario::Backlog => msg!(test_with_slow_processing),
+        Scenario::ShrunkenIsr | Scenario::BrokerDown => msg!(test_with_broker_failures),
+        Scenario::FailedRequest | Scenario::RejectedDeadLetter => msg!(test_with_rejected_writes),
+        Scenario::LongOutage => msg!(test_with_outages),
+        Scenario::ScaleOut => msg!(test_with_rebalances),
+    });
+    let plays = |scenario| spec.scenarios.contains(&scenario);
     let conditions = guarantees
         .chain(spec.input.poison.as_ref().map(|_| msg!(test_if_dead_lettered)))
         .chain(spec.input.filtered.as_ref().map(|_| msg!(test_if_filtered)))
-        .chain(spec.group.as_ref().map(|_| msg!(test_if_committed)));
-    let faults = if spec.faults.is_empty() { msg!(test_with_no_faults).to_owned() } else { list(faults) };
+        .chain(spec.group.as_ref().map(|_| msg!(test_if_committed)))
+        .chain(plays(Scenario::BrokerDown).then_some(msg!(test_if_writable)))
+        .chain(plays(Scenario::ScaleOut).then_some(msg!(test_if_shared)));
+    let faults = list(faults.chain(scenarios));
+    let faults = if faults.is_empty() { msg!(test_with_no_faults) } else { &faults };
     msg!(test_description, runs = spec.runs, faults, conditions = list(conditions))
 }
 

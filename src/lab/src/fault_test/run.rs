@@ -1,29 +1,34 @@
-//! One run of a test: a lab that is stepped until it has drained, and its verdict.
+//! One run of a test: a lab that is stepped and sampled until it has drained.
 
 use super::{
-    Guarantee, TestSpec,
-    checker::{Breach, Checker},
+    TestSpec,
     cluster_state::{ClusterState, Offsets},
-    drain::Situation,
+    director::{Director, Stage},
     effects::{Effects, writes_outside_kafka},
     injector::Injector,
-    schedule::{FaultAction, PlannedFault},
+    scenario::steps_of,
+    schedule::PlannedFault,
     setup::Checkpoint,
     supervisor::Supervisor,
 };
-use crate::{
-    Lab,
-    protocol::{LabInput, Violation},
-};
+use crate::{Lab, protocol::LabInput};
 use ottla_world::Time;
 
 /// The interval at which the cluster and the effects are sampled.
 const SAMPLE_MS: u64 = 250;
-/// A run that has not drained after this much virtual time, or this many events, is stuck.
-const MAX_RUN_MS: u64 = 600_000;
+/// A run that has not drained after this many events is stuck.
 const MAX_EVENTS: u64 = 300_000;
-/// How often the programs may fail in a healthy cluster without getting any further.
-const MAX_FAILURES: usize = 5;
+/// Each sample without a write allows this many more, so that a program may poll quickly through a long timeout.
+const EVENTS_PER_IDLE_SAMPLE: u64 = 600;
+
+/// What run 1 showed about the programs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Habits {
+    /// The longest time before an effect or a commit, such as the wait for a batch to fill.
+    pub(super) longest_pause_ms: u64,
+    /// Whether they commit all their input.
+    pub(super) commits: bool,
+}
 
 /// How a run ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +36,7 @@ pub(super) enum End {
     Drained,
     /// This execution failed once too often.
     Crashed(usize),
-    /// It reached [`MAX_RUN_MS`] or [`MAX_EVENTS`].
+    /// It reached the limit of time or of events.
     Limit,
 }
 
@@ -42,31 +47,57 @@ pub(super) struct Run {
     pub(super) lab: Lab,
     pub(super) supervisor: Supervisor,
     pub(super) injector: Injector,
+    pub(super) director: Director,
+    /// `None` in run 1.
+    pub(super) habits: Option<Habits>,
     pub(super) cluster: ClusterState,
     pub(super) effects: Effects,
     /// The committed offsets, each time that a sample found them changed.
     pub(super) commits: Vec<(Time, Offsets)>,
     pub(super) end: Option<End>,
-    is_fault_free: bool,
+    pub(super) is_fault_free: bool,
     /// The number of records that have been fed to the input topic during the run.
     arrived: usize,
-    next_arrival: Option<Time>,
+    pub(super) next_arrival: Option<Time>,
     next_sample: Time,
     /// When something last changed, or a fault was active.
-    last_activity: Time,
+    pub(super) last_activity: Time,
+    /// When a fault was last active, or input was still to come.
+    pub(super) last_disturbance: Time,
+    /// Whether a record is waiting, if that was looked up since the last write or commit.
+    pub(super) has_waiting_records: Option<bool>,
+    pub(super) longest_pause_ms: u64,
+    last_progress: Time,
+    /// The world's count of events at which the run is given up.
+    last_event: u64,
     outside_writes: u64,
-    outstanding: usize,
+    pub(super) outstanding: usize,
 }
 
 impl Run {
-    pub(super) fn new(checkpoint: &Checkpoint, spec: &TestSpec, seed: u32, faults: Vec<PlannedFault>) -> Run {
+    /// `faults` are ignored if the seed plays a scenario.
+    pub(super) fn new(
+        checkpoint: &Checkpoint,
+        spec: &TestSpec,
+        seed: u32,
+        mut faults: Vec<PlannedFault>,
+        habits: Option<Habits>,
+    ) -> Run {
         let mut lab = checkpoint.lab.clone();
         lab.apply(&LabInput::Reseed { seed: seed.into() });
         let now = lab.now();
+        let mut supervisor = Supervisor::new(spec, now);
+        let director = Director::new(steps_of(spec, &lab.config().broker_ids().collect::<Vec<_>>(), seed));
+        if director.is_active() {
+            supervisor.hold();
+            faults.clear();
+        }
         Run {
             seed,
-            supervisor: Supervisor::new(spec, now),
-            is_fault_free: faults.is_empty(),
+            supervisor,
+            is_fault_free: faults.is_empty() && !director.is_active(),
+            director,
+            habits: habits.filter(|_| seed > 1),
             injector: Injector::new(faults),
             cluster: ClusterState::default(),
             effects: Effects::default(),
@@ -80,6 +111,11 @@ impl Run {
                 .map(|ms| now.plus_millis(ms)),
             next_sample: now.plus_millis(SAMPLE_MS),
             last_activity: now,
+            last_disturbance: now,
+            has_waiting_records: None,
+            longest_pause_ms: 0,
+            last_progress: now,
+            last_event: lab.world.events() + MAX_EVENTS,
             outside_writes: 0,
             outstanding: checkpoint.records.len(),
             lab,
@@ -96,7 +132,7 @@ impl Run {
                 self.on_timer(checkpoint, spec);
             }
             self.observe(spec);
-            if self.lab.world.events() - checkpoint.lab.world.events() > MAX_EVENTS {
+            if self.lab.world.events() > self.last_event {
                 self.sample(checkpoint, spec);
                 self.end.get_or_insert(End::Limit);
             }
@@ -131,6 +167,9 @@ impl Run {
         if self.next_sample <= now {
             self.next_sample = now.plus_millis(SAMPLE_MS);
             self.sample(checkpoint, spec);
+            let (lab, supervisor, produce_requests) =
+                (&mut self.lab, &mut self.supervisor, self.injector.produce_requests());
+            self.director.advance(&mut Stage { lab, supervisor, cluster: &self.cluster, spec, produce_requests });
             self.end = self.find_end(checkpoint, spec);
         }
     }
@@ -152,92 +191,19 @@ impl Run {
         let outstanding = self.checker(checkpoint).outstanding();
         let has_progressed = has_committed || outstanding < self.outstanding;
         self.outstanding = outstanding;
-        if !self.injector.is_healthy() || (has_progressed && !self.is_fault_free) {
+        if !self.injector.is_healthy() || self.director.is_active() || (has_progressed && !self.is_fault_free) {
             self.supervisor.failures.clear();
         }
         if has_written || has_committed {
-            self.last_activity = now;
+            self.longest_pause_ms = self.longest_pause_ms.max(now.millis_since(self.last_progress));
+            (self.last_activity, self.last_progress, self.has_waiting_records) = (now, now, None);
+        } else {
+            self.last_event += EVENTS_PER_IDLE_SAMPLE;
         }
     }
 
-    fn find_end(&mut self, checkpoint: &Checkpoint, spec: &TestSpec) -> Option<End> {
-        let (now, supervisor) = (self.lab.now(), &self.supervisor);
-        let services: u32 = spec.programs.iter().filter(|program| !program.once).map(|program| program.instances).sum();
-        // Without faults nothing may fail, except that an instance can be surprised by the start of another.
-        let max_failures = if self.is_fault_free { services.max(1) as usize } else { MAX_FAILURES };
-        if let Some(execution) = supervisor.failed_job(spec).or(supervisor.failures.get(max_failures - 1).copied()) {
-            return Some(End::Crashed(execution));
-        }
-        if now.millis_since(checkpoint.lab.now()) >= MAX_RUN_MS {
-            return Some(End::Limit);
-        }
-        let is_complete = self.outstanding == 0 && self.lag(spec).is_empty();
-        let is_strict = spec.guarantees.contains(&Guarantee::NoDuplicates)
-            || spec.dead_letters.is_some()
-            || spec.input.filtered.is_some();
-        let is_caught_up = self.cluster.is_caught_up() && !self.cluster.has_open_transaction;
-        let is_done = is_complete && (is_caught_up || !is_strict) && supervisor.are_jobs_finished(spec);
-        let is_input_due =
-            spec.input.topic.as_ref().is_some_and(|topic| self.cluster.records_in(topic) < checkpoint.total);
-        let is_rebalancing = !is_done && !is_caught_up && self.cluster.is_rebalancing(supervisor.running().count());
-        if self.injector.is_active() || self.next_arrival.is_some() || is_rebalancing {
-            self.last_activity = now;
-            return None;
-        }
-        let is_busy = supervisor.hanging(spec, now).is_some() || !supervisor.are_jobs_finished(spec);
-        let situation = Situation {
-            is_baseline: self.seed == 1,
-            has_services: services > 0,
-            is_strict,
-            is_complete,
-            is_caught_up,
-            is_waiting: !is_done && (is_busy || is_input_due || self.cluster.has_open_transaction),
-            had_cluster_fault: self
-                .injector
-                .injected
-                .iter()
-                .any(|fault| !fault.plan.action.is_on_program() && fault.plan.action != FaultAction::FreezeLedger),
-        };
-        (self.cluster.is_readable && now.millis_since(self.last_activity) >= situation.idle_timeout_ms())
-            .then_some(End::Drained)
-    }
-
-    pub(super) fn checker<'a>(&'a self, checkpoint: &'a Checkpoint) -> Checker<'a> {
-        Checker {
-            records: &checkpoint.records,
-            effects: &self.effects,
-            accepts_reports: !self.injector.injected.is_empty(),
-        }
-    }
-
-    /// The partitions of the input whose end the test's group has not committed.
-    pub(super) fn lag(&self, spec: &TestSpec) -> Vec<(i32, Option<i64>, i64)> {
-        spec.group
-            .as_ref()
-            .zip(spec.input.topic.as_ref())
-            .map(|(group, topic)| self.cluster.lag(group, topic))
-            .unwrap_or_default()
-    }
-
-    /// Everything that the finished run violates. The first breach names the run.
-    pub(super) fn verdict(&self, checkpoint: &Checkpoint, spec: &TestSpec) -> Vec<Breach> {
-        if let Some(End::Crashed(_)) = self.end {
-            return vec![Breach::without_records(Violation::Crashed)];
-        }
-        let is_hanging = self.end == Some(End::Limit) || self.supervisor.hanging(spec, self.lab.now()).is_some();
-        if !self.supervisor.are_jobs_finished(spec) || (is_hanging && self.outstanding > 0) {
-            return vec![Breach::without_records(Violation::Stuck)];
-        }
-        let mut breaches = self.checker(checkpoint).check(&spec.guarantees);
-        let statuses = self.supervisor.executions.iter().filter_map(|execution| execution.status.as_ref());
-        let has_unsent = statuses.filter_map(|status| status.ending.as_ref()).any(|ending| ending.unsent > 0);
-        if self.is_fault_free && self.effects.output.is_empty() && self.effects.dead_letters.is_empty() && !has_unsent {
-            breaches.push(Breach::without_records(Violation::NoOutput));
-        }
-        if !self.lag(spec).is_empty() {
-            breaches.push(Breach::without_records(Violation::Uncommitted));
-        }
-        breaches.sort_by_key(|breach| breach.violation);
-        breaches
+    /// The number of faults so far.
+    pub(super) fn faults(&self) -> usize {
+        self.injector.injected.len() + self.director.faults
     }
 }

@@ -4,7 +4,7 @@ use super::{
     TestPlan,
     explain::explain,
     report::{main_violation, report, setup_report},
-    run::Run,
+    run::{Habits, Run},
     schedule::{PlannedFault, TriggerCounts, draw},
     setup::{Checkpoint, SetupError},
 };
@@ -48,6 +48,7 @@ pub struct FaultTest {
     checkpoint: Option<Result<Checkpoint, SetupError>>,
     /// What the programs did in run 1, once that has ended.
     baseline: Option<TriggerCounts>,
+    habits: Option<Habits>,
     /// The seeds that this test makes, in order.
     seeds: Vec<u32>,
     results: BTreeMap<u32, RunResult>,
@@ -60,7 +61,16 @@ impl FaultTest {
     pub fn new(plan: TestPlan) -> FaultTest {
         // A plan that has not been checked yet may ask for any number of runs.
         let seeds = (1..=plan.spec.runs.min(super::spec::MAX_RUNS)).collect();
-        FaultTest { plan, checkpoint: None, baseline: None, seeds, results: BTreeMap::new(), run: None, shrinker: None }
+        FaultTest {
+            plan,
+            checkpoint: None,
+            baseline: None,
+            habits: None,
+            seeds,
+            results: BTreeMap::new(),
+            run: None,
+            shrinker: None,
+        }
     }
 
     /// Restricts the test to the seeds whose remainder modulo `count` is `index`. Every shard also makes run 1.
@@ -156,7 +166,8 @@ impl FaultTest {
             return true;
         };
         let spec = &self.plan.spec;
-        let mut run = self.run.take().unwrap_or_else(|| Run::new(checkpoint, spec, seed, self.faults_of(seed)));
+        let mut run =
+            self.run.take().unwrap_or_else(|| Run::new(checkpoint, spec, seed, self.faults_of(seed), self.habits));
         if !run.advance(checkpoint, spec, SLICE_EVENTS) {
             self.run = Some(run);
             return true;
@@ -164,7 +175,9 @@ impl FaultTest {
         let breaches = run.verdict(checkpoint, spec);
         let violations = breaches.iter().map(|breach| breach.violation).collect();
         let records = breaches.first().map_or(0, |breach| breach.records.len() as u32);
-        self.results.insert(seed, RunResult { seed, violations, faults: run.injector.injected.len() as u32, records });
+        self.results.insert(seed, RunResult { seed, violations, faults: run.faults() as u32, records });
+        self.habits
+            .get_or_insert(Habits { longest_pause_ms: run.longest_pause_ms, commits: run.uncommitted(spec).is_none() });
         self.baseline.get_or_insert(run.injector.counts);
         true
     }
@@ -181,8 +194,10 @@ impl FaultTest {
         }
         let (Some(shrinker), Some(Ok(checkpoint))) = (&mut self.shrinker, &self.checkpoint) else { return Some(None) };
         let spec = &self.plan.spec;
-        let mut run =
-            self.run.take().unwrap_or_else(|| Run::new(checkpoint, spec, shrinker.seed, shrinker.trying.clone()));
+        let mut run = self
+            .run
+            .take()
+            .unwrap_or_else(|| Run::new(checkpoint, spec, shrinker.seed, shrinker.trying.clone(), self.habits));
         if !run.advance(checkpoint, spec, SLICE_EVENTS) {
             self.run = Some(run);
             return None;

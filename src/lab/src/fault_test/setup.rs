@@ -1,6 +1,6 @@
 //! Prepares the checkpoint from which all runs of a test start.
 
-use super::{InputRecord, TestFault, TestPlan, TestSpec, cluster_state::ClusterState};
+use super::{InputRecord, Scenario, TestFault, TestPlan, TestSpec, cluster_state::ClusterState, scenario::CONSUMERS};
 use crate::{KafkaVersion, Lab, messages::msg, protocol::LabInput};
 
 /// How long a setup script, or loading the input, may take.
@@ -36,10 +36,11 @@ impl SetupError {
     }
 }
 
-/// The number of terminals for the programs. A rebalance may add one instance.
+/// The number of terminals for the programs, including the instances that faults and scenarios add.
 pub(super) fn program_terminals(spec: &TestSpec) -> u32 {
     let instances: u32 = spec.programs.iter().map(|program| program.instances).sum();
-    instances + u32::from(spec.faults.contains(&TestFault::Rebalance))
+    let scales_out = spec.scenarios.contains(&Scenario::ScaleOut);
+    instances + if scales_out { CONSUMERS - 1 } else { u32::from(spec.faults.contains(&TestFault::Rebalance)) }
 }
 
 impl Checkpoint {
@@ -89,7 +90,7 @@ fn run_script(lab: &mut Lab, script: &str) -> (Option<u8>, String) {
     (lab.exit_code(&spawned), stdout + &stderr)
 }
 
-fn bootstrap(lab: &Lab) -> String {
+pub(super) fn bootstrap(lab: &Lab) -> String {
     let ports = (lab.config().base_port..).take(lab.config().brokers as usize);
     let addresses: Vec<String> = ports.map(|port| format!("localhost:{port}")).collect();
     format!("--bootstrap-server {}", addresses.join(","))
@@ -98,10 +99,10 @@ fn bootstrap(lab: &Lab) -> String {
 /// Asking for a coordinator creates its topic. Doing so once spares every run the wait; the answers do not matter.
 fn create_internal_topics(lab: &mut Lab, plan: &TestPlan) {
     let uses = |setting: &str| plan.files.values().any(|text| text.contains(setting));
-    if uses("group.id") {
+    if uses("group.id") || uses("group_id") {
         run_script(lab, &format!("kafka-consumer-groups.sh {} --describe --group setup", bootstrap(lab)));
     }
-    if uses("transactional.id") {
+    if uses("transactional.id") || uses("transactional_id") {
         run_script(lab, &format!("kafka-transactions.sh {} describe --transactional-id setup", bootstrap(lab)));
     }
 }

@@ -1,6 +1,6 @@
 //! The definition of a test, as the `[test]` table of a lesson has it. `docs/code-lessons.md` describes the keys.
 
-use super::input::TestInput;
+use super::{Scenario, input::TestInput};
 use crate::LabConfig;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -40,6 +40,9 @@ pub struct TestSpec {
     pub setup: Vec<String>,
     /// The kinds of fault to inject.
     pub faults: Vec<TestFault>,
+    /// The sequences of faults that some runs have instead of random ones.
+    #[serde(default)]
+    pub scenarios: Vec<Scenario>,
     /// What must hold in every run.
     pub guarantees: Vec<Guarantee>,
     /// The records to process.
@@ -50,7 +53,7 @@ pub struct TestSpec {
     pub dead_letters: Option<String>,
     /// A file in which a program may report the records that it could not deliver, one per line.
     pub failure_file: Option<String>,
-    /// A group whose committed offsets must reach the end of the input topic.
+    /// A group whose committed offsets must reach the end of its input in a run without faults.
     pub group: Option<String>,
     /// How long an [`TestFault::Outage`] lasts.
     #[serde(default = "default_outage_seconds")]
@@ -92,6 +95,8 @@ pub enum Guarantee {
     NoDuplicates,
     /// Records with the same key first take effect in the order of the input.
     KeyOrder,
+    /// A charge has its record's amount, and a produced record its key and value. A dead letter also has a header.
+    Intact,
 }
 
 /// Where the effects of records are.
@@ -176,8 +181,15 @@ impl TestSpec {
                 return Err(TestSpecError(format!("{key} is {value}, and must be from 1 to {max}")));
             }
         }
-        let broken = self.rules(&config).into_iter().chain(input.rules()).find(|(holds, _)| !holds);
+        let of_scenarios = self.scenarios.iter().map(|scenario| scenario.rule(self, config.brokers));
+        let broken = self.rules(&config).into_iter().chain(input.rules()).chain(of_scenarios).find(|(holds, _)| !holds);
         broken.map_or(Ok(()), |(_, rule)| Err(TestSpecError(rule.to_owned())))
+    }
+
+    /// Whether the programs consume a topic, as opposed to putting their results there.
+    pub(super) fn is_source(&self, topic: &str) -> bool {
+        !matches!(&self.output, TestOutput::Topic(output) if output == topic)
+            && self.dead_letters.as_deref() != Some(topic)
     }
 
     /// Each rule, and whether it holds.
@@ -204,7 +216,10 @@ impl TestSpec {
             (!uses_index || serves("search-index"), "lab.services lacks \"search-index\""),
             (!is_ordered || self.input.key.is_some(), "key_order needs input.key"),
             (self.input.poison.is_none() || self.dead_letters.is_some(), "input.poison needs dead_letters"),
-            (self.group.is_none() || self.input.topic.is_some(), "group needs input.topic"),
+            (
+                self.group.is_none() || self.input.topic.is_some() || any(|program| !program.once),
+                "group needs input.topic or a long-running program",
+            ),
         ]
     }
 }

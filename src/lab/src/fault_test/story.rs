@@ -1,9 +1,6 @@
 //! Finds the moments of a run that matter for one record, in the calls that the programs made and the faults that hit them.
 
-use super::{
-    StopSignal, TestOutput, TestSpec, effects::in_topic, injector::Injection, run::Run, schedule::FaultAction,
-    setup::Checkpoint,
-};
+use super::{StopSignal, TestSpec, injector::Injection, run::Run, schedule::FaultAction, setup::Checkpoint};
 use crate::{
     messages::msg,
     protocol::{CodePlace, LineNote},
@@ -90,18 +87,8 @@ impl<'a> Story<'a> {
 
     /// Where a record is in the topics between the programs' input and their output.
     pub(super) fn positions(self, record: usize) -> Vec<Position> {
-        let mut topics: Vec<&String> = self.run.cluster.ends.keys().map(|(topic, _)| topic).collect();
-        topics.dedup();
-        topics.retain(|topic| {
-            self.spec.output != TestOutput::Topic((*topic).clone()) && self.spec.dead_letters.as_ref() != Some(topic)
-        });
-        let in_topic = |topic: &'a String| {
-            let copies = in_topic(&self.run.lab, topic, &self.checkpoint.records)
-                .into_iter()
-                .filter(move |copy| copy.record == record);
-            copies.map(|copy| Position { topic: topic.clone(), partition: copy.partition, offset: copy.offset })
-        };
-        topics.into_iter().flat_map(in_topic).collect()
+        let all = self.run.positions(self.checkpoint, self.spec).into_iter();
+        all.filter(|(other, _)| *other == record).map(|(_, position)| position).collect()
     }
 
     /// What the programs did with a record, in no particular order.
@@ -180,6 +167,7 @@ impl<'a> Story<'a> {
         }
         if !moments.is_empty() {
             moments.extend(self.bad_ending(execution).or_else(|| self.acknowledgement(execution)));
+            moments.extend(self.failed_delivery(execution));
         }
         moments
     }
@@ -213,6 +201,14 @@ impl<'a> Story<'a> {
             _ => return None,
         };
         Some(Moment { kind: MomentKind::Other, at, sentence, place: None })
+    }
+
+    /// The first delivery report of an execution that has an error.
+    pub(super) fn failed_delivery(self, execution: usize) -> Option<Moment> {
+        let call = self.calls(execution).find(|call| matches!(call.outcome, Outcome::Reported { failed: 1.., .. }))?;
+        let (who, line) = (self.execution_name(execution), call.line);
+        let sentence = msg!(test_delivery_fails, who, line, name = call_name(&call.name));
+        Some(Moment { kind: MomentKind::Other, at: call.ended, sentence, place: None })
     }
 
     /// The delivery report with which a producer of the input file learned that all its records were acknowledged.
@@ -252,6 +248,18 @@ impl<'a> Story<'a> {
             let place = call.map(|call| (self.place(fault.execution, call.line), before));
             Moment { kind: MomentKind::Fault, at: fault.at, sentence: self.describe(fault), place }
         })
+    }
+
+    /// What the run's scenario did.
+    pub(super) fn scenario(self) -> impl Iterator<Item = Moment> {
+        let (director, kind) = (&self.run.director, MomentKind::Fault);
+        let kills = director.kills.iter().map(move |(at, execution, call)| {
+            let (who, line) = (self.execution_name(*execution), call.line);
+            let sentence = msg!(test_killed_processing, who, line, name = call_name(&call.name));
+            let before = Time::from_micros(at.as_micros() - 1);
+            Moment { kind, at: *at, sentence, place: Some((self.place(*execution, line), before)) }
+        });
+        director.log.iter().cloned().map(move |(at, sentence)| Moment { kind, at, sentence, place: None }).chain(kills)
     }
 
     fn describe(self, fault: &Injection) -> String {

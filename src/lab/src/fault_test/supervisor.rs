@@ -2,10 +2,11 @@
 
 use super::{StopSignal, TestSpec, setup::program_terminals};
 use crate::{Lab, programs::terminal_of, protocol::LabInput};
-use ottla_shell::python::{Ending, Exited, Status, status_of};
+use ottla_client::{Consumer, Producer};
+use ottla_shell::python::{Ending, Exited, PROCESSING_VARIABLE, Status, status_of};
 use ottla_world::{ExitStatus, Fd, Pid, Time, TraceEvent};
 
-const RESTART_DELAY_MS: u64 = 500;
+pub(super) const RESTART_DELAY_MS: u64 = 500;
 /// How long a program may take to stop before it is killed, as in Kubernetes.
 const GRACE_PERIOD_MS: u64 = 30_000;
 /// A consumer counts as idle, and not as hanging, if it has polled this recently.
@@ -42,6 +43,10 @@ struct Instance {
     restart_delay_ms: u64,
     /// Whether it runs to completion, and has.
     is_finished: bool,
+    /// Whether it waits for a scenario to start it.
+    is_held: bool,
+    /// The time that its next execution takes to process a record.
+    processing_ms: u64,
 }
 
 /// The programs of a run. An instance is identified by its terminal.
@@ -73,8 +78,42 @@ impl Supervisor {
             kill_at: None,
             restart_delay_ms,
             is_finished: false,
+            is_held: false,
+            processing_ms: 0,
         });
         Some(terminal)
+    }
+
+    /// Keeps all instances from starting until they are released.
+    pub(super) fn hold(&mut self) {
+        for instance in &mut self.instances {
+            (instance.start_at, instance.is_held) = (None, true);
+        }
+    }
+
+    /// Starts the held instances that run to completion, or the others. Returns the command of one of them.
+    pub(super) fn release<'s>(
+        &mut self,
+        spec: &'s TestSpec,
+        once: bool,
+        processing_ms: u64,
+        now: Time,
+    ) -> Option<&'s str> {
+        let mut command = None;
+        for instance in self.instances.iter_mut().filter(|one| one.is_held && spec.programs[one.program].once == once) {
+            (instance.start_at, instance.is_held, instance.processing_ms) = (Some(now), false, processing_ms);
+            command = Some(&*spec.programs[instance.program].run);
+        }
+        command
+    }
+
+    /// The highest value of a numeric setting, under Java's name, among the clients of the running programs.
+    pub(super) fn longest_setting(&self, lab: &Lab, name: &str) -> Option<u64> {
+        let clients =
+            self.running().filter_map(|index| ottla_shell::clients_of(&lab.world, self.executions[index].pid));
+        let settings =
+            clients.flat_map(|all| [all.producer.map(Producer::settings), all.consumer.map(Consumer::settings)]);
+        settings.flatten().flatten().filter(|(key, _)| *key == name).filter_map(|(_, value)| value.parse().ok()).max()
     }
 
     /// The indexes of the running executions.
@@ -110,10 +149,12 @@ impl Supervisor {
         for terminal in 0..self.instances.len() {
             let instance = &mut self.instances[terminal];
             if instance.start_at.take_if(|at| *at <= now).is_some() {
-                lab.apply(&LabInput::Type {
-                    terminal: terminal as u32,
-                    text: spec.programs[instance.program].run.clone(),
-                });
+                let command = &spec.programs[instance.program].run;
+                let text = match std::mem::take(&mut instance.processing_ms) {
+                    0 => command.clone(),
+                    ms => format!("{PROCESSING_VARIABLE}={ms} {command}"),
+                };
+                lab.apply(&LabInput::Type { terminal: terminal as u32, text });
             }
             if let (Some(_), Some(execution)) = (instance.kill_at.take_if(|at| *at <= now), instance.running) {
                 self.kill(lab, execution, RESTART_DELAY_MS);

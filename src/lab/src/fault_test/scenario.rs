@@ -1,0 +1,186 @@
+//! Directed scenarios: sequences of faults that aim at one guarantee, in windows that random timing misses.
+
+use super::TestSpec;
+use serde::{Deserialize, Serialize};
+
+/// Each scenario is played this often right after run 1, so that each of three brokers has every role once.
+const FIRST_ROUNDS: u32 = 3;
+/// After those, one run in this many plays a scenario.
+const SEEDS_PER_SCENARIO: u32 = 25;
+/// The number of consumers in [`Scenario::ScaleOut`].
+pub(super) const CONSUMERS: u32 = 3;
+/// The longest wait for something that a healthy cluster or a working program does within seconds.
+const SOON_MS: u64 = 60_000;
+
+/// A directed scenario. `docs/faults.md` describes them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Scenario {
+    /// Processing a record takes longer than the auto-commit interval, and then the consumer crashes.
+    SlowProcessing,
+    /// The ISR shrinks to the leader, which then loses power.
+    ShrunkenIsr,
+    /// A produce request is rejected while later ones are in flight.
+    FailedRequest,
+    /// An outage lasts longer than the producer's delivery timeout.
+    LongOutage,
+    /// The consumers start late, and read one partition's backlog before another's.
+    Backlog,
+    /// The dead-letter topic rejects records for a while.
+    RejectedDeadLetter,
+    /// One broker is down, and every partition must accept writes.
+    BrokerDown,
+    /// Three consumers run, and each must get a share.
+    ScaleOut,
+}
+
+/// One instruction of a scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Step {
+    /// Starts the programs that run to completion, with this processing time per record in milliseconds.
+    StartJobs(u64),
+    /// The same for the long-running programs.
+    StartServices(u64),
+    AddConsumers,
+    /// Kills the programs that are processing a record.
+    KillProcessing,
+    StopBroker(i32),
+    StartBroker(i32),
+    CutPower(i32),
+    HoldResponses(i32),
+    /// Unlike a cut link, this leaves no request that could still arrive after its timeout.
+    StopAllBrokers,
+    RejectDeadLetters(bool),
+    CheckWritable(i32),
+    CheckShared,
+    Heal,
+    Sleep(u64),
+    /// Waits for the producer's delivery timeout, and this many milliseconds more.
+    OutlastDelivery(u64),
+    /// Waits for a condition, but at most this many milliseconds.
+    Await(Condition, u64),
+}
+
+/// What a scenario can wait for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Condition {
+    /// A program is in a call that has the processing time.
+    Processing,
+    /// A group has committed an offset.
+    Committed,
+    /// A program has sent a produce request since the wait began.
+    Produced,
+    /// A record is committed, or the jobs have finished.
+    Written,
+    JobsFinished,
+    /// No broker is still shutting down.
+    Stopped,
+    /// This broker is in the ISR of all its partitions.
+    InSync(i32),
+    /// The consumers are in one group, and each has a partition.
+    Shared,
+}
+
+/// The steps of a seed; empty if it has random faults.
+pub(super) fn steps_of(spec: &TestSpec, brokers: &[i32], seed: u32) -> Vec<Step> {
+    let count = spec.scenarios.len() as u32;
+    let number = match seed.checked_sub(2) {
+        Some(number) if number < FIRST_ROUNDS * count => number,
+        Some(_) if count > 0 && seed.is_multiple_of(SEEDS_PER_SCENARIO) => {
+            FIRST_ROUNDS * count + seed / SEEDS_PER_SCENARIO
+        }
+        _ => return Vec::new(),
+    };
+    let (round, mut brokers) = (number / count, brokers.to_vec());
+    let turn = round as usize % brokers.len();
+    brokers.rotate_left(turn);
+    let mut steps = spec.scenarios[(number % count) as usize].steps(round, &brokers, spec.input.keys.into());
+    steps.extend([Step::Await(Condition::Stopped, SOON_MS), Step::Heal]);
+    steps.extend(brokers.iter().map(|broker| Step::Await(Condition::InSync(*broker), SOON_MS)));
+    steps.extend([Step::StartJobs(0), Step::StartServices(0)]);
+    steps
+}
+
+impl Scenario {
+    /// The steps up to the healing. The first of `brokers` is the one that it is about.
+    fn steps(self, round: u32, brokers: &[i32], keys: u64) -> Vec<Step> {
+        use {Condition::*, Step::*};
+        let soon = |condition| Await(condition, SOON_MS);
+        let (leader, follower) = (brokers[0], brokers[brokers.len() - 1]);
+        let leave_leader_alone = brokers[1..].iter().flat_map(|broker| [StopBroker(*broker), soon(Stopped)]);
+        match self {
+            Scenario::SlowProcessing => {
+                // `auto.commit.interval.ms` is 5 s by default. One round allows for a minute.
+                let wait_ms = if round == 2 { 61_000 } else { 6_000 };
+                let start = [StartJobs(0), StartServices(wait_ms + 4_000)];
+                [start.as_slice(), &[soon(Processing), Await(Committed, wait_ms), KillProcessing]].concat()
+            }
+            // The consumers start afterwards, because they would rescue the records before the leader fails.
+            Scenario::ShrunkenIsr => leave_leader_alone
+                .chain([StartJobs(0), Await(Written, 5_000), CutPower(leader), Sleep(1_000)])
+                .collect(),
+            Scenario::FailedRequest => {
+                const RECORD_MS: u64 = 3_000;
+                // A broker accepts any sequence number from an unknown producer, so each key's first record must succeed.
+                let each_key = Sleep(keys * RECORD_MS + RECORD_MS / 2);
+                leave_leader_alone
+                    .chain([StartBroker(follower), soon(InSync(follower)), StartJobs(RECORD_MS), each_key])
+                    .chain([StopBroker(follower), HoldResponses(leader), Await(Produced, 2 * RECORD_MS), soon(Stopped)])
+                    .chain([StartBroker(follower), each_key])
+                    .collect()
+            }
+            // All records time out.
+            Scenario::LongOutage if round.is_multiple_of(2) => {
+                vec![StopAllBrokers, soon(Stopped), StartJobs(0), Sleep(1_000), OutlastDelivery(5_000)]
+            }
+            // The second record times out, and the next one with its key does not.
+            Scenario::LongOutage => {
+                const RECORD_MS: u64 = 8_000;
+                vec![StartJobs(RECORD_MS), soon(Written), StopAllBrokers, OutlastDelivery(RECORD_MS + 1_000)]
+            }
+            Scenario::Backlog => vec![StartJobs(100), soon(JobsFinished)],
+            Scenario::RejectedDeadLetter => {
+                let start = [RejectDeadLetters(true), Sleep(2_000), StartJobs(0), StartServices(0)];
+                [start.as_slice(), &[soon(Produced), Sleep(1_000), RejectDeadLetters(false), Sleep(2_000)]].concat()
+            }
+            Scenario::BrokerDown => {
+                vec![StopBroker(leader), soon(Stopped), StartJobs(0), Await(JobsFinished, 3_000), CheckWritable(leader)]
+            }
+            Scenario::ScaleOut => {
+                vec![
+                    StartServices(0),
+                    AddConsumers,
+                    soon(Shared),
+                    StartJobs(0),
+                    soon(JobsFinished),
+                    soon(Shared),
+                    CheckShared,
+                ]
+            }
+        }
+    }
+
+    /// What it needs of a test, and whether the test has that.
+    pub(super) fn rule(self, spec: &TestSpec, brokers: u32) -> (bool, &'static str) {
+        let count = |once: bool| -> u32 {
+            spec.programs.iter().filter(|program| program.once == once).map(|program| program.instances).sum()
+        };
+        let (jobs, services) = (count(true), count(false));
+        match self {
+            Scenario::SlowProcessing => (services > 0, "slow_processing needs a long-running program"),
+            Scenario::ShrunkenIsr | Scenario::FailedRequest | Scenario::BrokerDown => (
+                jobs > 0 && brokers >= 3,
+                "shrunken_isr, failed_request and broker_down need three brokers and a program with once = true",
+            ),
+            Scenario::LongOutage | Scenario::Backlog => (
+                jobs > 0 && spec.input.file.is_some(),
+                "long_outage and backlog need input.file and a program with once = true",
+            ),
+            Scenario::RejectedDeadLetter => (spec.input.poison.is_some(), "rejected_dead_letter needs input.poison"),
+            Scenario::ScaleOut => {
+                (services == 1 && jobs <= 4, "scale_out needs one long-running instance, and at most four others")
+            }
+        }
+    }
+}
