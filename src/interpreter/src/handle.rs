@@ -1,6 +1,6 @@
 //! The engine's handle to a running Python program.
 
-use crate::{Failure, Launch, Next, Reply, Request, Turn, pool::Program, protocol};
+use crate::{Failure, Launch, Next, Project, Reply, Request, Turn, pool::Program, protocol};
 use std::{cell::RefCell, fmt, rc::Rc};
 
 /// A Python program that is blocked on a call. Dropping the handle kills the program.
@@ -16,8 +16,13 @@ pub struct Interpreter {
 impl Interpreter {
     /// Starts a program and runs it until its first call or its end.
     pub fn start(launch: Launch) -> (Interpreter, Turn) {
+        Interpreter::start_in(launch, &Project::default())
+    }
+
+    /// Like [`Interpreter::start`], for a program that can import other files.
+    pub fn start_in(launch: Launch, project: &Project) -> (Interpreter, Turn) {
         let mut interpreter = Interpreter { program: Rc::default(), exit: None };
-        let turn = interpreter.run(&Request::Start(launch));
+        let turn = interpreter.run(&protocol::encode_start(launch, project));
         (interpreter, turn)
     }
 
@@ -25,13 +30,12 @@ impl Interpreter {
     pub fn resume(&mut self, reply: Reply) -> Turn {
         match &self.exit {
             Some(exit) => Turn { output: Vec::new(), next: exit.clone() },
-            None => self.run(&Request::Resume(reply)),
+            None => self.run(&Request::Resume(reply).encode()),
         }
     }
 
-    fn run(&mut self, request: &Request<'_>) -> Turn {
-        let request = request.encode();
-        let response = Program::run(&self.program, &request);
+    fn run(&mut self, request: &[u8]) -> Turn {
+        let response = Program::run(&self.program, request);
         let turn = response.and_then(|bytes| protocol::decode_turn(&bytes).ok_or(Failure::Crashed));
         let turn = turn.unwrap_or_else(|failure| {
             let turn = failure.turn();

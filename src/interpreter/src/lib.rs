@@ -13,8 +13,8 @@ mod value;
 
 pub use backend::{Backend, Failure, Instance, announce, is_announced, register, withdraw_announcement};
 pub use handle::Interpreter;
-pub use messages::{Call, Launch, Next, Reply, Stream, Turn};
-pub use protocol::{Request, encode_turn};
+pub use messages::{Call, Launch, Next, Project, Reply, Stream, Turn};
+pub use protocol::{Request, decode_project, encode_turn};
 pub use value::Value;
 
 /// The interpreter's name and version. Instruction counts, hashes and error texts depend on it.

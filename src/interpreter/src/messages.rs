@@ -2,6 +2,7 @@
 
 use crate::Value;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// A program to start.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -16,6 +17,22 @@ pub struct Launch {
     pub environment: Vec<(String, String)>,
     /// The seed of `random` and `uuid`.
     pub seed: u64,
+}
+
+/// Where a program runs, and the files that it can import. All paths are absolute.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Project {
+    /// The working directory.
+    pub directory: String,
+    /// The program's own file, if it has one.
+    pub main: Option<String>,
+    /// With `python3 -m`, the package of the program's module.
+    pub package: Option<String>,
+    /// The first value of `sys.path`.
+    pub search_path: Vec<String>,
+    /// Each file's source code with `\n` line endings, or a sentence that says why it cannot be imported.
+    pub files: BTreeMap<String, Result<String, String>>,
 }
 
 /// The result of the [`Call`] on which a program is blocked.
@@ -73,6 +90,6 @@ pub struct Call {
     pub name: String,
     /// The arguments.
     pub args: Vec<Value>,
-    /// The innermost line of the user's source that is executing, counted from 1.
+    /// The innermost line of the main file that is executing, counted from 1. In an imported file, it is the line that led there.
     pub line: u32,
 }

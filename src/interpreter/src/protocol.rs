@@ -1,6 +1,6 @@
 //! The bytes between the engine and an instance. Both sides are always of the same build, so the format is not stable.
 
-use crate::{Launch, Reply, Turn};
+use crate::{Launch, Project, Reply, Turn};
 use serde::Serialize;
 
 const START: u8 = 0;
@@ -11,7 +11,7 @@ const LOAD: u8 = 3;
 /// A request to an instance: one byte for its kind, then its argument.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request<'a> {
-    /// Replaces the instance's program with a new one. The response is a [`Turn`].
+    /// Replaces the instance's program with a new one. Its [`Project`] may follow. The response is a [`Turn`].
     Start(Launch),
     /// Continues the program. The response is a [`Turn`].
     Resume(Reply),
@@ -42,6 +42,17 @@ impl<'a> Request<'a> {
             _ => None,
         }
     }
+}
+
+/// Encodes a [`Request::Start`] with its project.
+pub(crate) fn encode_start(launch: Launch, project: &Project) -> Vec<u8> {
+    append(Request::Start(launch).encode(), project)
+}
+
+/// The project that follows an encoded [`Request::Start`], if there is one.
+pub fn decode_project(request: &[u8]) -> Option<Project> {
+    let (_, project): (Launch, Project) = postcard::from_bytes(request.strip_prefix(&[START])?).ok()?;
+    Some(project)
 }
 
 /// The response to [`Request::Start`] and [`Request::Resume`].

@@ -37,6 +37,8 @@ def _builtin_setattr(owner: Any, name: str, value: Any) -> None:
     member: Any = getattr(type(owner), name, None)
     if not hasattr(member, "_ot_getter"):
         setattr(owner, name, value)
+        if hasattr(owner, "_ot_globals"):
+            owner._ot_globals[name] = value
     elif member._ot_setter is None:
         raise AttributeError(f"property '{name}' of '{type(owner).__name__}' object has no setter")
     else:
@@ -46,6 +48,8 @@ def _builtin_setattr(owner: Any, name: str, value: Any) -> None:
 def _builtin_hasattr(owner: Any, name: str) -> bool:
     if hasattr(owner, name):
         return True
+    if hasattr(owner, "_ot_globals"):
+        return name in owner._ot_globals and name not in owner._ot_provided
     if hasattr(type(owner), "_ot_mro"):
         return name == "__dict__"
     from _gaps import has_method
@@ -54,13 +58,15 @@ def _builtin_hasattr(owner: Any, name: str) -> bool:
 
 
 def _builtin_getattr(owner: Any, name: str, *default: Any) -> Any:
+    if hasattr(owner, "_ot_globals") and name in owner._ot_globals and name not in owner._ot_provided:
+        return owner._ot_globals[name]
     return default[0] if default and not _builtin_hasattr(owner, name) else _ot_property(owner, name)
 
 
 def _ot_method(owner: Any, name: str, call: Any) -> Any:
     """A method as a value. `call` calls it on its first argument."""
     if hasattr(owner, name):
-        return getattr(owner, name)
+        return _ot_property(owner, name)
     if isinstance(owner, type) and not hasattr(owner, "_ot_mro"):
         return call
     if _builtin_hasattr(owner, name) or "." in repr(type(owner)) or isinstance(owner, dict):

@@ -45,24 +45,43 @@ def _ot_drain(items: Any) -> Any:
     return result
 
 
+def _has_sort_key(value: Any) -> bool:
+    if isinstance(value, (tuple, list)):
+        return any([hasattr(item, "_ot_sort_key") for item in value])
+    return hasattr(value, "_ot_sort_key")
+
+
+def _sort_key(value: Any) -> Any:
+    """Monty never calls `__lt__`, so a module's class defines its order with the method `_ot_sort_key`."""
+    if isinstance(value, (tuple, list)):
+        return [_sort_key(item) for item in value]
+    return value._ot_sort_key() if hasattr(value, "_ot_sort_key") else value
+
+
 def _keyed(items: Any, key: Any) -> tuple[list[Any], Any]:
     """The items, and a function from an index to its item's key. The keys are computed here, where `key` may block."""
     items = list(_ot_drain(items))
-    keys = [key(item) for item in items]
+    keys = items if key is None else [key(item) for item in items]
+    if keys and _has_sort_key(keys[0]):
+        keys = [_sort_key(each) for each in keys]
     return items, lambda index: keys[index]
 
 
 def _builtin_sorted(items: Any, /, *, key: Any = None, reverse: bool = False) -> list[Any]:
-    if key is None:
-        return sorted(_ot_drain(items), reverse=reverse)
+    items = list(_ot_drain(items))
+    if key is None and not (items and _has_sort_key(items[0])):
+        return sorted(items, reverse=reverse)
     items, key = _keyed(items, key)
     return [items[index] for index in sorted(range(len(items)), key=key, reverse=reverse)]
 
 
 def _extreme(choose: Any, args: Any, key: Any, default: Any) -> Any:
-    if key is None:
-        return choose(_ot_drain(args[0]), **default) if len(args) == 1 else choose(*args, **default)
-    items, key = _keyed(args[0] if len(args) == 1 else args, key)
+    items = args
+    if len(args) == 1:
+        items = args[0] if type(args[0]) in (list, range, str, bytes) else list(_ot_drain(args[0]))
+    if key is None and not (items and _has_sort_key(items[0])):
+        return choose(items, **default) if len(args) == 1 else choose(*args, **default)
+    items, key = _keyed(items, key)
     return items[choose(range(len(items)), key=key)] if items else choose(items, **default)
 
 

@@ -16,7 +16,7 @@ class _BaseException:
     __suppress_context__ = False
     _ot_kinds: Any = ()  # the names of the built-in classes among its bases
     _ot_at = None  # where it was raised, until a handler of the program catches it
-    _ot_trace = None  # the (line, function) pairs of its traceback, innermost first
+    _ot_trace = None  # the entries of its traceback; see `_report.format_stack`
 
     def __init__(self, *args: Any) -> None:
         self.args = args
@@ -81,7 +81,7 @@ def _instance(error: Any, complaint: str) -> Any:
 
 def convert(kind: str, message: Any) -> Any:
     """Creates the instance for an error that Monty raised."""
-    if kind in _SUSPECT:
+    if kind in _SUSPECT or (kind == "ValueError" and _ot_state.value_types):
         from _gaps import check
 
         kind, message = check(kind, message or "")

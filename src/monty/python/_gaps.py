@@ -1,6 +1,6 @@
 """Recognizes errors that CPython would not raise. A program must not be able to catch them and carry on."""
 
-from _ottla import _unsupported
+from _ottla import _ot_state, _unsupported
 
 _MISSING_METHODS = {
     "str": "format_map maketrans translate",
@@ -30,6 +30,7 @@ _SPECIAL_METHODS = {
 }
 # Classes of Ottla's modules that have fewer attributes than CPython's, and attributes that exceptions lack.
 _PARTIAL_CLASSES = "_Input _Output _File Logger Formatter StreamHandler FileHandler ArgumentParser Random UUID"
+_PARTIAL_CLASSES += " PosixPath stat_result ConfigParser RawConfigParser SectionProxy"
 _EXCEPTION_ATTRIBUTES = "add_note doc encoding end object reason start"
 _ENCODINGS = ("latin", "iso", "cp", "windows", "utf", "hex", "base64", "unicode")
 
@@ -43,6 +44,12 @@ def has_method(type_name: str, name: str) -> bool:
 def check(kind: str, message: str) -> tuple[str, str]:
     """Ends the program if the error is caused by a gap. Otherwise returns the error that CPython would raise."""
     quoted = message.split("'")[1::2]
+    if kind == "AttributeError" and len(quoted) == 2 and quoted[0] in _ot_state.module_errors:
+        return kind, _ot_state.module_errors[quoted[0]](quoted[1])
+    if kind == "AttributeError" and quoted[:1] == ["EnumType"] and not quoted[1].startswith("_"):
+        return kind, quoted[1]
+    if kind in ("AttributeError", "TypeError") or message.startswith("Unknown format code"):
+        _check_enumerations(message)
     if kind == "NotImplementedError" and "cannot suspend" in message:
         if message.startswith("external function") and quoted[0] != "_ot_host":
             return "NameError", f"name '{quoted[0]}' is not defined"
@@ -58,9 +65,20 @@ def check(kind: str, message: str) -> tuple[str, str]:
         _check_attribute(message, quoted[0], quoted[1])
     elif kind == "LookupError" and message.lower().removeprefix("unknown encoding: ").startswith(_ENCODINGS):
         _unsupported("the encoding " + message.rpartition(" ")[2])
+    elif kind == "TypeError" and quoted[1:] == ["PosixPath", "PosixPath"]:
+        _unsupported(f"comparing paths with {quoted[0]}")
     elif kind == "TypeError" and ("bases are not supported" in message or "not yet" in message):
         _unsupported(message + ".")
     return kind, message.replace("_builtin_", "").replace("_ot_Generator", "generator")
+
+
+def _check_enumerations(message: str) -> None:
+    words = message.replace("'", " ").replace('"', " ").replace(".__format__", " ").split()
+    for name, value_type in _ot_state.value_types.items():
+        if name in words:
+            _unsupported(f"a member of {name} is not a real {value_type} in the lab ({message}). Use its .value.")
+    if "EnumType" in words:
+        _unsupported(f"this use of an enumeration ({message})")
 
 
 def _check_attribute(message: str, owner: str, name: str) -> None:

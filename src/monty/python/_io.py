@@ -2,9 +2,11 @@
 
 from typing import Any
 
-from _ottla import _call, _open_files, _ot_exception, _unsupported, _write
+from _ottla import _call, _fspath, _open_files, _ot_exception, _unsupported, _write
 
 _BUFFER_SIZE = 8192
+# Indexing a string takes time in proportion to its length, so lines are split in blocks of this size.
+_READ_AHEAD = 65536
 
 
 class _Output:
@@ -73,6 +75,8 @@ class _File(_Lines):
     def __init__(self, name: str, mode: str, content: Any, encoding: str, errors: str) -> None:
         self.name, self.mode, self.closed, self.encoding, self.errors = name, mode, False, encoding, errors
         self._content, self._position = content, 0
+        self._lines: list[Any] = []  # the unread lines before `_position`, last first
+        self._splits_at_return = False
         self._buffer = b""
         self._flushes_on: Any = None
 
@@ -84,14 +88,28 @@ class _File(_Lines):
 
     def read(self, size: Any = -1) -> Any:
         self._check(True)
+        while self._lines:
+            self._position -= len(self._lines.pop())
         data = self._content[self._position : None if size is None or size < 0 else self._position + size]
         self._position += len(data)
         return data
 
     def readline(self) -> Any:
         self._check(True)
-        end = self._content.find(b"\n" if "b" in self.mode else "\n", self._position)
-        return self.read(-1 if end < 0 else end + 1 - self._position)
+        if not self._lines:
+            newline: Any = b"\n" if "b" in self.mode else "\n"
+            end = self._content.find(newline, self._position + _READ_AHEAD)
+            block = self.read(-1 if end < 0 else end + 1 - self._position)
+            if not block:
+                return block
+            if self._splits_at_return:
+                # Unlike a string, bytes are split only at CR and LF.
+                lines = [line.decode() for line in block.encode().splitlines(True)]
+            else:
+                *ended, last = block.split(newline)
+                lines = [line + newline for line in ended] + ([last] if last else [])
+            self._lines = lines[::-1]
+        return self._lines.pop()
 
     def write(self, data: Any) -> int:
         self._check(False)
@@ -113,6 +131,13 @@ class _File(_Lines):
             data, self._buffer = self._buffer, b""
             _call("file.write", self.name, data, True)
 
+    def seek(self, offset: int, whence: int = 0) -> int:
+        if offset or whence or "r" not in self.mode:
+            _unsupported("seek() other than seek(0) in a file that is open for reading")
+        self._check(True)
+        self._position, self._lines = 0, []
+        return 0
+
     def fileno(self) -> int:
         return 3
 
@@ -132,6 +157,7 @@ class _File(_Lines):
 def open_file(
     file: Any, mode: str = "r", buffering: int = -1, encoding: Any = None, errors: Any = None, newline: Any = None
 ) -> _File:
+    file = file if isinstance(file, int) else _fspath(file)
     action = mode.replace("b", "").replace("t", "")
     if "+" in mode or newline not in (None, "", "\n") or not isinstance(file, str):
         _unsupported("open() with a '+' mode, a custom newline or a path that is not a str")
@@ -152,6 +178,7 @@ def open_file(
     else:
         _call("file.write", file, b"", action == "a")
     opened = _File(file, mode, content, encoding, errors)
+    opened._splits_at_return = newline == "" and "b" not in mode
     if action != "r":
         opened._flushes_on = {0: b"", 1: b"\n"}.get(buffering)
         _open_files.append(opened)
@@ -161,4 +188,6 @@ def open_file(
 def _decode(data: bytes, encoding: str, errors: str) -> str:
     if encoding.lower().replace("_", "-") == "utf-8-sig":
         return data.decode("utf-8", errors).removeprefix("\ufeff")
+    if encoding.lower().replace("_", "").replace("-", "") in ("latin1", "iso88591"):
+        return "".join(["".join(map(chr, data[at : at + _BUFFER_SIZE])) for at in range(0, len(data), _BUFFER_SIZE)])
     return data.decode(encoding, errors)

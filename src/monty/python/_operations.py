@@ -20,6 +20,10 @@ def _ot_unbox(value: Any) -> Any:
     return _ot_state.boxed if value is _FALSE else value
 
 
+def _ot_mapping(value: Any) -> Any:
+    return value._ot_dict() if hasattr(value, "_ot_dict") else value
+
+
 def _ot_pow(base: Any, exponent: Any) -> Any:
     if not isinstance(base, (int, float)) or not isinstance(exponent, (int, float)):
         return base**exponent
@@ -64,6 +68,7 @@ def _ot_new_bytes(cls: Any) -> Any:
 
 
 def _bytes(source: Any = b"", *args: Any, **kwargs: Any) -> bytes:
+    source = getattr(source, "_ot_value", source)
     if isinstance(source, (str, bytes, int, float)) or source is None:
         return bytes(source, *args, **kwargs)
     numbers = list(source)

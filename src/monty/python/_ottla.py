@@ -15,14 +15,24 @@ if TYPE_CHECKING:
     # The session defines these globals.
     _host: Any = None
     _sources: dict[str, str] = {}
-    _parents = _path = _source = ""
+    _parents = _path = _source = _file = _directory = _package = ""
+    _files: dict[str, Any] = {}
+    _search_path: list[str] = []
     _argv: list[str] = []
     _environment: dict[str, str] = {}
     _seed = 0
 
 
 class _State:
-    at: Any = (None, ("<module>", None))  # (line, frame), where a frame is (function name, caller's `at`)
+    # (line, frame). A frame is (function name, caller's `at`), followed by a path if it is in an imported file.
+    at: Any = (None, ("<module>", None))
+    file = _file
+    files = _files
+    package = _package
+    directory = _directory
+    search_path = _search_path
+    module_errors: Any = {}  # by the type name of an imported file's module, what words its AttributeError
+    value_types: Any = {}  # by the name of an enumeration, "str" or "int" if its members stand for such values
     path = _path
     source = _source
     argv = _argv
@@ -45,10 +55,12 @@ _modules: dict[str, Any] = {}
 _in_flight: dict[str, Any] = {}
 _exception_classes: dict[str, Any] = {}
 _factories: dict[str, Any] = {}
+_removed_names: dict[str, Any] = {}  # by module: the names that only older releases have, and advice
 _signal_handlers: dict[int, Any] = {}
 _truth_methods: dict[Any, Any] = {}
 _exit_functions: list[Any] = []
 _open_files: list[Any] = []
+_clients: list[int] = []  # the ids of the clients that end with their last reference
 
 
 def _ot_load(name: str) -> Any:
@@ -70,19 +82,46 @@ def _ot_import(name: str) -> Any:
 def _ot_from(module: str, name: str) -> Any:
     namespace = _ot_load(module)
     if name not in namespace:
+        if module in _removed_names and name in _removed_names[module][0].split():
+            print("[ottla] " + _removed_names[module][1].format(name), file=sys.stderr)
+            raise _ot_throw(_ot_exception("ImportError")(f"cannot import name '{name}' from '{module}'"))
         _unsupported(module + "." + name)
     return namespace[name]
 
 
+def _current_file() -> Any:
+    frame = _ot_state.at[1]
+    return _files[frame[2]]["name"] if len(frame) > 2 else _path
+
+
+def _main_line() -> Any:
+    """The innermost line of the main file, which is the only one that the engine shows."""
+    at = _ot_state.at
+    while len(at[1]) > 2:
+        at = at[1][1]
+    return at[0]
+
+
+def _fspath(path: Any) -> Any:
+    if hasattr(path, "__fspath__"):
+        return path.__fspath__()
+    path = getattr(path, "_ot_value", path)
+    if not isinstance(path, (str, bytes)):
+        raise TypeError(f"expected str, bytes or os.PathLike object, not {type(path).__name__}")
+    return path
+
+
 def _ot_missing_module(name: str) -> None:
-    print(f"[ottla] {_path}, line {_ot_state.at[0]}: the module '{name}' is not available.", file=sys.stderr)
+    print(f"[ottla] {_current_file()}, line {_ot_state.at[0]}: the module '{name}' is not available.", file=sys.stderr)
     raise _ot_throw(_ot_exception("ModuleNotFoundError")(f"No module named '{name}'"))
 
 
 def _call(name: str, *args: Any) -> Any:
     """Blocks until the engine replies."""
+    if _clients and name[0] != "$":
+        _release_clients()
     while True:
-        kind, value = _host(name, args, _ot_state.at[0])
+        kind, value = _host(name, args, _main_line() if _files else _ot_state.at[0])
         if kind is None:
             return value
         if kind == "Unsupported":
@@ -95,6 +134,24 @@ def _call(name: str, *args: Any) -> Any:
             raise _ot_throw(_ot_exception("KeyboardInterrupt"))
         else:
             _exit(128 + kind)
+
+
+def _watch_client(number: int) -> Any:
+    """Returns a token for a client to hold. The engine destroys the client when the token is gone."""
+    _clients.append(number)
+    return _host("$new_tokens", (number,))[0]
+
+
+def _release_clients() -> None:
+    """Reports the clients that nothing refers to. Time passes only in calls, so the next call is soon enough."""
+    index, released = 0, []
+    for token in _host("$find_tokens", _clients):
+        if hasattr(token, "_held"):
+            index += 1
+        else:
+            released.append(_clients.pop(index))
+    if released:
+        _host("client.release", released)
 
 
 def _callback(function: Any, *args: Any) -> Any:
@@ -228,7 +285,7 @@ def _unwind(error: Any, frame: Any) -> None:
     """Adds the frames that an exception has left to its traceback, up to and including `frame`."""
     at, error._ot_at = error._ot_at, None
     while at:
-        error._ot_trace.append((at[0], at[1][0]))
+        error._ot_trace.append((at[0], at[1][0], *at[1][2:]))
         at = at[1] is not frame and at[1][1]
 
 
@@ -286,7 +343,7 @@ def _ot_class(base: Any) -> Any:
             _truth_methods[cls] = method
         return cls
 
-    return define
+    return getattr(base, "_ot_derive", define)
 
 
 class _Bound:
@@ -319,7 +376,14 @@ def _builtin_isinstance(value: Any, classes: Any) -> bool:
         return type(value) is type(int)
     if isinstance(classes, tuple):
         return any([_builtin_isinstance(value, cls) for cls in classes])
-    if isinstance(value, classes):
+    try:
+        if isinstance(value, classes):
+            return True
+    except TypeError:
+        if not hasattr(classes, "_ot_type"):
+            raise
+        classes = classes._ot_type  # an enumeration
+    if _ot_state.value_types and hasattr(value, "_ot_value") and classes is type(value._ot_value):
         return True
     cls = type(value)
     return classes in getattr(cls, "_ot_mro", ()) or (
@@ -330,6 +394,7 @@ def _builtin_isinstance(value: Any, classes: Any) -> bool:
 def _builtin_issubclass(cls: Any, classes: Any) -> bool:
     if isinstance(classes, tuple):
         return any([_builtin_issubclass(cls, other) for other in classes])
+    cls, classes = getattr(cls, "_ot_type", cls), getattr(classes, "_ot_type", classes)
     if type(cls) is not type(int):
         raise TypeError("issubclass() arg 1 must be a class")
     return classes is object or classes in getattr(cls, "_ot_mro", (cls, int) if cls is bool else (cls,))

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from _ottla import _exit, _exit_functions, _open_files, _ot_state, _unwind, _unwrap, _write
+from _ottla import _current_file, _exit, _exit_functions, _main_line, _open_files, _ot_state, _unwind, _unwrap, _write
 
 _CAUSE = "\nThe above exception was the direct cause of the following exception:\n\n"
 _CONTEXT = "\nDuring handling of the above exception, another exception occurred:\n\n"
@@ -10,8 +10,8 @@ _QUALIFIED_NAMES = {"json.JSONDecodeError": "json.decoder.JSONDecodeError"}
 
 
 def format_stack(trace: Any) -> str:
-    """Formats (line, function) pairs, given innermost first."""
-    source = _ot_state.source.split("\n")
+    """Formats (line, function) entries, given innermost first. An entry of an imported file ends with its path."""
+    main = {"name": _ot_state.path, "source": _ot_state.source}
     text, last, repeats = "", None, 0
     for entry in [entry for entry in trace[::-1] if entry[0]] + [None]:
         if entry != last:
@@ -20,16 +20,21 @@ def format_stack(trace: Any) -> str:
             last, repeats = entry, 0
         repeats += 1
         if entry and repeats <= 3:
-            code = source[entry[0] - 1].strip()
-            text += f'  File "{_ot_state.path}", line {entry[0]}, in {entry[1]}\n    {code[:1000]}\n'
+            file = _ot_state.files[entry[2]] if len(entry) > 2 else main
+            path, code = file["name"], file["source"].split("\n")[entry[0] - 1].strip()
+            text += f'  File "{path}", line {entry[0]}, in {entry[1]}\n    {code[:1000]}\n'
     return text and "Traceback (most recent call last):\n" + text
 
 
 def format_summary(error: Any) -> str:
+    if hasattr(error, "_ot_summary"):
+        return str(error._ot_summary)
     cls = type(error)
     name = cls.__name__
     if error._ot_kinds[-1].endswith("." + name):
         name = _QUALIFIED_NAMES.get(error._ot_kinds[-1], error._ot_kinds[-1])
+    elif hasattr(error, "_ot_module"):
+        name = f"{error._ot_module}.{name}"
     elif "__module__" in cls._ot_names.split() and not hasattr(cls._ot_mro[1], "__module__"):
         name = f"{cls.__module__}.{name}"
     try:
@@ -72,11 +77,11 @@ def _abort(reason: str) -> None:
     at, trace = _ot_state.at, []
     line = at[0]
     while at:
-        trace.append((at[0], at[1][0]))
+        trace.append((at[0], at[1][0], *at[1][2:]))
         at = at[1][1]
     pointer = "" if "docs/" in reason else " See docs/python.md."
-    _write(f"{format_stack(trace)}[ottla] {_ot_state.path}, line {line or 1}: {reason}{pointer}\n", True)
-    _exit(1, line)
+    _write(f"{format_stack(trace)}[ottla] {_current_file()}, line {line or 1}: {reason}{pointer}\n", True)
+    _exit(1, _main_line())
 
 
 def _report_uncaught(error: Any) -> tuple[int, Any]:
@@ -88,4 +93,5 @@ def _report_uncaught(error: Any) -> tuple[int, Any]:
         _write(f"{code}\n", True)
         return 1, None
     _write(format_error(error), True)
-    return 130 if isinstance(error, KeyboardInterrupt) else 1, error._ot_trace[0][0] if error._ot_trace else None
+    lines = [entry[0] for entry in error._ot_trace or () if len(entry) == 2]
+    return 130 if isinstance(error, KeyboardInterrupt) else 1, lines[0] if lines else None

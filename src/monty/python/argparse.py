@@ -11,6 +11,23 @@ class ArgumentTypeError(Exception):
     pass
 
 
+class FileType:
+    def __init__(self, mode: str = "r", bufsize: int = -1, encoding: Any = None, errors: Any = None) -> None:
+        self._mode, self._options = mode, (bufsize, encoding, errors)
+
+    def __call__(self, name: str) -> Any:
+        from _io import open_file, stdin, stdout
+
+        if name == "-":
+            if "b" in self._mode:
+                _unsupported("binary standard input or output")
+            return stdin if "r" in self._mode else stdout
+        try:
+            return open_file(name, self._mode, *self._options)
+        except OSError as error:
+            raise ArgumentTypeError(f"can't open '{name}': {error}") from None
+
+
 class Namespace:
     def __init__(self, **values: Any) -> None:
         self._ot_order = ()

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from _ottla import _call, _ot_state, _unsupported
+from _ottla import _call, _current_file, _ot_state, _unsupported
 
 NOTSET = 0
 DEBUG = 10
@@ -119,9 +119,9 @@ class Logger:
             from _report import format_error
 
             trace = format_error(exc_info if isinstance(exc_info, BaseException) else _ot_state.handling)
-        filename = _ot_state.path.rpartition("/")[2]
+        filename = _current_file().rpartition("/")[2]
         fields = {"name": self.name, "levelno": level, "levelname": getLevelName(level), "message": message}
-        fields.update(lineno=_ot_state.at[0], funcName=_ot_state.at[1][0], filename=filename, pathname=_ot_state.path)
+        fields.update(lineno=_ot_state.at[0], funcName=_ot_state.at[1][0], filename=filename, pathname=_current_file())
         fields.update(module=filename.removesuffix(".py"), threadName="MainThread", processName="MainProcess")
         handlers = []
         for logger in self._ancestors():

@@ -7,6 +7,7 @@ from typing import Any
 from _ottla import _ot_state
 
 argv = _ot_state.argv
+path = _ot_state.search_path
 platform = "linux"
 byteorder = "little"
 version = "3.14.0 (Monty, in Ottla)"

@@ -66,9 +66,14 @@ fn to_value(object: ObjectRef<'_>, depth: usize, size: &mut usize) -> Result<Val
         }
         _ => match object.items() {
             Some(items) => Value::List(items.into_iter().map(child).collect::<Result<_, _>>()?),
-            None => return Err(ArgumentError::Type(object.type_name().to_owned())),
+            None => child(enum_value(object).ok_or_else(|| ArgumentError::Type(object.type_name().to_owned()))?)?,
         },
     })
+}
+
+/// The `str` or `int` that a member of an enumeration such as a `StrEnum` stands for.
+fn enum_value(object: ObjectRef<'_>) -> Option<ObjectRef<'_>> {
+    object.pairs()?.into_iter().find(|(name, _)| name.as_str() == Some("_ot_value")).map(|(_, value)| value)
 }
 
 pub(crate) fn to_object(value: Value) -> MontyObject {

@@ -18,6 +18,8 @@ const HIERARCHY: &[(&str, &[&str])] = &[
         "ConnectionError",
         &["BrokenPipeError", "ConnectionAbortedError", "ConnectionRefusedError", "ConnectionResetError"],
     ),
+    ("SyntaxError", &["IndentationError"]),
+    ("IndentationError", &["TabError"]),
     ("RuntimeError", &["NotImplementedError", "RecursionError"]),
     ("ValueError", &["UnicodeError", "binascii.Error", "json.JSONDecodeError", "tomllib.TOMLDecodeError"]),
     ("UnicodeError", &["UnicodeDecodeError", "UnicodeEncodeError"]),

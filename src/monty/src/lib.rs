@@ -12,10 +12,12 @@ mod limits;
 mod link;
 mod meter;
 mod modules;
+mod project;
 mod rejection;
 mod rewrite;
 mod session;
 mod start_cache;
+mod tokens;
 
 pub use limits::MAX_MEMORY;
 pub use session::{LoadError, Session};

@@ -6,9 +6,13 @@
 use crate::{
     exceptions,
     modules::{self, BUILTIN_PROVIDERS, LOW_LEVEL, RUNTIME},
-    rejection::Rejection,
+    project,
+    rejection::{Rejection, syntax_error_class},
     rewrite::{self, Item, Uses},
 };
+use monty::MontyRun;
+use monty_types::CompileOptions;
+use ottla_interpreter::{Project, Value};
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
     sync::{Arc, Mutex, PoisonError},
@@ -27,6 +31,8 @@ pub(crate) struct Linked {
     pub(crate) code: String,
     /// The name and code of each module that it may import.
     pub(crate) modules: Vec<(String, String)>,
+    /// The program's other files, as the dict that `_imports.py` reads.
+    pub(crate) files: Value,
 }
 
 impl Linked {
@@ -36,16 +42,16 @@ impl Linked {
     }
 }
 
-/// Rewrites and links a program, or returns the result of a recent call with the same source.
-pub(crate) fn link(source: &str) -> Result<Arc<Linked>, Rejection> {
-    static CACHE: Mutex<VecDeque<(String, Arc<Linked>)>> = Mutex::new(VecDeque::new());
+/// Rewrites and links a program, or returns the result of a recent call with the same sources.
+pub(crate) fn link(source: &str, project: &Project) -> Result<Arc<Linked>, Rejection> {
+    static CACHE: Mutex<VecDeque<(String, Project, Arc<Linked>)>> = Mutex::new(VecDeque::new());
     let mut cache = CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some((_, linked)) = cache.iter().find(|(cached, _)| cached == source) {
+    if let Some((_, _, linked)) = cache.iter().find(|entry| entry.0 == source && entry.1 == *project) {
         return Ok(Arc::clone(linked));
     }
-    let linked = Arc::new(Linker::default().link(&rewrite::program(source)?)?);
+    let linked = Arc::new(Linker::default().link(source, project)?);
     cache.truncate(CACHED_PROGRAMS - 1);
-    cache.push_front((source.to_owned(), Arc::clone(&linked)));
+    cache.push_front((source.to_owned(), project.clone(), Arc::clone(&linked)));
     Ok(linked)
 }
 
@@ -67,11 +73,24 @@ struct Module {
 }
 
 impl Linker {
-    fn link(mut self, program: &Item) -> Result<Linked, Rejection> {
+    fn link(mut self, source: &str, project: &Project) -> Result<Linked, Rejection> {
+        let project::Rewritten { main: program, mut files } = project::rewrite(source, project)?;
         self.keep_all = program.uses.computed_attributes;
         self.attributes.extend(["_ot_load".to_owned(), "_ot_finish".to_owned()]);
         self.require(RUNTIME)?;
-        let bindings: String = self.add(None, &program.uses)?.into_values().collect();
+        let mut bindings: String = self.add(None, &program.uses)?.into_values().collect();
+        if project.package.as_ref().is_some_and(|package| !package.is_empty()) && !files.is_empty() {
+            bindings += &self.binding(None, "_ot_module")?;
+            bindings += "_ot_module(_ot_core['_package']);";
+        }
+        let mut entries = Vec::new();
+        if self.modules.contains_key("_imports") {
+            for path in project.files.keys() {
+                // A file that no import names only shows that its directory exists.
+                let entry = files.remove(path.as_str()).map(|item| self.file(project, path, item)).transpose()?;
+                entries.push((Value::Str(path.clone()), entry.unwrap_or_default()));
+            }
+        }
         loop {
             let mut changed = false;
             for name in self.modules.keys().copied().collect::<Vec<_>>() {
@@ -84,7 +103,32 @@ impl Linker {
         Ok(Linked {
             code: format!("{BOOTSTRAP}{bindings}{}", program.code),
             modules: self.modules.iter().map(|(name, module)| ((*name).to_owned(), module.code())).collect(),
+            files: Value::Dict(entries),
         })
+    }
+
+    /// Links one of the program's other files. The result has its code or its error.
+    fn file(&mut self, project: &Project, path: &str, item: Result<Item, Rejection>) -> Result<Value, Rejection> {
+        let text = |text: &str| Value::Str(text.to_owned());
+        let (name, source) = (project::display_path(project, path), project.files[path].as_deref().unwrap_or_default());
+        let mut fields = vec![("name", text(name)), ("source", text(source))];
+        fields.push(("is_named_like_library", Value::Bool(project::is_named_like_library(path))));
+        match item.and_then(compilable) {
+            Ok(item) => {
+                self.keep_all |= item.uses.computed_attributes;
+                let bindings = self.add(None, &item.uses)?.into_values().collect();
+                fields.extend([("bindings", Value::Str(bindings)), ("code", Value::Str(item.code))]);
+            }
+            Err(rejection) => {
+                let (Rejection::Syntax { line, message, .. } | Rejection::Refused { line, message }) = &rejection;
+                fields.extend([("line", Value::Int((*line).into())), ("message", text(message))]);
+                if matches!(rejection, Rejection::Syntax { .. }) {
+                    fields.push(("class", text(syntax_error_class(message))));
+                    fields.push(("report", text(&rejection.report(name, source))));
+                }
+            }
+        }
+        Ok(Value::Dict(fields.into_iter().map(|(key, value)| (text(key), value)).collect()))
     }
 
     fn require(&mut self, name: &'static str) -> Result<(), Rejection> {
@@ -145,6 +189,13 @@ impl Linker {
         }
         Ok(String::new())
     }
+}
+
+/// Finds the errors of Monty's compiler in advance, because `exec` would raise them without their line.
+fn compilable(item: Item) -> Result<Item, Rejection> {
+    let options = CompileOptions { source_scan_threshold: usize::MAX, ..CompileOptions::default() };
+    let error = MontyRun::new(item.code.clone(), "", Vec::new(), options).err();
+    error.as_ref().and_then(Rejection::from_compiler).map_or(Ok(item), Err)
 }
 
 impl Module {

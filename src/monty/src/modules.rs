@@ -13,7 +13,7 @@ pub(crate) const RUNTIME: &str = "_ottla";
 pub(crate) const LOW_LEVEL: &[&str] = &[RUNTIME, "_exceptions", "_inheritance"];
 
 /// The modules that define `_ot_NAME` helpers, and `_builtin_NAME` replacements for built-in functions.
-pub(crate) const BUILTIN_PROVIDERS: &[&str] = &[RUNTIME, "_builtins", "_operations", "_attributes"];
+pub(crate) const BUILTIN_PROVIDERS: &[&str] = &[RUNTIME, "_builtins", "_operations", "_attributes", "_imports"];
 
 /// The modules that are written in Python. In one of them, an import of its own name gives Monty's module of that name.
 const MODULES: &[(&str, &str)] = &[
@@ -21,6 +21,7 @@ const MODULES: &[(&str, &str)] = &[
     ("_builtins", include_str!("../python/_builtins.py")),
     ("_exceptions", include_str!("../python/_exceptions.py")),
     ("_gaps", include_str!("../python/_gaps.py")),
+    ("_imports", include_str!("../python/_imports.py")),
     ("_inheritance", include_str!("../python/_inheritance.py")),
     ("_io", include_str!("../python/_io.py")),
     ("_operations", include_str!("../python/_operations.py")),
@@ -28,27 +29,60 @@ const MODULES: &[(&str, &str)] = &[
     ("_report", include_str!("../python/_report.py")),
     ("argparse", include_str!("../python/argparse.py")),
     ("atexit", include_str!("../python/atexit.py")),
+    ("configparser", include_str!("../python/configparser.py")),
     ("confluent_kafka", include_str!("../python/confluent_kafka/__init__.py")),
     ("confluent_kafka._client", include_str!("../python/confluent_kafka/_client.py")),
+    ("confluent_kafka._cluster", include_str!("../python/confluent_kafka/_cluster.py")),
+    ("confluent_kafka._configs", include_str!("../python/confluent_kafka/_configs.py")),
     ("confluent_kafka._consumer", include_str!("../python/confluent_kafka/_consumer.py")),
     ("confluent_kafka._error", include_str!("../python/confluent_kafka/_error.py")),
     ("confluent_kafka._error_table", include_str!("../python/confluent_kafka/_error_table.py")),
+    ("confluent_kafka._futures", include_str!("../python/confluent_kafka/_futures.py")),
+    ("confluent_kafka._groups", include_str!("../python/confluent_kafka/_groups.py")),
     ("confluent_kafka._metadata", include_str!("../python/confluent_kafka/_metadata.py")),
     ("confluent_kafka._producer", include_str!("../python/confluent_kafka/_producer.py")),
     ("confluent_kafka._values", include_str!("../python/confluent_kafka/_values.py")),
     ("confluent_kafka.admin", include_str!("../python/confluent_kafka/admin.py")),
+    ("confluent_kafka.error", include_str!("../python/confluent_kafka/error.py")),
     ("confluent_kafka.serialization", include_str!("../python/confluent_kafka/serialization.py")),
     ("contextlib", include_str!("../python/contextlib.py")),
+    ("csv", include_str!("../python/csv.py")),
     ("dataclasses", include_str!("../python/dataclasses.py")),
     ("datetime", include_str!("../python/datetime.py")),
+    ("enum", include_str!("../python/enum.py")),
     ("functools", include_str!("../python/functools.py")),
     ("json", include_str!("../python/json/__init__.py")),
     ("json.decoder", include_str!("../python/json/decoder.py")),
+    ("kafka", include_str!("../python/kafka/__init__.py")),
+    ("kafka._client", include_str!("../python/kafka/_client.py")),
+    ("kafka._config", include_str!("../python/kafka/_config.py")),
+    ("kafka._error_table", include_str!("../python/kafka/_error_table.py")),
+    ("kafka.admin", include_str!("../python/kafka/admin.py")),
+    ("kafka.consumer", include_str!("../python/kafka/consumer/__init__.py")),
+    ("kafka.consumer._settings", include_str!("../python/kafka/consumer/_settings.py")),
+    ("kafka.consumer.fetcher", include_str!("../python/kafka/consumer/fetcher.py")),
+    ("kafka.consumer.group", include_str!("../python/kafka/consumer/group.py")),
+    ("kafka.consumer.subscription_state", include_str!("../python/kafka/consumer/subscription_state.py")),
+    (
+        "kafka.coordinator.assignors.cooperative_sticky",
+        include_str!("../python/kafka/coordinator/assignors/cooperative_sticky.py"),
+    ),
+    ("kafka.coordinator.assignors.range", include_str!("../python/kafka/coordinator/assignors/range.py")),
+    ("kafka.coordinator.assignors.roundrobin", include_str!("../python/kafka/coordinator/assignors/roundrobin.py")),
+    ("kafka.errors", include_str!("../python/kafka/errors.py")),
+    ("kafka.future", include_str!("../python/kafka/future.py")),
+    ("kafka.partitioner", include_str!("../python/kafka/partitioner.py")),
+    ("kafka.producer", include_str!("../python/kafka/producer/__init__.py")),
+    ("kafka.producer.future", include_str!("../python/kafka/producer/future.py")),
+    ("kafka.producer.kafka", include_str!("../python/kafka/producer/kafka.py")),
+    ("kafka.serializer", include_str!("../python/kafka/serializer.py")),
+    ("kafka.structs", include_str!("../python/kafka/structs.py")),
     ("ledger", include_str!("../python/ledger.py")),
     ("logging", include_str!("../python/logging.py")),
     ("math", include_str!("../python/math.py")),
     ("os", include_str!("../python/os/__init__.py")),
     ("os.path", include_str!("../python/os/path.py")),
+    ("pathlib", include_str!("../python/pathlib.py")),
     ("pprint", include_str!("../python/pprint.py")),
     ("random", include_str!("../python/random.py")),
     ("search", include_str!("../python/search.py")),
@@ -75,6 +109,11 @@ pub(crate) fn find(name: &str) -> Option<&'static str> {
 
 pub(crate) fn is_native(name: &str) -> bool {
     NATIVE_MODULES.contains(&name)
+}
+
+/// Whether a program can import a built-in module of this name.
+pub(crate) fn exists(name: &str) -> bool {
+    !name.starts_with('_') && (find(name).is_some() || is_native(name))
 }
 
 /// The definitions of a module, rewritten on first use.

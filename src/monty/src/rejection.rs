@@ -1,5 +1,6 @@
 //! Errors that are found before a program runs.
 
+use crate::rewrite::TAB_ERROR;
 use monty_types::{ExcType, MontyException};
 
 /// Why a source file is not run.
@@ -47,12 +48,20 @@ impl Rejection {
             Self::Refused { line, message } => format!("[ottla] {path}, line {line}: {message} See docs/python.md.\n"),
             Self::Syntax { line, column, message } => {
                 let text = source.lines().nth((*line as usize).saturating_sub(1)).unwrap_or_default();
-                let indent = text.chars().take_while(|c| c.is_whitespace()).count();
+                let indent = text.len() - text.trim_start_matches([' ', '\t', '\x0c']).len();
                 let caret = column.map(|column| format!("    {}^\n", " ".repeat(column.saturating_sub(indent))));
-                let class = if message.contains("indent") { "IndentationError" } else { "SyntaxError" };
-                let (text, caret) = (text.trim(), caret.unwrap_or_default());
+                let class = syntax_error_class(message);
+                let (text, caret) = (&text[indent..], caret.unwrap_or_default());
                 format!("  File \"{path}\", line {line}\n    {text}\n{caret}{class}: {message}\n")
             }
         }
+    }
+}
+
+pub(crate) fn syntax_error_class(message: &str) -> &'static str {
+    match message {
+        TAB_ERROR => "TabError",
+        _ if message.contains("indent") => "IndentationError",
+        _ => "SyntaxError",
     }
 }

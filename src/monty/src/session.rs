@@ -1,7 +1,7 @@
 //! A running program.
 
 use crate::{
-    convert::{reply_to_object, to_values},
+    convert::{reply_to_object, to_object, to_values},
     exceptions, intrinsics,
     limits::{Limit, MAX_MEMORY, MAX_RECURSION},
     link::{self, Linked},
@@ -14,7 +14,7 @@ use monty_types::{
     CompileOptions, DateTimeSource, ExcType, ExtFunctionResult, MontyException, MontyObject, NameLookupResult,
     ObjectRef, OsPolicy, RandomSeed, RandomStart, ResourceLimits, ResourceTracker, SleepMode,
 };
-use ottla_interpreter::{Call, Launch, Next, Reply, Stream, Turn};
+use ottla_interpreter::{Call, Launch, Next, Project, Reply, Stream, Turn};
 
 /// The one external function. The runtime calls it as `_ot_host(name, args, line)`.
 const HOST_FUNCTION: &str = "_ot_host";
@@ -40,31 +40,37 @@ pub struct LoadError(String);
 
 impl Session {
     /// Starts a program and runs it to its first call or its end.
-    pub fn start(mut launch: Launch) -> (Self, Turn) {
+    pub fn start(launch: Launch) -> (Self, Turn) {
+        Self::start_in(launch, &Project::default())
+    }
+
+    /// Like [`Session::start`], for a program that can import other files.
+    pub fn start_in(mut launch: Launch, project: &Project) -> (Self, Turn) {
         launch.source = launch.source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-        let linked = match link::link(&launch.source) {
+        let linked = match link::link(&launch.source, project) {
             Ok(linked) => linked,
             Err(rejection) => return Self::rejected(&launch, &rejection),
         };
         if !linked.uses_seed() {
             launch.seed = 0;
         }
-        if let Some(started) = start_cache::get(&launch)
+        if let Some(started) = start_cache::get(&launch, project)
             && let Ok(session) = Self::load(&started.1)
         {
             return (session, started.0.clone());
         }
-        let (session, turn) = Self::compile_and_run(&launch, &linked);
+        let (session, turn) = Self::compile_and_run(&launch, project, &linked);
         if session.suspended.is_some() {
-            start_cache::insert(launch, &turn, || session.dump());
+            start_cache::insert(launch, project, &turn, || session.dump());
         }
         (session, turn)
     }
 
-    fn compile_and_run(launch: &Launch, linked: &Linked) -> (Self, Turn) {
+    fn compile_and_run(launch: &Launch, project: &Project, linked: &Linked) -> (Self, Turn) {
         let mut meter = Meter::default();
         reset_memory_baseline();
-        let step = new_interpreter(launch.seed).feed_start(&linked.code, inputs(launch, linked), meter.writer());
+        let step =
+            new_interpreter(launch.seed).feed_start(&linked.code, inputs(launch, project, linked), meter.writer());
         if let Some(rejection) = step.as_ref().err().and_then(|failure| Rejection::from_compiler(&failure.error)) {
             meter.reset();
             return Self::rejected(launch, &rejection);
@@ -181,6 +187,9 @@ fn answer(call: &ReplFunctionCall) -> Answer {
     }
     let name = call.args.arg(0).and_then(|name| name.as_str()).unwrap_or_default();
     let args = call.args.arg(1).and_then(|args| args.items()).unwrap_or_default();
+    if let Some(tokens) = crate::tokens::call(name, &args) {
+        return Answer::Now(tokens.into());
+    }
     let line = call.args.arg(2).and_then(|line| u32::try_from(line.as_int()?).ok());
     let reply = if name == "$exit" {
         let code = args.first().and_then(ObjectRef::as_int).and_then(|code| u8::try_from(code).ok());
@@ -210,7 +219,7 @@ fn new_interpreter(seed: u64) -> MontyRepl {
 }
 
 /// The globals with which `_ottla.py` starts.
-fn inputs(launch: &Launch, linked: &Linked) -> Vec<(String, MontyObject)> {
+fn inputs(launch: &Launch, project: &Project, linked: &Linked) -> Vec<(String, MontyObject)> {
     let string = |text: &str| MontyObject::string(text);
     let globals = [
         ("_host", MontyObject::function(HOST_FUNCTION, None)),
@@ -218,6 +227,11 @@ fn inputs(launch: &Launch, linked: &Linked) -> Vec<(String, MontyObject)> {
         ("_parents", MontyObject::string(exceptions::parents())),
         ("_path", string(&launch.path)),
         ("_source", string(&launch.source)),
+        ("_file", string(project.main.as_ref().unwrap_or(&launch.path))),
+        ("_files", to_object(linked.files.clone())),
+        ("_package", project.package.as_deref().map_or_else(MontyObject::none, string)),
+        ("_directory", string(&project.directory)),
+        ("_search_path", MontyObject::list(project.search_path.iter().map(|path| string(path)))),
         ("_argv", MontyObject::list(launch.argv.iter().map(|arg| string(arg)))),
         ("_environment", MontyObject::dict(launch.environment.iter().map(|(k, v)| (string(k), string(v))))),
         ("_seed", MontyObject::bigint(launch.seed.into())),

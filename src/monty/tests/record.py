@@ -1,6 +1,10 @@
-"""Records what CPython 3.11 prints for each program in programs/, as NAME.txt. Run it after changing one."""
+"""Records what CPython 3.11 prints for each program in programs/, as NAME.txt. Run it after changing one.
+
+The folder NAME has the files that a program imports.
+"""
 
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -9,6 +13,8 @@ from pathlib import Path
 for program in sorted(Path(__file__).parent.glob("programs/*.py")):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "main.py").write_bytes(program.read_bytes())
+        if program.with_suffix("").is_dir():
+            shutil.copytree(program.with_suffix(""), folder, dirs_exist_ok=True)
         result = subprocess.run(
             [sys.executable, "-X", "no_debug_ranges", "main.py"],
             cwd=folder,

@@ -82,13 +82,33 @@ fn the_command_line_selects_the_source_or_explains_itself() {
         ],
         &[
             "interactive Python prompt is not supported",
-            "pip is not supported",
-            "pip is not supported",
-            "python3 -m is not supported",
+            "x is not available",
+            "x is not available",
+            "Virtual environments are not supported",
             "none.py': [Errno 2] No such file or directory\nstatus 2",
             "['a.py', 'x']\nstatus 3",
             "status 0\n[ottla] c.py, line 2: this is not UTF-8",
             "42\n42\n",
+        ],
+    );
+}
+
+#[test]
+fn pip_says_which_packages_are_built_in() {
+    assert_shows(
+        &[
+            "pip3 install -U confluent_kafka; echo status $?",
+            r"printf '\xef\xbb\xbf# pins\r\n\r\nkafka-python == 2.0.2\r\n' > r.txt; pip install -r r.txt; echo status $?",
+            "pip install 'confluent-kafka[avro]' faker; echo status $?",
+            "pip install -r none.txt; echo '-r loop' > loop; pip install -r loop",
+        ],
+        &[
+            "confluent-kafka 2.16.2 is already available in the lab\nstatus 0",
+            "uses it for kafka-python==2.0.2.\nstatus 0",
+            "confluent-kafka[avro], faker are not available",
+            "status 1",
+            "Could not open requirements file",
+            "includes itself",
         ],
     );
 }

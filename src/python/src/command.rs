@@ -1,6 +1,6 @@
 //! The command line of `python3`, and its entry in the command table.
 
-use crate::process::PythonProcess;
+use crate::{pip, process::PythonProcess};
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
     files::{Files, resolve},
@@ -14,26 +14,23 @@ const MAX_SOURCE_BYTES: usize = 1 << 20;
 /// The version of Python whose syntax the interpreter reads.
 const LANGUAGE_VERSION: &str = "3.14";
 
-const USAGE: &str = "usage: python3 [-u] [-c COMMAND | FILE | -] [ARG ...]
-Runs a Python program in the lab. The modules confluent_kafka, ledger and search are installed.
+const USAGE: &str = "usage: python3 [-u] [-c COMMAND | -m MODULE | FILE | -] [ARG ...]
+Runs a Python program in the lab. The modules confluent_kafka, kafka, ledger and search are installed.
   -c COMMAND     run COMMAND instead of a file
+  -m MODULE      run pip, or one of your modules, such as shop.producer
   -u             accepted and ignored: output is never buffered
   -V, --version  print the version
   -              read the program from standard input
 See docs/python.md for the supported subset of Python.";
 
-const NO_PIP: &str =
-    "[ottla] pip is not supported. confluent_kafka, ledger and search are already installed; see docs/python.md.";
+const NO_VENV: &str = "[ottla] Virtual environments are not supported. Skip this step and the activate command: \
+    confluent-kafka and kafka-python are already available.";
 
 const COMMANDS: &[CommandInfo] = &[
-    CommandInfo { name: "pip", summary: "not supported: Python's modules are preinstalled", kind: CommandKind::Small },
+    CommandInfo { name: "pip", summary: "show which Python packages are built in", kind: CommandKind::Small },
     CommandInfo { name: "pip3", summary: "the same as pip", kind: CommandKind::Small },
     CommandInfo { name: "python", summary: "the same as python3", kind: CommandKind::Small },
-    CommandInfo {
-        name: "python3",
-        summary: "run a Python program that uses confluent_kafka",
-        kind: CommandKind::Small,
-    },
+    CommandInfo { name: "python3", summary: "run a Python program that uses Kafka", kind: CommandKind::Small },
 ];
 
 /// `python3`, `python` and `pip`, for the catalogue.
@@ -59,6 +56,8 @@ pub struct Script {
     pub argv: Vec<String>,
     /// The source code, or `None` if it is on standard input.
     pub source: Option<String>,
+    /// With `-m`, the module's package; empty for a top-level module.
+    pub package: Option<String>,
 }
 
 /// A message to print instead of running a program. It goes to standard error unless the exit status is 0.
@@ -68,12 +67,12 @@ pub struct EarlyExit(pub u8, pub String);
 /// Reads the command line and the file that it names.
 pub fn script(cx: &Context<'_>, invocation: &Invocation) -> Result<Script, EarlyExit> {
     if matches!(invocation.name.rsplit('/').next(), Some("pip" | "pip3")) {
-        return Err(EarlyExit(1, NO_PIP.to_owned()));
+        return Err(pip::run(Files::new(cx), &invocation.cwd, &invocation.args));
     }
     let mut args = invocation.args.as_slice();
     let script = |file: &str, argv0: &str, rest: &[String], source| {
         let argv = std::iter::once(argv0.to_owned()).chain(rest.iter().cloned()).collect();
-        Script { file: file.to_owned(), path: String::new(), argv, source }
+        Script { file: file.to_owned(), path: String::new(), argv, source, package: None }
     };
     loop {
         let (first, rest) = args.split_first().map_or(("", args), |(first, rest)| (first.as_str(), rest));
@@ -90,7 +89,7 @@ pub fn script(cx: &Context<'_>, invocation: &Invocation) -> Result<Script, Early
                 Some((source, rest)) => Ok(script("<string>", "-c", rest, Some(source.clone()))),
                 None => Err(EarlyExit(2, format!("Argument expected for the -c option\n{USAGE}"))),
             },
-            "-m" if rest.first().is_some_and(|module| module == "pip") => Err(EarlyExit(1, NO_PIP.to_owned())),
+            "-m" | "-um" => module(Files::new(cx), &invocation.cwd, rest),
             "" | "-" if matches!(cx.stdio().stdin, Source::Terminal(_)) => {
                 let text =
                     "[ottla] The interactive Python prompt is not supported. Run python3 FILE or python3 -c CODE.";
@@ -107,6 +106,29 @@ pub fn script(cx: &Context<'_>, invocation: &Invocation) -> Result<Script, Early
             }
         };
     }
+}
+
+/// Reads the arguments after `-m`.
+fn module(files: Files<'_>, cwd: &str, args: &[String]) -> Result<Script, EarlyExit> {
+    let (name, rest) = match args.split_first() {
+        None => return Err(EarlyExit(2, format!("Argument expected for the -m option\n{USAGE}"))),
+        Some((name, rest)) if name == "pip" => return Err(pip::run(files, cwd, rest)),
+        Some((name, _)) if name == "venv" || name == "virtualenv" => return Err(EarlyExit(1, NO_VENV.to_owned())),
+        Some(split) => split,
+    };
+    let stem = name.replace('.', "/");
+    let candidates = [format!("{stem}/__main__.py"), format!("{stem}.py")];
+    let file = candidates.into_iter().find(|file| files.exists(&resolve(cwd, file))).ok_or_else(|| {
+        EarlyExit(1, format!("[ottla] python3 -m runs only pip and your own modules, and there is no file {stem}.py."))
+    })?;
+    let path = resolve(cwd, &file);
+    Ok(Script {
+        argv: std::iter::once(format!("/{path}")).chain(rest.iter().cloned()).collect(),
+        source: Some(read(files, &path, &file)?),
+        package: Some(file.rsplit_once('/').map(|(directory, _)| directory.replace('/', ".")).unwrap_or_default()),
+        file,
+        path,
+    })
 }
 
 fn read(files: Files<'_>, path: &str, file: &str) -> Result<String, EarlyExit> {

@@ -5,13 +5,15 @@ use crate::{
     call::{Args, Exception, Progress, Request},
     client::{ClientTable, is_continuation},
     command::{self, EarlyExit},
+    kafka_python::{DELIVERY_SIGNAL, KafkaPython},
     pacing::Pacing,
+    project,
     services::Services,
     stdin::Stdin,
     system,
 };
 use ottla_command::program::Invocation;
-use ottla_interpreter::{Call, Interpreter, Launch, Next, Reply, Stream, Turn, Value};
+use ottla_interpreter::{Call, Interpreter, Launch, Next, Project, Reply, Stream, Turn, Value};
 use ottla_kafkatools::{Cause, Clients, Diagnostic, Diagnostics};
 use ottla_world::{Context, Fd, Input, Process, Signal, Time};
 use std::{any::Any, collections::BTreeSet};
@@ -24,12 +26,15 @@ const LAUNCH_MS: u64 = 20;
 pub struct PythonProcess {
     invocation: Invocation,
     argv: Vec<String>,
+    /// Empty once the program has started.
+    project: Project,
     phase: Phase,
     status: Status,
     pacing: Pacing,
     stdin: Stdin,
     services: Services,
     clients: ClientTable,
+    kafka_python: KafkaPython,
     /// The signals for which the program has installed a handler.
     handled: BTreeSet<u8>,
     /// Signals that wait for an uninterruptible call to return.
@@ -66,12 +71,14 @@ impl PythonProcess {
         PythonProcess {
             invocation,
             argv: Vec::new(),
+            project: Project::default(),
             phase: Phase::Created,
             status: Status::default(),
             pacing: Pacing::default(),
             stdin: Stdin::default(),
             services: Services::default(),
             clients: ClientTable::default(),
+            kafka_python: KafkaPython::default(),
             handled: BTreeSet::new(),
             deferred: BTreeSet::new(),
             interrupted: None,
@@ -85,7 +92,7 @@ impl PythonProcess {
 
     /// Its Kafka clients.
     pub fn clients(&self) -> Clients<'_> {
-        self.clients.view()
+        self.kafka_python.extend_view(self.clients.view())
     }
 
     /// Reads the command line and the source code.
@@ -93,6 +100,7 @@ impl PythonProcess {
         let mut source = None;
         if matches!(self.phase, Phase::Created) {
             let script = command::script(cx, &self.invocation)?;
+            self.project = project::locate(&self.invocation, &script);
             (self.status.file, self.status.path, self.argv) = (script.file, script.path, script.argv);
             (self.phase, source) = (Phase::ReadingSource, script.source);
         }
@@ -101,6 +109,7 @@ impl PythonProcess {
         }
         if let Some(source) = source {
             ottla_interpreter::announce();
+            project::add_files(&mut self.project, cx.own_disk(), &source);
             self.status.source = source.into();
             self.phase = Phase::Launching(cx.now().plus_millis(LAUNCH_MS));
         }
@@ -108,18 +117,19 @@ impl PythonProcess {
     }
 
     fn launch(&mut self, cx: &mut Context<'_>) {
-        let (interpreter, turn) = Interpreter::start(Launch {
+        let launch = Launch {
             path: self.status.file.clone(),
             source: self.status.source.to_string(),
             argv: self.argv.clone(),
             environment: self.invocation.env.variables.clone().into_iter().collect(),
             seed: cx.rng().below(u64::MAX),
-        });
+        };
+        let (interpreter, turn) = Interpreter::start_in(launch, &std::mem::take(&mut self.project));
         self.follow(cx, interpreter, turn);
     }
 
     /// Prints what the program printed, and registers its next call or ends the process.
-    fn follow(&mut self, cx: &mut Context<'_>, interpreter: Interpreter, turn: Turn) {
+    fn follow(&mut self, cx: &mut Context<'_>, mut interpreter: Interpreter, turn: Turn) {
         let Turn { mut output, next } = turn;
         let has_failed = matches!(next, Next::Exit { code: 1.., line: Some(_) } | Next::Exit { code: 1, .. });
         let error = output.pop_if(|(stream, _)| has_failed && *stream == Stream::Stderr).map(|(_, text)| text);
@@ -130,6 +140,12 @@ impl PythonProcess {
             Next::Exit { code, line } => {
                 let error = error.and_then(|text| print_failure(cx, text));
                 self.exit(cx, code, line, error);
+            }
+            // A client's destructor takes no time, and is not one of the program's calls.
+            Next::Call(call) if call.name == "client.release" => {
+                self.clients.release(cx, Args(&call.args));
+                let turn = interpreter.resume(Reply::Return(Value::None));
+                self.follow(cx, interpreter, turn);
             }
             Next::Call(call) => {
                 let since = self.interrupted.take_if(|(other, _)| *other == call).map_or(cx.now(), |(_, since)| since);
@@ -162,6 +178,7 @@ impl PythonProcess {
         };
         match reply.or_else(|| self.interrupt(&pending)) {
             Some(reply) => {
+                self.kafka_python.abandon_call(cx);
                 let turn = interpreter.resume(reply);
                 self.follow(cx, interpreter, turn);
             }
@@ -171,6 +188,12 @@ impl PythonProcess {
 
     /// The reply that delivers a deferred signal, if the call can be abandoned.
     fn interrupt(&mut self, pending: &PendingCall) -> Option<Reply> {
+        // Repeating a call that is still being delayed would start its processing time again.
+        let can_repeat = pending.is_interruptible && (pending.is_started || self.processing_ms() == 0);
+        if can_repeat && self.deferred.is_empty() && self.kafka_python.take_signal() {
+            self.interrupted = Some((pending.call.clone(), pending.since));
+            return Some(Reply::Signal(DELIVERY_SIGNAL));
+        }
         let signal = pending.is_interruptible.then(|| self.deferred.pop_first())??;
         if pending.is_started && self.handled.contains(&signal) {
             self.interrupted = Some((pending.call.clone(), pending.since));
@@ -212,9 +235,13 @@ impl PythonProcess {
         let (args, since, is_new) = (Args(&pending.call.args), pending.since, !pending.is_started);
         let request = Request { method, args, since, is_new, is_resumed: false, follows_error: false };
         match (module, method) {
+            ("producer" | "consumer" | "admin", _) if KafkaPython::owns(args) => {
+                self.kafka_python.call(cx, module, &request)
+            }
             ("producer" | "consumer" | "admin", _) => self.clients.call(cx, module, &request),
             ("ledger", "charge") => {
-                let group = self.clients.view().consumer.and_then(|consumer| consumer.group());
+                let clients = self.kafka_python.extend_view(self.clients.view());
+                let group = clients.consumer.and_then(|consumer| consumer.group());
                 self.services.charge(cx, args, group)
             }
             ("search", "index") => self.services.index(cx, args),
@@ -245,11 +272,15 @@ impl PythonProcess {
                 format!("[ottla] {name}() cannot be interrupted, so the second Ctrl-C killed the program.\n"),
             );
         }
-        self.end(cx, Ending { code: 128 + number, line: None, error: None, unsent: self.clients.unsent() });
+        self.end(cx, Ending { code: 128 + number, line: None, error: None, unsent: self.unsent() });
+    }
+
+    fn unsent(&self) -> u64 {
+        self.clients.unsent() + self.kafka_python.unsent()
     }
 
     fn exit(&mut self, cx: &mut Context<'_>, code: u8, line: Option<u32>, error: Option<String>) {
-        let unsent = self.clients.unsent();
+        let unsent = self.unsent();
         self.clients.exit(cx);
         self.end(cx, Ending { code, line, error, unsent });
     }
@@ -282,6 +313,7 @@ impl Process for PythonProcess {
         self.stdin.handle(&input);
         self.services.handle(cx, &input);
         self.clients.handle(cx, &input);
+        self.kafka_python.handle(cx, &input);
         if let Input::Signal(signal) = input {
             self.signal(cx, signal);
         }
@@ -307,7 +339,7 @@ impl Process for PythonProcess {
             Phase::Launching(at) => Some(*at),
             Phase::Running(_, pending) => {
                 let own = if pending.is_started { pending.deadline } else { Some(pending.starts_at) };
-                own.into_iter().chain(self.clients.next_wakeup()).min()
+                own.into_iter().chain(self.clients.next_wakeup()).chain(self.kafka_python.next_wakeup()).min()
             }
             Phase::Created | Phase::ReadingSource | Phase::Ended => None,
         }

@@ -1,7 +1,7 @@
 //! The calls for clocks, files and the process's identity.
 
 use crate::call::{Args, Exception, Progress, Request, is_due};
-use ottla_command::files::{Files, has_place, resolve};
+use ottla_command::files::{Files, has_place, make_directory, resolve};
 use ottla_interpreter::Value;
 use ottla_world::{Context, DiskError, Source};
 
@@ -42,6 +42,22 @@ fn file_call(cx: &mut Context<'_>, cwd: &str, method: &str, args: Args<'_>) -> R
                 return Err(Exception::unsupported("Reading a file of more than 4 MiB"));
             }
             return Ok(Progress::Idle(Value::Bytes(files.read_all(&name).unwrap_or_default().to_vec())));
+        }
+        "list" if files.exists(&name) => {
+            return Err(Exception::Os("NotADirectoryError", 20, "Not a directory", path.to_owned()));
+        }
+        "list" if path.is_empty() || !files.is_directory(&name) => return Err(not_found(path)),
+        "list" => {
+            let names = files.entries(&name).into_iter().map(|(entry, _)| Value::Str(entry));
+            return Ok(Progress::Idle(Value::List(names.collect())));
+        }
+        "mkdir" if !path.is_empty() && (files.exists(&name) || files.is_directory(&name)) => {
+            return Err(Exception::Os("FileExistsError", 17, "File exists", path.to_owned()));
+        }
+        "mkdir" => {
+            check_writable(cx, cwd, &name, path)?;
+            make_directory(cx.disk(), &name);
+            Ok(())
         }
         "write" => {
             check_writable(cx, cwd, &name, path)?;

@@ -6,23 +6,23 @@ from json import loads as _loads
 from json.decoder import JSONDecodeError  # noqa: F401
 from typing import Any
 
-from _ottla import _unsupported
+from _ottla import _ot_state, _unsupported
 
 
 def dumps(obj: Any, *, default: Any = None, **options: Any) -> str:
     if "cls" in options:
         _unsupported("json.dumps(cls=...)")
-    return _dumps(obj if default is None else _plain(obj, default), **options)
+    return _dumps(obj if default is None and not _ot_state.value_types else _plain(obj, default), **options)
 
 
 def _plain(value: Any, default: Any) -> Any:
     if value is None or isinstance(value, (str, int, float)):
-        return value
+        return getattr(value, "_ot_value", value)
     if isinstance(value, dict):
-        return {key: _plain(item, default) for key, item in value.items()}
+        return {getattr(key, "_ot_value", key): _plain(item, default) for key, item in value.items()}
     if isinstance(value, (list, tuple)):
         return [_plain(item, default) for item in value]
-    return _plain(default(value), default)
+    return value if default is None else _plain(default(value), default)
 
 
 def loads(s: Any, *, object_hook: Any = None, **options: Any) -> Any:

@@ -5,7 +5,7 @@ mod allocator;
 pub use allocator::{CountingAllocator, start_counting};
 
 use crate::Session;
-use ottla_interpreter::{Request, encode_turn};
+use ottla_interpreter::{Request, decode_project, encode_turn};
 
 /// Answers the engine's requests. There may be only one in a process, because Monty's memory limit is process-wide.
 #[derive(Default)]
@@ -23,7 +23,7 @@ impl Server {
             Request::Start(launch) => {
                 // The previous program must be freed before the next one measures its baseline.
                 self.session = None;
-                let (session, turn) = Session::start(launch);
+                let (session, turn) = Session::start_in(launch, &decode_project(request).unwrap_or_default());
                 self.session = Some(session);
                 encode_turn(&turn)
             }

@@ -2,6 +2,7 @@
 
 use super::{Mode, Rewriter, Scope};
 use ruff_python_ast::{Decorator, Expr, ParameterWithDefault, Parameters, Stmt, StmtClassDef, StmtFunctionDef};
+use ruff_text_size::Ranged;
 use std::mem;
 
 /// Special methods that Monty would never call.
@@ -55,7 +56,7 @@ impl Rewriter<'_> {
         let outer = mem::replace(&mut self.scope, scope);
         self.block(&header, |this| {
             if this.is_program() {
-                this.emit(&format!("_ot_p=('{name}',_ot_state.at)"));
+                this.emit(&this.new_frame(name));
             }
             this.statements(&function.body);
             if !function.body.last().is_some_and(Stmt::is_return_stmt) {
@@ -120,6 +121,9 @@ impl Rewriter<'_> {
         let header = self.class_header(class);
         self.block(&header, |this| {
             this.in_class(class, |this| this.statements(&class.body));
+            if this.imported_path.is_some() {
+                this.emit("_ot_module=__name__");
+            }
             this.emit(&member_list(class.body.iter().filter_map(defined_name)));
         });
     }
@@ -137,6 +141,14 @@ impl Rewriter<'_> {
             [] => "None".to_owned(),
             [Expr::Name(base)] if base.id == "object" => "None".to_owned(),
             [base] => self.expression(base),
+            // This is how `enum` is told the type of an enumeration's values.
+            [Expr::Name(values), base]
+                if matches!(values.id.as_str(), "str" | "int")
+                    && matches!(&self.source[base.range()], "Enum" | "enum.Enum") =>
+            {
+                self.uses.attributes.insert("_ot_mix".to_owned());
+                format!("{}._ot_mix({})", self.expression(base), values.id)
+            }
             _ => {
                 self.refuse(&class.name, "multiple inheritance");
                 String::new()

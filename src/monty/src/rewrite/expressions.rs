@@ -165,6 +165,12 @@ impl Rewriter<'_> {
                 let (base, exponent) = (self.expression(&power.left), self.expression(&power.right));
                 return format!("{}(({base}),({exponent}))", self.helper("_ot_pow"));
             }
+            Expr::Dict(dict) if self.shared.has_mappings => {
+                return self.copy(node, |this, child| {
+                    let is_unpacked = dict.iter().any(|item| item.key.is_none() && item.value.range() == child.range());
+                    if is_unpacked { this.mapping(child) } else { this.expression(child) }
+                });
+            }
             Expr::Subscript(item) => return self.subscript(node, &item.slice),
             _ => {}
         }
@@ -183,7 +189,8 @@ impl Rewriter<'_> {
         let id = name.id.as_str();
         if self.is_program() && !self.survey.bound.contains(id) {
             match id {
-                "__file__" => return "_ot_state.path".to_owned(),
+                "__file__" if self.imported_path.is_none() => return self.state("file"),
+                "__package__" => return self.package(),
                 "__doc__" => return self.survey.docstring.as_deref().map_or_else(|| "None".to_owned(), quote),
                 "super" => self.refuse(name, "super() other than in super().NAME inside a method"),
                 _ if UNSUPPORTED_BUILTINS.contains(&id) => self.refuse(name, &format!("the built-in '{id}'")),
@@ -204,20 +211,34 @@ impl Rewriter<'_> {
         if !is_load && name != "argv" && attribute.value.as_name_expr().is_some_and(|owner| owner.id == "sys") {
             self.refuse(attribute, &format!("assigning to sys.{name}"));
         }
+        let may_be_global = self.shared.globals.contains(name) && last_name(&attribute.value) != "self";
+        let owner = |this: &mut Self, owner: &Expr| match this.expression(owner) {
+            text if may_be_global => format!("{}(({text}),'{name}')", this.helper("_ot_fresh")),
+            text => text,
+        };
+        let method = || ("_ot_method".to_owned(), format!(",'{name}',lambda o,*a,**k:o.{name}(*a,**k))"));
         let (helper, rest) = if !self.is_program() {
             return self.copy(attribute.into(), Self::expression);
+        } else if self.survey.properties.contains(name) && is_called {
+            // A property such as `items` may share its name with a method of a built-in type.
+            method()
         } else if self.survey.properties.contains(name) && is_load {
             ("_ot_property".to_owned(), format!(",'{name}')"))
-        } else if self.survey.properties.contains(name) {
+        } else if self.survey.properties.contains(name) || (may_be_global && !is_load) {
             ("_ot_Properties".to_owned(), format!(")['{name}']"))
         } else if is_load && PATCHED_ATTRIBUTES.contains(&name) {
             (format!("_ot_get_{name}"), ")".to_owned())
         } else if is_load && !is_called && METHOD_VALUES.contains(&name) {
-            ("_ot_method".to_owned(), format!(",'{name}',lambda o,*a,**k:o.{name}(*a,**k))"))
+            method()
         } else {
-            return self.copy(attribute.into(), Self::expression);
+            return self.copy(attribute.into(), owner);
         };
-        format!("{}(({}){rest}", self.helper(&helper), self.expression(&attribute.value))
+        format!("{}(({}){rest}", self.helper(&helper), owner(self, &attribute.value))
+    }
+
+    /// An operand of `**`, `dict()` or `update()`, which Monty requires to be a real dict.
+    fn mapping(&mut self, operand: &Expr) -> String {
+        format!("{}(({}))", self.helper("_ot_mapping"), self.expression(operand))
     }
 
     /// The class and the receiver, if this is a call of `super`.
@@ -239,8 +260,16 @@ impl Rewriter<'_> {
             self.uses.computed_attributes = true;
         }
         let exhausted = args.first().filter(|_| is_builtin && EXHAUSTING_CALLS.contains(&callee)).map(Ranged::range);
+        let is_mapping = |child: &Expr| {
+            let unpacked = call.arguments.keywords.iter().filter(|keyword| keyword.arg.is_none());
+            let is_copied =
+                |arg: &&Expr| matches!(callee, "dict" | "update") && !arg.is_starred_expr() && !is_lazy(arg);
+            let mut operands = unpacked.map(|keyword| &keyword.value).chain(args.first().filter(is_copied));
+            operands.any(|operand| operand.range() == child.range())
+        };
         self.copy(call.into(), |this, child| match child {
             _ if child.range() == call.func.range() => this.callee(child),
+            _ if this.shared.has_mappings && is_mapping(child) => this.mapping(child),
             // Monty's eager generator expression is faster, and it may block.
             Expr::Generator(generator) if exhausted == Some(child.range()) => {
                 this.comprehension(child.into(), &generator.generators)

@@ -5,11 +5,13 @@
 //!
 //! Monty's tracebacks lose their origin in a `finally`, and a suspended call has no stack. The rewritten program therefore keeps
 //! its own: before each statement it sets `_ot_state.at = (line, _ot_p)`, where the frame `_ot_p` is `(function name, caller position)`.
+//! A frame of an imported file has that file's path as a third element.
 
 mod definitions;
 mod expressions;
 mod imports;
 mod items;
+mod layout;
 mod parse;
 mod statements;
 #[cfg(test)]
@@ -17,6 +19,7 @@ mod tests;
 
 use crate::{modules::LOW_LEVEL, rejection::Rejection};
 pub(crate) use definitions::member_list;
+pub(crate) use layout::TAB_ERROR;
 use parse::{Lines, Survey};
 use ruff_python_ast::Stmt;
 use ruff_text_size::Ranged;
@@ -34,6 +37,8 @@ pub(crate) struct Uses {
     pub(crate) attributes: BTreeSet<String>,
     /// Imported modules that are written in Python.
     pub(crate) modules: BTreeSet<&'static str>,
+    /// The parts of the names that it imports from the program's own files.
+    pub(crate) own_modules: BTreeSet<String>,
     /// It calls `getattr` or `hasattr` with a computed name.
     pub(crate) computed_attributes: bool,
 }
@@ -50,6 +55,32 @@ pub(crate) struct Item {
     pub(crate) uses: Uses,
     /// For a class, its body.
     pub(crate) members: Option<Vec<Item>>,
+    /// For a file of the program, what it defines.
+    survey: Survey,
+}
+
+/// What the rewriter must know about all of a program's files.
+#[derive(Default)]
+pub(crate) struct Shared {
+    /// The top-level module names that refer to the program's own files.
+    pub(crate) own_modules: BTreeSet<String>,
+    /// The names that imported files use, and that may therefore be globals of a module.
+    pub(crate) globals: BTreeSet<String>,
+    pub(crate) properties: BTreeSet<String>,
+    pub(crate) bases: BTreeSet<String>,
+    /// The program may have mappings that are not dicts, which Monty cannot unpack: the sections of `configparser`.
+    pub(crate) has_mappings: bool,
+}
+
+impl Shared {
+    pub(crate) fn add(&mut self, file: &Item, is_imported: bool) {
+        self.properties.extend(file.survey.properties.iter().cloned());
+        self.bases.extend(file.survey.bases.iter().cloned());
+        self.has_mappings |= file.uses.modules.contains("configparser");
+        if is_imported {
+            self.globals.extend(file.survey.bound.union(&file.uses.names).cloned());
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -81,6 +112,9 @@ struct Rewriter<'a> {
     lines: Lines,
     mode: Mode,
     module: &'a str,
+    /// The path of the file, if it is one that the program imports.
+    imported_path: Option<&'a str>,
+    shared: &'a Shared,
     survey: Survey,
     scope: Scope,
     /// The line that `_ot_state.at` holds while the current expression runs. `None` where it is not tracked.
@@ -92,27 +126,32 @@ struct Rewriter<'a> {
     rejection: Option<Rejection>,
 }
 
-/// Rewrites a user's program. The source has `\n` line endings.
-pub(crate) fn program(source: &str) -> Result<Item, Rejection> {
-    let (mut rewriter, body) = Rewriter::new(source, "__main__", Mode::Program)?;
-    rewriter.code += "_ot_p=('<module>',None)";
+/// Rewrites a program's main file, or one that it imports. The source has `\n` line endings.
+pub(crate) fn file(source: &str, imported_path: Option<&str>, shared: &Shared) -> Result<Item, Rejection> {
+    let (mut rewriter, body) = Rewriter::new(source, "__main__", Mode::Program, shared)?;
+    rewriter.imported_path = imported_path;
+    rewriter.survey.properties.extend(shared.properties.iter().cloned());
+    rewriter.survey.bases.extend(shared.bases.iter().cloned());
+    rewriter.code =
+        imported_path.map_or_else(|| "_ot_p=('<module>',None)".to_owned(), |_| rewriter.new_frame("<module>"));
     rewriter.helper("_ot_state");
     body.iter().for_each(|statement| rewriter.statement(statement));
     rewriter.pad_to(rewriter.lines.count());
-    let item = rewriter.take_item();
+    let item = Item { survey: mem::take(&mut rewriter.survey), ..rewriter.take_item() };
     rewriter.rejection.map_or(Ok(item), Err)
 }
 
 /// Rewrites a library module into items that can be kept separately.
 pub(crate) fn module(name: &str, source: &str) -> Result<Vec<Item>, Rejection> {
     let mode = if LOW_LEVEL.contains(&name) { Mode::Runtime } else { Mode::Library };
-    let (mut rewriter, body) = Rewriter::new(source, name, mode)?;
+    let shared = Shared::default();
+    let (mut rewriter, body) = Rewriter::new(source, name, mode, &shared)?;
     let items = body.iter().flat_map(|statement| rewriter.items(statement)).collect();
     rewriter.rejection.map_or(Ok(items), Err)
 }
 
 impl<'a> Rewriter<'a> {
-    fn new(source: &'a str, module: &'a str, mode: Mode) -> Result<(Self, Vec<Stmt>), Rejection> {
+    fn new(source: &'a str, module: &'a str, mode: Mode, shared: &'a Shared) -> Result<(Self, Vec<Stmt>), Rejection> {
         let lines = Lines::new(source);
         let (body, survey) = parse::parse(source, &lines, mode == Mode::Program)?;
         let rewriter = Self {
@@ -120,6 +159,8 @@ impl<'a> Rewriter<'a> {
             lines,
             mode,
             module,
+            imported_path: None,
+            shared,
             survey,
             scope: Scope::default(),
             tracked_line: None,
@@ -156,9 +197,20 @@ impl<'a> Rewriter<'a> {
         name
     }
 
+    /// The expression for a field of the runtime's state.
+    fn state(&mut self, field: &str) -> String {
+        self.uses.attributes.insert(field.to_owned());
+        format!("_ot_state.{field}")
+    }
+
     /// The current frame, as an argument for the runtime. Modules have none.
     fn frame(&self) -> &'static str {
         if self.is_program() { "_ot_p" } else { "None" }
+    }
+
+    /// The statement that starts a frame.
+    fn new_frame(&self, name: &str) -> String {
+        format!("_ot_p=('{name}',_ot_state.at,{})", self.imported_path.map(quote).unwrap_or_default())
     }
 
     /// Moves the output down to the line on which a node starts.

@@ -1,6 +1,6 @@
 //! Parses a source file within the limits on size and nesting, and surveys its names.
 
-use super::RESERVED;
+use super::{RESERVED, layout};
 use crate::{
     limits::{MAX_NESTING, MAX_SOURCE},
     rejection::Rejection,
@@ -27,13 +27,23 @@ impl Lines {
         self.0.partition_point(|start| *start <= offset.to_usize()) as u32
     }
 
+    /// The offset at which the line of an offset starts.
+    pub(super) fn start(&self, offset: TextSize) -> usize {
+        self.0[self.line(offset) as usize - 1]
+    }
+
+    /// The number of characters before an offset on its line.
+    pub(super) fn column(&self, source: &str, offset: TextSize) -> Option<usize> {
+        source.get(self.start(offset)..offset.to_usize()).map(|text| text.chars().count())
+    }
+
     pub(super) fn count(&self) -> u32 {
         self.0.len() as u32
     }
 }
 
 /// What the rewriter must know about the whole file before it starts.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub(super) struct Survey {
     /// The names that are assigned, defined or imported, in any scope.
     pub(super) bound: BTreeSet<String>,
@@ -51,12 +61,10 @@ pub(super) fn parse(source: &str, lines: &Lines, is_program: bool) -> Result<(Ve
     if is_program {
         check_size(source, lines)?;
     }
-    let module = parse_module(source).map_err(|error| {
-        let offset = error.location.start().min(TextSize::of(source.trim_end()));
-        let line = lines.line(offset);
-        let column = source.get(lines.0[line as usize - 1]..offset.to_usize()).map(|text| text.chars().count());
-        Rejection::Syntax { line, column, message: error.error.to_string() }
-    })?;
+    let module = parse_module(source).map_err(|error| layout::explain(source, lines, &error))?;
+    if is_program {
+        layout::check(source, lines)?;
+    }
     let body: Vec<Stmt> = module.into_suite().into_iter().collect();
     let docstring = body.first().and_then(|first| first.as_expr_stmt()?.value.as_string_literal_expr());
     let mut survey = Survey { docstring: docstring.map(|text| text.value.to_str().to_owned()), ..Survey::default() };

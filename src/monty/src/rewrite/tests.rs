@@ -54,7 +54,7 @@ impl Random {
 }
 
 fn assert_same_line_count(source: &str) {
-    if let Ok(item) = super::program(source) {
+    if let Ok(item) = super::file(source, None, &super::Shared::default()) {
         assert_eq!(item.code.matches('\n').count(), source.matches('\n').count(), "{source}");
     }
 }

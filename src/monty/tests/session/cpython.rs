@@ -1,7 +1,18 @@
 //! The programs in tests/programs print what CPython printed. tests/record.py makes the recordings.
 
 use super::engine::Engine;
-use std::{fs, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
+
+/// The files below a folder, if it exists, with `prefix` before their relative paths.
+fn files_below(folder: &Path, prefix: &str) -> BTreeMap<String, String> {
+    let mut files = BTreeMap::new();
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let name = format!("{prefix}{}", entry.file_name().display());
+        files.extend(files_below(&entry.path(), &format!("{name}/")));
+        files.extend(fs::read_to_string(entry.path()).map(|text| (name, text)));
+    }
+    files
+}
 
 #[test]
 fn programs_match_cpython_with_and_without_a_dump_at_every_call() {
@@ -11,9 +22,10 @@ fn programs_match_cpython_with_and_without_a_dump_at_every_call() {
     assert!(!programs.is_empty());
     for path in programs {
         let source = fs::read_to_string(&path).unwrap();
-        let run = Engine::default().run(&source);
+        let modules = files_below(&path.with_extension(""), "");
+        let run = Engine { modules: modules.clone(), ..Engine::default() }.run(&source);
         assert_eq!(run.transcript(), fs::read_to_string(path.with_extension("txt")).unwrap(), "{path:?}");
-        assert_eq!(Engine { reload: true, ..Engine::default() }.run(&source), run, "{path:?}");
+        assert_eq!(Engine { modules, reload: true, ..Engine::default() }.run(&source), run, "{path:?}");
     }
 }
 

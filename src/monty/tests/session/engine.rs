@@ -1,6 +1,6 @@
 //! A minimal engine for tests: a clock, standard input and files in memory.
 
-use ottla_interpreter::{Call, Launch, Next, Reply, Stream, Value};
+use ottla_interpreter::{Call, Launch, Next, Project, Reply, Stream, Value};
 use ottla_monty::Session;
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -10,8 +10,13 @@ use std::{
 /// The standard input of every program. tests/record.py gives CPython the same.
 const STDIN: &str = "one\ntwo\nthree\nfour\n";
 
+/// The working directory, which transcripts omit.
+const DIRECTORY: &str = "/project";
+
 #[derive(Default)]
 pub struct Engine {
+    /// The other Python files, by relative path.
+    pub modules: BTreeMap<String, String>,
     /// Dump and load the session at every call.
     pub reload: bool,
     /// Replies that replace the usual ones, by the index of the call.
@@ -35,6 +40,7 @@ impl Run {
     /// The format of the `.txt` files in tests/programs.
     pub fn transcript(&self) -> String {
         format!("{}--- stderr\n{}--- exit {}\n", self.stdout, self.stderr, self.code)
+            .replace(&format!("{DIRECTORY}/"), "")
     }
 }
 
@@ -43,13 +49,19 @@ impl Engine {
         // Sessions share Monty's memory counters.
         static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
         let _guard = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
-        let (mut session, mut turn) = Session::start(Launch {
+        let launch = Launch {
             path: "main.py".into(),
             source: source.into(),
             argv: vec!["main.py".into()],
             environment: vec![("TOPIC".into(), "orders".into())],
             seed: self.seed,
-        });
+        };
+        let mut project = Project::default();
+        (project.directory, project.search_path) = (DIRECTORY.into(), vec![DIRECTORY.into()]);
+        project.main = Some(format!("{DIRECTORY}/main.py"));
+        project.files =
+            self.modules.iter().map(|(path, text)| (format!("{DIRECTORY}/{path}"), Ok(text.clone()))).collect();
+        let (mut session, mut turn) = Session::start_in(launch, &project);
         let mut run = Run::default();
         let mut stdin = STDIN.split_inclusive('\n').collect();
         loop {

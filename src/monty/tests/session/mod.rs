@@ -3,4 +3,5 @@
 mod calls;
 mod cpython;
 mod engine;
+mod imports;
 mod refusals;

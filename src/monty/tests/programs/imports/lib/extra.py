@@ -1,0 +1,1 @@
+print("found", __file__)

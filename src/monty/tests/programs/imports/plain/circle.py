@@ -1,0 +1,3 @@
+from plain.circle import LATER
+
+LATER = 1

@@ -1,0 +1,2 @@
+print("running again")
+undefined()

@@ -1,0 +1,2 @@
+class EmptyOrder(Exception):
+    pass
