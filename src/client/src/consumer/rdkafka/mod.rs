@@ -7,6 +7,7 @@
 mod assignment;
 mod commit;
 mod group;
+mod positions;
 mod query;
 mod queue;
 mod subscription;
@@ -77,8 +78,26 @@ impl RdConsumer {
         settings: &BTreeMap<String, String>,
         options: RdOptions,
     ) -> Result<RdConsumer, JavaError> {
-        let mut core = Consumer::with_resolver(settings, cx.resolver())?.without_fetch_sessions();
+        let core = Consumer::with_resolver(settings, cx.resolver())?;
         core.require_group()?;
+        Ok(RdConsumer::start(cx, core, options))
+    }
+
+    /// Like [`RdConsumer::new`], but without a `group.id` it can still read what [`RdConsumer::set_assignment`] assigns.
+    ///
+    /// # Errors
+    /// As [`Consumer::new`].
+    pub fn with_optional_group(
+        cx: &mut Context<'_>,
+        settings: &BTreeMap<String, String>,
+        options: RdOptions,
+    ) -> Result<RdConsumer, JavaError> {
+        let core = Consumer::with_resolver(settings, cx.resolver())?;
+        Ok(RdConsumer::start(cx, core, options))
+    }
+
+    fn start(cx: &mut Context<'_>, core: Consumer, options: RdOptions) -> RdConsumer {
+        let mut core = core.without_fetch_sessions();
         core.config.auto_commit = false;
         let mut consumer = RdConsumer {
             core,
@@ -98,7 +117,7 @@ impl RdConsumer {
             warnings: Vec::new(),
         };
         consumer.run(cx);
-        Ok(consumer)
+        consumer
     }
 
     /// The underlying consumer, for read-only views.

@@ -1,0 +1,3 @@
+"""The consumer's package."""
+
+from kafka.consumer.group import KafkaConsumer as KafkaConsumer

@@ -1,0 +1,3 @@
+"""The producer's package."""
+
+from kafka.producer.kafka import KafkaProducer as KafkaProducer

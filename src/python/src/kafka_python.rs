@@ -1,0 +1,146 @@
+//! The clients of kafka-python (`import kafka`).
+//!
+//! Their calls have the names and the form that `client.rs` describes, so that fault tests treat both libraries alike. A negative
+//! client id tells them apart. Python validates the arguments and translates the configuration to Java's names.
+
+mod admin;
+mod consumer;
+mod convert;
+mod exchange;
+mod producer;
+
+use crate::{
+    Outcome,
+    call::{Args, Exception, Progress, Request},
+};
+use consumer::KafkaConsumer;
+use exchange::Exchange;
+use ottla_interpreter::Value;
+use ottla_kafkatools::Clients;
+use ottla_world::{Context, Input, Time};
+use producer::KafkaProducer;
+use std::collections::BTreeMap;
+
+/// The signal that makes a program complete its futures, which the library does in a background thread. No real signal is 0.
+pub const DELIVERY_SIGNAL: u8 = 0;
+/// The number of producers and consumers that a program may have open.
+const MAX_CLIENTS: usize = 64;
+
+/// The open clients, by the absolute value of their ids.
+#[derive(Clone, Debug, Default)]
+pub struct KafkaPython {
+    producers: BTreeMap<u64, KafkaProducer>,
+    consumers: BTreeMap<u64, KafkaConsumer>,
+    created: u64,
+    /// The admin or bootstrap request that the program is waiting for.
+    exchange: Option<Exchange>,
+    /// The program is completing futures, so it needs no further signal.
+    is_delivering: bool,
+}
+
+impl KafkaPython {
+    /// Whether a client call with these arguments comes from this library.
+    pub fn owns(args: Args<'_>) -> bool {
+        matches!(args.get(0), Value::Int(..0))
+    }
+
+    /// Gives an input to every client.
+    pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {
+        self.exchange.iter_mut().for_each(|exchange| exchange.handle(cx, input));
+        self.producers.values_mut().for_each(|producer| producer.handle(cx, input));
+        self.consumers.values_mut().for_each(|consumer| consumer.handle(cx, input));
+    }
+
+    /// Attempts a call of the module `producer`, `consumer` or `admin`.
+    pub fn call(&mut self, cx: &mut Context<'_>, module: &str, request: &Request<'_>) -> Result<Progress, Exception> {
+        let (id, continuation) = (request.args.int(0)?.unsigned_abs(), Args(request.args.list(1).unwrap_or_default()));
+        let request = Request {
+            args: Args(request.args.0.get(2..).unwrap_or_default()),
+            since: continuation.int(1).map_or(request.since, |us| Time::from_micros(us.unsigned_abs())),
+            ..*request
+        };
+        let progress = match (module, request.method, self.producers.get_mut(&id), self.consumers.get_mut(&id)) {
+            ("admin", ..) => admin::call(cx, &request, &mut self.exchange)?,
+            (_, "new", ..) => self.create(cx, module, request.args)?,
+            ("producer", "send", ..) => self.take_reports(),
+            (.., Some(producer), _) => producer.call(cx, &request)?,
+            (.., Some(consumer)) => consumer.call(cx, &request)?,
+            // A signal handler has closed the consumer during its poll.
+            ("consumer", "poll", ..) => Progress::Idle(Value::List(Vec::new())),
+            _ => return Err(Exception::Builtin("RuntimeError", "NetworkSelector closed!".to_owned())),
+        };
+        if request.method == "close" && matches!(progress, Progress::Done(..)) {
+            self.producers.remove(&id);
+            self.consumers.remove(&id);
+        }
+        let returned = |value| Value::List(vec![Value::None, value]);
+        Ok(match progress {
+            Progress::Done(value, outcome) => Progress::Done(returned(value), outcome),
+            Progress::Idle(value) => Progress::Idle(returned(value)),
+            Progress::Callback(event, value, outcome) => {
+                let continuation = vec![convert::text(event), Value::Int(request.since.as_micros().cast_signed())];
+                Progress::Done(Value::List(vec![Value::List(continuation), value]), outcome)
+            }
+            waiting => waiting,
+        })
+    }
+
+    /// The first argument is a list of `[name, value]` settings.
+    fn create(&mut self, cx: &mut Context<'_>, module: &str, args: Args<'_>) -> Result<Progress, Exception> {
+        if self.producers.len() + self.consumers.len() >= MAX_CLIENTS {
+            let text = format!("A program may have {MAX_CLIENTS} Kafka clients. Create a client once and reuse it.");
+            return Err(Exception::unsupported(text));
+        }
+        let settings = convert::rows(args.get(0), |pair| Ok((pair.str(0)?.to_owned(), pair.str(1)?.to_owned())))?;
+        let settings = settings.into_iter().collect();
+        self.created += 1;
+        if module == "producer" {
+            self.producers.insert(self.created, KafkaProducer::new(cx, &settings)?);
+        } else {
+            self.consumers.insert(self.created, KafkaConsumer::new(cx, &settings, args)?);
+        }
+        Ok(Progress::Done(Value::Int(-self.created.cast_signed()), Outcome::Returned))
+    }
+
+    /// The next results of any producer's `send()`. The program asks until there are none.
+    fn take_reports(&mut self) -> Progress {
+        let reports = self.producers.values_mut().find_map(KafkaProducer::take_reports);
+        self.is_delivering = reports.is_some();
+        reports.unwrap_or(Progress::Idle(Value::None))
+    }
+
+    /// Whether the program must get [`DELIVERY_SIGNAL`] now.
+    pub fn take_signal(&mut self) -> bool {
+        // An interrupted exchange would be sent twice.
+        let is_due =
+            !self.is_delivering && self.exchange.is_none() && self.producers.values().any(KafkaProducer::has_reports);
+        self.is_delivering |= is_due;
+        is_due
+    }
+
+    /// Cancels the request of a call that a signal has interrupted.
+    pub fn abandon_call(&mut self, cx: &mut Context<'_>) {
+        if let Some(mut exchange) = self.exchange.take() {
+            exchange.close(cx);
+        }
+    }
+
+    /// The number of records whose delivery is still undecided.
+    pub fn unsent(&self) -> u64 {
+        self.producers.values().map(|producer| producer.client().pending()).sum()
+    }
+
+    /// When a client has something to do.
+    pub fn next_wakeup(&self) -> Option<Time> {
+        let producers = self.producers.values().filter_map(|producer| producer.client().next_wakeup());
+        let consumers = self.consumers.values().filter_map(|consumer| consumer.client().next_wakeup());
+        producers.chain(consumers).chain(self.exchange.as_ref().and_then(Exchange::next_wakeup)).min()
+    }
+
+    /// Adds the first client of each kind that `view` lacks.
+    pub fn extend_view<'a>(&'a self, mut view: Clients<'a>) -> Clients<'a> {
+        view.producer = view.producer.or(self.producers.values().next().map(KafkaProducer::client));
+        view.consumer = view.consumer.or(self.consumers.values().next().map(|consumer| consumer.client().inner()));
+        view
+    }
+}
