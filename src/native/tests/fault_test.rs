@@ -152,6 +152,12 @@ fn a_record_that_waits_for_a_timeout_is_not_lost() {
 }
 
 #[test]
+fn a_transaction_marker_at_the_end_of_a_log_needs_no_commit() {
+    let (status, report) = course_run("payments", "pass-transaction-store-offsets", 1);
+    assert_eq!(status, 0, "{report}");
+}
+
+#[test]
 fn each_scenario_finds_its_mistake() {
     for (lesson, code, seed, story) in [
         ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),
@@ -162,6 +168,8 @@ fn each_scenario_finds_its_mistake() {
         ("payments", "wrong/no-idempotence", 7, ["out of order", "are delayed", "before record order-4"]),
         ("payments", "wrong/delivery-timeout", 15, ["out of order", "All brokers shut down", "a failed delivery"]),
         ("dead-letters", "wrong/result-ignored", 3, ["starts to reject", "commits offset 3", "is missing"]),
+        ("dead-letters", "fail-catches-ledger-error", 4, ["The ledger shuts down", "charge() fails", "is valid"]),
+        ("delivery", "fail-resend-timed-out", 3, ["are delayed", "may have been written", "2 times"]),
         ("dead-letters", "wrong/no-header", 1, ["wrote wrong data", "0 faults", "has no header"]),
     ] {
         let (status, report) = course_run(lesson, code, seed);

@@ -3,7 +3,7 @@
 use super::{
     TestSpec,
     cluster_state::{ClusterState, metadata},
-    injector::{CLIENTS, cut},
+    injector::{CLIENTS, cut, signal_ledger},
     requirements::{unassigned, unspread, unwritable},
     scenario::{CONSUMERS, Condition, Step},
     setup::bootstrap,
@@ -122,7 +122,10 @@ impl Director {
                     stage.lab.apply(input);
                 }
                 self.broken_at.get_or_insert(now);
-                self.faults += usize::from(!matches!(step, Step::StartBroker(_) | Step::RejectDeadLetters(false)));
+                self.faults += usize::from(!matches!(
+                    step,
+                    Step::StartBroker(_) | Step::StartLedger | Step::RejectDeadLetters(false)
+                ));
                 return Some(sentence);
             }
         }
@@ -178,6 +181,11 @@ impl Stage<'_> {
             Step::StopBroker(broker) => (node(broker, NodeAction::Stop), msg!(test_broker_leaves, broker)),
             Step::StartBroker(broker) => (node(broker, NodeAction::Start), msg!(test_broker_returns, broker)),
             Step::CutPower(broker) => (node(broker, NodeAction::PowerCut), msg!(test_last_broker_loses_power, broker)),
+            Step::StopLedger => (vec![signal_ledger(self.lab, "TERM")?], msg!(test_ledger_stops).to_owned()),
+            Step::StartLedger => {
+                let start = LabInput::Run { script: "ledger serve".to_owned(), stdin: None };
+                (vec![start], msg!(test_ledger_returns).to_owned())
+            }
             Step::HoldResponses(broker) => (vec![cut(broker, CLIENTS)], msg!(test_responses_delayed, broker)),
             Step::StopAllBrokers => {
                 let inputs = self.lab.config().broker_ids().flat_map(|broker| node(broker, NodeAction::Stop));

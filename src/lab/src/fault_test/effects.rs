@@ -38,7 +38,7 @@ pub(super) enum Part {
 /// A record in a topic. A null key or value is empty.
 pub(super) struct StoredRecord {
     pub(super) partition: i32,
-    offset: i64,
+    pub(super) offset: i64,
     pub(super) key: String,
     value: String,
     has_headers: bool,

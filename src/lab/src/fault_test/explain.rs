@@ -112,13 +112,16 @@ fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Accoun
             // What is committed after the last effect explains nothing.
             let last = moments.iter().filter(|moment| moment.kind == MomentKind::Effect).map(|moment| moment.at).max();
             moments.retain(|moment| last.is_none_or(|last| moment.at <= last));
+            if moments.is_empty() {
+                moments.extend(first_failed_delivery(story));
+            }
             duplicate(story, record, &moments)
         }
         Violation::Reordered => {
             let other = checker.overtaken_by(record).unwrap_or(record);
             moments.extend(story.record_moments(other));
             moments.retain(|moment| moment.kind == MomentKind::Effect);
-            moments.extend((0..story.run.supervisor.executions.len()).find_map(|one| story.failed_delivery(one)));
+            moments.extend(first_failed_delivery(story));
             reordering(story, record, other)
         }
         Violation::NotDeadLettered => vec![msg!(test_not_dead_lettered, id, topic)],
@@ -137,6 +140,10 @@ fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Accoun
     moments.sort_by_key(|moment| moment.at);
     moments.truncate(MAX_MOMENTS);
     Account { moments, conclusion, ..Account::default() }
+}
+
+fn first_failed_delivery(story: Story<'_>) -> Option<Moment> {
+    (0..story.run.supervisor.executions.len()).find_map(|execution| story.failed_delivery(execution))
 }
 
 fn loss(story: Story<'_>, record: usize, moments: &[Moment]) -> Vec<String> {
@@ -170,6 +177,8 @@ fn duplicate(story: Story<'_>, record: usize, moments: &[Moment]) -> Vec<String>
         Some(msg!(test_twice_in_topic, id))
     } else if number(MomentKind::Receipt) > 1 {
         Some(msg!(test_redelivered).to_owned())
+    } else if is_topic && number(MomentKind::Effect) != 1 && first_failed_delivery(story).is_some() {
+        Some(msg!(test_failed_but_written).to_owned())
     } else {
         (is_topic && number(MomentKind::Effect) == 1).then(|| msg!(test_retried).to_owned())
     };
@@ -188,6 +197,12 @@ fn reordering(story: Story<'_>, record: usize, other: usize) -> Vec<String> {
     let mut all = Vec::new();
     all.extend((is_split || in_source(record) != in_source(other)).then(|| msg!(test_key_split, id, later, key)));
     all.extend((!is_split).then(|| msg!(test_reordered, id, later, key, output = output_name(story.spec))));
+    let is_swapped = story
+        .positions(record)
+        .first()
+        .zip(story.positions(other).first())
+        .is_some_and(|(first, second)| first.partition == second.partition && second.offset < first.offset);
+    all.extend(is_swapped.then(|| msg!(test_overtaken_in_log).to_owned()));
     all
 }
 
@@ -245,8 +260,8 @@ fn hang(story: Story<'_>) -> Account {
     if let Some((record, Position { topic, partition, offset })) = run.waiting(story.checkpoint, story.spec).pop_first()
     {
         let moments = story.record_moments(record);
-        let is_skipped = moments.iter().all(|moment| moment.kind != MomentKind::Receipt)
-            && run.supervisor.hanging(story.spec, now).is_none();
+        let is_received = moments.iter().any(|moment| moment.kind == MomentKind::Receipt);
+        let advice = if is_received { msg!(test_not_redelivered) } else { msg!(test_check_subscription) };
         account.conclusion.push(msg!(
             test_still_waiting,
             id = &story.checkpoint.records[record].id,
@@ -254,7 +269,7 @@ fn hang(story: Story<'_>) -> Account {
             partition,
             offset
         ));
-        account.conclusion.extend(is_skipped.then(|| msg!(test_check_subscription).to_owned()));
+        account.conclusion.extend(run.supervisor.hanging(story.spec, now).is_none().then(|| advice.to_owned()));
         account.moments.extend(moments.into_iter().take(MAX_MOMENTS));
     }
     account

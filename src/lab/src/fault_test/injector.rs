@@ -241,7 +241,7 @@ fn next_phase(lab: &mut Lab, fault: &Injection) -> Option<u64> {
     lab.has_faults().then_some(HEAL_RETRY_MS)
 }
 
-fn signal_ledger(lab: &Lab, signal: &str) -> Option<LabInput> {
+pub(super) fn signal_ledger(lab: &Lab, signal: &str) -> Option<LabInput> {
     let ledger = lab.world.processes().find(|info| lab.world.process::<LedgerServer>(info.pid).is_some())?;
     Some(LabInput::Run { script: format!("kill -{signal} {}", ledger.pid.0), stdin: None })
 }

@@ -119,6 +119,8 @@ fn describe(spec: &TestSpec) -> String {
         Scenario::ShrunkenIsr | Scenario::BrokerDown => msg!(test_with_broker_failures),
         Scenario::FailedRequest | Scenario::RejectedDeadLetter => msg!(test_with_rejected_writes),
         Scenario::LongOutage => msg!(test_with_outages),
+        Scenario::LateResponse => msg!(test_with_lost_responses),
+        Scenario::LedgerDown => msg!(test_with_ledger_outages),
         Scenario::ScaleOut => msg!(test_with_rebalances),
     });
     let plays = |scenario| spec.scenarios.contains(&scenario);

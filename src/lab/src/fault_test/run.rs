@@ -12,7 +12,7 @@ use super::{
     supervisor::Supervisor,
 };
 use crate::{Lab, protocol::LabInput};
-use ottla_world::Time;
+use ottla_world::{Time, TraceEvent};
 
 /// The interval at which the cluster and the effects are sampled.
 const SAMPLE_MS: u64 = 250;
@@ -148,6 +148,10 @@ impl Run {
         for event in self.lab.take_tapped() {
             self.supervisor.observe(&self.lab, spec, &event);
             self.injector.observe(&self.lab, &self.supervisor, &event);
+            // A scenario may be waiting to strike right after a program's last acknowledgement.
+            if self.director.is_active() && matches!(event, TraceEvent::Exited { .. }) {
+                self.next_sample = self.lab.now();
+            }
         }
         while let Some(execution) = self.supervisor.take_returned(&self.lab) {
             self.injector.trigger(&self.lab, &self.supervisor, execution, None);

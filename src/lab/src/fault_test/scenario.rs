@@ -1,6 +1,6 @@
 //! Directed scenarios: sequences of faults that aim at one guarantee, in windows that random timing misses.
 
-use super::TestSpec;
+use super::{TestInput, TestOutput, TestSpec};
 use serde::{Deserialize, Serialize};
 
 /// Each scenario is played this often right after run 1, so that each of three brokers has every role once.
@@ -25,6 +25,10 @@ pub enum Scenario {
     FailedRequest,
     /// An outage lasts longer than the producer's delivery timeout.
     LongOutage,
+    /// Records are written, and their acknowledgements take longer than the delivery timeout.
+    LateResponse,
+    /// The ledger is down for longer than a consumer retries.
+    LedgerDown,
     /// The consumers start late, and read one partition's backlog before another's.
     Backlog,
     /// The dead-letter topic rejects records for a while.
@@ -48,6 +52,8 @@ pub(super) enum Step {
     StopBroker(i32),
     StartBroker(i32),
     CutPower(i32),
+    StopLedger,
+    StartLedger,
     HoldResponses(i32),
     /// Unlike a cut link, this leaves no request that could still arrive after its timeout.
     StopAllBrokers,
@@ -95,7 +101,7 @@ pub(super) fn steps_of(spec: &TestSpec, brokers: &[i32], seed: u32) -> Vec<Step>
     let (round, mut brokers) = (number / count, brokers.to_vec());
     let turn = round as usize % brokers.len();
     brokers.rotate_left(turn);
-    let mut steps = spec.scenarios[(number % count) as usize].steps(round, &brokers, spec.input.keys.into());
+    let mut steps = spec.scenarios[(number % count) as usize].steps(round, &brokers, &spec.input);
     steps.extend([Step::Await(Condition::Stopped, SOON_MS), Step::Heal]);
     steps.extend(brokers.iter().map(|broker| Step::Await(Condition::InSync(*broker), SOON_MS)));
     steps.extend([Step::StartJobs(0), Step::StartServices(0)]);
@@ -104,26 +110,28 @@ pub(super) fn steps_of(spec: &TestSpec, brokers: &[i32], seed: u32) -> Vec<Step>
 
 impl Scenario {
     /// The steps up to the healing. The first of `brokers` is the one that it is about.
-    fn steps(self, round: u32, brokers: &[i32], keys: u64) -> Vec<Step> {
+    fn steps(self, round: u32, brokers: &[i32], input: &TestInput) -> Vec<Step> {
         use {Condition::*, Step::*};
         let soon = |condition| Await(condition, SOON_MS);
         let (leader, follower) = (brokers[0], brokers[brokers.len() - 1]);
         let leave_leader_alone = brokers[1..].iter().flat_map(|broker| [StopBroker(*broker), soon(Stopped)]);
+        // Long enough for the default `auto.commit.interval.ms`, or for a few retries. One round allows for a minute.
+        let commit_ms = if round == 2 { 65_000 } else { 6_000 };
         match self {
             Scenario::SlowProcessing => {
-                // `auto.commit.interval.ms` is 5 s by default. One round allows for a minute.
-                let wait_ms = if round == 2 { 61_000 } else { 6_000 };
-                let start = [StartJobs(0), StartServices(wait_ms + 4_000)];
-                [start.as_slice(), &[soon(Processing), Await(Committed, wait_ms), KillProcessing]].concat()
+                let start = [StartJobs(0), StartServices(commit_ms + 4_000)];
+                [start.as_slice(), &[soon(Processing), Await(Committed, commit_ms), KillProcessing]].concat()
             }
             // The consumers start afterwards, because they would rescue the records before the leader fails.
             Scenario::ShrunkenIsr => leave_leader_alone
+                // The page cache is written back once a second, so each round has another offset from that.
+                .chain([Sleep(u64::from(round % 4) * 250)])
                 .chain([StartJobs(0), Await(Written, 5_000), CutPower(leader), Sleep(1_000)])
                 .collect(),
             Scenario::FailedRequest => {
                 const RECORD_MS: u64 = 3_000;
                 // A broker accepts any sequence number from an unknown producer, so each key's first record must succeed.
-                let each_key = Sleep(keys * RECORD_MS + RECORD_MS / 2);
+                let each_key = Sleep(u64::from(input.keys) * RECORD_MS + RECORD_MS / 2);
                 leave_leader_alone
                     .chain([StartBroker(follower), soon(InSync(follower)), StartJobs(RECORD_MS), each_key])
                     .chain([StopBroker(follower), HoldResponses(leader), Await(Produced, 2 * RECORD_MS), soon(Stopped)])
@@ -138,6 +146,15 @@ impl Scenario {
             Scenario::LongOutage => {
                 const RECORD_MS: u64 = 8_000;
                 vec![StartJobs(RECORD_MS), soon(Written), StopAllBrokers, OutlastDelivery(RECORD_MS + 1_000)]
+            }
+            Scenario::LateResponse => {
+                const RECORD_MS: u64 = 300;
+                let held = brokers.iter().map(|broker| HoldResponses(*broker));
+                let all_time_out = OutlastDelivery(u64::from(input.records) * RECORD_MS);
+                [StartJobs(RECORD_MS), soon(Written)].into_iter().chain(held).chain([all_time_out]).collect()
+            }
+            Scenario::LedgerDown => {
+                vec![StopLedger, StartJobs(0), StartServices(0), Await(Committed, commit_ms), StartLedger, Sleep(500)]
             }
             Scenario::Backlog => vec![StartJobs(100), soon(JobsFinished)],
             Scenario::RejectedDeadLetter => {
@@ -173,9 +190,10 @@ impl Scenario {
                 jobs > 0 && brokers >= 3,
                 "shrunken_isr, failed_request and broker_down need three brokers and a program with once = true",
             ),
-            Scenario::LongOutage | Scenario::Backlog => (
+            Scenario::LedgerDown => (spec.output == TestOutput::Ledger, "ledger_down needs output = \"ledger\""),
+            Scenario::LongOutage | Scenario::LateResponse | Scenario::Backlog => (
                 jobs > 0 && spec.input.file.is_some(),
-                "long_outage and backlog need input.file and a program with once = true",
+                "long_outage, late_response and backlog need input.file and a program with once = true",
             ),
             Scenario::RejectedDeadLetter => (spec.input.poison.is_some(), "rejected_dead_letter needs input.poison"),
             Scenario::ScaleOut => {

@@ -3,7 +3,7 @@
 use super::{
     TestSpec,
     checker::{Breach, Checker},
-    effects::in_topic,
+    effects::{in_topic, read_committed},
     run::{End, Run},
     setup::Checkpoint,
 };
@@ -50,7 +50,12 @@ impl Run {
         let group = spec.group.as_ref().filter(|_| self.habits.is_none_or(|habits| !habits.commits))?;
         let is_input = |topic: &&str| spec.input.topic.as_ref().is_none_or(|input| input == topic);
         self.cluster.sources(spec).into_iter().filter(is_input).find_map(|topic| {
-            let (partition, committed, offset) = *self.cluster.lag(group, topic).first()?;
+            // A consumer cannot commit past the transaction markers and aborted records at the end of a log.
+            let mut ends = BTreeMap::new();
+            read_committed(&self.lab, topic, |record| _ = ends.insert(record.partition, record.offset + 1));
+            let mut behind = self.cluster.lag(group, topic).into_iter();
+            let (partition, committed, offset) =
+                behind.find(|(partition, committed, _)| ends.get(partition) > Some(&committed.unwrap_or(0)))?;
             Some((Position { topic: topic.to_owned(), partition, offset }, committed))
         })
     }

@@ -1,0 +1,69 @@
+# Wrong: LedgerError includes TemporaryError, so a valid order becomes a dead letter when the retries run out.
+import json
+import time
+
+from confluent_kafka import Consumer, KafkaException, Producer
+from ledger import LedgerError, TemporaryError, charge
+
+consumer = Consumer(
+    {
+        "bootstrap.servers": "localhost:9092",
+        "group.id": "billing",
+        "auto.offset.reset": "earliest",
+        "enable.auto.commit": False,
+        "session.timeout.ms": 6000,
+        "heartbeat.interval.ms": 1000,
+    }
+)
+
+producer = Producer(
+    {
+        "bootstrap.servers": "localhost:9092",
+    }
+)
+
+
+def process(order):
+    for attempt in range(3):
+        try:
+            charge(order["id"], order["amount"], idempotency_key=order["id"])
+            return
+        except TemporaryError:
+            if attempt == 2:
+                raise
+            time.sleep(0.1 * 2**attempt)
+
+
+def dead_letter(msg, error):
+    results = []
+    producer.produce(
+        "orders-dead-letters",
+        key=msg.key(),
+        value=msg.value(),
+        headers={"error": str(error)},
+        on_delivery=lambda err, _: results.append(err),
+    )
+    producer.flush()
+    for result in results:
+        if result is not None:
+            raise KafkaException(result)
+
+
+consumer.subscribe(["orders"])
+
+try:
+    while True:
+        msg = consumer.poll(1.0)
+        if msg is None:
+            continue
+        if msg.error():
+            raise KafkaException(msg.error())
+        try:
+            process(json.loads(msg.value()))
+        except (LedgerError, ValueError, KeyError, TypeError) as error:
+            dead_letter(msg, error)
+        consumer.commit(message=msg, asynchronous=False)
+except KeyboardInterrupt:
+    pass
+finally:
+    consumer.close()
