@@ -158,6 +158,14 @@ fn a_transaction_marker_at_the_end_of_a_log_needs_no_commit() {
 }
 
 #[test]
+fn a_program_may_use_kafka_python() {
+    for (lesson, seed) in [("commit", 2), ("payments", 3)] {
+        let (status, report) = course_run(lesson, "pass-kafka-python", seed);
+        assert_eq!(status, 0, "{report}");
+    }
+}
+
+#[test]
 fn each_scenario_finds_its_mistake() {
     for (lesson, code, seed, story) in [
         ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),

@@ -6,7 +6,7 @@ use super::{
     effects::Part,
     run::{End, Run},
     setup::Checkpoint,
-    story::{Moment, MomentKind, Story, call_name},
+    story::{Moment, MomentKind, Story},
 };
 use crate::{
     messages::msg,
@@ -247,7 +247,7 @@ fn hang(story: Story<'_>) -> Account {
             who = story.execution_name(execution),
             seconds,
             line = call.line,
-            name = call_name(&call.name)
+            name = story.call_name(execution, &call.name)
         );
         account.focus = Some((story.place(execution, call.line), now));
         account.moments.push(Moment { kind: MomentKind::Other, at: now, sentence, place: account.focus.clone() });

@@ -47,16 +47,22 @@ pub(super) struct Story<'a> {
     pub(super) spec: &'a TestSpec,
 }
 
-/// A call as the program wrote it: `poll()` for `consumer.poll`.
-pub(super) fn call_name(name: &str) -> String {
-    match name.split_once('.') {
-        Some(("consumer", "new")) => "Consumer()".to_owned(),
-        Some(("producer", "new")) => "Producer()".to_owned(),
-        _ => format!("{}()", name.rsplit('.').next().unwrap_or(name)),
-    }
-}
-
 impl<'a> Story<'a> {
+    /// A call as the program wrote it: `poll()` for `consumer.poll`. Both client libraries make the same calls.
+    pub(super) fn call_name(self, execution: usize, name: &str) -> String {
+        let status = self.run.supervisor.executions[execution].status.as_ref();
+        let uses = |class: &str| status.is_some_and(|status| status.source.contains(class));
+        let function = match name {
+            "consumer.new" if uses("KafkaConsumer(") => "KafkaConsumer",
+            "producer.new" if uses("KafkaProducer(") => "KafkaProducer",
+            "producer.produce" if uses("KafkaProducer(") => "send",
+            "consumer.new" => "Consumer",
+            "producer.new" => "Producer",
+            _ => name.rsplit('.').next().unwrap_or(name),
+        };
+        format!("{function}()")
+    }
+
     fn file(self, execution: usize) -> &'a str {
         let execution = &self.run.supervisor.executions[execution];
         execution.status.as_ref().map_or(&self.spec.programs[execution.program].run, |status| &status.file)
@@ -112,7 +118,7 @@ impl<'a> Story<'a> {
         let (mut held, mut is_current, mut is_committed) = (None::<&Position>, false, false);
         let mut produced = self.spec.input.generate().into_iter().filter(|_| self.reads_file(execution));
         for call in self.calls(execution) {
-            let (line, who, name) = (call.line, &who, call_name(&call.name));
+            let (line, who, name) = (call.line, &who, self.call_name(execution, &call.name));
             let in_partition = |other: &&Position| {
                 held.is_some_and(|own| (&own.topic, own.partition) == (&other.topic, other.partition))
             };
@@ -207,7 +213,7 @@ impl<'a> Story<'a> {
     pub(super) fn failed_delivery(self, execution: usize) -> Option<Moment> {
         let call = self.calls(execution).find(|call| matches!(call.outcome, Outcome::Reported { failed: 1.., .. }))?;
         let (who, line) = (self.execution_name(execution), call.line);
-        let sentence = msg!(test_delivery_fails, who, line, name = call_name(&call.name));
+        let sentence = msg!(test_delivery_fails, who, line, name = self.call_name(execution, &call.name));
         Some(Moment { kind: MomentKind::Other, at: call.ended, sentence, place: None })
     }
 
@@ -255,7 +261,7 @@ impl<'a> Story<'a> {
         let (director, kind) = (&self.run.director, MomentKind::Fault);
         let kills = director.kills.iter().map(move |(at, execution, call)| {
             let (who, line) = (self.execution_name(*execution), call.line);
-            let sentence = msg!(test_killed_processing, who, line, name = call_name(&call.name));
+            let sentence = msg!(test_killed_processing, who, line, name = self.call_name(*execution, &call.name));
             let before = Time::from_micros(at.as_micros() - 1);
             Moment { kind, at: *at, sentence, place: Some((self.place(*execution, line), before)) }
         });
@@ -265,7 +271,10 @@ impl<'a> Story<'a> {
     fn describe(self, fault: &Injection) -> String {
         let (who, broker, seconds) =
             (self.execution_name(fault.execution), fault.target, fault.plan.duration_ms / 1000);
-        let (line, name) = fault.blocked.as_ref().map_or((0, String::new()), |call| (call.line, call_name(&call.name)));
+        let (line, name) = fault
+            .blocked
+            .as_ref()
+            .map_or((0, String::new()), |call| (call.line, self.call_name(fault.execution, &call.name)));
         let request = fault.request.map(|request| ottla_wire::api::api_name(request.api_key));
         match fault.plan.action {
             FaultAction::KillProgram

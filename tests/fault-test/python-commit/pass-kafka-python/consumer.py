@@ -1,0 +1,24 @@
+import json
+
+from kafka import KafkaConsumer
+from ledger import charge
+
+consumer = KafkaConsumer(
+    "orders",
+    bootstrap_servers="localhost:9092",
+    group_id="billing",
+    auto_offset_reset="earliest",
+    enable_auto_commit=False,
+    session_timeout_ms=6000,
+    heartbeat_interval_ms=1000,
+)
+
+try:
+    for message in consumer:
+        order = json.loads(message.value)
+        charge(order["id"], order["amount"])
+        consumer.commit()
+except KeyboardInterrupt:
+    pass
+finally:
+    consumer.close()

@@ -1,0 +1,34 @@
+import json
+import signal
+
+from kafka import KafkaConsumer
+from ledger import charge
+
+consumer = KafkaConsumer(
+    "orders",
+    bootstrap_servers="localhost:9092",
+    group_id="billing",
+    auto_offset_reset="earliest",
+    enable_auto_commit=False,
+    session_timeout_ms=6000,
+    heartbeat_interval_ms=1000,
+)
+running = True
+
+
+def stop(signum, frame):
+    global running
+    running = False
+
+
+signal.signal(signal.SIGINT, stop)
+signal.signal(signal.SIGTERM, stop)
+while running:
+    batch = consumer.poll(2000, max_records=5)
+    for messages in batch.values():
+        for message in messages:
+            order = json.loads(message.value)
+            charge(order["id"], order["amount"])
+    if batch:
+        consumer.commit()
+consumer.close()
