@@ -4,6 +4,8 @@
 //! `None` for an ordinary call and return. For a callback it is `[event, since]`, which the program passes back when it repeats
 //! the call.
 
+mod lifetime;
+
 use crate::{
     Outcome,
     admin::PyAdmin,
@@ -45,6 +47,12 @@ struct Client {
 pub struct ClientTable {
     open: BTreeMap<usize, Client>,
     created: usize,
+    /// The idle clients in `open` that the program no longer refers to.
+    unreferenced: Vec<usize>,
+    /// Destroyed admin clients whose futures have not fetched their results.
+    destroyed: BTreeMap<usize, Client>,
+    /// The number of undelivered records in producers that were destroyed.
+    discarded: u64,
 }
 
 impl ClientTable {
@@ -71,13 +79,13 @@ impl ClientTable {
         }
         let id = usize::try_from(args.int(0)?).unwrap_or(0);
         let closed = || Exception::Builtin("RuntimeError", "Producer has been closed".to_owned());
-        let client = self.open.get_mut(&id).ok_or_else(closed)?;
+        let client = self.open.get_mut(&id).or(self.destroyed.get_mut(&id)).ok_or_else(closed)?;
         let continuation = Args(args.list(1).unwrap_or_default());
         let event = continuation.optional_str(0)?;
         let request = Request {
             args: Args(args.0.get(2..).unwrap_or_default()),
             since: continuation.int(1).map_or(request.since, |us| Time::from_micros(us.unsigned_abs())),
-            is_resumed: event.is_some_and(|event| event != "error"),
+            is_resumed: event.is_some_and(|event| !matches!(event, "error" | "log")),
             follows_error: event == Some("error"),
             ..*request
         };
@@ -85,6 +93,7 @@ impl ClientTable {
         if matches!(&client.kind, Kind::Producer(producer) if producer.is_closed()) {
             self.open.remove(&id);
         }
+        self.destroyed.retain(|_, client| matches!(&client.kind, Kind::Admin(admin) if admin.has_responses()));
         let returned = |value| Value::List(vec![Value::None, value]);
         Ok(match progress {
             Progress::Done(value, outcome) => Progress::Done(returned(value), outcome),
@@ -98,8 +107,11 @@ impl ClientTable {
         })
     }
 
-    /// Creates a client. The arguments are its properties and whether it has an `error_cb`.
+    /// Creates a client. The arguments are its properties, and whether it has an `error_cb` and a `logger`.
     fn create(&mut self, cx: &mut Context<'_>, module: &str, args: Args<'_>) -> Result<Progress, Exception> {
+        if self.open.len() >= MAX_CLIENTS {
+            self.make_room(cx);
+        }
         let is_open =
             |client: &&Client| !matches!(&client.kind, Kind::Consumer(consumer) if consumer.client().is_none());
         if self.open.values().filter(is_open).count() >= MAX_CLIENTS {
@@ -114,6 +126,9 @@ impl ClientTable {
         let config = Config::read(role, args.list(0)?, cx.resolver())?;
         let id = self.created + 1;
         let mut log = ClientLog::new(&config, id, args.flag(1));
+        if args.flag(2) {
+            log.queue_lines();
+        }
         let mut created = None;
         let outputs = cx.apart(|cx| {
             created = Some(match role {
@@ -141,10 +156,10 @@ impl ClientTable {
         }
     }
 
-    /// The number of records whose delivery is still undecided.
+    /// The number of records whose delivery is still undecided, or was when their producer was destroyed.
     pub fn unsent(&self) -> u64 {
         let unsent = |client: &Client| if let Kind::Producer(producer) = &client.kind { producer.unsent() } else { 0 };
-        self.open.values().map(unsent).sum()
+        self.discarded + self.open.values().map(unsent).sum::<u64>()
     }
 
     /// When a client has something to do.
@@ -203,13 +218,20 @@ impl Client {
         if request.method == "list_topics" {
             return self.list_topics(cx, request);
         }
+        let polls = matches!(request.method, "poll" | "consume" | "flush" | "close");
+        if polls
+            && (request.is_new || request.method != "close")
+            && !request.is_resumed
+            && let Some(lines) = self.log.take_lines()
+        {
+            return Ok(Progress::Callback("log", lines, Outcome::Returned));
+        }
         let progress = match &mut self.kind {
             Kind::Producer(producer) => producer.call(cx, request, &mut self.log),
             Kind::Consumer(consumer) => consumer.call(cx, request, &mut self.log),
             Kind::Admin(admin) => admin.call(cx, request),
         }?;
-        let serves_errors = matches!(request.method, "poll" | "consume" | "flush" | "close")
-            && matches!(progress, Progress::Idle(_) | Progress::WaitInterruptibly(_));
+        let serves_errors = polls && matches!(progress, Progress::Idle(_) | Progress::WaitInterruptibly(_));
         Ok(match serves_errors.then(|| self.log.take_error()).flatten() {
             Some(error) => Progress::Callback("error", error.to_value(), Outcome::Returned),
             None => progress,
@@ -230,6 +252,8 @@ impl Client {
         let progress = query.progress(cx, deadline)?;
         if matches!(progress, Progress::Wait(_)) {
             self.query = Some(query);
+        } else if let (Kind::Producer(producer), Some(topic)) = (&mut self.kind, topic) {
+            producer.mark_known(topic);
         }
         Ok(progress)
     }

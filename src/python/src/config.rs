@@ -1,6 +1,7 @@
 //! A client's configuration, with librdkafka's names, defaults and errors.
 
 mod support;
+mod warnings;
 
 use crate::{
     call::{Args, Exception},
@@ -39,8 +40,8 @@ pub struct Config {
     settings: Settings,
     /// The properties of [`NEWER`] that were set.
     newer: BTreeMap<&'static str, String>,
-    /// The properties that were set but belong to the other kind of client.
-    ignored: Vec<&'static str>,
+    /// The properties that the program named, including empty ones and those of the other kind of client.
+    named: Vec<&'static Property>,
     servers: Servers,
     /// Ottla's clients reject a bootstrap server that does not resolve, whereas librdkafka keeps trying it. They get a placeholder
     /// address instead, which stands for this host, or for no server at all.
@@ -62,7 +63,7 @@ impl Config {
             role,
             settings: Settings::default(),
             newer: BTreeMap::new(),
-            ignored: Vec::new(),
+            named: Vec::new(),
             servers: Servers::default(),
             placeholders: BTreeMap::new(),
         };
@@ -70,8 +71,11 @@ impl Config {
             let pair = Args::from_list(pair)?;
             config.set(pair.str(0)?, pair.str(1)?)?;
         }
-        if let Some(conflict) = config.conflict() {
+        if let Some(conflict) = config.conflict().or_else(|| config.tuning_conflict().map(str::to_owned)) {
             return Err(invalid(format!("Failed to create {}: {conflict}", role.name())));
+        }
+        for property in &config.named {
+            config.given(property).map_or(Ok(()), |value| support::check(property, value))?;
         }
         config.servers = Servers::read(config.text("bootstrap.servers").unwrap_or_default(), "plaintext");
         let resolves =
@@ -85,14 +89,16 @@ impl Config {
     }
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), Exception> {
-        support::check_security(name, value)?;
-        let property = property(name).ok_or_else(|| invalid(format!("No such configuration property: \"{name}\"")))?;
+        let property = property(name).ok_or_else(|| invalid(support::unknown(name)))?;
         let taken = property.take(value).map_err(invalid)?;
+        self.named.push(property);
         if !self.role.uses(property) {
-            self.ignored.push(property.name);
             return Ok(());
         }
-        support::check(property, &taken)?;
+        // Otherwise the user would first be asked to complete a SASL configuration that the lab then refuses.
+        if property.name == "security.protocol" {
+            support::check(property, &taken)?;
+        }
         let result = if find(NEWER, name).is_some() {
             self.newer.insert(property.name, taken);
             Ok(())
@@ -128,6 +134,30 @@ impl Config {
             self.settings.topic_refusal().filter(|text| self.is_set("linger.ms") || !text.contains("linger.ms"));
         let own = rules.into_iter().find_map(|(applies, text)| applies.then_some(text));
         own.map(str::to_owned).or_else(|| self.settings.refusal(false)).or(of_topic.map(str::to_owned))
+    }
+
+    /// The same for the properties of connections and queues.
+    fn tuning_conflict(&self) -> Option<&'static str> {
+        let is_idempotent = self.flag("enable.idempotence") || self.is_set("transactional.id");
+        let rules = [
+            (
+                self.is_set("ssl.keystore.location") && !self.is_set("ssl.keystore.password"),
+                "`ssl.keystore.password` is mandatory when `ssl.keystore.location` is set",
+            ),
+            (
+                is_idempotent && self.number("queue.buffering.backpressure.threshold") > 1,
+                "`queue.buffering.backpressure.threshold` must be set to 1 when `enable.idempotence` is true",
+            ),
+            (
+                !is_idempotent && self.flag("enable.gapless.guarantee"),
+                "`enable.gapless.guarantee` requires `enable.idempotence` to be enabled",
+            ),
+            (
+                self.number("reconnect.backoff.max.ms") < self.number("reconnect.backoff.ms"),
+                "`reconnect.backoff.max.ms` must be >= `reconnect.backoff.ms`",
+            ),
+        ];
+        rules.into_iter().find_map(|(applies, text)| applies.then_some(text))
     }
 
     /// The kind of client.
@@ -188,25 +218,6 @@ impl Config {
     /// The hosts that the placeholder addresses in [`Config::client_settings`] stand for.
     pub fn placeholders(&self) -> &BTreeMap<String, Option<String>> {
         &self.placeholders
-    }
-
-    /// The level, facility and text of each line that librdkafka logs when it creates the client.
-    pub fn warnings(&self) -> Vec<(u8, &'static str, String)> {
-        let own = self.role.name();
-        let other = if self.role == Role::Consumer { "producer" } else { "consumer" };
-        let ignored = |name| {
-            let text = format!(
-                "Configuration property {name} is a {other} property and will be ignored by this {own} instance"
-            );
-            (4, "CONFWARN", text)
-        };
-        let mut lines: Vec<_> = self.servers.complaint.iter().map(|text| (4, "BROKER", text.clone())).collect();
-        lines.extend(self.ignored.iter().map(ignored));
-        if self.servers.all.is_empty() {
-            let text = "No `bootstrap.servers` configured: client will not be able to connect to Kafka cluster";
-            lines.push((5, "CONFWARN", text.to_owned()));
-        }
-        lines.into_iter().map(|(level, fact, text)| (level, fact, format!("[thrd:app]: {text}"))).collect()
     }
 
     /// The configuration of Ottla's client, with Java's names: the properties of connections, and those that kcat translates.

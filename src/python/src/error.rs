@@ -8,6 +8,7 @@ use ottla_wire::ErrorCode;
 /// An error that librdkafka detects itself. The value is its code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Local {
+    Destroy = -197,
     Fail = -196,
     Transport = -195,
     Resolve = -193,
@@ -22,6 +23,7 @@ pub enum Local {
     Conflict = -173,
     State = -172,
     NoOffset = -168,
+    NoEntry = -156,
     PurgeQueue = -152,
     PurgeInflight = -151,
     Fatal = -150,
@@ -37,6 +39,8 @@ pub enum Local {
 impl Local {
     const fn text(self) -> &'static str {
         match self {
+            Local::Destroy => "Broker handle destroyed for termination",
+            Local::NoEntry => "No such entry",
             Local::Fail => "Communication failure with broker",
             Local::Transport => "Broker transport failure",
             Local::Resolve => "Host resolution failure",
@@ -104,6 +108,8 @@ impl Code {
             Code::Broker(ErrorCode::FencedInstanceId) => {
                 "Static consumer fenced by other consumer with same group.instance.id"
             }
+            Code::Broker(ErrorCode::NonEmptyGroup) => "The group is not empty",
+            Code::Broker(ErrorCode::GroupIdNotFound) => "The group id does not exist",
             Code::Broker(ErrorCode::InvalidRecord) => "Broker failed to validate record",
             Code::Broker(code) => return broker_error(code.code()),
         };

@@ -25,8 +25,8 @@ mod stdin;
 mod system;
 mod values;
 
-pub use pacing::PROCESSING_VARIABLE;
 pub use command::PYTHON;
+pub use pacing::PROCESSING_VARIABLE;
 pub use status::{Blocked, CallRecord, Ending, Exited, Outcome, Position, Status};
 
 use ottla_kafkatools::Clients;

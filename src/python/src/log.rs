@@ -5,17 +5,23 @@ use crate::{
     error::{KafkaError, Local},
 };
 use ottla_client::{Level, Node};
+use ottla_interpreter::Value;
 use ottla_kafkatools::{
     Cause, Diagnostic, Diagnostics,
     librdkafka::{Server, connect_failure},
 };
 use ottla_world::{ConnectionId, Context, Fd, Input, Output, Time};
-use std::collections::{BTreeMap, VecDeque};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, VecDeque},
+};
 
 /// An identical failure of the same broker is not reported again for this long.
 const SUPPRESS_MS: u64 = 30_000;
 /// The number of errors that can wait for `error_cb`.
 const MAX_ERRORS: usize = 100;
+/// The number of lines that can wait for the `logger`.
+const MAX_LINES: usize = 1000;
 
 #[derive(Clone, Debug)]
 struct Connection {
@@ -40,6 +46,9 @@ pub struct ClientLog {
     name: String,
     max_level: i64,
     logs_disconnects: bool,
+    names_threads: bool,
+    /// The lines that wait for the `logger`, if there is one.
+    lines: Option<RefCell<Vec<Value>>>,
     /// `None` without an `error_cb`.
     errors: Option<VecDeque<KafkaError>>,
     bootstrap: Vec<Server>,
@@ -58,6 +67,8 @@ impl ClientLog {
             client_id,
             max_level: config.number("log_level"),
             logs_disconnects: config.flag("log.connection.close"),
+            names_threads: config.flag("log.thread.name"),
+            lines: None,
             errors: has_error_cb.then(VecDeque::new),
             bootstrap: config.servers().to_vec(),
             placeholders: config.placeholders().clone(),
@@ -77,6 +88,14 @@ impl ClientLog {
         if i64::from(level) > self.max_level {
             return;
         }
+        let text = text.split_once("]: ").filter(|_| !self.names_threads).map_or(text, |(_, rest)| rest);
+        if let Some(mut lines) = self.lines.as_ref().map(RefCell::borrow_mut) {
+            let texts = [facility, &self.name, text].map(|text| Value::Str(text.to_owned()));
+            if lines.len() < MAX_LINES {
+                lines.push(Value::List([Value::Int(level.into())].into_iter().chain(texts).collect()));
+            }
+            return;
+        }
         let ms = cx.wall_ms();
         let line = format!("%{level}|{}.{:03}|{facility}|{}| {text}", ms / 1000, ms % 1000, self.name);
         if level <= 4 {
@@ -84,6 +103,21 @@ impl ClientLog {
             cx.note(Diagnostics(vec![Diagnostic::new(Fd::Stderr, 0, &line, Some(level), Cause::default())]));
         }
         cx.print(Fd::Stderr, line + "\n");
+    }
+
+    /// From now on, queues lines for the program's `logger` instead of printing them.
+    pub fn queue_lines(&mut self) {
+        self.lines = Some(RefCell::default());
+    }
+
+    /// The level, facility, client name and text of each queued line, if there are any.
+    pub fn take_lines(&mut self) -> Option<Value> {
+        self.lines.as_ref().map(RefCell::take).filter(|lines| !lines.is_empty()).map(Value::List)
+    }
+
+    /// Closes all the client's connections.
+    pub fn disconnect(&mut self, cx: &mut Context<'_>) {
+        std::mem::take(&mut self.connections).into_keys().for_each(|connection| cx.close(connection));
     }
 
     /// Queues an error for `error_cb`, if there is one.

@@ -61,6 +61,16 @@ impl PyProducer {
         self.queue.undecided() as u64
     }
 
+    /// Whether the delivery reports of all its records have been served.
+    pub fn is_idle(&self) -> bool {
+        self.queue.len() == 0
+    }
+
+    /// Notes that `list_topics()` has fetched this topic's metadata.
+    pub fn mark_known(&mut self, topic: &str) {
+        self.queue.mark_known(topic);
+    }
+
     /// When it has something to do.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.client.next_wakeup().into_iter().chain(self.queue.next_wakeup()).min()
@@ -185,7 +195,7 @@ impl PyProducer {
         self.queue.take_reports(cx.now()).map(|(reports, outcome)| Progress::Callback("delivery", reports, outcome))
     }
 
-    /// Logs librdkafka's warning if the program ends with records whose delivery reports were not served.
+    /// Logs librdkafka's warning if the producer is destroyed with records whose delivery reports were not served.
     pub fn exit(&self, cx: &mut Context<'_>, log: &mut ClientLog) {
         let (records, bytes) = (self.queue.len(), self.queue.bytes());
         if records > 0 {

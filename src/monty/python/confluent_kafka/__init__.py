@@ -1,8 +1,15 @@
 """Confluent's Python client for Kafka, on the lab's clients. See docs/python-clients.md."""
 
+from confluent_kafka._cluster import IsolationLevel as IsolationLevel
+from confluent_kafka._cluster import Node as Node
+from confluent_kafka._cluster import TopicCollection as TopicCollection
+from confluent_kafka._cluster import TopicPartitionInfo as TopicPartitionInfo
 from confluent_kafka._consumer import Consumer as Consumer
 from confluent_kafka._error import KafkaError as KafkaError
 from confluent_kafka._error import KafkaException as KafkaException
+from confluent_kafka._groups import ConsumerGroupState as ConsumerGroupState
+from confluent_kafka._groups import ConsumerGroupTopicPartitions as ConsumerGroupTopicPartitions
+from confluent_kafka._groups import ConsumerGroupType as ConsumerGroupType
 from confluent_kafka._producer import Producer as Producer
 from confluent_kafka._values import Message as Message
 from confluent_kafka._values import TopicPartition as TopicPartition

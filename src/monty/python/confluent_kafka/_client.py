@@ -2,11 +2,12 @@
 
 from typing import Any
 
-from _ottla import _call, _callback, _unsupported
+from _ottla import _call, _callback, _unsupported, _watch_client
 
 from confluent_kafka._error import KafkaError, KafkaException
 
-_UNSUPPORTED = ("stats_cb", "throttle_cb", "oauth_cb", "logger")
+# The level of `logging` for each syslog level.
+_LEVELS = (50, 50, 50, 40, 30, 20, 20, 10)
 
 
 def _open(client: Any, kind: str, args: Any, kwargs: dict[str, Any], callbacks: tuple[str, ...] = ()) -> None:
@@ -19,6 +20,7 @@ def _open(client: Any, kind: str, args: Any, kwargs: dict[str, Any], callbacks: 
     config.update(kwargs)
     config.update(config.pop("default.topic.config", {}))
     client._config_callbacks = {}
+    client._logger = config.pop("logger", None)
     properties = []
     for name, value in config.items():
         if name == "error_cb" or name in callbacks:
@@ -28,11 +30,12 @@ def _open(client: Any, kind: str, args: Any, kwargs: dict[str, Any], callbacks: 
                 raise KafkaException(KafkaError(-186, f"{name} requires a callable object"))
             else:
                 raise TypeError("expected error_cb property as a callable function")
-        elif name in _UNSUPPORTED:
+        elif name == "throttle_cb" or (name == "stats_cb" and config.get("statistics.interval.ms")):
             _unsupported(f"The configuration property {name} is not supported. Remove it; see docs/python-clients.md.")
-        else:
+        elif name not in ("stats_cb", "oauth_cb"):
             properties.append((str(name), "" if value is None else str(value)))
-    client._id = _call(kind + ".new", properties, "error_cb" in client._config_callbacks)
+    client._id = _call(kind + ".new", properties, "error_cb" in client._config_callbacks, client._logger is not None)
+    client._token = _watch_client(client._id)
 
 
 def _ask(client: Any, name: str, *args: Any) -> Any:
@@ -44,5 +47,8 @@ def _ask(client: Any, name: str, *args: Any) -> Any:
             return value
         if continuation[0] == "error":
             _callback(client._config_callbacks["error_cb"], KafkaError(*value))
+        elif continuation[0] == "log":
+            for line in value:
+                _callback(client._logger.log, _LEVELS[line[0]], "%s [%s] %s", *line[1:])
         else:
             client._event(continuation[0], value)

@@ -28,7 +28,7 @@ class Consumer:
         if name == "on_commit":
             if name in self._config_callbacks:
                 _callback(self._config_callbacks[name], _error(value[0]), _partitions(value[1]))
-        elif self._listeners.get(name) is not None:
+        elif self._listeners.get(name, ...) is not ...:
             try:
                 _callback(self._listeners[name], self, _partitions(value))
             except BaseException:
@@ -36,15 +36,15 @@ class Consumer:
                 _ask(self, "consumer.finish_rebalance")
                 raise
 
-    def subscribe(self, topics: Any, on_assign: Any = None, on_revoke: Any = None, on_lost: Any = None) -> None:
+    def subscribe(self, topics: Any, on_assign: Any = ..., on_revoke: Any = ..., on_lost: Any = ...) -> None:
         if not isinstance(topics, list):
             raise TypeError("expected list of topic unicode strings")
         listeners = {"on_assign": on_assign, "on_revoke": on_revoke, "on_lost": on_lost}
         for name, listener in listeners.items():
-            if listener is not None and not callable(listener):
+            if listener is not ... and not callable(listener):
                 raise TypeError(f"{name} expects a callable")
         _ask(self, "consumer.subscribe", [str(topic) for topic in topics])
-        if on_lost is None:
+        if on_lost is ...:
             listeners["on_lost"] = on_revoke
         self._listeners = listeners
 

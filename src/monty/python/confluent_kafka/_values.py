@@ -89,6 +89,9 @@ class TopicPartition:
     def __eq__(self, other: Any) -> bool:
         return isinstance(other, TopicPartition) and self.topic == other.topic and self.partition == other.partition
 
+    def _ot_sort_key(self) -> tuple[str, int]:
+        return (self.topic, self.partition)
+
     def __hash__(self) -> int:
         return hash((self.topic, self.partition))
 

@@ -1,4 +1,4 @@
-//! Which of librdkafka's properties the lab honors. Any other one is refused, unless it has its default value.
+//! Which of librdkafka's properties the lab refuses. The others are honored, or tune something that the lab does not have.
 
 use crate::call::Exception;
 use ottla_kafkatools::librdkafka::Property;
@@ -14,98 +14,52 @@ pub const SAME_IN_JAVA: &[&str] = &[
     "socket.connection.setup.timeout.ms",
 ];
 
-/// The other properties of all clients.
-const COMMON: &[&str] = &[
-    "allow.auto.create.topics",
-    "client.id",
-    "client.rack",
-    "connections.max.idle.ms",
-    "log.connection.close",
-    "log_level",
-    "max.in.flight.requests.per.connection",
-    "message.max.bytes",
-    "metadata.broker.list",
-    "socket.timeout.ms",
-    "topic.metadata.propagation.max.ms",
-    "topic.metadata.refresh.interval.ms",
-];
-
-/// Properties that tune the operating system or librdkafka's internals, and that a program cannot observe in the lab.
-const WITHOUT_EFFECT: &[&str] = &[
-    "broker.address.family",
-    "broker.address.ttl",
-    "client.dns.lookup",
-    "enable.metrics.push",
-    "message.copy.max.bytes",
-    "metadata.max.age.ms",
-    "socket.keepalive.enable",
-    "socket.nagle.disable",
-    "socket.receive.buffer.bytes",
-    "socket.send.buffer.bytes",
-];
-
-const PRODUCER: &[&str] = &[
-    "batch.num.messages",
-    "batch.size",
-    "compression.codec",
-    "delivery.report.only.error",
-    "enable.idempotence",
-    "message.send.max.retries",
-    "message.timeout.ms",
-    "partitioner",
-    "queue.buffering.max.kbytes",
-    "queue.buffering.max.messages",
-    "queue.buffering.max.ms",
-    "request.required.acks",
-    "request.timeout.ms",
-    "sticky.partitioning.linger.ms",
-    "transaction.timeout.ms",
-    "transactional.id",
-];
-
-const CONSUMER: &[&str] = &[
-    "auto.commit.interval.ms",
-    "auto.offset.reset",
-    "check.crcs",
-    "enable.auto.commit",
-    "enable.auto.offset.store",
-    "enable.partition.eof",
-    "fetch.max.bytes",
-    "fetch.message.max.bytes",
-    "fetch.min.bytes",
-    "fetch.wait.max.ms",
-    "group.id",
-    "group.instance.id",
-    "group.protocol",
-    "group.remote.assignor",
-    "heartbeat.interval.ms",
-    "isolation.level",
-    "max.poll.interval.ms",
-    "partition.assignment.strategy",
-    "session.timeout.ms",
+/// Properties that change what a program does in a way that the lab does not simulate.
+const UNSUPPORTED: &[&str] = &[
+    "api.version.request",
+    "debug",
+    "enable.gapless.guarantee",
+    "enabled_events",
+    "group.protocol.type",
+    "log.queue",
+    "offset.store.method",
+    "plugin.library.paths",
+    "queuing.strategy",
+    "test.mock.num.brokers",
+    "topic.blacklist",
 ];
 
 /// Refuses a property that the lab cannot honor. `value` is normalized.
 pub fn check(property: &Property, value: &str) -> Result<(), Exception> {
-    let name = property.name;
-    let is_listed = [SAME_IN_JAVA, COMMON, WITHOUT_EFFECT, PRODUCER, CONSUMER].iter().any(|list| list.contains(&name));
-    if name == "request.required.acks" && !matches!(value, "-1" | "0" | "1") {
-        return Err(Exception::unsupported(format!("Brokers reject acks={value}. Use 0, 1 or all.")));
-    }
-    if is_listed || property.default == Some(value) {
-        return Ok(());
-    }
-    let text = format!("The configuration property {name} is not supported. Remove it; see docs/python-clients.md.");
+    let text = match property.name {
+        _ if property.default.unwrap_or_default() == value => return Ok(()),
+        "request.required.acks" if !matches!(value, "0" | "1") => {
+            format!("Brokers reject acks={value}. Use 0, 1 or all.")
+        }
+        "security.protocol" => {
+            "TLS and SASL are not supported. Remove security.protocol; see docs/python-clients.md.".to_owned()
+        }
+        name if UNSUPPORTED.contains(&name) => {
+            format!("The configuration property {name} is not supported. Remove it; see docs/python-clients.md.")
+        }
+        _ => return Ok(()),
+    };
     Err(Exception::unsupported(text))
 }
 
-/// Refuses the properties of TLS and SASL.
-pub fn check_security(name: &str, value: &str) -> Result<(), Exception> {
-    let is_secure = ["sasl.", "ssl.", "https."].iter().any(|prefix| name.starts_with(prefix))
-        || name == "security.protocol" && !value.eq_ignore_ascii_case("plaintext");
-    if is_secure {
-        let text = format!("TLS and SASL are not supported. Remove {name}; see docs/python-clients.md.");
-        return Err(Exception::unsupported(text));
+/// librdkafka's error for a name that is not in its table.
+pub fn unknown(name: &str) -> String {
+    let wiki = |protocol| {
+        format!(
+            "https://github.com/confluentinc/librdkafka/wiki/Using-{protocol}-with-librdkafka for more information."
+        )
+    };
+    match name {
+        "ssl.truststore.location" => format!(
+            "Java TrustStores are not supported, use `ssl.ca.location` and a certificate file instead. See {}",
+            wiki("SSL")
+        ),
+        "sasl.jaas.config" => format!("Java JAAS configuration is not supported, see {}", wiki("SASL")),
+        _ => format!("No such configuration property: \"{name}\""),
     }
-    Ok(())
 }

@@ -15,7 +15,7 @@ use ottla_interpreter::Value;
 use ottla_kafkatools::librdkafka::Partitioner;
 use ottla_wire::ErrorCode;
 use ottla_world::{Context, Time};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// What librdkafka adds to a record's size when it checks `message.max.bytes`.
 const RECORD_OVERHEAD_BYTES: usize = 36;
@@ -75,6 +75,8 @@ pub struct BatchFailure {
 pub struct RecordQueue {
     limits: Limits,
     topics: BTreeMap<String, Topic>,
+    /// The topics whose metadata librdkafka would already have.
+    known: BTreeSet<String>,
     sent: BTreeMap<SendId, Entry>,
     reports: VecDeque<Report>,
     /// The number of librdkafka's events that the reports stand for.
@@ -89,8 +91,8 @@ pub struct RecordQueue {
 impl RecordQueue {
     /// An empty queue.
     pub fn new(limits: Limits) -> RecordQueue {
-        let (topics, sent, reports) = Default::default();
-        RecordQueue { limits, topics, sent, reports, events: 0, records: 0, bytes: 0, failed: 0, wakeup: None }
+        let (topics, known, sent, reports) = Default::default();
+        RecordQueue { limits, topics, known, sent, reports, events: 0, records: 0, bytes: 0, failed: 0, wakeup: None }
     }
 
     /// The number of records whose reports have not been served.
@@ -126,6 +128,13 @@ impl RecordQueue {
     /// When a record without a partition fails.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.wakeup
+    }
+
+    /// Notes that the topic's metadata has arrived.
+    pub fn mark_known(&mut self, topic: &str) {
+        if !self.known.contains(topic) {
+            self.known.insert(topic.to_owned());
+        }
     }
 
     /// Queues a record, or raises what `produce()` raises.
@@ -180,6 +189,7 @@ impl RecordQueue {
                     while let Some(entry) = topic.unassigned.pop_front() {
                         self.send(cx, client, topic, &leaders, entry);
                     }
+                    self.mark_known(name);
                     continue;
                 }
                 TopicState::Failed(code) => Some((missing_at(topic, code, &self.limits), code)),
@@ -210,7 +220,7 @@ impl RecordQueue {
     ) {
         let chosen = entry.record.partition.unwrap_or_else(|| {
             let by_key = self.limits.partitioner.partition(entry.record.key.as_deref(), leaders.len() as u32);
-            by_key.unwrap_or_else(|| self.any_partition(cx, topic, leaders)).cast_signed()
+            by_key.unwrap_or_else(|| self.any_partition(cx, &entry.record.topic, topic, leaders)).cast_signed()
         });
         entry.record.partition = Some(chosen);
         if !has_partition(leaders, chosen) {
@@ -226,8 +236,11 @@ impl RecordQueue {
     }
 
     /// A random partition, preferably with a leader. It stays the same for `sticky.partitioning.linger.ms`.
-    fn any_partition(&self, cx: &mut Context<'_>, topic: &mut Topic, leaders: &[bool]) -> u32 {
-        let is_sticky = self.limits.partitioner != Partitioner::Random;
+    fn any_partition(&self, cx: &mut Context<'_>, name: &str, topic: &mut Topic, leaders: &[bool]) -> u32 {
+        // librdkafka places the records that waited for the first metadata before its broker threads have taken the partitions.
+        // The sticky partition counts as unavailable until then, so each of those records gets a new one.
+        let is_available = leaders.len() == 1 || self.known.contains(name);
+        let is_sticky = is_available && self.limits.partitioner != Partitioner::Random;
         if let Some((partition, until)) = topic.sticky
             && is_sticky
             && cx.now() < until

@@ -327,7 +327,7 @@ pub const TOPIC: &[Property] = &[
     number("consume.callback.max.messages", Consumer, 0, 1_000_000, "0"),
 ];
 
-/// Client properties that were added or changed between kcat's librdkafka and version 2.16, except those of TLS and SASL.
+/// Client properties that were added or changed between kcat's librdkafka and version 2.16.
 pub const NEWER: &[Property] = &[
     word("metadata.recovery.strategy", Both, &["none", "rebootstrap"], "rebootstrap"),
     number("metadata.recovery.rebootstrap.trigger.ms", Both, 0, 2_147_483_647, "300000"),
@@ -344,6 +344,32 @@ pub const NEWER: &[Property] = &[
         "use_all_dns_ips",
     ),
     truth("enable.metrics.push", Both, "true"),
+    unset("client.software.version", Both),
+    unset("https.ca.location", Both),
+    unset("https.ca.pem", Both),
+    unset("sasl.oauthbearer.client.credentials.client.id", Both),
+    unset("sasl.oauthbearer.client.credentials.client.secret", Both),
+    text("sasl.oauthbearer.sub.claim.name", Both, "sub"),
+    word(
+        "sasl.oauthbearer.grant.type",
+        Both,
+        &["client_credentials", "urn:ietf:params:oauth:grant-type:jwt-bearer"],
+        "client_credentials",
+    ),
+    word("sasl.oauthbearer.assertion.algorithm", Both, &["RS256", "ES256"], "RS256"),
+    unset("sasl.oauthbearer.assertion.private.key.file", Both),
+    unset("sasl.oauthbearer.assertion.private.key.passphrase", Both),
+    unset("sasl.oauthbearer.assertion.private.key.pem", Both),
+    unset("sasl.oauthbearer.assertion.file", Both),
+    unset("sasl.oauthbearer.assertion.claim.aud", Both),
+    number("sasl.oauthbearer.assertion.claim.exp.seconds", Both, 1, 2_147_483_647, "300"),
+    unset("sasl.oauthbearer.assertion.claim.iss", Both),
+    truth("sasl.oauthbearer.assertion.claim.jti.include", Both, "false"),
+    number("sasl.oauthbearer.assertion.claim.nbf.seconds", Both, 0, 2_147_483_647, "60"),
+    unset("sasl.oauthbearer.assertion.claim.sub", Both),
+    unset("sasl.oauthbearer.assertion.jwt.template.file", Both),
+    word("sasl.oauthbearer.metadata.authentication.type", Both, &["none", "azure_imds", "aws_iam"], "none"),
+    text("share.acknowledgement.mode", Consumer, "implicit"),
 ];
 
 /// The setting of this name, by its first name.

@@ -1,0 +1,85 @@
+//! The lines that librdkafka logs about a configuration that it accepts.
+
+use super::{Config, Role};
+use ottla_kafkatools::librdkafka::{GLOBAL, NEWER, TOPIC};
+
+impl Config {
+    /// The level, facility and text of each line that librdkafka logs when it creates the client.
+    pub fn warnings(&self) -> Vec<(u8, &'static str, String)> {
+        let mut lines: Vec<_> = self.servers.complaint.iter().map(|text| (4, "BROKER", text.clone())).collect();
+        let texts = self.property_warnings().into_iter().chain(self.combination_warnings());
+        lines.extend(texts.map(|text| (4, "CONFWARN", format!("Configuration {text}"))));
+        if self.servers.all.is_empty() {
+            let text = "No `bootstrap.servers` configured: client will not be able to connect to Kafka cluster";
+            lines.push((5, "CONFWARN", text.to_owned()));
+        }
+        lines.into_iter().map(|(level, fact, text)| (level, fact, format!("[thrd:app]: {text}"))).collect()
+    }
+
+    /// Warnings about single properties, in the order of librdkafka's table.
+    fn property_warnings(&self) -> Vec<String> {
+        let own = self.role.name();
+        let other = if self.role == Role::Consumer { "producer" } else { "consumer" };
+        let mut named = self.named.clone();
+        named.sort_by_key(|given| GLOBAL.iter().chain(NEWER).chain(TOPIC).position(|known| known.name == given.name));
+        named.dedup_by_key(|property| property.name);
+        let mut texts = Vec::new();
+        for property in named {
+            let name = property.name;
+            texts.extend(deprecation(name).map(|reason| format!("property {name} is deprecated: {reason}")));
+            if !self.role.uses(property) {
+                texts.push(format!("property {name} is a {other} property and will be ignored by this {own} instance"));
+            }
+        }
+        texts
+    }
+
+    fn combination_warnings(&self) -> Vec<String> {
+        let is_named = |name| self.named.iter().any(|property| property.name == name);
+        let mut texts = Vec::new();
+        let (backoff, max) = (self.number("retry.backoff.ms"), self.number("retry.backoff.max.ms"));
+        if backoff > max {
+            texts.push(format!(
+                "`retry.backoff.ms` with value {backoff} is greater than configuration `retry.backoff.max.ms` with value {max}. \
+                 A static backoff with value `retry.backoff.max.ms` will be applied."
+            ));
+        }
+        let (wait, timeout) = (self.number("fetch.wait.max.ms"), self.number("socket.timeout.ms"));
+        if self.role == Role::Consumer && wait + 1000 > timeout {
+            texts.push(format!(
+                "property `fetch.wait.max.ms` ({wait}) should be set lower than `socket.timeout.ms` ({timeout}) by at least \
+                 1000ms to avoid blocking and timing out sub-sequent requests"
+            ));
+        }
+        let mechanism = self.text("sasl.mechanisms").unwrap_or_default();
+        if is_named("sasl.mechanisms") {
+            texts.push(format!(
+                "property `sasl.mechanism` set to `{mechanism}` but `security.protocol` is not configured for SASL: recommend \
+                 setting `security.protocol` to SASL_SSL or SASL_PLAINTEXT"
+            ));
+        }
+        if is_named("sasl.username") && mechanism != "PLAIN" && !mechanism.starts_with("SCRAM") {
+            texts.push(
+                "property `sasl.username` only applies when `sasl.mechanism` is set to PLAIN or SCRAM-SHA-..".into(),
+            );
+        }
+        texts
+    }
+}
+
+/// Why a property is deprecated. librdkafka prints its whole documentation, of which this is a summary where it is long.
+fn deprecation(name: &str) -> Option<&'static str> {
+    Some(match name {
+        "metadata.request.timeout.ms" => "Not used.",
+        "topic.metadata.refresh.fast.cnt" | "socket.blocking.max.ms" | "produce.offset.report" => "No longer used.",
+        "reconnect.backoff.jitter.ms" => "No longer used. See `reconnect.backoff.ms` and `reconnect.backoff.max.ms`.",
+        "api.version.request" | "api.version.fallback.ms" | "broker.version.fallback" => {
+            "Remove it. Only brokers before 0.10.0 need it."
+        }
+        "auto.commit.enable" => "Only the legacy consumer reads it. Use `enable.auto.commit`.",
+        "offset.store.method" | "offset.store.path" | "offset.store.sync.interval.ms" | "queuing.strategy" => {
+            "Remove it."
+        }
+        _ => return None,
+    })
+}
