@@ -20,3 +20,5 @@ jmx-url-form = The URL must have the form service:jmx:rmi:///jndi/rmi://HOST:POR
 jmx-no-security = [ottla] JMX ports in the lab have no TLS or authentication. Remove --jmx-ssl-enable and --jmx-auth-prop.
 jmx-ports-hint = [ottla] The JMX port of a running broker or controller is 9998 plus its ID, on localhost. A client needs JMX_PORT=NUMBER before its command.
 jmx-patterns-2-8 = [ottla] JmxTool in Kafka 2.8 fails on wildcards. Give each object name in full.
+jmx-port-in-use-hint = [ottla] Every Java tool opens JMX_PORT, and a running server has 9998 plus its ID. Run `unset JMX_PORT`, or choose another port.
+jmx-unknown-object-hint = [ottla] The lab has only some of Kafka's MBeans. See docs/metrics.md.

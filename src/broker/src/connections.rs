@@ -1,7 +1,7 @@
 //! Connections of clients and other brokers. Serves the node; invariant: of one connection one request at a time is
 //! worked on, so answers leave in the order of the requests (Kafka mutes a channel while it works on its request).
 
-use crate::BrokerConfig;
+use crate::{BrokerConfig, RequestMetrics, RequestType};
 use bytes::Bytes;
 use ottla_controller::IdleConnections;
 use ottla_wire::{
@@ -26,6 +26,10 @@ pub(crate) struct Waiting {
     pub(crate) client_id: String,
     /// The size of the request.
     pub(crate) size_bytes: u64,
+    /// When the broker read it.
+    pub(crate) started: Time,
+    /// For a fetch, who sent it.
+    pub(crate) fetch_type: Option<RequestType>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -54,6 +58,7 @@ pub(crate) struct Connections {
     /// Requests of this broker to itself, and their answers.
     own: BTreeSet<RequestId>,
     own_answers: VecDeque<(RequestId, ResponseKind)>,
+    pub(crate) metrics: RequestMetrics,
 }
 
 impl Connections {
@@ -69,6 +74,7 @@ impl Connections {
             next: 0,
             own: BTreeSet::new(),
             own_answers: VecDeque::new(),
+            metrics: RequestMetrics::default(),
         }
     }
 
@@ -215,6 +221,7 @@ impl Connections {
             return self.own_answers.push_back((id, response));
         }
         let Some(waiting) = self.waiting.remove(&id) else { return };
+        self.measure(&waiting, cx.now());
         ottla_wire::fit_response(waiting.version, &mut response);
         match ottla_wire::encode_response(waiting.version, waiting.correlation_id, &response) {
             Ok(frame) => {
@@ -237,8 +244,9 @@ impl Connections {
     }
 
     /// Ends a request that gets no answer (acks=0).
-    pub(crate) fn no_response(&mut self, id: RequestId) {
+    pub(crate) fn no_response(&mut self, id: RequestId, now: Time) {
         if let Some(waiting) = self.waiting.remove(&id) {
+            self.measure(&waiting, now);
             self.done(waiting.connection);
         }
     }
@@ -249,6 +257,13 @@ impl Connections {
             let connection = waiting.connection;
             cx.close(connection);
             self.closed(connection);
+        }
+    }
+
+    fn measure(&mut self, request: &Waiting, now: Time) {
+        let throttle_ms = self.muted.get(&request.connection).map_or(0, |until| now.max(*until).millis_since(now));
+        for kind in [RequestType::Api(request.api_key)].into_iter().chain(request.fetch_type) {
+            self.metrics.record(kind, request.version, request.started, now, throttle_ms);
         }
     }
 

@@ -25,6 +25,7 @@ mod purgatory;
 mod quota;
 mod refusal;
 mod replica;
+mod request_metrics;
 mod share;
 mod source;
 mod transaction;
@@ -34,6 +35,7 @@ mod zookeeper;
 pub use config::BrokerConfig;
 pub use metrics::{BrokerMeters, BrokerMetrics, TopicMeter};
 pub use node::BrokerNode;
+pub use request_metrics::{Histogram, RequestMetrics, RequestTimes, RequestType};
 pub use view::{
     BrokerStateName, BrokerView, FollowerProgress, GroupKind, GroupView, MemberView, PartitionView, ReplicaMarks,
     ReplicaRole, SharePartitionView, ShareRecordState, ShareRunView,

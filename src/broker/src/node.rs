@@ -170,6 +170,11 @@ impl BrokerNode {
         self.running.as_ref().map(|running| running.metrics())
     }
 
+    /// The metrics of its requests, once it has started.
+    pub fn request_metrics(&self) -> Option<&crate::RequestMetrics> {
+        self.running.as_ref().map(|running| &running.connections.metrics)
+    }
+
     /// The controller's metrics, which every broker of a ZooKeeper cluster reports.
     pub fn controller_metrics(&self) -> Option<ottla_controller::ControllerMetrics> {
         self.running.as_ref()?.controller_metrics()
@@ -586,6 +591,8 @@ impl Broker {
                     api_key: request.api_key,
                     client_id: request.client_id.as_ref().filter(|_| has_quotas).cloned().unwrap_or_default(),
                     size_bytes: request.size_bytes,
+                    started: cx.now(),
+                    fetch_type: crate::RequestType::of_fetch(&request.body),
                 };
                 let id = self.connections.begin(waiting);
                 self.dispatch(cx, id, request);
@@ -616,7 +623,16 @@ impl Broker {
     /// The answer to a request for versions in a version that is not spoken here (KIP-511).
     fn tell_versions(&mut self, cx: &mut Context<'_>, connection: ConnectionId, correlation_id: i32, frame: &Bytes) {
         let (api_key, client_id, size_bytes) = (ApiKey::ApiVersions, String::new(), frame.len() as u64);
-        let waiting = Waiting { connection, correlation_id, version: 0, api_key, client_id, size_bytes };
+        let waiting = Waiting {
+            connection,
+            correlation_id,
+            version: 0,
+            api_key,
+            client_id,
+            size_bytes,
+            started: cx.now(),
+            fetch_type: None,
+        };
         let id = self.connections.begin(waiting);
         let response = self.api_versions(None);
         self.respond(cx, id, response.into());

@@ -49,7 +49,17 @@ pub struct Program {
     pub startup_us: u64,
 }
 
+/// The message to the host that a program with `JMX_PORT` is starting. It gets no answer.
+pub const BIND_JMX_PORT: &str = "bind-jmx-port";
+
 impl Invocation {
+    /// Lets the host open the program's `JMX_PORT`, if it has one. Call it during the input that starts the program.
+    pub fn announce_jmx_port(&self, cx: &mut Context<'_>) {
+        if self.env.variables.contains_key("JMX_PORT") {
+            cx.ask_host(vec![BIND_JMX_PORT.to_owned()]);
+        }
+    }
+
     /// The command line, as `ps` shows it.
     pub fn command_line(&self) -> String {
         let words: Vec<&str> =
@@ -65,6 +75,7 @@ impl Invocation {
     /// Starts the program on the same host; `None` if there is none of that name.
     pub fn spawn(&self, cx: &mut Context<'_>, stdio: Stdio) -> Option<ottla_world::Pid> {
         let spec = self.spec(cx, stdio)?;
+        self.announce_jmx_port(cx);
         Some(cx.spawn(spec))
     }
 

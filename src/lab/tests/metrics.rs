@@ -180,3 +180,35 @@ fn the_search_data_and_the_manual_list_the_catalog() {
         assert_eq!(read(file), text, "{file} is outdated; run this test with UPDATE_DOCS=1");
     }
 }
+
+#[test]
+fn a_jmx_port_belongs_to_one_java_program_at_a_time() {
+    let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1");
+    run(&mut lab, "JMX_PORT=9990 order-producer --topic t --quiet &");
+    for (script, expected) in [
+        ("JMX_PORT=9990 kafka-topics.sh --version", "Port already in use: 9990"),
+        ("env JMX_PORT=10009 kafka-configs.sh --version", "Port already in use: 10009"),
+        ("JMX_PORT=9092 kafka-topics.sh --version", "Port already in use: 9092"),
+        ("JMX_PORT=10000 kafka-server-start.sh config/server.properties", "Port already in use: 10000"),
+        ("JMX_PORT=abc kafka-topics.sh --version", "port number: abc"),
+        ("JMX_PORT=9999 kcat -b localhost:9092 -L", "3 brokers"),
+        ("export JMX_PORT=9999; kafka-server-stop.sh --node-id=1; sleep 10; kafka-topics.sh --version", "4.3"),
+    ] {
+        let output = run(&mut lab, script);
+        assert!(output.contains(expected), "{script}: {output}");
+    }
+}
+
+#[test]
+fn request_timers_measure_the_wait_for_a_paused_follower() {
+    let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1:2");
+    fault(&mut lab, 2, NodeAction::Pause, 0);
+    run(&mut lab, "echo slow | kcat -b localhost:9092 -P -t t");
+    let mut max = |name: &str, request: &str| -> f64 {
+        let object = format!("kafka.network:type=RequestMetrics,name={name},request={request}");
+        let command = format!("kafka-jmx.sh --one-time --report-format properties --object-name {object}");
+        run(&mut lab, &format!("{command} 2> /dev/null | sed -n 's/.*:Max=//p'")).trim().parse().unwrap()
+    };
+    assert!(max("TotalTimeMs", "Produce") > 3000.0 && max("RemoteTimeMs", "Produce") > 3000.0);
+    assert!(max("LocalTimeMs", "Produce") < 1.0 && max("TotalTimeMs", "FetchConsumer") < 1.0);
+}

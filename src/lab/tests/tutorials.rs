@@ -132,7 +132,7 @@ fn wrappers_run_the_inner_command_with_one_note() {
         "docker-compose exec --index=1 kafka",
         "kubectl exec -it kafka-0 -c kafka --",
         "kubectl -n kafka exec pod/kafka-0 --",
-        "sudo -u kafka JMX_PORT=9999",
+        "sudo -u kafka JMX_PORT=9990",
         "sudo docker exec -ti broker",
     ] {
         let output = terminal.enter(&format!("{wrapper} /opt/kafka/bin/kafka-topics.sh {LIST}"));

@@ -133,6 +133,7 @@ impl Shell {
             || WRAPPERS.contains(&name)
             || !self.catalogue().has(&invocation.name);
         spec.stdio = self.stdio_for(cx, streams, may_read);
+        invocation.announce_jmx_port(cx);
         Some(cx.spawn(spec))
     }
 
@@ -141,6 +142,7 @@ impl Shell {
         let Some(mut spec) = invocation.spec(cx, Stdio::null()) else { return };
         spec.stdio = Stdio { stdin: Source::Null, stdout: streams.stdout.clone(), stderr: streams.stderr.clone() };
         self.give_back(cx);
+        invocation.announce_jmx_port(cx);
         cx.exec(spec);
         self.waiting = Waiting::Rest;
     }

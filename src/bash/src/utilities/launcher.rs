@@ -104,6 +104,7 @@ impl Process for Launcher {
         let mut io = Io::new(cx, self.name);
         let prepared = (self.prepare.0)(&mut io, &self.invocation);
         let spec = prepared.and_then(|(invocation, stdio)| {
+            invocation.announce_jmx_port(io.cx);
             invocation.spec(io.cx, stdio).ok_or_else(|| {
                 if self.name == "env" {
                     io.complain(not_found(&self.invocation.name, &invocation.name));

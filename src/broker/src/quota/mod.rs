@@ -127,7 +127,7 @@ impl Broker {
             let ms = self.quotas.charge(&self.image, Quota::Produce, &waiting.client_id, bytes, now);
             self.connections.mute(id, now, ms);
         }
-        self.connections.no_response(id);
+        self.connections.no_response(id, cx.now());
     }
 
     /// Counts what a consumer is about to get. One that had too much gets nothing but the time for which it is held back, and asks for

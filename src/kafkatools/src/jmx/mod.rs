@@ -3,22 +3,24 @@
 //! The tool asks its host with [`QUERY`] and a port. The answer is status 0 and all attributes of the process on that port,
 //! or one of the other statuses here.
 
+mod agent;
 mod object_name;
 mod options;
 mod tool;
 
+pub use agent::{port_of, refuse_port};
 pub(crate) use options::TABLE;
+pub use ottla_command::program::BIND_JMX_PORT;
 pub(crate) use tool::JmxTool;
 
-use crate::tools::{
-    JavaProcess,
-    perf::metrics::{Client, measure, tags},
-};
+use crate::tools::perf::metrics::{Client, measure, tags};
 use ottla_wire::{KafkaVersion, java::double_text};
 use ottla_world::{Pid, World};
 
 /// The first word of the question.
 pub const QUERY: &str = "jmx";
+/// A third word, which also asks for the many attributes of `RequestMetrics`.
+pub const WITH_REQUESTS: &str = "requests";
 /// No process listens on the port.
 pub const REFUSED: u8 = 1;
 /// The process is paused or unreachable.
@@ -46,11 +48,6 @@ fn decode(text: &str) -> Vec<Attribute> {
         Some(Attribute { object: fields.next()?, name: fields.next()?, value: fields.next()? })
     };
     text.lines().filter_map(attribute).collect()
-}
-
-/// The `JMX_PORT` that a Java program was started with.
-pub fn port_of(world: &World, pid: Pid) -> Option<u16> {
-    world.process::<JavaProcess>(pid)?.variable("JMX_PORT")?.parse().ok()
 }
 
 /// The attributes of the producer and the consumer in a Java program.

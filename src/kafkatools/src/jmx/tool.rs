@@ -1,7 +1,7 @@
 //! `kafka-jmx.sh` (`JmxTool`): prints the attributes of MBeans, once or at an interval.
 
 use super::{
-    Attribute, NO_RESPONSE, QUERY, decode,
+    Attribute, NO_RESPONSE, QUERY, WITH_REQUESTS, decode,
     object_name::ObjectName,
     options::{Options, TABLE, TABLE_2_8},
 };
@@ -101,7 +101,11 @@ impl JmxTool {
         }
         // No other host has a JMX port.
         let is_local = ["localhost", "127.0.0.1"].contains(&options.host.as_str());
-        tool.cx.ask_host(vec![QUERY.to_owned(), if is_local { options.port.clone() } else { String::new() }]);
+        let mut words = vec![QUERY.to_owned(), if is_local { options.port.clone() } else { String::new() }];
+        if options.object_names.iter().any(|name| name.starts_with("kafka.net") || name.contains("type=Request")) {
+            words.push(WITH_REQUESTS.to_owned());
+        }
+        tool.cx.ask_host(words);
     }
 
     fn refused(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> Result<(), JavaError> {
@@ -183,6 +187,9 @@ impl JmxTool {
             tool.usage(&format!("No matched attributes for the queried objects ArrayBuffer({list})."), TABLE_2_8);
         } else {
             tool.error_line(format!("No matched attributes for the queried objects [{list}]."));
+            if matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) {
+                tool.eprintln(msg!(jmx_unknown_object_hint));
+            }
             tool.exit(1);
         }
         Ok(())

@@ -365,6 +365,11 @@ impl JavaProcess {
         Box::new(JavaProcess { main: Box::new(main), invocation: invocation.clone() })
     }
 
+    /// How it was called.
+    pub(crate) fn invocation(&self) -> &Invocation {
+        &self.invocation
+    }
+
     /// The value of an environment variable.
     pub fn variable(&self, name: &str) -> Option<&str> {
         self.invocation.env.variables.get(name).map(String::as_str)

@@ -17,12 +17,14 @@ impl Lab {
     pub(crate) fn answer_question(&mut self, pid: Pid, words: &[String]) -> Option<(u8, String)> {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match words.as_slice() {
-            [ottla_shell::jmx::QUERY, port] => return Some(self.answer_jmx(port)),
+            [ottla_shell::jmx::QUERY, port] => return Some(self.answer_jmx(port, false)),
+            [ottla_shell::jmx::QUERY, port, ottla_shell::jmx::WITH_REQUESTS] => {
+                return Some(self.answer_jmx(port, true));
+            }
             [ottla_shell::CONTAINER_REQUEST, request, names @ ..] => {
                 return Some(self.control_containers(request, names));
             }
             [START_SERVER, file, properties @ ..] => {
-                self.adopt_jmx_port(pid);
                 return self.start_server(pid, file, properties).err().map(|text| (1, text));
             }
             [START_ZOOKEEPER, file, properties @ ..] => return self.start_zookeeper(pid, file, properties).err(),

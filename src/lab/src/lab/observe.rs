@@ -70,6 +70,10 @@ impl Lab {
                 return;
             }
             for (pid, words) in questions {
+                if words == [ottla_shell::jmx::BIND_JMX_PORT] {
+                    self.bind_jmx_ports();
+                    continue;
+                }
                 self.xray.asked_lab(pid);
                 if let [verb, file, text] = words.as_slice()
                     && verb == "edit"

@@ -31,8 +31,8 @@ pub(crate) struct MetricHistory {
     markers: Arc<Vec<FaultMarker>>,
     next_sample: Time,
     last_activity: Time,
-    /// The `JMX_PORT` of servers that were started by script with one.
-    pub(super) server_ports: BTreeMap<Pid, u16>,
+    /// The `JMX_PORT` of each Java program or server that was started with one.
+    pub(super) jmx_ports: BTreeMap<Pid, u16>,
 }
 
 impl MetricHistory {

@@ -19,27 +19,52 @@ pub fn jmx_port(node: i32) -> Option<u16> {
 }
 
 impl Lab {
-    /// Remembers the `JMX_PORT` of a start script, which is about to become a server.
-    pub(crate) fn adopt_jmx_port(&mut self, pid: Pid) {
-        let ports = &mut self.metric_history.server_ports;
+    /// Gives each new Java program its `JMX_PORT`, or makes it fail. A start script keeps the port when it becomes a server.
+    pub(crate) fn bind_jmx_ports(&mut self) {
+        let ports = &mut self.metric_history.jmx_ports;
         ports.retain(|pid, _| self.world.is_alive(*pid));
-        ports.extend(jmx::port_of(&self.world, pid).map(|port| (pid, port)));
+        let others: Vec<Pid> =
+            self.world.processes().map(|info| info.pid).filter(|pid| !ports.contains_key(pid)).collect();
+        for pid in others {
+            // Port 0 lets the operating system choose.
+            match jmx::port_of(&self.world, pid).filter(|port| *port == 0 || !self.is_port_taken(*port)) {
+                Some(port) => _ = self.metric_history.jmx_ports.insert(pid, port),
+                None => jmx::refuse_port(&mut self.world, pid),
+            }
+        }
+    }
+
+    fn is_port_taken(&self, port: u16) -> bool {
+        let has_port = |id: &i32| {
+            self.node_jmx_port(*id) == Some(port) && Reading::node(&self.world, &self.cluster, *id).is_server()
+        };
+        self.world.is_listening(port)
+            || self.metric_history.jmx_ports.values().any(|taken| *taken == port)
+            || self.cluster.nodes.keys().any(has_port)
     }
 
     fn node_jmx_port(&self, id: i32) -> Option<u16> {
-        let chosen = self.cluster.pid(&self.world, id).and_then(|pid| self.metric_history.server_ports.get(&pid));
+        let chosen = self.cluster.pid(&self.world, id).and_then(|pid| self.metric_history.jmx_ports.get(&pid));
         chosen.copied().or_else(|| jmx_port(id))
     }
 
     /// The status and text that the tool gets for a query of `port`.
-    pub(crate) fn answer_jmx(&self, port: &str) -> (u8, String) {
-        let Some((pid, node, attributes)) = port.parse().ok().and_then(|port| self.read_jmx_port(port)) else {
+    pub(crate) fn answer_jmx(&self, port: &str, with_requests: bool) -> (u8, String) {
+        let Some((pid, node, mut attributes)) = port.parse().ok().and_then(|port| self.read_jmx_port(port)) else {
             return (jmx::REFUSED, String::new());
         };
         let is_paused = self.world.process_info(pid).is_some_and(|info| info.state == ProcessState::Stopped);
         let is_cut = |from, to| self.link_rows().iter().any(|link| link.cut && (link.from, link.to) == (from, to));
         if is_paused || is_cut(0, node) || is_cut(node, 0) {
             return (jmx::NO_RESPONSE, String::new());
+        }
+        if with_requests
+            && let Some(broker) =
+                self.cluster.broker(&self.world, node).filter(|_| self.cluster.pid(&self.world, node) == Some(pid))
+        {
+            attributes.extend(
+                broker.request_metrics().into_iter().flat_map(|all| super::requests::attributes(all, self.now())),
+            );
         }
         (0, jmx::encode(&attributes))
     }
@@ -65,7 +90,7 @@ impl Lab {
                 let object = format!("{},name={}{tags}", info.bean, info.name);
                 let attribute =
                     |(name, value): (&str, _)| Attribute { object: object.clone(), name: name.into(), value };
-                all.extend(attributes(info, value, self.now()).into_iter().map(attribute));
+                all.extend(attributes(info.event_type, value, self.now()).into_iter().map(attribute));
             }
         }
         all
@@ -104,14 +129,14 @@ impl Lab {
     }
 }
 
-fn attributes(info: &MetricInfo, value: Value, now: Time) -> Vec<(&'static str, String)> {
+pub(super) fn attributes(event_type: &str, value: Value, now: Time) -> Vec<(&'static str, String)> {
     match value {
         Value::Gauge(value) => vec![("Value", value.to_string())],
         Value::Meter(meter) => {
             let [one, five, fifteen] = meter.rates(now).map(double_text);
             vec![
                 ("Count", meter.count().to_string()),
-                ("EventType", info.event_type.to_owned()),
+                ("EventType", event_type.to_owned()),
                 ("FifteenMinuteRate", fifteen),
                 ("FiveMinuteRate", five),
                 ("MeanRate", double_text(meter.mean_rate(now))),

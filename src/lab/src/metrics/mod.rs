@@ -8,6 +8,7 @@ mod history;
 mod jmx;
 mod prometheus;
 mod reading;
+mod requests;
 
 pub use catalog::{MetricInfo, MetricUnit, catalog};
 pub(crate) use history::MetricHistory;
