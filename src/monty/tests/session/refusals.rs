@@ -61,7 +61,7 @@ fn unsupported_features_are_refused() {
 
 #[test]
 fn a_refusal_points_to_one_page() {
-    let run = Engine::default().run("from confluent_kafka import Producer\nProducer({'stats_cb': print})");
+    let run = Engine::default().run("from confluent_kafka import Producer\nProducer({'throttle_cb': print})");
     assert_eq!((run.stderr.matches("docs/").count(), run.line), (1, Some(2)), "{run:?}");
 }
 
