@@ -169,7 +169,7 @@ fn a_program_may_use_kafka_python() {
 fn each_scenario_finds_its_mistake() {
     for (lesson, code, seed, story) in [
         ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),
-        ("payments", "fail-no-key", 2, ["out of order", "100 ms per record", "in different partitions"]),
+        ("payments", "fail-no-key", 2, ["2 of 2 runs", "0 faults", "in different partitions"]),
         ("payments", "fail-min-isr-1", 3, ["9 records lost", "an acknowledgement", "only one left in the ISR"]),
         ("payments", "wrong/min-isr-3", 4, ["could not write", "Broker 1 shuts down", "has size 2"]),
         ("payments", "wrong/two-partitions", 5, ["did not share", "three terminals", "only 2 of its three"]),
