@@ -1,6 +1,6 @@
 //! Decides when a run is over.
 //!
-//! A run that has done all its work ends almost at once. While a record is still waiting, the run goes on for as long as the
+//! A run that has done all its work ends almost at once. While a record is still waiting, the run continues for as long as the
 //! programs' own timeouts could delay it.
 
 use super::{

@@ -141,7 +141,7 @@ impl Rewriter<'_> {
             [] => "None".to_owned(),
             [Expr::Name(base)] if base.id == "object" => "None".to_owned(),
             [base] => self.expression(base),
-            // This is how `enum` is told the type of an enumeration's values.
+            // This passes the type of an enumeration's values to `enum`.
             [Expr::Name(values), base]
                 if matches!(values.id.as_str(), "str" | "int")
                     && matches!(&self.source[base.range()], "Enum" | "enum.Enum") =>
