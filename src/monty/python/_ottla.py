@@ -408,7 +408,11 @@ def _builtin_callable(value: Any) -> bool:
 def _builtin_hash(value: Any) -> int:
     """Avoids Monty's hashes of bytes, big integers and objects, which differ between wasm and native code."""
     if isinstance(value, bytes):
-        return hash(value.hex())
+        value = value.hex()
+    if isinstance(value, str) and value:
+        # As in CPython, each process has its own salt.
+        salt = _environment.get("PYTHONHASHSEED", "")
+        return hash(f"{salt if salt.isdigit() else _seed} {value}")
     if isinstance(value, int):
         return hash(abs(value) % 0x1FFFFFFFFFFFFFFF * (-1 if value < 0 else 1))
     if value is None or isinstance(value, (str, float)):

@@ -33,12 +33,14 @@ pub(crate) struct Linked {
     pub(crate) modules: Vec<(String, String)>,
     /// The program's other files, as the dict that `_imports.py` reads.
     pub(crate) files: Value,
+    /// Whether the program's own code mentions `hash`. The libraries call it only on the program's behalf.
+    uses_hash: bool,
 }
 
 impl Linked {
-    /// Whether the program can observe its seed. Every random value comes through the `random` module.
+    /// Whether the program can observe its seed. Every random value comes through the `random` module or `hash()`.
     pub(crate) fn uses_seed(&self) -> bool {
-        self.modules.iter().any(|(name, _)| name == "random")
+        self.uses_hash || self.modules.iter().any(|(name, _)| name == "random")
     }
 }
 
@@ -104,6 +106,7 @@ impl Linker {
             code: format!("{BOOTSTRAP}{bindings}{}", program.code),
             modules: self.modules.iter().map(|(name, module)| ((*name).to_owned(), module.code())).collect(),
             files: Value::Dict(entries),
+            uses_hash: source.contains("hash") || project.files.values().flatten().any(|text| text.contains("hash")),
         })
     }
 

@@ -1,7 +1,7 @@
 //! Plays the steps of a directed scenario, one sample of the cluster at a time, and notes what it did.
 
 use super::{
-    TestSpec,
+    TestOutput, TestSpec,
     cluster_state::{ClusterState, metadata},
     injector::{CLIENTS, cut, signal_ledger},
     requirements::{unassigned, unspread, unwritable},
@@ -124,7 +124,10 @@ impl Director {
                 self.broken_at.get_or_insert(now);
                 self.faults += usize::from(!matches!(
                     step,
-                    Step::StartBroker(_) | Step::StartLedger | Step::RejectDeadLetters(false)
+                    Step::StartBroker(_)
+                        | Step::StartLedger
+                        | Step::RejectDeadLetters(false)
+                        | Step::RejectOutput(false)
                 ));
                 return Some(sentence);
             }
@@ -191,17 +194,22 @@ impl Stage<'_> {
                 let inputs = self.lab.config().broker_ids().flat_map(|broker| node(broker, NodeAction::Stop));
                 (inputs.collect(), msg!(test_all_brokers_stop).to_owned())
             }
-            Step::RejectDeadLetters(rejects) => {
-                let topic = self.spec.dead_letters.as_ref()?;
-                let (change, sentence) = if rejects {
-                    ("--add-config max.message.bytes=1", msg!(test_topic_rejects, topic))
-                } else {
-                    ("--delete-config max.message.bytes", msg!(test_topic_accepts, topic))
-                };
-                let script = format!("kafka-configs.sh {} --alter --topic {topic} {change}", bootstrap(self.lab));
-                (vec![LabInput::Run { script, stdin: None }], sentence)
+            Step::RejectDeadLetters(rejects) => self.set_rejection(self.spec.dead_letters.as_ref()?, rejects),
+            Step::RejectOutput(rejects) if let TestOutput::Topic(topic) = &self.spec.output => {
+                self.set_rejection(topic, rejects)
             }
             _ => return None,
         })
+    }
+
+    fn set_rejection(&self, topic: &str, rejects: bool) -> (Vec<LabInput>, String) {
+        let (change, sentence) = if rejects {
+            // A transaction marker has 78 bytes and must still fit, or no transaction could be aborted.
+            ("--add-config max.message.bytes=78", msg!(test_topic_rejects, topic))
+        } else {
+            ("--delete-config max.message.bytes", msg!(test_topic_accepts, topic))
+        };
+        let script = format!("kafka-configs.sh {} --alter --topic {topic} {change}", bootstrap(self.lab));
+        (vec![LabInput::Run { script, stdin: None }], sentence)
     }
 }

@@ -58,8 +58,15 @@ fn default_preloaded() -> u32 {
 pub struct SpecialRecords {
     /// Their numbers.
     pub records: Vec<u32>,
-    /// The template of their value.
+    /// The template of their value. If it has several lines, the records take one each, in turn.
     pub value: String,
+}
+
+impl SpecialRecords {
+    fn template(&self, n: u32) -> Option<&str> {
+        let position = self.records.iter().position(|record| *record == n)?;
+        Some(self.value.lines().cycle().nth(position).unwrap_or_default())
+    }
 }
 
 /// What must become of a record.
@@ -103,9 +110,7 @@ impl TestInput {
         let fill = |template: &str| template.replace("{n}", &n.to_string()).replace("{k}", &k.to_string());
         let (id, key) = (fill(&self.id), self.key.as_deref().map(fill));
         let special = [(&self.poison, RecordKind::Poison), (&self.filtered, RecordKind::Filtered)];
-        let special = special.into_iter().find_map(|(special, kind)| {
-            special.as_ref().filter(|special| special.records.contains(&n)).map(|special| (&special.value, kind))
-        });
+        let special = special.into_iter().find_map(|(special, kind)| Some((special.as_ref()?.template(n)?, kind)));
         let (template, kind) = special.unwrap_or((&self.value, RecordKind::Valid));
         let value = fill(template).replace("{id}", &id).replace("{key}", key.as_deref().unwrap_or_default());
         InputRecord { id, key, value, kind }

@@ -121,6 +121,7 @@ fn describe(spec: &TestSpec) -> String {
         Scenario::LongOutage => msg!(test_with_outages),
         Scenario::LateResponse => msg!(test_with_lost_responses),
         Scenario::LedgerDown => msg!(test_with_ledger_outages),
+        Scenario::RejectedOutput => msg!(test_with_rejected_output),
         Scenario::ScaleOut => msg!(test_with_rebalances),
     });
     let plays = |scenario| spec.scenarios.contains(&scenario);

@@ -37,6 +37,8 @@ pub enum Scenario {
     BrokerDown,
     /// Three consumers run, and each must get a share.
     ScaleOut,
+    /// The output topic rejects records for a while.
+    RejectedOutput,
 }
 
 /// One instruction of a scenario.
@@ -58,6 +60,7 @@ pub(super) enum Step {
     /// Unlike a cut link, this leaves no request that could still arrive after its timeout.
     StopAllBrokers,
     RejectDeadLetters(bool),
+    RejectOutput(bool),
     CheckWritable(i32),
     CheckShared,
     Heal,
@@ -157,9 +160,10 @@ impl Scenario {
                 vec![StopLedger, StartJobs(0), StartServices(0), Await(Committed, commit_ms), StartLedger, Sleep(500)]
             }
             Scenario::Backlog => vec![StartJobs(100), soon(JobsFinished)],
-            Scenario::RejectedDeadLetter => {
-                let start = [RejectDeadLetters(true), Sleep(2_000), StartJobs(0), StartServices(0)];
-                [start.as_slice(), &[soon(Produced), Sleep(1_000), RejectDeadLetters(false), Sleep(2_000)]].concat()
+            Scenario::RejectedDeadLetter | Scenario::RejectedOutput => {
+                let reject = if self == Scenario::RejectedOutput { RejectOutput } else { RejectDeadLetters };
+                let start = [reject(true), Sleep(2_000), StartJobs(0), StartServices(0)];
+                [start.as_slice(), &[soon(Produced), Sleep(1_000), reject(false), Sleep(2_000)]].concat()
             }
             Scenario::BrokerDown => {
                 vec![StopBroker(leader), soon(Stopped), StartJobs(0), Await(JobsFinished, 3_000), CheckWritable(leader)]
@@ -195,6 +199,9 @@ impl Scenario {
                 jobs > 0 && spec.input.file.is_some(),
                 "long_outage, late_response and backlog need input.file and a program with once = true",
             ),
+            Scenario::RejectedOutput => {
+                (matches!(spec.output, TestOutput::Topic(_)), "rejected_output needs an output topic")
+            }
             Scenario::RejectedDeadLetter => (spec.input.poison.is_some(), "rejected_dead_letter needs input.poison"),
             Scenario::ScaleOut => {
                 (services == 1 && jobs <= 4, "scale_out needs one long-running instance, and at most four others")

@@ -105,6 +105,15 @@ fn hashes_do_not_use_the_platforms_hash_functions() {
 }
 
 #[test]
+fn the_hash_of_a_string_differs_between_processes() {
+    let hash = |value, seed| Engine { seed, ..Engine::default() }.run(&format!("print(hash({value}))")).stdout;
+    for (value, differs) in [("'k'", true), ("b'k'", true), ("('k', 1)", true), ("(7, 1.5)", false)] {
+        assert_eq!(hash(value, 1), hash(value, 1));
+        assert_eq!(hash(value, 1) != hash(value, 2), differs, "{value}");
+    }
+}
+
+#[test]
 fn other_bytes_are_not_loaded() {
     assert!(Session::load(b"").is_err());
     assert!(Session::load(b"not a dump").is_err());
