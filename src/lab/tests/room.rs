@@ -44,3 +44,17 @@ fn brokers_fill_up_controllers_do_not_and_a_deleted_topic_makes_room() {
     assert!(text.contains("6000 records sent"), "{text}");
     assert_eq!(alive(&lab, 1..=3), 3);
 }
+
+#[test]
+fn a_recreated_topic_does_not_inherit_the_old_log_start_offset() {
+    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
+    lab.settle();
+    let offsets = r#"{"partitions": [{"topic": "t", "partition": 0, "offset": 60}]}"#;
+    let purge = format!("echo '{offsets}' > o.json; kafka-delete-records.sh SERVERS --offset-json-file o.json");
+    let restart = "fault stop 1; sleep 5; fault start 1";
+    let text = run(&mut lab, &format!("seq 100 | kcat -P -b localhost -t t; {purge}; {restart}"), 20_000);
+    assert!(text.contains("low_watermark: 60"), "{text}");
+    let recreate = "kafka-topics.sh SERVERS --delete --topic t; seq 3 | kcat -P -b localhost -t t";
+    run(&mut lab, &format!("{recreate}; fault kill 1; fault start 1"), 30_000);
+    assert_eq!(run(&mut lab, "kcat -C -b localhost -t t -e -q", 5000), "1\n2\n3\n");
+}

@@ -149,7 +149,9 @@ impl ReplicaManager {
         let restored = if kept {
             self.restore(cx, &mut log, &key)
         } else {
-            PartitionMetadata { topic_id: id }.store(cx.disk(), &dir)
+            self.checkpoints
+                .remove(cx.disk(), &self.log_dir, &key)
+                .and_then(|()| PartitionMetadata { topic_id: id }.store(cx.disk(), &dir))
         };
         if let Err(error) = restored {
             self.note_error(cx, &dir, &error);

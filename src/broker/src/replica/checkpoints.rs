@@ -34,6 +34,20 @@ impl Checkpoints {
             cleaned: CleanerOffsets::load(disk, log_dir).unwrap_or_default().into(),
         }
     }
+
+    /// Removes the offsets of a deleted log, which a recovery would otherwise apply to a new log of the same name
+    /// (`LogManager.asyncDelete`).
+    pub(super) fn remove(&mut self, disk: &mut Disk, log_dir: &str, key: &(String, i32)) -> Result<(), LogError> {
+        let mut remove_from =
+            |offsets: &mut Arc<PartitionOffsets>,
+             store: fn(&mut Disk, &str, &PartitionOffsets) -> Result<(), LogError>| {
+                if Arc::make_mut(offsets).remove(key).is_some() { store(disk, log_dir, offsets) } else { Ok(()) }
+            };
+        remove_from(&mut self.log_starts, LogStartOffsets::store)?;
+        remove_from(&mut self.recovery_points, RecoveryPoints::store)?;
+        remove_from(&mut self.high_watermarks, HighWatermarks::store)?;
+        remove_from(&mut self.cleaned, CleanerOffsets::store)
+    }
 }
 
 impl ReplicaManager {
