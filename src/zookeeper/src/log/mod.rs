@@ -148,6 +148,18 @@ impl Storage {
         Ok(true)
     }
 
+    /// Replaces all files with a snapshot. That is written first, so that the disk has the committed transactions at every moment.
+    pub(crate) fn replace_all(&mut self, disk: &mut Disk, tree: &Tree) -> Result<(), DiskError> {
+        let new = format!("{}/snapshot.{:x}", self.dir, tree.zxid());
+        disk.replace(&new, &snapshot::write(tree))?;
+        self.file = None;
+        disk.remove_all(&format!("{}/log.", self.dir));
+        for (_, path) in self.files(disk, "snapshot.").iter().filter(|(_, path)| *path != new) {
+            disk.remove(path);
+        }
+        Ok(())
+    }
+
     /// Forgets everything: the leader sends it whole.
     pub(crate) fn clear(&mut self, disk: &mut Disk) {
         self.file = None;

@@ -68,9 +68,8 @@ impl Running {
     /// Takes the whole tree of the leader.
     fn take_tree(&mut self, cx: &mut Context<'_>, zxid: i64, tree: Bytes) {
         let Some(tree) = snapshot::read(tree, zxid) else { return self.look(cx) };
-        self.storage.clear(cx.disk());
         // Its error, if there is one, is found by the node, which ends.
-        drop(self.storage.snapshot(cx.disk(), &tree));
+        drop(self.storage.replace_all(cx.disk(), &tree));
         self.outstanding.clear();
         self.history = History::after(zxid);
         self.applied = zxid;
