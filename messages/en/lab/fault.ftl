@@ -97,3 +97,6 @@ fault-link-drops = { $count ->
     [one] drops the next { $count } packet once
    *[other] drops the next { $count } packets once
 }
+health-not-running = node { $node } is not running
+health-fenced = broker { $node } is fenced or not registered
+health-under-replicated = { $topic }-{ $partition } is under-replicated

@@ -83,10 +83,11 @@ cli-fuzz-lab-every = Run every Nth command line in a terminal of a full lab
 cli-fuzz-verbose = Print each command line before it runs
 cli-serve-input =
     Type a line on standard input to inject a fault: `kill 2`, `start 2`, `stop 2`, `pause 2`, `link 1 2 cut`, or any other
-    action of the `fault` command. Press Ctrl-C to stop the cluster. With --data, the next start resumes from the saved data.
+    action of the `fault` command. `wait healthy` replies when the cluster has recovered, and `leader orders 0` names a
+    partition's leader. Press Ctrl-C to stop the cluster. With --data, the next start resumes from the saved data.
 cli-serve-controllers = The number of controllers, 1 to 5, or of ZooKeeper servers before Kafka 4.3
 cli-serve-controllers-default = 3, or 1 ZooKeeper server
-cli-serve-base-port = The first broker's port
+cli-serve-base-port = The first broker's port, or 0 for free ports
 cli-serve-external-listener = Add the listener EXTERNAL on loopback, advertised as HOST:PORT by the first broker and on the following ports by the others
 cli-serve-external-listener-default = none
 cli-serve-data = Store the cluster's data in this directory, and resume from it if it exists
@@ -113,4 +114,34 @@ cli-serve-port = cannot listen on port { $port }: { $error }
 cli-serve-node-port = node { $id } stopped because it cannot listen on port { $port }: { $error }. Free the port, then type: start { $id }
 cli-serve-port-closed = localhost:{ $port } is closed
 cli-serve-port-open = localhost:{ $port } is node { $id }
+cli-serve-topic = Create this topic at the start unless it exists, such as orders:3:3; may be repeated
+cli-serve-json = Print one JSON line when the cluster is ready, and one for each line of standard input
+cli-serve-exit-with-parent = Shut down when the process that started the server ends
+cli-serve-max-memory = Reject produce requests while the stored data uses this much memory, such as 512MiB or 4GiB
+cli-serve-bad-memory = expected a size of at least 1MiB, such as 512MiB or 4GiB
+cli-serve-bad-topic = expected NAME[:PARTITIONS[:REPLICAS]] with 1 to { $most } partitions and at least 1 replica, such as orders:3:3
+cli-serve-topic-failed = cannot create topic { $topic }: { $reason }
+cli-serve-no-response = the cluster did not respond
+cli-serve-no-free-ports = cannot find free ports: { $error }
+cli-serve-memory-full = [ottla] The stored data has reached the memory limit of { $limit }, so produce requests fail with POLICY_VIOLATION. Delete a topic, or restart ottla serve with a higher --max-memory.
+cli-serve-memory-free = [ottla] The stored data is below the memory limit, so produce requests are accepted again.
+cli-serve-write-failed = cannot write { $file }: { $error }. Everything that was acknowledged is saved. Fix the cause and start the server again.
+cli-serve-file-not-saved = cannot save { $file }, a file of the console's terminal: { $error }
+cli-serve-unhealthy = [ottla] The cluster started, but is not healthy: { $reason }
+cli-serve-no-broker = no broker has started: { $reason }. Add --verbose to see the nodes' events.
+cli-serve-queries =
+    The server also accepts these lines. Each waits for up to 60 seconds, or for SECONDS (at most { $most }).
+      wait healthy [SECONDS]              until all nodes run and all replicas are in sync
+      wait down NODE [SECONDS]            until the node with this ID has exited
+      leader TOPIC PARTITION [SECONDS]    until the partition has a running leader, and names it
+cli-serve-bad-query = expected `wait healthy`, `wait down NODE` or `leader TOPIC PARTITION`, and optionally a timeout of 0 to { $most } seconds
+cli-serve-healthy = the cluster is healthy
+cli-serve-down = node { $id } is down
+cli-serve-not-down = node { $id } has not exited
+cli-serve-leader = broker { $id } is the leader of { $topic }-{ $partition }
+cli-serve-leader-down = the leader of { $topic }-{ $partition } is not running
+cli-serve-timed-out = timed out after { $seconds } s: { $reason }
+cli-serve-cancelled = the server is shutting down
+cli-serve-foreign-host = The console accepts only the host names localhost, 127.0.0.1 and [::1]. /metrics also accepts the host of --external-listener.
+cli-serve-foreign-origin = The console does not accept requests from other web pages.
 cli-serve-stopping = shutting down; press Ctrl-C again to exit immediately

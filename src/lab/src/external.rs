@@ -43,6 +43,11 @@ impl Lab {
         self.world.use_loopback_latency();
     }
 
+    /// Saves the cost of hashing frames. A run with outside clients cannot be replayed anyway.
+    pub fn stop_hashing_inputs(&mut self) {
+        self.world.stop_hashing_inputs();
+    }
+
     /// Opens a connection to a port from outside; see [`ottla_world::World::connect_outside`].
     pub fn connect_outside(&mut self, port: u16) -> ConnectionId {
         self.world.connect_outside(self.cluster.laptop(), port)

@@ -16,6 +16,7 @@ mod external;
 pub mod fault_test;
 mod faults;
 mod foreground;
+mod health;
 mod history;
 mod installation;
 mod lab;
@@ -52,6 +53,7 @@ pub use code::{MAX_EDITED_BYTES, MAX_EDITED_FILES, PythonProgram, SourceError, S
 pub use config::{LabConfig, LabError, version_text};
 pub use export::{ExportError, ExportedFile, MAX_EXPORTED_BYTES, archive};
 pub use faults::{FaultCommand, FaultTarget};
+pub use health::HealthError;
 pub use history::{Action, ActionId, InjectedFault, ProgramRun, TypedLine};
 pub use lab::{DISK_BUDGET_BYTES, DiskContents, DiskFiles, Lab, Spawned, uploaded_bytes};
 pub use ledger::{FailoverBatch, Ledger};

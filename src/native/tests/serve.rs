@@ -2,6 +2,17 @@
 
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real server on real sockets")]
 
+#[path = "serve/client.rs"]
+mod client;
+#[path = "serve/durability.rs"]
+mod durability;
+#[path = "serve/fixture.rs"]
+mod fixture;
+#[path = "serve/harness.rs"]
+mod harness;
+#[path = "serve/lifecycle.rs"]
+mod lifecycle;
+
 use ottla_wire::{
     RequestKind, ResponseKind, decode_response, encode_request, length_prefixed,
     messages::{ApiVersionsRequest, CreateTopicsRequest, MetadataRequest, create_topics_request::CreatableTopic},

@@ -197,6 +197,10 @@ impl Broker {
             let start = partition.log.log_start_offset();
             return Err(Box::new(refusal(ErrorCode::NotEnoughReplicas).with_log_start_offset(start)));
         }
+        // Clients would retry KAFKA_STORAGE_ERROR for minutes and then report only a timeout.
+        if let Some(message) = cx.own_disk().memory_error() {
+            return Err(Box::new(refusal(ErrorCode::PolicyViolation).with_error_message(Some(str_bytes(message)))));
+        }
         let at = (partition.state.leader_epoch, cx.wall_ms());
         let verification = match self.config.verifies_transactions() {
             true => Verification::Needed(guard),

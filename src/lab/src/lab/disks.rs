@@ -1,6 +1,8 @@
 //! The lab's disks: their size limit, and their contents and changes for a host that stores them.
 
 use super::Lab;
+use crate::NodeKind;
+use ottla_log::{DELETE_DIR_SUFFIX, STRAY_DIR_SUFFIX};
 use ottla_world::{Content, DiskChange};
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -13,6 +15,9 @@ pub type DiskContents = BTreeMap<String, BTreeMap<Arc<str>, Content>>;
 /// The total memory that the files of brokers and clients may use, in bytes: more than learners need, and little enough
 /// for a browser tab. Identical extents count once, so a topic's replicas cost as much as one.
 pub const DISK_BUDGET_BYTES: u64 = 1_200_000_000;
+
+/// What the terminals may still write when memory is short, such as the input of `kafka-delete-records.sh`.
+const SPARE_BYTES: u64 = 1 << 20;
 
 /// Whether a file holds anything other than clients' records. A broker must be able to write these even to start
 /// deleting a topic.
@@ -33,6 +38,36 @@ impl Lab {
     pub fn track_disks(&mut self) {
         for host in self.world.hosts() {
             self.world.disk_mut(host).track_changes();
+        }
+    }
+
+    /// Like [`Lab::track_disks`], but includes writes that are not flushed yet.
+    pub fn track_writes(&mut self) {
+        for host in self.world.hosts() {
+            self.world.disk_mut(host).track_writes();
+        }
+    }
+
+    /// Makes the brokers reject produced records with this message, and fills the terminals' disk. `None` undoes both.
+    pub fn set_memory_error(&mut self, message: Option<&str>) {
+        for host in self.world.hosts() {
+            self.world.disk_mut(host).set_memory_error(message.map(Arc::from));
+        }
+        let disk = self.world.disk_mut(self.cluster.laptop());
+        disk.set_capacity(message.map(|_| disk.used_bytes() + SPARE_BYTES));
+    }
+
+    /// Removes the brokers' `-delete` and `-stray` directories, as an operator would to free space. No broker reads them again.
+    pub fn remove_deleted_logs(&mut self) {
+        let is_deleted = |path: &&str| {
+            path.rsplit_once('/')
+                .is_some_and(|(dir, _)| dir.ends_with(DELETE_DIR_SUFFIX) || dir.ends_with(STRAY_DIR_SUFFIX))
+        };
+        for host in self.cluster.ids(NodeKind::Broker).filter_map(|id| self.cluster.host(id)) {
+            let disk = self.world.disk_mut(host);
+            for path in disk.list("").filter(is_deleted).map(str::to_owned).collect::<Vec<_>>() {
+                disk.remove(&path);
+            }
         }
     }
 
@@ -64,8 +99,9 @@ impl Lab {
     pub fn take_disk_changes(&mut self) -> Vec<(String, DiskChange)> {
         let mut all = Vec::new();
         for host in self.world.hosts() {
-            let name = self.world.host_name(host).to_owned();
-            all.extend(self.world.disk_mut(host).take_changes().into_iter().map(|change| (name.clone(), change)));
+            for change in self.world.disk_mut(host).take_changes() {
+                all.push((self.world.host_name(host).to_owned(), change));
+            }
         }
         all
     }

@@ -1,17 +1,16 @@
-//! What is kept of a cluster in a directory: each host's disk as plain files, and what the cluster was made from. Serves
-//! `ottla serve --data`; invariant: what a broker was told to be on its disk is in these files before its answer leaves, and
-//! a file that is replaced as a whole has its old or its new content, whenever this program is ended.
+//! The directory of `ottla serve --data`: the cluster's configuration, and each host's disk as ordinary files.
 
-use super::{clock, options::Options};
+use super::{mirror::Mirror, output};
 use crate::{files, messages::msg};
-use ottla_lab::{DiskFiles, LabConfig};
-use ottla_world::{DiskChange, Extent};
+use ottla_lab::{DiskContents, Lab, LabConfig};
+use ottla_world::{Content, EXTENT_BYTES};
 use serde::{Deserialize, Serialize};
 use std::{
     collections::BTreeMap,
-    fs::{self, File, OpenOptions, TryLockError},
-    io::{self, Seek as _, SeekFrom, Write as _},
-    path::{Component, Path, PathBuf},
+    fs::{self, File, TryLockError},
+    io::{self, BufRead as _, BufReader, Write as _},
+    path::{Path, PathBuf},
+    sync::Arc,
 };
 use thiserror::Error;
 
@@ -19,6 +18,8 @@ use thiserror::Error;
 const CLUSTER_FILE: &str = "ottla-cluster.json";
 /// The end of the names of files that are not whole yet. No file of Kafka's is called so.
 const UNFINISHED: &str = ".ottla-unfinished";
+/// The stored name of the file `.`, with which the shell marks a directory.
+pub(super) const DIRECTORY_MARKER: &str = ".ottla-directory";
 
 /// Why a directory can't be used.
 #[derive(Debug, Error)]
@@ -26,6 +27,9 @@ pub enum DataError {
     /// The machine's complaint.
     #[error("{0}: {1}")]
     Io(PathBuf, io::Error),
+    /// A write failed while the server was running.
+    #[error("{}", msg!(cli_serve_write_failed, file = _0.display(), error = _1))]
+    Write(PathBuf, io::Error),
     /// Something else is in there.
     #[error(
         "{}", msg!(cli_data_foreign, directory = _0.display(), file = CLUSTER_FILE)
@@ -57,7 +61,7 @@ struct StoredCluster {
 /// A directory that is ours until this is dropped.
 #[derive(Debug)]
 pub struct DataDir {
-    dir: PathBuf,
+    mirror: Mirror,
     _lock: File,
 }
 
@@ -66,77 +70,89 @@ fn at<T>(path: &Path, result: io::Result<T>) -> Result<T, DataError> {
 }
 
 impl DataDir {
-    /// Opens a directory, or makes it; the cluster in it and its disks.
+    /// Opens or creates a directory. `configure` gets the stored configuration, if there is one, and returns the one to use.
     ///
     /// # Errors
-    /// See [`DataError`]; nothing was changed then.
-    pub fn open(dir: &Path, options: &Options) -> Result<(DataDir, LabConfig, DiskFiles), DataError> {
-        let mismatch = |reason| DataError::Mismatch(dir.to_owned(), reason);
+    /// See [`DataError`]. Stored data is then unchanged.
+    pub fn open(
+        dir: &Path,
+        configure: impl FnOnce(Option<LabConfig>) -> Result<LabConfig, String>,
+    ) -> Result<(DataDir, LabConfig, DiskContents), DataError> {
         let file = dir.join(CLUSTER_FILE);
-        let (config, is_new) = match files::read(&file) {
-            Ok(text) => (options.again(described(&file, &text)?).map_err(mismatch)?, false),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                if fs::read_dir(dir).is_ok_and(|mut entries| entries.next().is_some()) {
-                    return Err(DataError::Foreign(dir.to_owned()));
-                }
-                (options.fresh(clock::random_seed(), clock::wall_ms()).map_err(mismatch)?, true)
-            }
+        let stored = match files::read(&file) {
+            Ok(text) => Some(described(&file, &text)?),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => None,
             Err(error) => return Err(DataError::Io(file, error)),
         };
-        at(dir, fs::create_dir_all(dir))?;
-        if is_new {
-            let stored = StoredCluster { format: 1, cluster: config.clone() };
-            let text = serde_json::to_string_pretty(&stored).expect("settings have string keys only");
-            at(&file, replace_durably(&file, text.as_bytes(), File::sync_all))?;
-        }
-        // Network file systems lock only what is open for writing.
-        let lock = at(&file, OpenOptions::new().read(true).write(true).open(&file))?;
-        if let Some(warning) = warning(dir, lock.try_lock())? {
-            eprintln!("ottla serve: {warning}");
-        }
-        let mut disks = DiskFiles::new();
+        let is_new = stored.is_none();
+        let config = configure(stored).map_err(|reason| DataError::Mismatch(dir.to_owned(), reason))?;
+        let lock = if is_new { create(dir, &config)? } else { lock(dir, &file)? };
+        let mut disks = DiskContents::new();
         for entry in at(dir, fs::read_dir(dir))? {
             let entry = at(dir, entry)?;
             if let (Ok(host), true) = (entry.file_name().into_string(), entry.path().is_dir()) {
-                let mut files = BTreeMap::new();
-                read_below(&entry.path(), "", &mut files)?;
-                disks.insert(host, files);
+                read_below(&entry.path(), "", disks.entry(host).or_default())?;
             }
         }
-        Ok((DataDir { dir: dir.to_owned(), _lock: lock }, config, disks))
+        Ok((DataDir { mirror: Mirror::new(dir), _lock: lock }, config, disks))
     }
 
     /// Opens a directory that holds a cluster.
     ///
     /// # Errors
     /// See [`DataError`].
-    pub fn open_existing(dir: &Path) -> Result<(DataDir, LabConfig, DiskFiles), DataError> {
+    pub fn open_existing(dir: &Path) -> Result<(DataDir, LabConfig, DiskContents), DataError> {
         let file = dir.join(CLUSTER_FILE);
         at(&file, fs::metadata(&file))?;
-        DataDir::open(dir, &Options::default())
+        DataDir::open(dir, |stored| stored.ok_or_else(|| io::ErrorKind::NotFound.to_string()))
     }
 
-    /// Does to the files what was done to the flushed parts of the disks.
+    /// Writes the lab's disk changes. Call it after each event, because the lab does not order the changes of different hosts.
     ///
     /// # Errors
-    /// The machine's disk refuses.
-    pub fn keep(&self, changes: Vec<(String, DiskChange)>) -> Result<(), DataError> {
-        for (host, change) in changes {
-            let dir = self.dir.join(host);
-            let of = |path: &str| {
-                let inside = Path::new(path).components().all(|part| matches!(part, Component::Normal(_)));
-                assert!(inside, "nodes name their files from their own directory on: {path}");
-                dir.join(path)
-            };
-            let file = of(change.path());
-            match &change {
-                DiskChange::Written { start, extents, tail, .. } => at(&file, write(&file, *start, extents, tail))?,
-                DiskChange::Removed { .. } => at(&file, remove(&file))?,
-                DiskChange::Renamed { from, .. } => at(&file, rename(&of(from), &file))?,
+    /// A node's write failed. The server must then exit without sending further responses.
+    pub fn save(&mut self, lab: &mut Lab) -> Result<(), DataError> {
+        for (host, change) in lab.take_disk_changes() {
+            let is_from_terminal = host == lab.world().host_name(lab.cluster().laptop());
+            match self.mirror.apply(host, &change) {
+                // The console's terminal accepts names that the real file system may not.
+                Err(DataError::Write(file, error)) if is_from_terminal => {
+                    output::log(msg!(cli_serve_file_not_saved, file = file.display(), error))
+                }
+                result => result?,
             }
         }
         Ok(())
     }
+}
+
+/// Writes the cluster file into an empty directory, and returns it locked.
+fn create(dir: &Path, config: &LabConfig) -> Result<File, DataError> {
+    let file = dir.join(CLUSTER_FILE);
+    let temporary = unfinished(&file);
+    at(dir, fs::create_dir_all(dir))?;
+    if at(dir, fs::read_dir(dir))?.flatten().any(|entry| entry.path() != temporary) && !file.exists() {
+        return Err(DataError::Foreign(dir.to_owned()));
+    }
+    // The lock follows the file to its final name, so only one of two servers that start together gets past this.
+    let new = lock(dir, &temporary)?;
+    if file.exists() {
+        fs::remove_file(&temporary).ok();
+        return Err(DataError::InUse(dir.to_owned()));
+    }
+    let stored = StoredCluster { format: 1, cluster: config.clone() };
+    let text = serde_json::to_string_pretty(&stored).expect("settings have string keys only");
+    at(&file, replace_durably(&new, &file, text.as_bytes(), File::sync_all))?;
+    Ok(new)
+}
+
+fn lock(dir: &Path, path: &Path) -> Result<File, DataError> {
+    // Network file systems lock only what is open for writing.
+    let file = at(path, File::options().read(true).write(true).create(true).truncate(false).open(path))?;
+    if let Some(warning) = warning(dir, file.try_lock())? {
+        eprintln!("ottla serve: {warning}");
+    }
+    Ok(file)
 }
 
 /// What to say of a lock: a file system that knows none does not mean that another server is there.
@@ -168,81 +184,45 @@ fn described(file: &Path, text: &str) -> Result<LabConfig, DataError> {
     Ok(stored.cluster)
 }
 
-fn read_below(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) -> Result<(), DataError> {
+fn read_below(dir: &Path, prefix: &str, files: &mut BTreeMap<Arc<str>, Content>) -> Result<(), DataError> {
     for entry in at(dir, fs::read_dir(dir))? {
         let path = at(dir, entry)?.path();
         let Some(name) = path.file_name().and_then(|name| name.to_str()) else { continue };
         if path.is_dir() {
             read_below(&path, &format!("{prefix}{name}/"), files)?;
         } else if !name.ends_with(UNFINISHED) {
-            files.insert(format!("{prefix}{name}"), at(&path, fs::read(&path))?);
+            let name = if name == DIRECTORY_MARKER { "." } else { name };
+            files.insert(format!("{prefix}{name}").into(), at(&path, read_content(&path))?);
         }
     }
     Ok(())
 }
 
-fn write(file: &Path, start: u64, extents: &[Extent], tail: &[u8]) -> io::Result<()> {
-    if start == 0 && extents.is_empty() {
-        return replace(file, tail);
+/// Reads a file in pieces, so that replicas share their memory from the start.
+fn read_content(path: &Path) -> io::Result<Content> {
+    let (mut reader, mut content) =
+        (BufReader::with_capacity(EXTENT_BYTES as usize, File::open(path)?), Content::default());
+    while !reader.fill_buf()?.is_empty() {
+        content.append(reader.buffer());
+        reader.consume(reader.buffer().len());
     }
-    if let Some(dir) = file.parent() {
-        fs::create_dir_all(dir)?;
-    }
-    let mut open = OpenOptions::new().create(true).truncate(false).write(true).open(file)?;
-    open.seek(SeekFrom::Start(start))?;
-    extents.iter().try_for_each(|extent| open.write_all(extent.bytes()))?;
-    open.write_all(tail)?;
-    let end = open.stream_position()?;
-    open.set_len(end)
+    Ok(content)
 }
 
-fn rename(from: &Path, to: &Path) -> io::Result<()> {
-    if let Some(dir) = to.parent() {
-        fs::create_dir_all(dir)?;
-    }
-    fs::rename(from, to)?;
-    leave(from);
-    Ok(())
-}
-
-fn remove(file: &Path) -> io::Result<()> {
-    match fs::remove_file(file) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
-        _ => {}
-    }
-    leave(file);
-    Ok(())
-}
-
-/// A disk has no directories of its own: the last file takes its directory along.
-fn leave(file: &Path) {
-    file.parent().map(fs::remove_dir).transpose().ok();
-}
-
-/// Writes a whole file: whoever looks sees the old or the new one.
-fn replace(file: &Path, data: &[u8]) -> io::Result<()> {
-    if let Some(dir) = file.parent() {
-        fs::create_dir_all(dir)?;
-    }
-    let unfinished = unfinished(file);
-    fs::write(&unfinished, data)?;
-    fs::rename(&unfinished, file)
-}
-
-/// The same for whoever looks after the machine has lost its power. `sync` brings to its disk what an open file or folder holds.
-fn replace_durably(file: &Path, data: &[u8], sync: impl Fn(&File) -> io::Result<()>) -> io::Result<()> {
-    let unfinished = unfinished(file);
-    let mut new = File::create(&unfinished)?;
+/// Fills `new`, the open unfinished file, and renames it to `file`. A power failure leaves the old or the new content.
+fn replace_durably(mut new: &File, file: &Path, data: &[u8], sync: impl Fn(&File) -> io::Result<()>) -> io::Result<()> {
+    new.set_len(0)?;
     new.write_all(data)?;
-    // Before the new name: or it could name a file that is still empty.
-    sync(&new)?;
-    fs::rename(&unfinished, file)?;
+    // Otherwise the name could refer to a file that is still empty.
+    sync(new)?;
+    fs::rename(unfinished(file), file)?;
     // Some systems can't open a folder, or sync one.
     file.parent().and_then(|dir| File::open(dir).ok()).map(|dir| sync(&dir)).transpose().ok();
     Ok(())
 }
 
-fn unfinished(file: &Path) -> PathBuf {
+/// The name under which a file is written before it replaces `file`.
+pub(super) fn unfinished(file: &Path) -> PathBuf {
     let mut unfinished = file.as_os_str().to_owned();
     unfinished.push(UNFINISHED);
     unfinished.into()
@@ -252,6 +232,25 @@ fn unfinished(file: &Path) -> PathBuf {
 mod tests {
     use super::*;
     use std::cell::RefCell;
+
+    #[test]
+    fn the_terminals_directories_are_restored_and_an_impossible_name_is_skipped() {
+        let dir = std::env::temp_dir().join(format!("ottla-terminal-{}", std::process::id()));
+        let run = |script: &str| {
+            let (mut data, config, disks) = DataDir::open(&dir, |_| Ok(LabConfig::default())).unwrap();
+            let mut lab = Lab::reopen(config, disks, ottla_world::Time::ZERO).unwrap();
+            lab.track_writes();
+            let shell = lab.spawn_script(script, None);
+            lab.run_for_ms(500);
+            data.save(&mut lab).unwrap();
+            // A child process of another test may have inherited the descriptor.
+            data._lock.unlock().unwrap();
+            lab.take_output(&shell).0
+        };
+        run(&format!("echo a > {}; mkdir -p empty d/e; rm -r d; echo file > d", "n".repeat(300)));
+        assert_eq!(run("test -d empty && ls -A empty && cat d"), "file\n");
+        fs::remove_dir_all(dir).unwrap();
+    }
 
     #[test]
     fn only_another_server_is_another_server() {
@@ -273,7 +272,7 @@ mod tests {
             seen.borrow_mut().push((synced.metadata()?.len(), synced.metadata()?.is_dir(), fs::read_to_string(&file)?));
             Ok(())
         };
-        replace_durably(&file, b"newer", sync).unwrap();
+        replace_durably(&File::create(unfinished(&file)).unwrap(), &file, b"newer", sync).unwrap();
         let seen = seen.into_inner();
         assert_eq!(seen[0], (5, false, "old".to_owned()));
         assert!(cfg!(windows) || seen[1].1 && seen[1].2 == "newer");

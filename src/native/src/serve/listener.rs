@@ -1,15 +1,17 @@
 //! Accepts TCP connections on a port of `localhost`, over IPv4 and IPv6.
 
+use super::free_ports::Reservation;
 use std::{
     io,
-    net::{Ipv4Addr, Ipv6Addr},
+    net::{Ipv4Addr, Ipv6Addr, SocketAddr},
     time::Duration,
 };
 use tokio::{
-    net::{TcpListener, TcpStream},
+    net::{TcpListener, TcpSocket, TcpStream},
     task::JoinHandle,
 };
 
+const BACKLOG: u32 = 1024;
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
 /// An open port, with one task per address.
@@ -17,13 +19,19 @@ pub(super) struct Listener(Vec<JoinHandle<()>>);
 
 impl Listener {
     /// Binds the port, and passes each new connection to `on_accept`.
-    pub(super) async fn bind(
+    pub(super) fn bind(
         port: u16,
+        reservation: &Reservation,
         on_accept: impl Fn(TcpStream) + Clone + Send + 'static,
     ) -> io::Result<Listener> {
-        let v4 = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
-        let v6 = TcpListener::bind((Ipv6Addr::LOCALHOST, port)).await;
-        Ok(Listener(available(v4, v6)?.map(|socket| tokio::spawn(accept(socket, on_accept.clone()))).collect()))
+        let sockets = on_localhost(port, |socket, address| {
+            // Closed connections must not block a restart. On Windows, this option would take over a port that is in use.
+            socket.set_reuseaddr(cfg!(unix))?;
+            reservation.admit(&socket, port)?;
+            socket.bind(address)?;
+            socket.listen(BACKLOG)
+        })?;
+        Ok(Listener(sockets.map(|socket| tokio::spawn(accept(socket, on_accept.clone()))).collect()))
     }
 
     /// Stops accepting connections, and returns once the port can be bound again.
@@ -33,6 +41,16 @@ impl Listener {
             task.await.ok();
         }
     }
+}
+
+/// Calls `bind` with a new socket for each address of `localhost`.
+pub(super) fn on_localhost<T>(
+    port: u16,
+    bind: impl Fn(TcpSocket, SocketAddr) -> io::Result<T>,
+) -> io::Result<impl Iterator<Item = T>> {
+    let v4 = TcpSocket::new_v4().and_then(|socket| bind(socket, (Ipv4Addr::LOCALHOST, port).into()));
+    let v6 = TcpSocket::new_v6().and_then(|socket| bind(socket, (Ipv6Addr::LOCALHOST, port).into()));
+    available(v4, v6)
 }
 
 /// The IPv4 socket, and the IPv6 socket if the machine has IPv6.

@@ -8,26 +8,55 @@
 
 mod clock;
 mod connection;
+mod control;
 mod data;
+mod free_ports;
 mod listener;
+mod memory;
+mod mirror;
 mod options;
 mod output;
+mod process;
 mod server;
+mod startup;
 mod web;
 
 pub use options::Options;
 
-use data::DataDir;
-use ottla_lab::Lab;
+use crate::messages::msg;
+use data::{DataDir, DataError};
+use free_ports::Reservation;
+use ottla_lab::{HealthError, Lab, LabError};
 use ottla_wire::config::server_absences_in;
+use process::Parent;
 use server::Server;
-use std::{path::Path, process::ExitCode};
+use std::{io, path::Path, process::ExitCode};
+use thiserror::Error;
+
+/// Why the server could not start or continue.
+#[derive(Debug, Error)]
+enum ServeError {
+    #[error("{0}")]
+    Options(String),
+    #[error("{}", msg!(cli_serve_port, port = _0, error = _1))]
+    Port(u16, io::Error),
+    #[error("{}", msg!(cli_serve_topic_failed, topic = _0, reason = _1))]
+    Topic(String, String),
+    #[error("{}", msg!(cli_serve_no_broker, reason = _0))]
+    NoBroker(HealthError),
+    #[error(transparent)]
+    Data(#[from] DataError),
+    #[error(transparent)]
+    Lab(#[from] LabError),
+    #[error(transparent)]
+    System(#[from] io::Error),
+}
 
 pub fn main(options: &Options) -> ExitCode {
     match run(options) {
         Ok(()) => ExitCode::SUCCESS,
         Err(reason) => {
-            eprintln!("ottla serve: {reason}");
+            output::log(format_args!("ottla serve: {reason}"));
             ExitCode::from(2)
         }
     }
@@ -40,41 +69,46 @@ pub fn main(options: &Options) -> ExitCode {
 pub fn reopen(dir: &Path) -> Result<Lab, String> {
     let (_in_use, config, disks) = DataDir::open_existing(dir).map_err(|e| e.to_string())?;
     let start = clock::since_ms(config.start_ms);
-    let mut lab = Lab::restore(config, &disks, start).map_err(|e| e.to_string())?;
+    let mut lab = Lab::reopen(config, disks, start).map_err(|e| e.to_string())?;
     lab.set_disk_budget(None);
     lab.be_quiet();
     Ok(lab)
 }
 
-fn run(options: &Options) -> Result<(), String> {
-    let (data, config, disks) = match &options.data {
-        None => (None, options.fresh(clock::random_seed(), clock::wall_ms())?, Default::default()),
-        Some(dir) => {
-            let (data, config, disks) = DataDir::open(dir, options).map_err(|e| e.to_string())?;
-            (Some(data), config, disks)
+fn run(options: &Options) -> Result<(), ServeError> {
+    // Loading the data can take longer than the parent lives.
+    let parent = options.exit_with_parent.then(Parent::current);
+    let mut reservation = Reservation::default();
+    let mut configure = |stored| {
+        let mut config = match stored {
+            Some(stored) => options.again(stored)?,
+            None => options.fresh(clock::random_seed(), clock::wall_ms())?,
+        };
+        if options.base_port == Some(0) {
+            reservation = Reservation::choose(&mut config).map_err(|error| msg!(cli_serve_no_free_ports, error))?;
         }
+        Ok(config)
     };
-    // Time went on while nobody served: a restart begins later than all that it finds.
+    let (data, config, disks) = match &options.data {
+        None => (None, configure(None).map_err(ServeError::Options)?, Default::default()),
+        Some(dir) => DataDir::open(dir, configure).map(|(data, config, disks)| (Some(data), config, disks))?,
+    };
+    // The time between two runs counts, for example toward retention.
     let start = clock::since_ms(config.start_ms);
-    let mut lab = Lab::restore(config, &disks, start).map_err(|e| e.to_string())?;
+    let mut lab = Lab::reopen(config, disks, start)?;
+    // At this budget a broker would exit. `--max-memory` rejects records instead.
     lab.set_disk_budget(None);
+    lab.stop_hashing_inputs();
     // A broker handles one request per connection at a time, so a simulated LAN's round trips would cap acks=all throughput.
     lab.use_loopback_latency();
-    drop(disks);
     // The console shows terminal output and lag history, which a quiet lab does not record.
     if !options.verbose && !options.console {
         lab.be_quiet();
     }
-    for notice in server_absences_in(lab.config().version, &lab.config().settings) {
-        eprintln!("{notice}");
-    }
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(|e| e.to_string())?;
-    let server = Server::new(lab, data, options.verbose);
-    if options.console {
-        web::start(options.console_port, server.lab_handle(), server.terminal())?;
-    }
-    let served = runtime.block_on(server.run());
+    server_absences_in(lab.config().version, &lab.config().settings).for_each(output::log);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let served = runtime.block_on(Server::new(lab, data, reservation, options).run(options, parent));
     // Tasks that still read from a client are not waited for.
     runtime.shutdown_background();
-    served.map_err(|e| e.to_string())
+    served
 }

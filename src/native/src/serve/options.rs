@@ -1,6 +1,8 @@
 //! The command line of `ottla serve`. Serves its start; invariant: what is wrong is said with what is allowed.
 
+use super::startup::TopicSpec;
 use crate::messages::msg;
+use bytesize::ByteSize;
 use ottla_lab::{ExternalListener, LabConfig};
 use ottla_wire::{
     KafkaVersion,
@@ -29,6 +31,14 @@ pub struct Options {
     pub data: Option<PathBuf>,
     #[arg(long = "config", value_name = "KEY=VALUE", value_parser = setting, help = msg!(cli_serve_config))]
     pub settings: Vec<(String, String)>,
+    #[arg(long = "topic", value_name = "NAME[:PARTITIONS[:REPLICAS]]", help = msg!(cli_serve_topic))]
+    pub topics: Vec<TopicSpec>,
+    #[arg(long, value_name = "SIZE", default_value = "1GiB", value_parser = memory_size, help = msg!(cli_serve_max_memory))]
+    pub max_memory: ByteSize,
+    #[arg(long, help = msg!(cli_serve_json))]
+    pub json: bool,
+    #[arg(long, help = msg!(cli_serve_exit_with_parent))]
+    pub exit_with_parent: bool,
     #[arg(long, help = msg!(cli_serve_verbose))]
     pub verbose: bool,
     #[arg(long, help = msg!(cli_serve_console))]
@@ -73,13 +83,17 @@ impl Options {
     fn apply(&self, mut config: LabConfig) -> Result<LabConfig, String> {
         config.brokers = self.brokers.unwrap_or(config.brokers);
         config.controllers = self.controllers.unwrap_or(config.controllers);
-        config.base_port = self.base_port.unwrap_or(config.base_port);
+        config.base_port = self.base_port.filter(|port| *port != 0).unwrap_or(config.base_port);
         config.external_listener = self.external_listener.clone().or(config.external_listener);
         self.settings.iter().try_for_each(|(key, value)| check(config.version, key, value))?;
         config.settings.extend(self.settings.iter().cloned());
         config.check().map_err(|e| e.to_string())?;
         Ok(config)
     }
+}
+
+fn memory_size(text: &str) -> Result<ByteSize, &'static str> {
+    text.parse().ok().filter(|size| *size >= ByteSize::mib(1)).ok_or(msg!(cli_serve_bad_memory))
 }
 
 /// A setting that one of the versions takes: which one it is for may stand in `--data`.
@@ -131,6 +145,13 @@ mod tests {
             (&["--brokers"], "a value"),
             (&["--version", "2.7"], "use 2.8, 3.9 or 4.3"),
             (&["--brokers", "many"], "many"),
+            (&["--max-memory", "512"], "512MiB"),
+            (&["--max-memory", "much"], "512MiB"),
+            (&["--topic", "orders:0"], "orders:3:3"),
+            (&["--topic", "orders:10001"], "orders:3:3"),
+            (&["--topic", "orders:3:-1"], "orders:3:3"),
+            (&["--topic", "orders:3:3:compact"], "orders:3:3"),
+            (&["--topic", "my orders"], "ASCII alphanumerics"),
             (&["--config", "num.partitions"], "KEY=VALUE"),
             (&["--config", "num.partition=1"], "no setting"),
             (&["--config", "num.partitions=x"], "num.partitions"),

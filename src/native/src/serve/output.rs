@@ -1,12 +1,66 @@
 //! The server's messages. Unlike `println!`, these ignore a closed stream: a server must outlive whatever reads its output.
 
+use super::control::Reply;
+use ottla_lab::LabConfig;
+use serde_json::json;
 use std::{
     fmt::Display,
     io::{self, Write as _},
 };
 
-/// Writes a line to standard output.
-pub(super) fn status(line: impl Display) {
+/// The format of standard output.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Output {
+    Text,
+    /// Only the ready line and the replies, so that a program can read one line for each that it writes.
+    Json,
+}
+
+impl Output {
+    /// Reports a change that no control line is waiting for.
+    pub(super) fn status(self, line: impl Display) {
+        if self == Output::Text {
+            print(line);
+        }
+    }
+
+    pub(super) fn ready(self, config: &LabConfig, console_port: Option<u16>) {
+        if self == Output::Text {
+            return print("ready");
+        }
+        let addresses = |host: &str, first: u16| -> Vec<String> {
+            (first..).take(config.brokers as usize).map(|port| format!("{host}:{port}")).collect()
+        };
+        let local = addresses("localhost", config.base_port);
+        let brokers: Vec<_> =
+            config.broker_ids().zip(&local).map(|(id, address)| json!({ "id": id, "address": address })).collect();
+        let mut line = json!({ "ready": true, "bootstrap_servers": local.join(","), "brokers": brokers, "pid": std::process::id() });
+        if let Some(listener) = &config.external_listener {
+            line["external_bootstrap_servers"] = addresses(&listener.host, listener.base_port).join(",").into();
+        }
+        if let Some(zookeeper) = config.node_settings().remove("zookeeper.connect") {
+            line["zookeeper"] = zookeeper.into();
+        }
+        if let Some(port) = console_port {
+            line["console"] = format!("http://localhost:{port}/").into();
+        }
+        print(line);
+    }
+
+    pub(super) fn reply(self, reply: Reply) {
+        match (self, reply) {
+            (Output::Text, Reply::Done(message) | Reply::Leader(_, message)) => print(message),
+            (Output::Text, Reply::Failed(error)) => log(error),
+            (Output::Json, Reply::Done(message)) => print(json!({ "ok": true, "message": message })),
+            (Output::Json, Reply::Leader(id, message)) => {
+                print(json!({ "ok": true, "leader": id, "message": message }))
+            }
+            (Output::Json, Reply::Failed(error)) => print(json!({ "ok": false, "error": error })),
+        }
+    }
+}
+
+fn print(line: impl Display) {
     writeln!(io::stdout(), "{line}").ok();
 }
 

@@ -3,12 +3,18 @@
 //! Virtual time follows the machine's clock, and a port is open only while its node accepts connections.
 
 use super::{
+    Options, ServeError,
     clock::Clock,
     connection::{ClientConnection, ConnectionEvent, Port},
-    data::{DataDir, DataError},
+    control::Control,
+    data::DataDir,
+    free_ports::Reservation,
     listener::Listener,
-    output,
-    web::{Job, LabHandle, Terminal},
+    memory::MemoryLimit,
+    output::{self, Output},
+    process::{self, Parent, ProcessEvent},
+    startup,
+    web::{self, Job, LabHandle, Terminal},
 };
 use crate::messages::msg;
 use ottla_lab::{
@@ -18,11 +24,8 @@ use ottla_lab::{
 use ottla_world::{ConnectionId, Input, Time};
 use std::{
     collections::BTreeMap,
-    io::{self, BufRead as _},
-    thread,
     time::{Duration, Instant},
 };
-use thiserror::Error;
 use tokio::{
     net::TcpStream,
     sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel},
@@ -32,34 +35,24 @@ use tokio::{
 const MAX_STEP_US: u64 = 20_000;
 /// How far the lab may run ahead of the clock, in microseconds. This is the resolution of Tokio's timers.
 const AHEAD_US: u64 = 1000;
+/// Events that are at most this far apart run together, so that the followers have a record before its response is sent.
+const BURST_GAP_US: u64 = 50;
 /// The maximum time between two checks of the machine's clocks.
 const MAX_WAIT: Duration = Duration::from_secs(1);
 /// How long nodes may take to stop.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);
-
-/// Why serving ended.
-#[derive(Debug, Error)]
-pub enum ServeError {
-    /// A port cannot be bound.
-    #[error("{}", msg!(cli_serve_port, port = _0, error = _1))]
-    Port(u16, io::Error),
-    /// The data directory cannot be written.
-    #[error(transparent)]
-    Data(#[from] DataError),
-}
 
 /// An input of the event loop.
 #[derive(Debug)]
 enum Event {
     Connected(u16, TcpStream),
     Connection(ConnectionId, ConnectionEvent),
-    Fault(String),
     Job(Job),
-    Interrupt,
+    Process(ProcessEvent),
 }
 
 /// A lab that is served.
-pub struct Server {
+pub(super) struct Server {
     lab: Lab,
     data: Option<DataDir>,
     clock: Clock,
@@ -67,6 +60,10 @@ pub struct Server {
     ports: BTreeMap<u16, Listener>,
     events: UnboundedReceiver<Event>,
     sender: UnboundedSender<Event>,
+    reservation: Reservation,
+    control: Control,
+    memory: MemoryLimit,
+    output: Output,
     is_ready: bool,
     is_verbose: bool,
     terminal: Terminal,
@@ -81,9 +78,9 @@ struct Stopping {
 }
 
 impl Server {
-    pub fn new(mut lab: Lab, data: Option<DataDir>, is_verbose: bool) -> Server {
+    pub(super) fn new(mut lab: Lab, data: Option<DataDir>, reservation: Reservation, options: &Options) -> Server {
         if data.is_some() {
-            lab.track_disks();
+            lab.track_writes();
         }
         let (sender, events) = unbounded_channel();
         let (clock, connections, ports) = (Clock::new(lab.now()), BTreeMap::new(), BTreeMap::new());
@@ -96,40 +93,59 @@ impl Server {
             ports,
             events,
             sender,
+            reservation,
+            control: Control::default(),
+            memory: MemoryLimit::new(options.max_memory),
+            output: if options.json { Output::Json } else { Output::Text },
             is_ready: false,
-            is_verbose,
+            is_verbose: options.verbose,
             terminal,
             stopping: None,
         }
     }
 
-    /// The terminal in which the console runs its commands.
-    pub fn terminal(&self) -> Terminal {
-        self.terminal.clone()
-    }
-
-    /// Access to the lab for other threads.
-    pub fn lab_handle(&self) -> LabHandle {
+    /// Starts the cluster, and serves it until it is told to shut down.
+    pub(super) async fn run(mut self, options: &Options, parent: Option<Parent>) -> Result<(), ServeError> {
         let events = self.sender.clone();
-        LabHandle::new(move |job| drop(events.send(Event::Job(job))))
-    }
-
-    /// Serves until Ctrl-C or SIGTERM.
-    ///
-    /// # Errors
-    /// Fails if a port is in use at startup, or if the data directory cannot be written.
-    pub async fn run(mut self) -> Result<(), ServeError> {
-        self.watch_stdin_and_signals();
+        process::watch(parent, move |event| drop(events.send(Event::Process(event))))?;
+        let console_port = options.console.then(|| self.start_console(options.console_port)).transpose()?;
+        startup::start(&mut self.lab, &options.topics, |lab, ms| {
+            let until = lab.now().plus_millis(ms);
+            while step(lab, &mut self.data, until)? {}
+            lab.run_until(until);
+            Ok(())
+        })
+        .inspect_err(|_| self.log_events())?;
+        self.clock = Clock::new(self.lab.now());
         loop {
+            // The reply is printed once the fault has reached the files and the ports.
+            let reply = self.accepts_lines().then(|| self.control.poll(&mut self.lab)).flatten();
             self.advance()?;
-            self.update_listeners().await?;
-            self.announce_ready();
+            let port_changes = self.update_listeners().await?;
+            reply.into_iter().for_each(|reply| self.output.reply(reply));
+            port_changes.iter().for_each(|line| self.output.status(line));
+            self.announce_ready(console_port);
             if self.has_ended() {
-                return self.flush_and_save();
+                self.control.cancel().for_each(|reply| self.output.reply(reply));
+                return Ok(());
             }
             self.skip_shutdown_waits();
             self.wait().await;
         }
+    }
+
+    fn start_console(&self, port: Option<u16>) -> Result<u16, ServeError> {
+        let events = self.sender.clone();
+        let lab = LabHandle::new(move |job| drop(events.send(Event::Job(job))));
+        let external_host = self.lab.config().external_listener.as_ref().map(|listener| listener.host.clone());
+        let port = web::start(port, external_host, lab, self.terminal.clone()).map_err(ServeError::Options)?;
+        self.output.status(msg!(cli_serve_console_address, port));
+        Ok(port)
+    }
+
+    /// In JSON, the ready line must be the first.
+    fn accepts_lines(&self) -> bool {
+        self.stopping.is_none() && (self.is_ready || self.output == Output::Text)
     }
 
     /// Skips idle time during shutdown. As in Kafka, the last ZooKeeper-mode broker retries its controlled shutdown for 15 seconds
@@ -143,19 +159,13 @@ impl Server {
     /// Runs the lab up to the current time, saves its disk changes and sends its responses.
     fn advance(&mut self) -> Result<(), ServeError> {
         self.pass_idle_time();
-        let now = self.clock.now() + AHEAD_US;
-        self.lab.run_until(now.min(self.lab.now() + MAX_STEP_US));
-        if let Some(data) = &self.data {
-            data.keep(self.lab.take_disk_changes())?;
+        let (now, latest) = (self.clock.now() + AHEAD_US, self.lab.now() + MAX_STEP_US);
+        let mut limit = now;
+        while step(&mut self.lab, &mut self.data, limit.min(latest))? {
+            limit = now.max(self.lab.now() + BURST_GAP_US);
         }
-        for event in self.lab.take_events().into_iter().filter(|_| self.is_verbose) {
-            let place = match event.node {
-                Some(LAPTOP) => "laptop: ".to_owned(),
-                Some(node) => format!("node {node}: "),
-                None => String::new(),
-            };
-            output::log(format_args!("{:>9} ms  {place}{}", event.at_us / 1000, event.text));
-        }
+        self.memory.enforce(&mut self.lab);
+        self.log_events();
         self.terminal.collect(&mut self.lab);
         for input in self.lab.take_outside() {
             match input {
@@ -176,12 +186,14 @@ impl Server {
         Ok(())
     }
 
-    /// Saves unflushed writes too, because the page cache survives a process's exit.
-    fn flush_and_save(&mut self) -> Result<(), ServeError> {
-        self.lab.apply(&LabInput::Sync);
-        match &self.data {
-            Some(data) => Ok(data.keep(self.lab.take_disk_changes())?),
-            None => Ok(()),
+    fn log_events(&mut self) {
+        for event in self.lab.take_events().into_iter().filter(|_| self.is_verbose) {
+            let place = match event.node {
+                Some(LAPTOP) => "laptop: ".to_owned(),
+                Some(node) => format!("node {node}: "),
+                None => String::new(),
+            };
+            output::log(format_args!("{:>9} ms  {place}{}", event.at_us / 1000, event.text));
         }
     }
 
@@ -201,11 +213,13 @@ impl Server {
     async fn wait(&mut self) {
         // The socket tasks must run even when the lab is behind.
         tokio::task::yield_now().await;
-        let latest = Instant::now() + MAX_WAIT;
+        let latest = self.control.next_poll().filter(|_| self.accepts_lines()).unwrap_or(Instant::now() + MAX_WAIT);
         let due = self.lab.next_event_at().map_or(latest, |at| self.clock.instant(at).min(latest));
         let first = tokio::select! {
             biased;
             event = self.events.recv() => event,
+            // Even a timer that is overdue can take a millisecond to fire.
+            () = std::future::ready(()), if due <= Instant::now() => None,
             () = tokio::time::sleep_until(due.into()) => None,
         };
         self.pass_idle_time();
@@ -236,31 +250,23 @@ impl Server {
                 self.connections.remove(&connection);
                 self.lab.close_outside(connection);
             }
-            Event::Fault(line) => self.inject_fault(&line),
             Event::Job(job) => job.run(&mut self.lab),
-            Event::Interrupt => self.stop(),
+            Event::Process(ProcessEvent::Line(line)) => self.control.push(&line),
+            Event::Process(ProcessEvent::HangUp) if self.stopping.is_some() => {}
+            Event::Process(ProcessEvent::Interrupt | ProcessEvent::HangUp) => self.stop(),
         }
     }
 
-    /// Runs a line of standard input as the arguments of the `fault` command.
-    fn inject_fault(&mut self, line: &str) {
-        let words: Vec<&str> = line.split_whitespace().collect();
-        match self.lab.fault(&words) {
-            _ if words.is_empty() => {}
-            Ok(text) => text.lines().for_each(output::status),
-            Err(reason) => output::log(reason),
-        }
-    }
-
-    /// Opens the ports of nodes that accept connections, and closes the others.
-    async fn update_listeners(&mut self) -> Result<(), ServeError> {
+    /// Opens the ports of nodes that accept connections, and closes the others. Returns a message for each change.
+    async fn update_listeners(&mut self) -> Result<Vec<String>, ServeError> {
+        let mut changes = Vec::new();
         let wanted: BTreeMap<u16, i32> = self.lab.listening_nodes().map(|(id, port)| (port, id)).collect();
         let unwanted: Vec<u16> = self.ports.keys().copied().filter(|port| !wanted.contains_key(port)).collect();
         for port in unwanted {
             if let Some(listener) = self.ports.remove(&port) {
                 listener.close().await;
             }
-            output::status(msg!(cli_serve_port_closed, port));
+            changes.push(msg!(cli_serve_port_closed, port));
         }
         for (port, id) in wanted {
             if self.ports.contains_key(&port) {
@@ -268,10 +274,10 @@ impl Server {
             }
             let events = self.sender.clone();
             let on_accept = move |stream| drop(events.send(Event::Connected(port, stream)));
-            match Listener::bind(port, on_accept).await {
+            match Listener::bind(port, &self.reservation, on_accept) {
                 Ok(listener) => {
                     self.ports.insert(port, listener);
-                    output::status(msg!(cli_serve_port_open, port, id));
+                    changes.push(msg!(cli_serve_port_open, port, id));
                 }
                 // As in Kafka, only this node exits. Ending the process would lose the whole cluster's data.
                 Err(error) if self.is_ready => {
@@ -282,14 +288,14 @@ impl Server {
                 Err(error) => return Err(ServeError::Port(port, error)),
             }
         }
-        Ok(())
+        Ok(changes)
     }
 
-    fn announce_ready(&mut self) {
+    fn announce_ready(&mut self, console_port: Option<u16>) {
         if !self.is_ready && self.lab.is_ready() {
             self.is_ready = true;
             self.lab.notices().iter().for_each(output::log);
-            output::status("ready");
+            self.output.ready(self.lab.config(), console_port);
         }
     }
 
@@ -298,7 +304,7 @@ impl Server {
         if self.stopping.is_some() {
             std::process::exit(130);
         }
-        output::status(msg!(cli_serve_stopping));
+        self.output.status(msg!(cli_serve_stopping));
         self.stop_all(NodeKind::Broker);
     }
 
@@ -324,30 +330,12 @@ impl Server {
         }
         kind != NodeKind::Broker
     }
-
-    fn watch_stdin_and_signals(&self) {
-        let faults = self.sender.clone();
-        // Reading standard input cannot be cancelled, so this thread runs until the process exits.
-        thread::spawn(move || {
-            let lines = io::stdin().lock().lines().map_while(Result::ok);
-            lines.map(Event::Fault).try_for_each(|fault| faults.send(fault))
-        });
-        let interrupts = self.sender.clone();
-        tokio::spawn(async move { while interrupted().await.is_ok() && interrupts.send(Event::Interrupt).is_ok() {} });
-    }
 }
 
-/// Ctrl-C, or SIGTERM where there is one.
-#[cfg(unix)]
-async fn interrupted() -> io::Result<()> {
-    let mut terminate = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
-    tokio::select! {
-        interrupt = tokio::signal::ctrl_c() => interrupt,
-        _ = terminate.recv() => Ok(()),
+/// Saves the writes so far, and then runs the next event if it is due by `limit`. Once this returns `false`, everything is saved.
+fn step(lab: &mut Lab, data: &mut Option<DataDir>, limit: Time) -> Result<bool, ServeError> {
+    if let Some(data) = data {
+        data.save(lab)?;
     }
-}
-
-#[cfg(not(unix))]
-async fn interrupted() -> io::Result<()> {
-    tokio::signal::ctrl_c().await
+    Ok(lab.step(limit))
 }

@@ -1,5 +1,5 @@
-//! What a host must keep elsewhere to be able to restore a disk. Serves hosts that store labs; invariant: applying all
-//! changes in order to nothing gives the flushed part.
+//! The changes that a host stores in order to restore a disk. Applied in order, they reproduce the flushed part or, with
+//! [`super::Disk::track_writes`], the page cache.
 
 use super::{
     content::Content,
@@ -8,7 +8,7 @@ use super::{
 use bytes::Bytes;
 use std::{collections::BTreeMap, sync::Arc};
 
-/// One change of the flushed part of a disk.
+/// One change to a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DiskChange {
     /// From byte `start` on the file is these extents, then these bytes, and ends there; `start` stands between two extents

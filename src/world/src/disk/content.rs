@@ -41,11 +41,14 @@ impl Content {
     pub fn append(&mut self, mut data: &[u8]) {
         while !data.is_empty() {
             let tail = Arc::make_mut(&mut self.tail);
-            data = tail.append(data);
-            if tail.len() as u64 == EXTENT_BYTES {
-                let extent = Extent::intern(std::mem::take(tail).bytes());
-                Arc::make_mut(&mut self.full).push(extent);
-            }
+            data = match data.split_at_checked(EXTENT_BYTES as usize - tail.len()) {
+                Some((last, rest)) => {
+                    let extent = Extent::intern(std::mem::take(tail).joined_with(last));
+                    Arc::make_mut(&mut self.full).push(extent);
+                    rest
+                }
+                None => tail.append(data),
+            };
         }
     }
 

@@ -52,6 +52,9 @@ pub struct Disk {
     failing: bool,
     refused: Option<DiskError>,
     changes: Option<Vec<DiskChange>>,
+    /// Whether `changes` follows the page cache instead of the flushed part.
+    tracks_writes: bool,
+    memory_error: Option<Arc<str>>,
     /// What was cut off files since somebody looked, with their paths; of removed files all.
     cuts: Vec<(Arc<str>, Bytes)>,
 }
@@ -65,12 +68,19 @@ impl Disk {
         self.changes.get_or_insert_with(Vec::new);
     }
 
-    /// Records nothing any more, and forgets what nobody took.
-    pub fn stop_tracking(&mut self) {
-        self.changes = None;
+    /// Starts recording every write when it happens, so that the changes reproduce the page cache instead of the flushed part.
+    pub fn track_writes(&mut self) {
+        self.track_changes();
+        self.write_back();
+        self.tracks_writes = true;
     }
 
-    /// What reached the flushed part since the last call.
+    /// Records nothing any more, and forgets what nobody took.
+    pub fn stop_tracking(&mut self) {
+        (self.changes, self.tracks_writes) = (None, false);
+    }
+
+    /// Takes the changes that were recorded since the last call.
     pub fn take_changes(&mut self) -> Vec<DiskChange> {
         self.changes.as_mut().map(std::mem::take).unwrap_or_default()
     }
@@ -83,6 +93,16 @@ impl Disk {
     /// The limit of the bytes that fit.
     pub fn capacity(&self) -> Option<u64> {
         self.capacity_bytes
+    }
+
+    /// Reports that the real memory behind this disk is nearly used up, or with `None` that it no longer is. Writes still succeed.
+    pub fn set_memory_error(&mut self, message: Option<Arc<str>>) {
+        self.memory_error = message;
+    }
+
+    /// The message with which a process should reject new data; see [`Disk::set_memory_error`].
+    pub fn memory_error(&self) -> Option<&str> {
+        self.memory_error.as_deref()
     }
 
     /// Makes every write, flush, rename and removal fail (EIO), or work again.
@@ -139,6 +159,7 @@ impl Disk {
     pub fn append(&mut self, path: &str, data: &[u8]) -> Result<(), DiskError> {
         self.admit(path, data.len() as u64)?;
         self.change(path, |file| file.append(data));
+        self.record_write(path, data);
         Ok(())
     }
 
@@ -150,6 +171,7 @@ impl Disk {
     pub fn replace(&mut self, path: &str, data: &[u8]) -> Result<(), DiskError> {
         self.admit(path, data.len() as u64)?;
         self.change(path, |file| file.replace(data.into()));
+        self.record_write(path, data);
         self.flush(path)
     }
 
@@ -165,6 +187,7 @@ impl Disk {
             }
             let path = path.clone();
             self.change(&path, |file| file.truncate(len));
+            self.record_write(&path, &[]);
         }
         Ok(())
     }
@@ -250,7 +273,7 @@ impl Disk {
         let Some(file) = self.files.get_mut(path) else { return Ok(()) };
         let Some(from) = file.flush() else { return Ok(()) };
         self.dirty_files -= 1;
-        if let Some(changes) = &mut self.changes {
+        if let Some(changes) = self.changes.as_mut().filter(|_| !self.tracks_writes) {
             changes.push(DiskChange::written(path.into(), &file.data, from));
         }
         Ok(())
@@ -288,13 +311,14 @@ impl Disk {
     /// reached the disk, and its last bytes may be garbage (a torn write).
     pub fn power_cut(&mut self, rng: &mut Rng) {
         for path in self.dirty_paths() {
+            let from = self.files[&path].dirty_from.filter(|_| self.tracks_writes).unwrap_or(0);
             let mut vanished = false;
             self.change(&path, |file| vanished = file.power_cut(rng));
             if vanished {
                 self.take_out(&path);
                 self.record(|| DiskChange::Removed { path: path.clone() });
             } else if let (Some(changes), Some(file)) = (&mut self.changes, self.files.get(&path)) {
-                changes.push(DiskChange::written(path.clone(), &file.data, 0));
+                changes.push(DiskChange::written(path.clone(), &file.data, from));
             }
         }
     }
@@ -375,6 +399,21 @@ impl Disk {
         self.dirty_files -= u64::from(file.dirty_from.is_some());
         extent::released(file.data.extents().len());
         Some(file)
+    }
+
+    /// Records that the file now ends with `tail`, if writes are tracked.
+    fn record_write(&mut self, path: &str, tail: &[u8]) {
+        if self.tracks_writes
+            && let Some((path, file)) = self.files.get_key_value(path)
+        {
+            let (path, start) = (path.clone(), file.data.len() - tail.len() as u64);
+            self.record(|| DiskChange::Written {
+                path,
+                start,
+                extents: Vec::new(),
+                tail: Bytes::copy_from_slice(tail),
+            });
+        }
     }
 
     fn record(&mut self, change: impl FnOnce() -> DiskChange) {

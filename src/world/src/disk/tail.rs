@@ -21,6 +21,10 @@ impl Tail {
     /// Takes as many bytes as fill a piece; gives the others back.
     pub(super) fn append<'d>(&mut self, data: &'d [u8]) -> &'d [u8] {
         let (now, later) = data.split_at(data.len().min(PIECE_BYTES - self.last.len()));
+        if now.len() == PIECE_BYTES {
+            self.full.push(now.into());
+            return later;
+        }
         make_room(&mut self.last, now.len());
         self.last.extend_from_slice(now);
         if self.last.len() == PIECE_BYTES {
@@ -48,9 +52,15 @@ impl Tail {
 
     /// All of it.
     pub(super) fn bytes(&self) -> Vec<u8> {
-        let mut all = Vec::with_capacity(self.len());
+        self.joined_with(&[])
+    }
+
+    /// A copy of the bytes, followed by `more`.
+    pub(super) fn joined_with(&self, more: &[u8]) -> Vec<u8> {
+        let mut all = Vec::with_capacity(self.len() + more.len());
         self.full.iter().for_each(|piece| all.extend_from_slice(piece));
         all.extend_from_slice(&self.last);
+        all.extend_from_slice(more);
         all
     }
 }

@@ -223,3 +223,26 @@ fn a_preinstalled_file_becomes_data_when_it_is_written() {
     let stored: Vec<_> = stored.iter().map(|(path, data)| (path.as_ref(), data.read(0, u64::MAX))).collect();
     assert_eq!(stored, [("appended", Bytes::from("one two")), ("moved", Bytes::from("one"))]);
 }
+
+#[test]
+fn tracked_writes_reproduce_the_page_cache_after_every_operation() {
+    let (mut disk, mut copy, mut rng) = (Disk::default(), BTreeMap::new(), Rng::new(5));
+    disk.preinstall("a", b"installed");
+    disk.append("a", b"unflushed").unwrap();
+    disk.track_writes();
+    for step in 0..1000 {
+        let [path, other] = [(); 2].map(|()| ["a", "b", "c"][rng.below(3) as usize]);
+        let data = vec![step as u8; rng.below(50_000) as usize];
+        match rng.below(10) {
+            0 => disk.replace(path, &data).unwrap(),
+            1 => disk.truncate(path, data.len() as u64).unwrap(),
+            2 => drop(disk.remove(path)),
+            3 => drop(disk.rename(path, other)),
+            4 => disk.flush(path).unwrap(),
+            5 => disk.power_cut(&mut rng),
+            _ => disk.append(path, &data).unwrap(),
+        }
+        disk.take_changes().into_iter().for_each(|change| change.apply(&mut copy));
+        assert!(disk.files.iter().map(|(path, file)| (path, &file.data)).eq(&copy), "step {step}");
+    }
+}

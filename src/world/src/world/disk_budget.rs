@@ -59,6 +59,19 @@ impl World {
         }
     }
 
+    /// Frees the memory of deleted files, and returns the bytes that all disks occupy. Equal extents count once.
+    pub fn measure_disk_memory(&self) -> u64 {
+        crate::disk::let_go();
+        self.unique_bytes(&self.hosts().collect::<Vec<_>>())
+    }
+
+    fn unique_bytes(&self, hosts: &[HostId]) -> u64 {
+        let mut extents = BTreeSet::new();
+        let contents = || hosts.iter().flat_map(|host| self.disk(*host).contents());
+        extents.extend(contents().flat_map(Content::extents).map(crate::Extent::hash));
+        extents.len() as u64 * EXTENT_BYTES + contents().map(|file| file.len() % EXTENT_BYTES).sum::<u64>()
+    }
+
     fn used_by(&self, space: &DiskBudget) -> u64 {
         space.hosts.iter().map(|host| self.disk(*host).used_bytes()).sum()
     }
@@ -66,15 +79,7 @@ impl World {
     fn work_out_room(&mut self) {
         let Some(mut space) = self.space.take() else { return };
         space.used_then = self.used_by(&space);
-        let mut used = 0;
-        if space.used_then > space.bytes / 2 {
-            let mut extents = BTreeSet::new();
-            let contents = || space.hosts.iter().flat_map(|host| self.disk(*host).contents());
-            extents.extend(contents().flat_map(Content::extents).map(crate::Extent::hash));
-            used = extents.len() as u64 * EXTENT_BYTES + contents().map(|file| file.len() % EXTENT_BYTES).sum::<u64>();
-        } else {
-            used += space.used_then;
-        }
+        let used = if space.used_then > space.bytes / 2 { self.unique_bytes(&space.hosts) } else { space.used_then };
         let share = |bytes: u64| bytes.saturating_sub(used) / space.hosts.len().max(1) as u64;
         for host in &space.hosts {
             let Some(room) = self.hosts[host.0 as usize].disk.room_mut() else { continue };

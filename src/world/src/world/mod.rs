@@ -133,6 +133,7 @@ pub struct World {
     outside: ExternalConnection,
     trace: Option<Vec<TraceEvent>>,
     digest: Digest,
+    hashes_inputs: bool,
     spins: u32,
     /// The processes that took an input since this was last emptied, by those who watch.
     ran: Vec<Pid>,
@@ -170,6 +171,7 @@ impl World {
             outside: ExternalConnection::default(),
             trace: None,
             digest: Digest::default(),
+            hashes_inputs: true,
             spins: 0,
             ran: Vec::new(),
             outputs: Vec::new(),
@@ -279,6 +281,11 @@ impl World {
         for (pid, slot) in &mut self.slots {
             slot.rng = Rng::stream(seed, "process", u64::from(pid.0));
         }
+    }
+
+    /// Leaves the contents of inputs out of the history hash, which saves time in a run that is never replayed.
+    pub fn stop_hashing_inputs(&mut self) {
+        self.hashes_inputs = false;
     }
 
     /// A hash of all events so far. Unlike [`World::state_hash`], it takes constant time.

@@ -146,7 +146,9 @@ impl World {
     }
 
     fn run(&mut self, pid: Pid, input: Input) {
-        self.digest.input(pid, &input);
+        if self.hashes_inputs {
+            self.digest.input(pid, &input);
+        }
         self.outside.was_read(&input);
         self.ran.push(pid);
         let true_wall_ms = self.true_wall_ms();

@@ -1,27 +1,58 @@
 //! Decides which requests the console accepts. Listening on loopback is not enough, because any web page can make the
 //! browser send requests there.
 
-use crate::page::http::Request;
+use crate::{messages::msg, page::http::Request};
+use thiserror::Error;
 
 const LOOPBACK_NAMES: [&str; 3] = ["localhost", "127.0.0.1", "[::1]"];
 
-/// Whether a request is addressed to this machine by a loopback name, and comes from the console's own page or from no page.
+/// Why a request is forbidden.
+#[derive(Debug, PartialEq, Eq, Error)]
+pub enum Forbidden {
+    #[error("{}", msg!(cli_serve_foreign_host))]
+    Host,
+    #[error("{}", msg!(cli_serve_foreign_origin))]
+    Origin,
+}
+
+/// Checks that a request is addressed to this machine by a loopback name, and comes from the console's own page or from no page.
 ///
-/// The `Host` check defeats DNS rebinding. Any port is accepted, so that an SSH tunnel works.
-pub fn is_allowed(request: &Request) -> bool {
-    let [host] = request.items("host").collect::<Vec<_>>()[..] else { return false };
+/// The `Host` check defeats DNS rebinding. Any port is accepted, so that an SSH tunnel works. The metrics may also be read
+/// under the external listener's name, which a Prometheus in a container has to use.
+pub fn check(request: &Request, external_host: Option<&str>) -> Result<(), Forbidden> {
+    let [host] = request.items("host").collect::<Vec<_>>()[..] else { return Err(Forbidden::Host) };
     let name = host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()).map_or(host, |(name, _)| name);
-    let is_loopback = LOOPBACK_NAMES.iter().any(|known| known.eq_ignore_ascii_case(name));
+    let is_scrape = request.method() == "GET" && request.file().as_deref() == Some("metrics");
+    if !LOOPBACK_NAMES
+        .into_iter()
+        .chain(external_host.filter(|_| is_scrape))
+        .any(|known| known.eq_ignore_ascii_case(name))
+    {
+        return Err(Forbidden::Host);
+    }
     let has_own_origin = request.items("origin").all(|origin| origin.strip_prefix("http://") == Some(host));
     // Browsers omit `Origin` from most GET requests. Another site may link to the console, but not load parts of it.
     let is_cross_site = request.items("sec-fetch-site").any(|site| !matches!(site, "same-origin" | "none"));
     let is_link = request.is_for_file() && request.items("sec-fetch-dest").any(|dest| dest == "document");
-    is_loopback && has_own_origin && (!is_cross_site || is_link)
+    if has_own_origin && (!is_cross_site || is_link) { Ok(()) } else { Err(Forbidden::Origin) }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_external_host_may_read_only_the_metrics() {
+        for (line, host, expected) in [
+            ("GET /metrics", "kafka.test:8080", Ok(())),
+            ("GET /metrics", "other.test:8080", Err(Forbidden::Host)),
+            ("GET /", "kafka.test:8080", Err(Forbidden::Host)),
+            ("POST /api/terminal", "kafka.test:8080", Err(Forbidden::Host)),
+        ] {
+            let text = format!("{line} HTTP/1.1\r\nHost: {host}\r\n\r\n");
+            assert_eq!(check(&Request::read(text.as_bytes()).unwrap(), Some("kafka.test")), expected, "{line} {host}");
+        }
+    }
 
     #[test]
     fn only_the_own_page_and_local_tools_are_allowed() {
@@ -43,7 +74,7 @@ mod tests {
             ("POST", "Host: localhost:8080|Sec-Fetch-Site: cross-site|Sec-Fetch-Dest: document", false),
         ] {
             let text = format!("{method} / HTTP/1.1\r\n{}\r\n\r\n", headers.replace('|', "\r\n"));
-            assert_eq!(is_allowed(&Request::read(text.as_bytes()).unwrap()), expected, "{method} {headers}");
+            assert_eq!(check(&Request::read(text.as_bytes()).unwrap(), None).is_ok(), expected, "{method} {headers}");
         }
     }
 }

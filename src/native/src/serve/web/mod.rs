@@ -42,23 +42,29 @@ const SECURITY_HEADERS: [(&str, &str); 2] = [
     ("X-Content-Type-Options", "nosniff"),
 ];
 
-/// Starts the web server on a thread that ends with the program, and prints its address.
+/// Starts the web server on a thread that ends with the program, and returns its port.
 ///
 /// # Errors
 /// The port cannot be used.
-pub fn start(port: Option<u16>, lab: LabHandle, terminal: Terminal) -> Result<(), String> {
+pub fn start(
+    port: Option<u16>,
+    external_host: Option<String>,
+    lab: LabHandle,
+    terminal: Terminal,
+) -> Result<u16, String> {
     let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
     let failed = |error| msg!(cli_serve_console_no_port, port = port.unwrap_or(DEFAULT_PORT), error);
     let listener = port.map_or_else(|| bind(DEFAULT_PORT).or_else(|_| bind(0)), bind).map_err(failed)?;
-    super::output::status(msg!(cli_serve_console_address, port = listener.local_addr().map_err(failed)?.port()));
-    let web = Web { lab, terminal };
+    let port = listener.local_addr().map_err(failed)?.port();
+    let web = Web { lab, terminal, external_host };
     thread::spawn(move || server::accept(&listener, &|stream| web.handle(stream)));
-    Ok(())
+    Ok(port)
 }
 
 struct Web {
     lab: LabHandle,
     terminal: Terminal,
+    external_host: Option<String>,
 }
 
 impl Web {
@@ -68,7 +74,9 @@ impl Web {
         let request = Request::read_buffered(&mut reader)?;
         // The body is read first: closing a connection with unread data would reset it, and lose the response.
         let mut response = match read_body(&request, reader) {
-            _ if !access::is_allowed(&request) => Response::error("403 Forbidden"),
+            _ if let Err(refusal) = access::check(&request, self.external_host.as_deref()) => {
+                Response { status: "403 Forbidden", ..text("text/plain", format!("{refusal}\n")) }
+            }
             Ok(body) => self.route(&request, body).unwrap_or_else(|| Response::error("503 Service Unavailable")),
             Err(status) => Response::error(status),
         };

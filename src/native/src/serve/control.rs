@@ -1,0 +1,164 @@
+//! Executes the lines of standard input: faults, and queries that wait for the cluster. Each line gets one reply, in order.
+
+use crate::messages::msg;
+use ottla_lab::{FaultTarget, Lab};
+use std::{
+    collections::VecDeque,
+    time::{Duration, Instant},
+};
+
+const DEFAULT_TIMEOUT_S: u64 = 60;
+const MAX_TIMEOUT_S: u64 = 86_400;
+/// A health check visits every partition, so it does not run after every request.
+const CHECK_INTERVAL: Duration = Duration::from_millis(20);
+
+/// The result of a line.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Reply {
+    Done(String),
+    Leader(i32, String),
+    Failed(String),
+}
+
+#[derive(Debug, PartialEq, Eq)]
+enum Query {
+    Healthy,
+    Down(i32),
+    Leader(String, i32),
+}
+
+struct PendingQuery {
+    query: Query,
+    timeout: Duration,
+    since: Instant,
+    next_check: Instant,
+}
+
+/// The lines that have no reply yet.
+#[derive(Default)]
+pub(super) struct Control {
+    lines: VecDeque<String>,
+    pending: Option<PendingQuery>,
+}
+
+impl Control {
+    pub(super) fn push(&mut self, line: &str) {
+        let line = line.trim_start_matches('\u{feff}').trim();
+        self.lines.extend((!line.is_empty()).then(|| line.to_owned()));
+    }
+
+    /// When [`Control::poll`] has work to do.
+    pub(super) fn next_poll(&self) -> Option<Instant> {
+        self.pending.as_ref().map(|pending| pending.next_check).or_else(|| self.lines.front().map(|_| Instant::now()))
+    }
+
+    /// Works on the oldest line, and returns its reply if it is finished.
+    pub(super) fn poll(&mut self, lab: &mut Lab) -> Option<Reply> {
+        if self.pending.is_none() {
+            let line = self.lines.pop_front()?;
+            return self.execute(lab, &line);
+        }
+        let pending = self.pending.as_mut().filter(|pending| pending.next_check <= Instant::now())?;
+        let reply = match pending.query.check(lab) {
+            Ok(reply) => reply,
+            Err(reason) if pending.since.elapsed() >= pending.timeout => {
+                Reply::Failed(msg!(cli_serve_timed_out, seconds = pending.timeout.as_secs(), reason))
+            }
+            Err(_) => {
+                pending.next_check = Instant::now() + CHECK_INTERVAL;
+                return None;
+            }
+        };
+        self.pending = None;
+        Some(reply)
+    }
+
+    /// Fails all lines that have no reply yet.
+    pub(super) fn cancel(&mut self) -> impl Iterator<Item = Reply> + use<> {
+        let count = self.lines.drain(..).count() + usize::from(self.pending.take().is_some());
+        (0..count).map(|_| Reply::Failed(msg!(cli_serve_cancelled).to_owned()))
+    }
+
+    fn execute(&mut self, lab: &mut Lab, line: &str) -> Option<Reply> {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        if !matches!(words[..], ["wait" | "leader", ..]) {
+            return Some(match lab.fault(&words) {
+                Ok(text) if words == ["help"] => {
+                    Reply::Done(format!("{text}\n{}", msg!(cli_serve_queries, most = MAX_TIMEOUT_S)))
+                }
+                Ok(text) => Reply::Done(text.trim_end().to_owned()),
+                Err(reason) => Reply::Failed(reason),
+            });
+        }
+        let Some((query, timeout)) = Query::parse(&words) else {
+            return Some(Reply::Failed(msg!(cli_serve_bad_query, most = MAX_TIMEOUT_S)));
+        };
+        self.pending = Some(PendingQuery { query, timeout, since: Instant::now(), next_check: Instant::now() });
+        None
+    }
+}
+
+impl Query {
+    fn parse(words: &[&str]) -> Option<(Query, Duration)> {
+        let (query, rest) = match words {
+            ["wait", "healthy", rest @ ..] => (Query::Healthy, rest),
+            ["wait", "down", id, rest @ ..] => (Query::Down(id.parse().ok()?), rest),
+            ["leader", topic, partition, rest @ ..] => {
+                (Query::Leader((*topic).to_owned(), partition.parse().ok()?), rest)
+            }
+            _ => return None,
+        };
+        let seconds = match rest {
+            [] => DEFAULT_TIMEOUT_S,
+            [text] => {
+                text.strip_suffix('s').unwrap_or(text).parse().ok().filter(|seconds| *seconds <= MAX_TIMEOUT_S)?
+            }
+            _ => return None,
+        };
+        Some((query, Duration::from_secs(seconds)))
+    }
+
+    /// Returns the reply, or the reason to keep waiting.
+    fn check(&self, lab: &Lab) -> Result<Reply, String> {
+        match *self {
+            Query::Healthy => {
+                lab.check_health().map_err(|error| error.to_string())?;
+                Ok(Reply::Done(msg!(cli_serve_healthy).to_owned()))
+            }
+            Query::Down(id) => match lab.find(&FaultTarget::Node(id)) {
+                Ok(_) if lab.node_is_alive(id) => Err(msg!(cli_serve_not_down, id)),
+                Ok(_) => Ok(Reply::Done(msg!(cli_serve_down, id))),
+                Err(reason) => Ok(Reply::Failed(reason)),
+            },
+            Query::Leader(ref topic, partition) => match lab.find(&FaultTarget::LeaderOf(topic.clone(), partition)) {
+                Ok(id) if lab.is_live_leader(id, topic, partition) => {
+                    Ok(Reply::Leader(id, msg!(cli_serve_leader, id, topic, partition)))
+                }
+                Ok(_) => Err(msg!(cli_serve_leader_down, topic, partition)),
+                Err(reason) if lab.lacks_partition(topic, partition) => Ok(Reply::Failed(reason)),
+                Err(reason) => Err(reason),
+            },
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ottla_lab::LabConfig;
+    use ottla_world::Rng;
+
+    #[test]
+    fn random_lines_get_exactly_one_reply() {
+        let words =
+            ["wait", "healthy", "down", "leader", "kill", "1", "-1", "5s", "86401", "18446744073709551615", "é", "\0"];
+        let (mut lab, mut rng) = (Lab::new(LabConfig::default()).unwrap(), Rng::new(1));
+        let mut control = Control::default();
+        for _ in 0..5000 {
+            let line: Vec<_> = (0..=rng.below(4)).map(|_| words[rng.below(words.len() as u64) as usize]).collect();
+            control.push(&line.join(" "));
+            let replies = (0..3).filter_map(|_| control.poll(&mut lab)).count();
+            assert_eq!(replies + control.cancel().count(), 1, "{line:?}");
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! Repeats the writes of the simulated disks on real files.
+//!
+//! Writes are repeated in their original order across all nodes. Wherever the process ends, the files are therefore those of a
+//! cluster whose nodes were all killed at one instant, which Kafka's recovery handles.
+
+use super::data::{DIRECTORY_MARKER, DataError, unfinished};
+use ottla_world::{DiskChange, Extent};
+use std::{
+    collections::HashMap,
+    fs::{self, File},
+    io::{self, Seek as _, SeekFrom, Write as _},
+    path::{Component, Path, PathBuf},
+    sync::Arc,
+};
+
+/// Leaves descriptors for connections under the smallest common limit, which is 256 on macOS.
+const MAX_OPEN_FILES: usize = 96;
+
+/// A host's name, and a path on its disk.
+type FileKey = (String, Arc<str>);
+
+/// A file whose cursor is at its end.
+#[derive(Debug)]
+struct OpenFile {
+    file: File,
+    len: u64,
+}
+
+/// A directory with one folder for each host.
+#[derive(Debug)]
+pub(super) struct Mirror {
+    dir: PathBuf,
+    open: HashMap<FileKey, OpenFile>,
+}
+
+impl Mirror {
+    pub(super) fn new(dir: &Path) -> Mirror {
+        Mirror { dir: dir.to_owned(), open: HashMap::new() }
+    }
+
+    /// Returns once the operating system has the change.
+    pub(super) fn apply(&mut self, host: String, change: &DiskChange) -> Result<(), DataError> {
+        let key = (host, change.path().clone());
+        let result = match change {
+            DiskChange::Written { start: 0, extents, tail, .. } => replace(&self.close(&key), parts(extents, tail)),
+            DiskChange::Written { start, extents, tail, .. } => self.write(&key, *start, parts(extents, tail)),
+            DiskChange::Removed { .. } => remove(&self.close(&key)),
+            DiskChange::Renamed { from, .. } => rename(&self.close(&(key.0.clone(), from.clone())), &self.close(&key)),
+        };
+        result.map_err(|error| DataError::Write(self.close(&key), error))
+    }
+
+    /// Replaces everything from `start` on.
+    fn write<'a>(&mut self, key: &FileKey, start: u64, parts: impl Iterator<Item = &'a [u8]>) -> io::Result<()> {
+        let open = match self.open.get_mut(key) {
+            Some(open) => open,
+            None => self.reopen(key)?,
+        };
+        if open.len < start {
+            // An earlier write failed, or another program has shortened the file.
+            return Err(io::ErrorKind::UnexpectedEof.into());
+        }
+        if open.len > start {
+            open.file.set_len(start)?;
+            open.len = open.file.seek(SeekFrom::Start(start))?;
+        }
+        for part in parts {
+            open.file.write_all(part)?;
+            open.len += part.len() as u64;
+        }
+        Ok(())
+    }
+
+    fn reopen(&mut self, key: &FileKey) -> io::Result<&mut OpenFile> {
+        if let Some(any) = self.open.keys().next().filter(|_| self.open.len() >= MAX_OPEN_FILES).cloned() {
+            self.open.remove(&any);
+        }
+        let mut file = File::options().write(true).open(self.path(key))?;
+        let len = file.seek(SeekFrom::End(0))?;
+        Ok(self.open.entry(key.clone()).or_insert(OpenFile { file, len }))
+    }
+
+    /// Closes the file if it is open, and returns its path.
+    fn close(&mut self, key: &FileKey) -> PathBuf {
+        self.open.remove(key);
+        self.path(key)
+    }
+
+    fn path(&self, (host, path): &FileKey) -> PathBuf {
+        let is_inside = Path::new(&**path).components().all(|part| matches!(part, Component::Normal(_)));
+        assert!(is_inside, "paths are relative to their host's folder: {path}");
+        match path.strip_suffix("/.") {
+            Some(directory) => self.dir.join(host).join(directory).join(DIRECTORY_MARKER),
+            None => self.dir.join(host).join(&**path),
+        }
+    }
+}
+
+fn parts<'a>(extents: &'a [Extent], tail: &'a [u8]) -> impl Iterator<Item = &'a [u8]> {
+    extents.iter().map(|extent| &extent.bytes()[..]).chain([tail])
+}
+
+/// Replaces a file atomically.
+fn replace<'a>(path: &Path, mut parts: impl Iterator<Item = &'a [u8]>) -> io::Result<()> {
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    let unfinished = unfinished(path);
+    let mut file = File::create(&unfinished)?;
+    parts.try_for_each(|part| file.write_all(part))?;
+    fs::rename(&unfinished, path)
+}
+
+fn rename(from: &Path, to: &Path) -> io::Result<()> {
+    to.parent().map_or(Ok(()), fs::create_dir_all)?;
+    fs::rename(from, to)?;
+    remove_empty_parents(from);
+    Ok(())
+}
+
+fn remove(path: &Path) -> io::Result<()> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
+        _ => remove_empty_parents(path),
+    }
+    Ok(())
+}
+
+/// A simulated disk has no directories, so one ends with its last file. The cluster file keeps the data directory itself.
+fn remove_empty_parents(path: &Path) {
+    path.ancestors().skip(1).try_for_each(fs::remove_dir).ok();
+}
