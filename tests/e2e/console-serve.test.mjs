@@ -97,6 +97,8 @@ test('the produce command sends exactly the given bytes', async () => {
     { key: HOSTILE, value: HOSTILE },
     { key: '-k:|', value: '-n' },
     { key: '', value: '' },
+    { key: null, value: '' },
+    { key: ':|<key>', value: null, headers: [['', '<end><null>'], ['a=b', null], ['', ''], [' z ', '\0<is><next>']] },
     { key: ':|\t\x1f', value: 'a\nb\r\n\x1e\x1b[31m\x001\\0\u0085\n', headers: [['-h', `=${HOSTILE}\n`]] },
     { key: 'gone', value: null, partition: '0' },
     { key: 'k{n}', value: `'{n}{n}`, count: 2 },
@@ -106,8 +108,80 @@ test('the produce command sends exactly the given bytes', async () => {
   for (const [offset, { key, value, headers }] of expected.entries()) {
     const stored = await query('message', { topic: 'odd', partition: 0, offset });
     const text = (data) => data && Buffer.from(data.base64, 'base64').toString();
-    assert.deepEqual([text(stored.key), text(stored.value), stored.headers], [key || null, value, headers]);
+    assert.deepEqual([text(stored.key), text(stored.value), stored.headers], [key, value, headers]);
   }
+});
+
+/** Opens the details of the oldest message of a topic, and selects "Produce again". */
+async function produceAgain(page, topic) {
+  await page.goto(`${url}#/topic/${topic}`);
+  await consoleOf(page).getByLabel(`Messages in ${topic}`).getByRole('row', { name: /\d B/ }).last().click();
+  await button(page, 'Produce again…').click();
+}
+
+/** Runs the form's command, and returns the first two messages of a partition without their timestamps. */
+async function originalAndCopy(page, topic, partition) {
+  await runButton(page).click();
+  await shows(page, /^Finished in Terminal/);
+  return Promise.all([0, 1].map(async (offset) => ({ ...await query('message', { topic, partition, offset }), timestamp: 0 })));
+}
+
+/** Creates a topic, and pipes the output of `printf` to its partition 2 with the real kcat. */
+async function seed(topic, format, options) {
+  await run(createTopic(topic, 3));
+  await promisify(execFile)('bash', ['-c', `printf '${format}' | kcat -P -b ${SERVER} -t ${topic} -p 2 -D END ${options}`]);
+}
+
+test('"Produce again" keeps every byte, null and the partition', async (t) => {
+  const page = await openConsole(t);
+  const allBytes = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
+  for (const [topic, format, options] of [
+    ['breaks', '\ufeffa\\nbKEY\\n\\\\n\u0085📀\\r\\n\\r', "-K KEY -H $'trace=l1\\nl2\\r' -H null -H empty= -H a=1 -H a==2 -H $'x\\ny=\ufffd'"],
+    ['bytes', `${allBytes}KEY${allBytes}`, '-K KEY'],
+    ['empty', ':', '-K :'],
+    ['nulls', ':', '-K : -Z'],
+    ['tombstone', ':', "-K : -Z -k ''"],
+  ]) {
+    await seed(topic, format, options);
+    await produceAgain(page, topic);
+    const [original, copy] = await originalAndCopy(page, topic, 2);
+    assert.deepEqual(copy, original, topic);
+  }
+});
+
+test('editing a copied field keeps its other bytes', async (t) => {
+  const page = await openConsole(t);
+  await seed('edited', 'a\\r\\n\\xff', "-H $'trace=l1\\nl2'");
+  await produceAgain(page, 'edited');
+  await shows(page, 'Preview');
+  for (const name of ['Value', 'Header value']) await field(page, name).fill(`${await field(page, name).inputValue()}!`);
+  const [, { value, headers }] = await originalAndCopy(page, 'edited', 2);
+  assert.deepEqual([atob(value.base64), headers], ['a\r\n\xff!', [['trace', 'l1\nl2!']]]);
+});
+
+test('"Produce again" says when no command can send the message', async (t) => {
+  const page = await openConsole(t);
+  await seed('binary-header', 'v', "-H $'id=\\xff'");
+  await produceAgain(page, 'binary-header');
+  await shows(page, 'This message cannot be copied exactly');
+  const unnamed = { key: 'k', value: 'v', headers: [['', 'x']], partition: '', count: 1 };
+  await run(`${createTopic('unnamed', 3)}; ${produce(await query('cluster'), 'unnamed', unnamed).join(' ')}`);
+  await produceAgain(page, 'unnamed');
+  await shows(page, 'No command can send this message to a chosen partition');
+  assert.equal(await runButton(page).isDisabled(), true);
+  await consoleOf(page).getByRole('combobox', { name: 'Partition' }).selectOption('');
+  const [original, copy] = await originalAndCopy(page, 'unnamed', await query('partition_for_key', { topic: 'unnamed', key: 'k' }));
+  assert.deepEqual([copy, copy.headers], [original, unnamed.headers]);
+});
+
+test('the cluster answers during a costly jq search, and "Clear filters" ends it', async (t) => {
+  await run(`${createTopic('costly')}; seq 3000 | kcat -P -b ${SERVER} -t costly`);
+  const page = await openConsole(t, { hash: '#/topic/costly' });
+  await field(page, 'jq').fill('[range(200000)]|length<0');
+  await shows(page, /\b[1-9]\d? of 3,000/);
+  await promisify(execFile)('kcat', ['-L', '-b', SERVER, '-m', '30']);
+  await button(page, 'Clear filters').click();
+  await shows(page, '500 shown');
 });
 
 test('HTML, control characters and a 1 MB value stay text', async (t) => {

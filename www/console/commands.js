@@ -1,5 +1,5 @@
 // The CLI command behind each view and button, for the cluster's Kafka version.
-import { option, printf, quote } from './quote.js';
+import { RAW_BYTE, option, printf, quote } from './quote.js';
 
 /** @import { Cluster, Filter } from '../types/lab.js' */
 /** @import { Command, Draft, QuotaEntity } from './types.js' */
@@ -124,31 +124,78 @@ function separator(candidates, text) {
 }
 
 /**
- * Produces a message `count` times. Kafka's console producer takes one line per record, and has no option for the partition.
- * For everything else this uses kcat, with the Java producer's partitioner.
+ * The input and the command with which Kafka's console producer sends a message. It takes one line of text per record, has no
+ * option for the partition, and reads headers and nulls only from Kafka 3.2 on.
  * @param {Cluster} cluster
  * @param {string} topic
- * @param {Draft & { partition: string, count: number }} message
+ * @param {Draft} message
  */
-export function produce(cluster, topic, { key, value, headers, partition, count }) {
-  const text = key + (value ?? '');
-  /** @param {string} record */
-  const input = (record) => (count > 1 ? [`for n in $(seq ${count}); do`, ...printf(record, true), '; done'] : printf(record, false));
-  const keySeparator = separator(KEY_SEPARATORS, key);
-  if (partition === '' && headers.length === 0 && value !== null && !/\p{Cc}/u.test(text + keySeparator)) {
-    const property = Number.parseFloat(cluster.version) >= 4.2 ? 'reader-property' : 'property';
-    const parsing = key ? [option(property, 'parse.key=true'), option(property, `key.separator=${keySeparator}`)] : [];
-    const [name, ...options] = tool(cluster, 'console-producer', option('topic', topic), ...parsing);
-    return [...input(`${key && key + keySeparator}${value}\n`), `| ${name}`, ...options];
-  }
-  const end = separator(RECORD_SEPARATORS, text + keySeparator);
-  const hasKey = key !== '' || value === null;
-  return line(
-    ...input(`${hasKey ? key + keySeparator : ''}${value ?? ''}${end}`),
-    '| kcat -P', `-b ${bootstrap(cluster)}`, `-t ${quote(topic)}`,
-    partition === '' ? key && '-X partitioner=murmur2_random' : `-p ${partition}`,
-    hasKey && `-K ${quote(keySeparator)}`, end !== '\n' && `-D ${quote(end)}`, value === null && '-Z',
-    text.length > 900_000 && '-X message.max.bytes=10000000',
-    ...headers.map(([name, content]) => `-H ${quote(`${name}=${content}`)}`),
+function withConsoleProducer(cluster, topic, { key, value, headers, partition }) {
+  const version = Number.parseFloat(cluster.version);
+  const text = [key, value, ...headers.flat()].join('');
+  const hasNull = value === null || headers.some(([, content]) => content === null);
+  if (partition !== '' && cluster.topics.find(({ name }) => name === topic)?.partitions !== 1) return undefined;
+  if (/[\r\n]/.test(text) || RAW_BYTE.test(text) || (version < 3.2 && (hasNull || headers.length > 0))) return undefined;
+  const [end, next, is, nothing] = ['<end>', '<next>', '<is>', '<null>'].map((marker) => separator([marker], text));
+  const keySeparator = separator([':', '|', '<key>'], key ?? '');
+  const properties = [
+    ...(key === null ? [] : ['parse.key=true', `key.separator=${keySeparator}`]),
+    ...(headers.length > 0 ? ['parse.headers=true', `headers.delimiter=${end}`, `headers.separator=${next}`, `headers.key.separator=${is}`] : []),
+    ...(hasNull ? [`null.marker=${nothing}`] : []),
+  ].map((property) => option(version >= 4.2 ? 'reader-property' : 'property', property));
+  const pairs = headers.map(([name, content]) => name + is + (content ?? nothing)).join(next);
+  return {
+    prefix: pairs && pairs + end, record: `${key === null ? '' : key + keySeparator}${value ?? nothing}\n`,
+    command: tool(cluster, 'console-producer', option('topic', topic), ...properties),
+  };
+}
+
+/**
+ * Whether kcat's `-H` can express a header.
+ * @param {Draft['headers'][number]} header
+ */
+export const isKcatHeader = ([name, content]) => /^[^=]+$/.test(name) && !/[\0\udc80-\udcff]/u.test(name + (content ?? ''));
+
+/**
+ * The input and the command with which kcat sends a message, with the Java producer's partitioner. kcat skips empty input.
+ * @param {Cluster} cluster
+ * @param {string} topic
+ * @param {Draft} message
+ */
+function withKcat(cluster, topic, { key, value, headers, partition }) {
+  if ((key === null && value === '') || !headers.every(isKcatHeader)) return undefined;
+  const keySeparator = separator(KEY_SEPARATORS, key ?? '');
+  const isSplit = key !== null || value === null;
+  const text = `${key ?? ''}${isSplit ? keySeparator : ''}${value ?? ''}`;
+  const end = separator(RECORD_SEPARATORS, text);
+  const command = line(
+    'kcat -P', `-b ${bootstrap(cluster)}`, `-t ${quote(topic)}`,
+    partition === '' ? key !== null && '-X partitioner=murmur2_random' : `-p ${partition}`,
+    isSplit && `-K ${quote(keySeparator)}`, end !== '\n' && `-D ${quote(end)}`, value === null && '-Z',
+    // `-Z` also turns an empty key into null, which `-k` then replaces.
+    value === null && key === '' && "-k ''",
+    new TextEncoder().encode(text).length > 900_000 && '-X message.max.bytes=10000000',
+    ...headers.map(([name, content]) => `-H ${quote(content === null ? name : `${name}=${content}`)}`),
   );
+  return { prefix: '', record: text + end, command };
+}
+
+/**
+ * Produces a message `count` times: a plain line with Kafka's console producer, and anything else with kcat if possible.
+ * @param {Cluster} cluster
+ * @param {string} topic
+ * @param {Draft & { count: number }} message
+ * @returns {Command} Empty if neither tool can send exactly this message.
+ */
+export function produce(cluster, topic, message) {
+  const { key, value, headers, partition, count } = message;
+  const isPlain = partition === '' && headers.length === 0 && value !== null && !/\p{Cc}/u.test((key ?? '') + value);
+  const [preferred, other] = isPlain ? [withConsoleProducer, withKcat] : [withKcat, withConsoleProducer];
+  const found = preferred(cluster, topic, message) ?? other(cluster, topic, message);
+  if (!found) return [];
+  const { prefix, record, command: [name, ...options] } = found;
+  if (count === 1) return [...printf(prefix + record, false), `| ${name}`, ...options];
+  // `{n}` is not a counter in headers.
+  const printHeaders = prefix ? [...printf(prefix, false), ';'] : [];
+  return [`for n in $(seq ${count}); do`, ...printHeaders, ...printf(record, true), '; done', `| ${name}`, ...options];
 }

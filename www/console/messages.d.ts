@@ -95,6 +95,10 @@ export type Variables = {
   'consumer': never;
   'consumers': never;
   'controller': never;
+  'copy-binary-header': never;
+  'copy-binary-header-text': never;
+  'copy-truncated': never;
+  'copy-truncated-text': never;
   'count-invalid': never;
   'count-invalid-text': 'count';
   'create-topic': never;
@@ -120,6 +124,7 @@ export type Variables = {
   'end-offset': never;
   'engine-timeout': never;
   'epoch': never;
+  'escapes-hint': never;
   'factor-above-running': 'count';
   'factor-above-running-text': never;
   'factor-too-high': never;
@@ -154,6 +159,7 @@ export type Variables = {
   'isr': never;
   'key': never;
   'key-hint': never;
+  'key-is-empty': never;
   'kraft-quorum': never;
   'lag': never;
   'lag-decreasing': 'lag';
@@ -221,6 +227,8 @@ export type Variables = {
   'page-title': never;
   'partition': never;
   'partition-auto': never;
+  'partition-unavailable': never;
+  'partition-unavailable-text': never;
   'partitions': never;
   'partitions-added': never;
   'partitions-added-text': never;

@@ -1,5 +1,9 @@
 // Quotes text for bash, so that names and values stay text in a command, and a command stays on one line.
 
+/** Binary data is text in which each byte from 0x80 on is a lone surrogate, which no decoded UTF-8 contains. */
+export const RAW_BYTE = /[\udc80-\udcff]/u;
+export const RAW_BYTE_BASE = 0xdc00;
+
 const SPECIAL = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/u;
 /** @type {Record<string, string>} */
 const ESCAPES = { '\n': '\\n', '\t': '\\t', '\r': '\\r', '\\': '\\\\', "'": "\\'" };
@@ -13,7 +17,7 @@ function escape(character) {
 }
 
 /**
- * One shell word. No word can contain NUL; see `printf`.
+ * One shell word. No word can contain NUL or a raw byte; see `printf`.
  * @param {string | number} value
  */
 export function quote(value) {
@@ -38,9 +42,11 @@ export const option = (name, value) => `--${name}${/^-\D|^-$/.test(String(value)
 export function printf(text, counter) {
   const isLine = text.endsWith('\n');
   let content = isLine ? text.slice(0, -1) : text;
-  const hasNul = content.includes('\0');
-  if (hasNul) content = content.replaceAll('\\', '\\\\').replaceAll('\0', '\\0000');
+  const isBinary = content.includes('\0') || RAW_BYTE.test(content);
+  /** @param {string} byte */
+  const octal = (byte) => `\\0${(byte.charCodeAt(0) % 0x100).toString(8).padStart(3, '0')}`;
+  if (isBinary) content = content.replaceAll('\\', '\\\\').replace(/[\0\udc80-\udcff]/gu, octal);
   const pieces = counter ? content.split('{n}') : [content];
   const word = pieces.map((piece) => piece && quote(piece)).join('"$n"') || "''";
-  return [`printf '%${hasNul ? 'b' : 's'}${isLine ? '\\n' : ''}'`, word];
+  return [`printf '%${isBinary ? 'b' : 's'}${isLine ? '\\n' : ''}'`, word];
 }

@@ -1,15 +1,16 @@
 // The details of one message: its key, headers and value, and which groups have consumed it.
 import { consumeOne } from './commands.js';
 import { h, patch } from './dom.js';
+import { toDraft } from './draft.js';
 import { bytes, dateTime, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { groupsOf } from './topics.js';
 import { decode, valueViewer } from './value.js';
-import { actionButton } from './widgets.js';
+import { actionButton, notice } from './widgets.js';
 
 /** @import { Child } from './dom.js' */
 /** @import { Message, Row } from '../types/lab.js' */
-/** @import { Draft, Page } from './types.js' */
+/** @import { Page } from './types.js' */
 
 const MAX_TEXT_LENGTH = 1000;
 const MAX_HEADERS = 100;
@@ -23,19 +24,6 @@ const fact = (name, ...content) => h('div', {}, h('dt', {}, name), h('dd', {}, .
 
 /** @param {string | null} text */
 const code = (text) => (text === null ? h('i', {}, 'null') : h('code', {}, visible(truncate(text, MAX_TEXT_LENGTH))));
-
-/**
- * The message as input for the Produce tab, unless it is binary or was truncated.
- * @param {Message} message
- * @returns {Draft | undefined}
- */
-function toDraft(message) {
-  const [key, value] = [message.key, message.value].map((field) => field && decode(field));
-  // Headers arrive as text, in which U+FFFD has replaced the bytes that are not UTF-8.
-  const hasBinaryHeader = message.headers.some((header) => header.join('').includes('\ufffd'));
-  if (key?.isExact === false || value?.isExact === false || hasBinaryHeader) return undefined;
-  return { key: key?.text ?? '', value: value?.text ?? null, headers: message.headers.map(([name, text]) => [name, text ?? '']) };
-}
 
 /**
  * @param {Page} page
@@ -71,12 +59,13 @@ export function recordDetails(page, topic, row, onClose) {
   };
   /** @param {Message} message */
   const show = (message) => {
-    const draft = toDraft(message);
     const onclick = () => {
+      const draft = toDraft(message, partition);
+      if (typeof draft === 'string') return page.propose({ command: [], notice: notice('invalid', draft) });
       page.memory.draft = draft;
-      page.go('topic', topic, 'produce');
+      return page.go('topic', topic, 'produce');
     };
-    patch(again, draft && h('button', { class: 'quiet', onclick }, t('record-produce-again')));
+    patch(again, h('button', { class: 'quiet', onclick }, t('record-produce-again')));
     const { key, headers, transaction, compression } = message;
     patch(body, h('dl', {},
       fact(t('key'), code(key && decode(key).text), key && h('small', {}, bytes(key.size))),

@@ -128,7 +128,7 @@ export class Scan {
     const first = (partition) => (from === 'offset' ? position : offsets[partition] ?? 0);
     this.#remaining = ranges.map((range) => ({ ...range, from: Math.max(range.from, first(range.partition)) }));
     this.total = this.remaining;
-    return this.#load();
+    return this.#isClosed ? undefined : this.#load();
   }
 
   /**
@@ -160,7 +160,7 @@ export class Scan {
       this.total += length(ranges);
       /** @type {Row[]} */
       let fresh = [];
-      for (let slices = 0; ranges.length > 0 && slices < LIVE_SLICES; slices += 1) {
+      for (let slices = 0; ranges.length > 0 && slices < LIVE_SLICES && !this.#isClosed; slices += 1) {
         const slice = await this.#slice(ranges, MAX_ROWS);
         [fresh, ranges] = [fresh.concat(slice.rows), slice.remaining];
       }

@@ -64,8 +64,8 @@
  */
 
 /**
- * A message to produce.
- * @typedef {{ key: string, value: string | null, headers: [string, string][] }} Draft
+ * A message to produce. Its text can contain bytes; see `RAW_BYTE`. With an empty `partition`, the producer selects one.
+ * @typedef {{ key: string | null, value: string | null, headers: [string, string | null][], partition: string }} Draft
  */
 
 /**

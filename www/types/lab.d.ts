@@ -87,7 +87,7 @@ failure: number | null, };
 
 export type Member = { member_id: string, client_id: string, instance_id: string | null, assignment: { [key in string]: Array<number> }, };
 
-export type Message = { timestamp: number, is_append_time: boolean, compression: string, transaction: Transaction | null, key: Field | null, value: Field | null, headers: Array<[string, string | null]>, };
+export type Message = { timestamp: number, is_append_time: boolean, compression: string, transaction: Transaction | null, key: Field | null, value: Field | null, headers: Array<[string, string | null]>, has_binary_header: boolean, };
 
 export type Metric = { name: string, bean: string, attribute: string, unit: string, higher_is_worse: boolean, meaning: string, series: Array<Series>, };
 

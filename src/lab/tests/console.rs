@@ -199,3 +199,34 @@ fn a_dead_leader_makes_counts_partial() {
         assert_eq!(state(&lab), json!([1, true]));
     }
 }
+
+#[test]
+fn a_costly_jq_filter_gets_short_slices() {
+    let mut lab = start(KafkaVersion::default(), 1);
+    run(&mut lab, "seq 6 | kcat -P -b localhost:9092 -t t");
+    for (jq, expected) in
+        [(". > 0", 1), ("[range(200000)] | length > 0", 6), ("([range(200000)] | length > 0), inputs", 6)]
+    {
+        let (rows, slices) = scan(&lab, "t", true, &json!({ "jq": jq }), 100);
+        assert_eq!((rows.len(), slices), (6, expected), "{jq}");
+    }
+}
+
+#[test]
+fn a_jq_filter_that_is_too_costly_for_one_record_is_stopped() {
+    let mut lab = start(KafkaVersion::default(), 1);
+    run(&mut lab, "echo 1 | kcat -P -b localhost:9092 -t t -p 0");
+    for jq in [
+        "[range(9000)] | . - .",
+        r#""a" * 40 | test("(a+)+\\1b")"#,
+        "[range(9000)] | contains(.)",
+        "[range(9000)] | .[] |= 1",
+        "[range(9000)] | .[range(9000)]",
+        r#"range(100) | ("x" * 5000000 | empty), inputs"#,
+    ] {
+        let ranges = json!([{ "partition": 0, "from": 0, "to": 1 }]);
+        let scan = json!({ "topic": "t", "ranges": ranges, "newest_first": true, "filter": { "jq": jq }, "limit": 1 });
+        let response = response(&lab, &json!({ "messages": scan }));
+        assert!(response["error"].as_str().is_some_and(|error| error.contains("step limit")), "{jq}: {response}");
+    }
+}

@@ -38,7 +38,8 @@ impl Matcher<'_> {
         self.jq.is_some()
     }
 
-    pub(super) fn matches(&self, record: &Record) -> Result<bool, QueryError> {
+    /// Whether the record matches, and how many steps jq took.
+    pub(super) fn matches(&self, record: &Record) -> Result<(bool, u64), QueryError> {
         let Filter { key, value, header, .. } = self.filter;
         let text = || String::from_utf8_lossy(record.value.as_deref().unwrap_or_default());
         let has_header = |RecordHeader { key, value }: &RecordHeader| {
@@ -49,8 +50,8 @@ impl Matcher<'_> {
             && (value.is_empty() || text().contains(value))
             && (header.is_empty() || record.headers.iter().any(has_header));
         match &self.jq {
-            Some(jq) if matches => jq.matches(&text()).map_err(QueryError::Jq),
-            _ => Ok(matches),
+            Some(jq) if matches => jq.evaluate(&text()).map_err(QueryError::Jq),
+            _ => Ok((matches, 0)),
         }
     }
 }

@@ -17,6 +17,8 @@ const SLICE_BYTES: usize = 4 << 20;
 const RECORD_COST: usize = 256;
 /// How many times more work a record is with a jq filter.
 const JQ_FACTOR: usize = 8;
+/// The work of one jq step. A costly filter is charged by its steps instead of by the size of the record.
+const JQ_STEP_COST: usize = 8;
 /// The most rows that one slice returns.
 const MAX_ROWS: usize = 2000;
 /// The bounds of one read from a log.
@@ -80,6 +82,7 @@ pub(super) struct Message {
     key: Option<Field>,
     value: Option<Field>,
     headers: Vec<(String, Option<String>)>,
+    has_binary_header: bool,
 }
 
 #[derive(Serialize)]
@@ -112,8 +115,9 @@ pub(super) fn scan(lab: &Lab, scan: &Scan) -> Result<Slice, QueryError> {
         && let Some(entry) = cursors[index].take()
     {
         let cursor = &mut cursors[index];
-        work += (RECORD_COST + size(&entry)) * factor;
-        if matcher.matches(&entry.record)? {
+        let (is_match, steps) = matcher.matches(&entry.record)?;
+        work += ((RECORD_COST + size(&entry)) * factor).max(steps as usize * JQ_STEP_COST);
+        if is_match {
             rows.push(row(cursor, &entry));
         }
         queue.extend(cursor.peek()?.map(|entry| (priority(entry), index)));
@@ -129,6 +133,7 @@ pub(super) fn read(lab: &Lab, topic: &str, partition: i32, offset: i64) -> Resul
     let entry = cursor.take().ok_or(QueryError::UnknownRecord(offset))?;
     let field = |bytes: &Bytes| Field { base64: STANDARD.encode(head(bytes, MAX_FIELD_BYTES)), size: bytes.len() };
     let text = |bytes: &Bytes| String::from_utf8_lossy(bytes).into_owned();
+    let is_binary = |bytes: &Bytes| std::str::from_utf8(bytes).is_err();
     let record = &entry.record;
     Ok(Message {
         timestamp: record.timestamp,
@@ -138,6 +143,10 @@ pub(super) fn read(lab: &Lab, topic: &str, partition: i32, offset: i64) -> Resul
         key: record.key.as_ref().map(field),
         value: record.value.as_ref().map(field),
         headers: record.headers.iter().map(|header| (text(&header.key), header.value.as_ref().map(text))).collect(),
+        has_binary_header: record
+            .headers
+            .iter()
+            .any(|header| is_binary(&header.key) || header.value.as_ref().is_some_and(is_binary)),
     })
 }
 

@@ -2,7 +2,7 @@
 //! shortened as there.
 
 use super::{
-    dates,
+    cost, dates,
     json::Json,
     matching, paths,
     reader::Reader,
@@ -239,6 +239,7 @@ pub fn call<'p>(
         ("sub", [pattern, new, flags]) => {
             let (patterns, flags) = (run.all(pattern, names, &input.value)?, run.all(flags, names, &input.value)?);
             for (pattern, flags) in patterns.iter().flat_map(|p| flags.iter().map(move |f| (p, f))) {
+                run.meter(|| cost::regex(&input.value, pattern, flags))?;
                 for text in matching::replaced(run, &input.value, (pattern, flags), new, names)? {
                     out(run, input.made(text))?;
                 }
@@ -262,14 +263,20 @@ fn with_values<'p>(
     input: Item,
     out: Out<'_, 'p>,
 ) -> Done {
-    let mut rows = vec![Vec::new()];
+    let mut rows: Vec<Vec<Json>> = vec![Vec::new()];
     for argument in arguments.iter().rev() {
         let values = run.all(argument, names, &input.value)?;
+        run.meter(|| {
+            let total = |values: &[Json]| values.iter().map(cost::copy).sum::<u64>();
+            let earlier: u64 = rows.iter().map(|row| total(row)).sum();
+            earlier * values.len() as u64 + total(&values) * rows.len() as u64
+        })?;
         let with = |row: &Vec<Json>| values.iter().map(|v| [std::slice::from_ref(v), row].concat()).collect::<Vec<_>>();
         rows = rows.iter().flat_map(with).collect();
     }
     for row in rows {
         run.charge(input.value.size())?;
+        run.meter(|| cost::function(name, &input.value, &row))?;
         match (name, of_values(run, name, &input.value, &row)?) {
             // These give one result after the other.
             ("match" | "tostream", Json::Array(all)) => {
@@ -284,6 +291,7 @@ fn with_values<'p>(
 fn getpath<'p>(run: &mut Run<'p>, path: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
     for path in run.all(path, names, &input.value)? {
         let Json::Array(path) = path else { return Err("Path must be specified as an array".into()) };
+        run.meter(|| cost::copy(&input.value))?;
         let value = paths::get(&input.value, &path)?;
         let place = match &input.place {
             Place::At(above) => Place::At([above.as_slice(), &path].concat()),
@@ -338,6 +346,7 @@ fn range<'p>(
     let (from, to) = (numbers(run, from)?, numbers(run, to)?);
     let by = by.map_or(Ok(vec![1.0]), |by| numbers(run, by))?;
     for (from, to) in from.iter().flat_map(|from| to.iter().map(move |to| (*from, *to))) {
+        run.meter(|| 1 + by.len() as u64)?;
         for by in &by {
             let mut at = from;
             while (*by > 0.0 && at < to) || (*by < 0.0 && at > to) {

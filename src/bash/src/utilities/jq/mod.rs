@@ -1,6 +1,7 @@
 //! `jq`: filters over JSON, as version 1.6. Serves pipelines behind `kcat -J`, `curl` and Kafka's tools; invariant: values are printed as they come,
 //! and a filter that is none is refused before the first one.
 
+mod cost;
 mod dates;
 mod formats;
 mod functions;

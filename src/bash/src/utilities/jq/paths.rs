@@ -2,7 +2,7 @@
 //! jq's words.
 
 use super::{
-    functions,
+    cost, functions,
     json::Json,
     run::{Item, Names, Place, Run, Stop},
     tree::Filter,
@@ -220,6 +220,7 @@ pub fn update<'p>(
     if operator == "|=" {
         let mut value = input.clone();
         for path in paths(run, target, names, input)? {
+            run.meter(|| cost::copy(&value))?;
             let old = get(&value, &path)?;
             value = match run.all(new, names, &old)?.into_iter().next() {
                 Some(new) => set(value, &path, new)?,
@@ -233,6 +234,9 @@ pub fn update<'p>(
         let mut value = input.clone();
         for path in paths(run, target, names, input)? {
             let old = get(&value, &path)?;
+            run.meter(|| {
+                cost::binary(operator.trim_end_matches('='), &old, &right).saturating_add(cost::copy(&value))
+            })?;
             let new = match operator.strip_suffix('=').unwrap_or_default() {
                 "" => right.clone(),
                 "//" => {

@@ -29,8 +29,17 @@ impl JqPredicate {
     /// # Errors
     /// jq's message, if the filter exceeds a limit, as an endless loop does.
     pub fn matches(&self, text: &str) -> Result<bool, String> {
-        let Ok(Ok([value])) = Reader::all(text).map(<[Json; 1]>::try_from) else { return Ok(false) };
+        self.evaluate(text).map(|(is_match, _)| is_match)
+    }
+
+    /// Like [`JqPredicate::matches`], and also returns the work in steps, so that a caller can bound it over many texts.
+    ///
+    /// # Errors
+    /// jq's message, if the filter exceeds a limit.
+    pub fn evaluate(&self, text: &str) -> Result<(bool, u64), String> {
+        let Ok(Ok([value])) = Reader::all(text).map(<[Json; 1]>::try_from) else { return Ok((false, 0)) };
         let mut run = Run::new(&self.program, Json::Null, self.now_ms);
+        run.work = Some(0);
         let mut is_match = false;
         let item = Item { value, place: Place::Unasked };
         let outcome = run.run(&self.program.main, &Names::default(), item, &mut |_, item| {
@@ -39,7 +48,7 @@ impl JqPredicate {
         });
         match outcome {
             Err(Stop::Over(message)) => Err(message.to_owned()),
-            _ => Ok(is_match),
+            _ => Ok((is_match, run.work.unwrap_or(0))),
         }
     }
 }

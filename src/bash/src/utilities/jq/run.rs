@@ -2,7 +2,7 @@
 //! bounded.
 
 use super::{
-    formats, functions,
+    cost, formats, functions,
     json::Json,
     paths,
     tree::{Filter, Function, Pattern, Piece, Program},
@@ -12,6 +12,8 @@ use std::{collections::VecDeque, rc::Rc};
 
 /// Steps that one value may take; what is made counts, too.
 const MAX_STEPS: u64 = 2_000_000;
+/// The limit of [`Run::work`].
+const MAX_WORK: u64 = 10_000_000;
 /// Filters that wait for each other, at most.
 const MAX_DEPTH: u32 = if cfg!(debug_assertions) { 120 } else { 500 };
 
@@ -126,6 +128,8 @@ impl<'p> Names<'p> {
 pub struct Run<'p> {
     program: &'p Program,
     steps: u64,
+    /// The steps and the estimated other work so far, if the run is metered. `input` does not reset it.
+    pub(super) work: Option<u64>,
     depth: u32,
     labels: u64,
     /// `input` takes from here.
@@ -146,7 +150,7 @@ impl<'p> Run<'p> {
     /// A run of a program.
     pub fn new(program: &'p Program, env: Json, now_ms: i64) -> Run<'p> {
         let (inputs, said) = (VecDeque::new(), String::new());
-        Run { program, steps: 0, depth: 0, labels: 0, inputs, env, now_ms, file: None, line: 0, said }
+        Run { program, steps: 0, work: None, depth: 0, labels: 0, inputs, env, now_ms, file: None, line: 0, said }
     }
 
     /// Counts work.
@@ -154,8 +158,17 @@ impl<'p> Run<'p> {
     /// # Errors
     /// Nothing is left.
     pub fn charge(&mut self, steps: usize) -> Done {
+        self.meter(|| steps as u64 + 1)?;
         self.steps += steps as u64 + 1;
         if self.steps > MAX_STEPS { Err(Stop::Over(msg!(unsupported_jq_work))) } else { Ok(()) }
+    }
+
+    /// Counts work before it is done, in a metered run. The `jq` command is not metered, because saved runs depend on
+    /// where it gives up.
+    pub(super) fn meter(&mut self, estimate: impl FnOnce() -> u64) -> Done {
+        let Some(work) = &mut self.work else { return Ok(()) };
+        *work = work.saturating_add(estimate());
+        if *work > MAX_WORK { Err(Stop::Over(msg!(unsupported_jq_work))) } else { Ok(()) }
     }
 
     /// A place to leave a loop from.
@@ -191,12 +204,19 @@ impl<'p> Run<'p> {
     /// The filter does not fit the value, or whoever gets the results has enough.
     pub fn run(&mut self, filter: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         self.charge(0)?;
+        self.meter(|| cost::copy(&input.value))?;
         self.depth += 1;
         let done = match self.depth > MAX_DEPTH {
             true => Err(Stop::Over(msg!(unsupported_recursion))),
             false => self.step(filter, names, input, out),
         };
         self.depth -= 1;
+        // A regular expression that gave up has used all the work, so neither `try` nor the next value may repeat it.
+        if self.work.is_some()
+            && matches!(&done, Err(Stop::Error(Json::Text(why))) if why == msg!(unsupported_regex_work))
+        {
+            return Err(Stop::Over(msg!(unsupported_jq_work)));
+        }
         done
     }
 
@@ -246,6 +266,7 @@ impl<'p> Run<'p> {
     fn index(&mut self, target: &'p Filter, key: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         for key in self.all(key, names, &input.value)? {
             self.run(target, names, input.clone(), &mut |run, item| {
+                run.meter(|| cost::binary("[]", &item.value, &key))?;
                 let item = paths::below(item, &key)?;
                 out(run, item)
             })?;
@@ -387,6 +408,7 @@ impl<'p> Run<'p> {
                 let mut all = Vec::new();
                 for right in &rights {
                     for left in &lefts {
+                        self.meter(|| cost::binary(operator, left, right))?;
                         all.push(functions::binary(operator, left, right)?);
                     }
                 }
