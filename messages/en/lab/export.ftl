@@ -45,3 +45,4 @@ export-scram-skipped = SCRAM credentials were not exported. Create them again wi
 export-quotas-skipped = The quotas of { $entity } were not exported.
 export-share-group-skipped = The offsets of share group { $name } were not exported, because Kafka's tools cannot set them to a specific offset.
 export-group-skipped = Group { $name } was not exported, because its name cannot be passed on a command line.
+export-listener-skipped = The EXTERNAL listener (--external-listener { $address }) was not exported, so the brokers advertise only localhost. To restore it, add it to KAFKA_LISTENERS, KAFKA_ADVERTISED_LISTENERS and KAFKA_LISTENER_SECURITY_PROTOCOL_MAP in docker-compose.yml, and publish its ports.

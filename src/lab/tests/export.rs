@@ -171,3 +171,13 @@ fn the_script_connects_to_the_labs_first_port() {
     let script = file(&lab, "load.sh");
     assert!(script.contains("${1:-localhost:19092}") && !script.contains("localhost:9092"));
 }
+
+#[test]
+fn the_readme_lists_an_external_listener_as_a_difference() {
+    assert!(!file(&lab(), "README.txt").contains("--external-listener"));
+    let external_listener = Some("host.docker.internal:29092".parse().unwrap());
+    let mut lab =
+        Lab::new(LabConfig { brokers: 1, controllers: 1, external_listener, ..LabConfig::default() }).unwrap();
+    assert!(lab.settle());
+    assert!(file(&lab, "README.txt").contains("--external-listener host.docker.internal:29092"));
+}

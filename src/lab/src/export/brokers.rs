@@ -5,7 +5,7 @@ use super::{
     readme::Differences,
     upgrade::{Scope, upgrade},
 };
-use crate::{Lab, NodeKind};
+use crate::{Lab, NodeKind, messages::msg};
 use std::collections::BTreeMap;
 
 /// A server.
@@ -38,6 +38,10 @@ const OWN: &[&str] = &[
 
 /// All servers, ordered by id.
 pub(super) fn nodes(lab: &Lab, differences: &mut Differences) -> Vec<Node> {
+    if let Some(listener) = &lab.config().external_listener {
+        let address = format!("{}:{}", listener.host, listener.base_port);
+        differences.say(msg!(export_listener_skipped, address));
+    }
     let a_broker = lab.cluster.ids(NodeKind::Broker).next();
     let node = |(id, node): (&i32, &crate::cluster::Node)| {
         let zookeeper = node.port_as(NodeKind::ZooKeeper);
