@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Installs one example's libraries and runs it. See docs/examples.md.
+set -euo pipefail
+
+usage() {
+  echo "Usage: $0 pytest|junit|streams|flink|storm|spark [BOOTSTRAP_SERVERS]" >&2
+  exit 2
+}
+
+[[ $# == 1 || $# == 2 ]] || usage
+[[ $1 =~ ^(pytest|junit|streams|flink|storm|spark)$ ]] || usage
+
+# Only the argument selects another cluster, so that a variable set for some other program cannot.
+export BOOTSTRAP_SERVERS=${2:-}
+if [[ -z $BOOTSTRAP_SERVERS ]]; then
+  if ! OTTLA=$(command -v "${OTTLA:-ottla}"); then
+    echo "Cannot find ottla. Add it to PATH, set OTTLA to its path, or give a bootstrap address." >&2
+    exit 2
+  fi
+  # The tests run in another folder.
+  [[ $OTTLA == /* ]] || OTTLA=$PWD/$OTTLA
+  export OTTLA
+fi
+
+cd "$(dirname "$0")"
+if [[ $1 == pytest ]]; then
+  [[ -x target/venv/bin/pip ]] || python3 -m venv target/venv
+  target/venv/bin/pip install --quiet --disable-pip-version-check --requirement pytest/requirements.txt
+  exec target/venv/bin/pytest --verbose -p no:cacheprovider pytest
+fi
+exec mvn --batch-mode --no-transfer-progress --projects "$1" --also-make test
