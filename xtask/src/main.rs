@@ -3,6 +3,7 @@
 //! A fresh clone needs only cargo, and npm for the end-to-end tests. Each command installs whatever else it needs.
 mod bench;
 mod clients;
+mod examples;
 mod process;
 mod python_module;
 mod scripts;

@@ -9,21 +9,24 @@ use crate::{
 
 const CONFIG: &str = "tests/lint/pyproject.toml";
 /// The folders with Python.
-const PYTHON: [&str; 4] = ["tests", "lessons/code", "src/monty/python", "www/python"];
+const PYTHON: [&str; 5] = ["tests", "examples/pytest", "lessons/code", "src/monty/python", "www/python"];
 
-/// Installs the pinned linters, unless they are up to date.
+/// Installs the pinned linters, and the pytest example's libraries for their types, unless they are up to date.
 pub fn install_linters() -> Result<()> {
-    let (folder, pins) = (target_dir().join("lint"), root().join("tests/lint/requirements.txt"));
-    let (installed, wanted) = (folder.join("installed.txt"), fs::read(&pins)?);
-    if fs::read(&installed).ok().as_ref() != Some(&wanted) {
-        python_packages(&folder, &pins)?;
-        fs::write(installed, wanted)?;
+    let folder = target_dir().join("lint");
+    for (source, stamp) in [("tests/lint", "installed.txt"), ("examples/pytest", "installed-example.txt")] {
+        let pins = root().join(source).join("requirements.txt");
+        let (installed, wanted) = (folder.join(stamp), fs::read(&pins)?);
+        if fs::read(&installed).ok().as_ref() != Some(&wanted) {
+            python_packages(&folder, &pins)?;
+            fs::write(installed, wanted)?;
+        }
     }
     Ok(())
 }
 
-/// Runs ruff on all Python, mypy on the test tools and the stand-ins, and ShellCheck on all shell scripts. mypy reads the types of
-/// confluent-kafka from the installed clients.
+/// Runs ruff on all Python, mypy on the test tools, the stand-ins and the pytest example, and ShellCheck on all shell scripts. mypy
+/// reads the types of confluent-kafka from the installed clients.
 pub fn lint() -> Result<()> {
     let folder = target_dir().join("lint");
     let check = |tool: &str, args: &[&str]| {
@@ -33,9 +36,10 @@ pub fn lint() -> Result<()> {
     check("ruff", &[&["format", "--check", "--config", CONFIG][..], &PYTHON].concat())?;
     let python = format!("--python-executable={}", clients::installed("python/bin/python").display());
     check("mypy", &["--config-file", CONFIG, &python, "tests/rig", "tests/python", "www/python"])?;
+    check("mypy", &["--config-file", CONFIG, "examples/pytest"])?;
     // The scripts in `tests/options` and `tests/settings` are test input for Ottla's own shell.
     let mut find = Command::new("find");
-    find.args([".ci/run", "src", "tests/clients", "-name", "node_modules", "-prune", "-o"]);
+    find.args([".ci/run", "examples/run.sh", "src", "tests/clients", "-name", "node_modules", "-prune", "-o"]);
     find.args(["(", "-name", "*.sh", "-o", "-path", ".ci/run", ")", "-exec"]).arg(folder.join("bin/shellcheck"));
     // `load.sh` splits lists of broker ids into arrays on purpose, in a way that the bash 3 of macOS supports.
     run("shellcheck", find.args(["--severity=warning", "--exclude=SC2206,SC2207", "{}", "+"]).current_dir(root()))

@@ -18,6 +18,8 @@ pub enum Need {
     NodePackages,
     Clients,
     Linters,
+    /// A JDK, Maven and `venv`. Each example installs its own libraries.
+    ExampleTools,
     /// What librdkafka's own tests are built with.
     CppToolchain,
     /// The `ottla` binary of the Rust tests.
@@ -33,7 +35,7 @@ impl Need {
     /// Installs or builds it, unless it is up to date.
     pub fn provide(self) -> Result<()> {
         match self {
-            Need::Chromium | Need::Firefox | Need::WebKit | Need::CppToolchain => {
+            Need::Chromium | Need::Firefox | Need::WebKit | Need::CppToolchain | Need::ExampleTools => {
                 setup::debian_packages(&self.missing_packages())
             }
             Need::NodePackages => setup::node_packages(),
@@ -58,6 +60,10 @@ impl Need {
             }
             Need::Clients => clients::missing_packages(),
             Need::Linters => setup::missing_for_venv(),
+            Need::ExampleTools => {
+                [setup::missing(&[("javac", "default-jdk-headless"), ("mvn", "maven")]), setup::missing_for_venv()]
+                    .concat()
+            }
             Need::CppToolchain if !Path::new("/usr/include/zstd.h").exists() => vec!["g++", "make", "libzstd-dev"],
             _ => Vec::new(),
         }
@@ -71,7 +77,8 @@ impl Need {
             Need::Clients => Some(
                 "Kafka clients and promtool, with pip, npm, Go, Maven and apt-get download, into target/ and tests/clients/",
             ),
-            Need::Linters => Some("ruff, mypy and ShellCheck, with pip, into target/"),
+            Need::Linters => Some("ruff, mypy, ShellCheck and the pytest example's libraries, with pip, into target/"),
+            Need::ExampleTools => Some("the examples' libraries, with pip and Maven, into examples/target/ and ~/.m2/"),
             _ => None,
         }
     }

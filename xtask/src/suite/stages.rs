@@ -3,7 +3,7 @@ use std::process::Command;
 
 use super::{Stage, browser, needs::Need::*, verdicts};
 use crate::{
-    clients,
+    clients, examples,
     process::{Result, WASM, cargo, executable, root, run},
     scripts, site, tidy,
 };
@@ -43,6 +43,12 @@ pub const CI: &[Stage] = &[
         about: "Real clients and the lessons' Python solutions against ottla serve",
         needs: &[Clients, Binary],
         check: clients::run_suites,
+    },
+    Stage {
+        name: "examples",
+        about: "The pytest and Kafka Streams examples",
+        needs: &[ExampleTools, Binary],
+        check: || examples::check(&["pytest", "streams"]),
     },
     Stage {
         name: "wasm",
@@ -91,6 +97,13 @@ pub const SLOW: &[Stage] = &[
         check: clients::solutions::everywhere,
     },
     Stage {
+        name: "examples-all",
+        about: "The JUnit, Flink, Storm and Spark examples",
+        needs: &[ExampleTools, Binary],
+        check: || examples::check(&["junit", "flink", "storm", "spark"]),
+    },
+    Stage { name: "kills", about: "ottla serve --data loses nothing in 100 kills", needs: &[], check: kills },
+    Stage {
         name: "installs",
         about: "Installing the last commit with npm and with cargo",
         needs: &[Tools, Site],
@@ -135,6 +148,10 @@ fn simulation() -> Result<()> {
     // A group leader waits for metadata until the coordinator removes it from the group.
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 12174")?;
     ottla("debug", "simulate --version 2.8 --plain --runs 10")
+}
+
+fn kills() -> Result<()> {
+    run("100 kills", cargo(&["test", "--workspace", "--locked", "serve::durability"]).env("OTTLA_KILLS", "100"))
 }
 
 fn installs() -> Result<()> {
