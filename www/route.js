@@ -3,7 +3,9 @@
 {
   const root = document.documentElement;
   const LAB = /^#\/*(?:(?:lesson|tool|run)\/[^/]|(?:sandbox|console)\/*$)/;
-  const STATIC_PAGE = /^#\/(glossary|errors)(?:\/([\w-]*))?$/;
+  const STATIC_PAGE = /^#\/(glossary|errors|examples)(?:\/([\w-]*))?$/;
+  /** @type {Record<string, string>} */
+  const FILES = { glossary: './glossary.html', errors: './errors.html', examples: './examples.html' };
 
   /** @param {Event} [event] */
   const route = (event) => {
@@ -11,7 +13,7 @@
     if (page) {
       event?.stopImmediatePropagation();
       root.dataset.view ??= 'none';
-      location.replace((page === 'errors' ? './errors.html' : './glossary.html') + (anchor ? `#${anchor}` : ''));
+      location.replace(FILES[page] + (anchor ? `#${anchor}` : ''));
     } else if (LAB.test(location.hash)) {
       if (root.dataset.view === 'lab') return;
       root.dataset.view = 'lab';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { retry } from './retry.mjs';
-import { ONLY_WHOLE, WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { NARROW, ONLY_WHOLE, WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { sees, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -84,6 +84,14 @@ test('in a browser that cannot run the lab, the address of a lesson leads to its
   const { page, url } = await openHome(t, { path: '#/lesson/isr', prepare });
   await page.getByRole('link', { name: 'Read the whole lesson as text' }).click();
   await page.waitForURL(`${url}lesson/isr.html`);
+});
+
+test('the lesson on use cases links to the examples', async (t) => {
+  const { page } = await open(t, { path: 'lesson/streams-of-life.html', ready: false, viewport: NARROW });
+  await page.getByRole('link', { name: 'the examples' }).click();
+  await page.getByRole('cell', { name: 'flink', exact: true }).waitFor();
+  await page.waitForLoadState();
+  assert.deepEqual(await violations(page), []);
 });
 
 test('#/glossary and its terms open the glossary page', async (t) => {

@@ -10,6 +10,7 @@ mod course;
 mod error;
 mod error_index;
 mod html;
+mod manual;
 mod notices;
 mod render;
 mod run_link;

@@ -3,7 +3,7 @@
 use crate::{
     course::{Course, Lesson},
     error::{Error, read},
-    html,
+    html, manual,
     notices::Notices,
 };
 use minijinja::{Environment, UndefinedBehavior, Value, context};
@@ -31,6 +31,8 @@ pub fn pages(
     render("index.html".to_owned(), "index.html", context! {})?;
     render("glossary.html".to_owned(), "glossary.html", context! { terms => course.terms })?;
     render("errors.html".to_owned(), "errors.html", context! { errors => course.errors })?;
+    let text = Value::from_safe_string(manual::to_html(&read(&root.join("docs/examples.md"))?));
+    render("examples.html".to_owned(), "examples.html", context! { text })?;
     render("legal/notices.html".to_owned(), "notices.html", context! { notices })?;
     for lesson in &course.lessons {
         let values = context! { lesson, ..neighbours(&lesson.id) };
@@ -159,7 +161,7 @@ mod tests {
         assert!(!site(None).1.unwrap().contains_key("sitemap.xml"));
         let (course, pages) = site(Some("https://example.org/ottla"));
         let pages = pages.unwrap();
-        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), course.lessons.len() + 3);
+        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), course.lessons.len() + 4);
         let canonical = "<link rel=\"canonical\" href=\"https://example.org/ottla/lesson/acks.html\">";
         assert!(pages["lesson/acks.html"].contains(canonical));
         for url in ["example.org", "https://", "https://example.org/?a", "https://example.org/\"><b>"] {
