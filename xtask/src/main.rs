@@ -45,7 +45,7 @@ Usage: cargo xtask COMMAND [OPTIONS]
     --console          Measure the console's search time, frame time and memory instead
     --load               Measure responsiveness under load instead
     --quick              Measure a development build
-  bench-serve          Compare the produce throughput of `ottla serve` and Apache Kafka
+  bench-serve          Compare the start time, memory and CPU time of `ottla serve` and Apache Kafka
   tidy                 Check the repository's rules: file sizes, doc comments, crate layering
   setup                Install the wasm target, the npm packages and the browsers
   first-calls          No longer needed; does nothing
