@@ -178,6 +178,8 @@ fn each_scenario_finds_its_mistake() {
         ("dead-letters", "wrong/result-ignored", 3, ["starts to reject", "commits offset 3", "is missing"]),
         ("dead-letters", "fail-catches-ledger-error", 4, ["The ledger shuts down", "charge() fails", "is valid"]),
         ("delivery", "fail-resend-timed-out", 3, ["are delayed", "may have been written", "2 times"]),
+        ("transactions", "fail-abort-without-seek", 3, ["starts to reject", "must be aborted", "seek() back"]),
+        ("dead-letters", "fail-no-type-error", 1, ["ended with an error", "0 faults", "TypeError"]),
         ("dead-letters", "wrong/no-header", 1, ["wrote wrong data", "0 faults", "has no header"]),
     ] {
         let (status, report) = course_run(lesson, code, seed);
