@@ -6,7 +6,7 @@ import { busy, fakeEngine } from './fake.mjs';
 import { retry } from './retry.mjs';
 import { WIDE, open, settles, shot, useSite } from './site.mjs';
 import { savedToDisks, storedValue } from './stored.mjs';
-import { topic } from './terminal.mjs';
+import { idle, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -183,4 +183,26 @@ test('a lab that recovers from its disks has its leaders and text, and says what
   await settles(page, leaders, led);
   await shot(page, 'window-again-after-reload');
   assert.deepEqual(errors, []);
+});
+
+test('a terminal that is wider for less than a frame still shows its last line', async (t) => {
+  const { page } = await open(t, { path: '#/sandbox' });
+  await type(page, 1, 'for n in $(seq 20); do echo $(seq 60); done');
+  await idle(page, 1);
+  const screen = page.locator('.terminal-screen').first();
+  // The screen is wide while the terminal scrolls to new output, and narrow again before the next frame.
+  await screen.evaluate((element) => {
+    const { get, set } = Object.getOwnPropertyDescriptor(Element.prototype, 'scrollTop');
+    Object.defineProperty(element, 'scrollTop', {
+      get,
+      set(top) {
+        if (globalThis.event?.type !== 'scroll') element.style.width = '3000px';
+        set.call(element, top);
+        queueMicrotask(() => { element.style.width = ''; });
+      },
+    });
+  });
+  await type(page, 1, 'echo last');
+  await idle(page, 1);
+  await settles(page, () => screen.evaluate((element) => element.scrollHeight - element.scrollTop - element.clientHeight < 24), true);
 });

@@ -84,7 +84,7 @@ diagram-joining = joining
 diagram-position-of = Position of { $name }: the next offset that it fetches
 diagram-committed-offset-of = Committed offset of group { $group }: where the group resumes after a restart
 diagram-group = Group { $group }
-diagram-group-empty = Group { $group } has no members. Its committed offset is { $offset }.
+diagram-group-empty = Group { $group } has no active consumer. Its committed offset is { $offset }.
 diagram-rebalancing = rebalancing
 diagram-no-coordinator = no coordinator
 

@@ -45,6 +45,9 @@ impl Tail {
             self.top.set(Some(top));
         } else if self.top.get().is_some_and(|last| top < last) {
             self.top.set(None);
+        } else {
+            // A screen that widens and narrows within one frame rewraps its lines without a resize event.
+            self.follow();
         }
     }
 }
