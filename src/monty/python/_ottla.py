@@ -405,12 +405,17 @@ def _builtin_callable(value: Any) -> bool:
     return type(value).__name__ in kinds or hasattr(type(value), "__call__")  # noqa: B004
 
 
+def _dict_hash(value: Any) -> int:
+    """The hash under which a dict or set stores a `str` or an `int`."""
+    return hash(value)
+
+
 def _builtin_hash(value: Any) -> int:
     """Avoids Monty's hashes of bytes, big integers and objects, which differ between wasm and native code."""
     if isinstance(value, bytes):
         value = value.hex()
-    if isinstance(value, str) and value:
-        # As in CPython, each process has its own salt.
+    # As in CPython, each process has its own salt. Dicts use none, and a program's `__hash__` may have to match them.
+    if isinstance(value, str) and value and _seed and "__hash__" not in f"{_source}{_files}":
         salt = _environment.get("PYTHONHASHSEED", "")
         return hash(f"{salt if salt.isdigit() else _seed} {value}")
     if isinstance(value, int):

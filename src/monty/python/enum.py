@@ -7,7 +7,7 @@ instances of the class that the program wrote. A member that stands for a `str` 
 
 from typing import Any
 
-from _ottla import _Bound, _ot_class, _ot_state, _unsupported
+from _ottla import _Bound, _dict_hash, _ot_class, _ot_state, _unsupported
 
 
 class auto:
@@ -36,7 +36,7 @@ class _Mixed(_Member):
         return self._value_ == getattr(other, "_ot_value", other)
 
     def __hash__(self: Any) -> int:
-        return hash(self._value_)
+        return _dict_hash(self._value_)
 
     def __bool__(self: Any) -> bool:
         return bool(self._value_)
