@@ -228,8 +228,9 @@ fn a_preinstalled_file_becomes_data_when_it_is_written() {
 fn tracked_writes_reproduce_the_page_cache_after_every_operation() {
     let (mut disk, mut copy, mut rng) = (Disk::default(), BTreeMap::new(), Rng::new(5));
     disk.preinstall("a", b"installed");
-    disk.append("a", b"unflushed").unwrap();
+    disk.append("b", b"unflushed").unwrap();
     disk.track_writes();
+    disk.append("a", b" and edited").unwrap();
     for step in 0..1000 {
         let [path, other] = [(); 2].map(|()| ["a", "b", "c"][rng.below(3) as usize]);
         let data = vec![step as u8; rng.below(50_000) as usize];
