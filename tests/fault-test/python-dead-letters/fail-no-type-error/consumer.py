@@ -27,7 +27,9 @@ def handle(messages):
             process(msg.value())
         except PERMANENT as error:
             producer.produce(
-                "orders-dead-letters", key=msg.key(), value=msg.value(),
+                "orders-dead-letters",
+                key=msg.key(),
+                value=msg.value(),
                 headers={"error": str(error)},
                 on_delivery=lambda err, _: results.append(err),
             )
@@ -38,14 +40,16 @@ def handle(messages):
 
 
 producer = Producer({"bootstrap.servers": "localhost:9092"})
-consumer = Consumer({
-    "bootstrap.servers": "localhost:9092",
-    "group.id": "billing",
-    "auto.offset.reset": "earliest",
-    "session.timeout.ms": 6000,
-    "heartbeat.interval.ms": 1000,
-    "enable.auto.commit": False,
-})
+consumer = Consumer(
+    {
+        "bootstrap.servers": "localhost:9092",
+        "group.id": "billing",
+        "auto.offset.reset": "earliest",
+        "session.timeout.ms": 6000,
+        "heartbeat.interval.ms": 1000,
+        "enable.auto.commit": False,
+    }
+)
 consumer.subscribe(["orders"])
 try:
     while True:

@@ -34,14 +34,16 @@ class Invoicer:
             print("Aborted:", error)
 
 
-consumer = Consumer({
-    "bootstrap.servers": "localhost:9092",
-    "group.id": "invoicing",
-    "auto.offset.reset": "earliest",
-    "session.timeout.ms": 6000,
-    "heartbeat.interval.ms": 1000,
-    "enable.auto.commit": False,
-})
+consumer = Consumer(
+    {
+        "bootstrap.servers": "localhost:9092",
+        "group.id": "invoicing",
+        "auto.offset.reset": "earliest",
+        "session.timeout.ms": 6000,
+        "heartbeat.interval.ms": 1000,
+        "enable.auto.commit": False,
+    }
+)
 invoicer = Invoicer(consumer)
 consumer.subscribe(["orders"])
 try:
