@@ -60,6 +60,7 @@ _signal_handlers: dict[int, Any] = {}
 _truth_methods: dict[Any, Any] = {}
 _exit_functions: list[Any] = []
 _open_files: list[Any] = []
+_hashing: list[Any] = []  # the arguments of the `hash()` calls in progress
 _clients: list[int] = []  # the ids of the clients that end with their last reference
 
 
@@ -411,11 +412,19 @@ def _dict_hash(value: Any) -> int:
 
 
 def _builtin_hash(value: Any) -> int:
-    """Avoids Monty's hashes of bytes, big integers and objects, which differ between wasm and native code."""
+    _hashing.append(value)
+    try:
+        return _ot_hash(value)
+    finally:
+        _hashing.pop()
+
+
+def _ot_hash(value: Any) -> int:
+    """`hash` inside a program's `__hash__`. Avoids Monty's hashes that differ between wasm and native code."""
     if isinstance(value, bytes):
         value = value.hex()
-    # As in CPython, each process has its own salt. Dicts use none, and a program's `__hash__` may have to match them.
-    if isinstance(value, str) and value and _seed and "__hash__" not in f"{_source}{_files}":
+    # As in CPython, each process has its own salt. A dict uses none, and neither does a `__hash__` that it calls.
+    if isinstance(value, str) and value and _seed and _hashing:
         salt = _environment.get("PYTHONHASHSEED", "")
         return hash(f"{salt if salt.isdigit() else _seed} {value}")
     if isinstance(value, int):
@@ -423,11 +432,12 @@ def _builtin_hash(value: Any) -> int:
     if value is None or isinstance(value, (str, float)):
         return hash(value)
     if isinstance(value, (tuple, frozenset)):
-        hashes = [_builtin_hash(item) for item in value]
+        hashes = [_ot_hash(item) for item in value]
         return hash(tuple(hashes if isinstance(value, tuple) else sorted(hashes)))
     hash(value)  # raises TypeError if the value is unhashable
     if hasattr(type(value), "__dataclass_fields__") or not hasattr(type(value), "_ot_mro"):
-        return hash(repr(value))
+        # A quote means that the value contains a string, whose hash is salted.
+        return _ot_hash(repr(value)) if "'" in repr(value) else hash(repr(value))
     return hash(value.__hash__() if hasattr(value, "__hash__") else repr(value).rpartition(" at ")[2])
 
 

@@ -57,6 +57,10 @@ impl Rewriter<'_> {
         self.block(&header, |this| {
             if this.is_program() {
                 this.emit(&this.new_frame(name));
+                if name == "__hash__" {
+                    let hash = this.helper("_ot_hash");
+                    this.emit(&format!("hash={hash}"));
+                }
             }
             this.statements(&function.body);
             if !function.body.last().is_some_and(Stmt::is_return_stmt) {

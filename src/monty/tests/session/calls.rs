@@ -114,6 +114,25 @@ fn the_hash_of_a_string_differs_between_processes() {
 }
 
 #[test]
+fn a_hash_method_is_salted_too_and_still_finds_an_equal_key() {
+    let source = "
+from dataclasses import dataclass
+@dataclass(frozen=True)
+class Order:
+    id: str
+class Key:
+    def __eq__(self, other): return other == 'k'
+    def __hash__(self): return hash('k')
+assert hash(Key()) == hash('k') and Key() in {'k': 1}
+";
+    for value in ["'k'", "Key()", "Order('k')"] {
+        let runs =
+            [1, 2].map(|seed| Engine { seed, ..Engine::default() }.run(&format!("{source}print(hash({value}))")));
+        assert!(runs[0].code == 0 && runs[0].stdout != runs[1].stdout, "{value}: {runs:?}");
+    }
+}
+
+#[test]
 fn other_bytes_are_not_loaded() {
     assert!(Session::load(b"").is_err());
     assert!(Session::load(b"not a dump").is_err());
