@@ -30,7 +30,6 @@ test-description = Seeds 1 to { $runs }, with { $faults }. A run passes if { $co
 test-list = { $first } and { $last }
 test-with-no-faults = no faults
 test-with-crashes = crashes
-test-with-rejected-output = rejected output
 test-with-rebalances = rebalances
 test-with-broker-failures = broker failures
 test-with-lost-responses = lost responses

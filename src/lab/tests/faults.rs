@@ -233,3 +233,12 @@ fn a_dead_brokers_logs_are_shown_as_they_lie_on_its_disk() {
     let marks = |s: &ottla_lab::protocol::ReplicaStrip| (s.log_start_offset, s.high_watermark, s.log_end_offset);
     assert_eq!(marks(&after), marks(&before), "the checkpoint is as new as the records");
 }
+
+#[test]
+fn with_zookeeper_the_controller_is_a_broker() {
+    let mut lab = Lab::new(LabConfig { version: "2.8".parse().unwrap(), ..LabConfig::default() }).unwrap();
+    lab.settle();
+    let controller = lab.view().znodes.unwrap().into_iter().find(|znode| znode.path == "/controller").unwrap().value;
+    run(&mut lab, "fault kill controller");
+    assert_eq!(state(&lab, controller), NodeState::Down);
+}

@@ -117,11 +117,12 @@ fn describe(spec: &TestSpec) -> String {
     let scenarios = spec.scenarios.iter().map(|scenario| match scenario {
         Scenario::SlowProcessing | Scenario::Backlog => msg!(test_with_slow_processing),
         Scenario::ShrunkenIsr | Scenario::BrokerDown => msg!(test_with_broker_failures),
-        Scenario::FailedRequest | Scenario::RejectedDeadLetter => msg!(test_with_rejected_writes),
+        Scenario::FailedRequest | Scenario::RejectedDeadLetter | Scenario::RejectedOutput => {
+            msg!(test_with_rejected_writes)
+        }
         Scenario::LongOutage => msg!(test_with_outages),
         Scenario::LateResponse => msg!(test_with_lost_responses),
         Scenario::LedgerDown => msg!(test_with_ledger_outages),
-        Scenario::RejectedOutput => msg!(test_with_rejected_output),
         Scenario::ScaleOut => msg!(test_with_rebalances),
     });
     let plays = |scenario| spec.scenarios.contains(&scenario);

@@ -8,6 +8,7 @@ use crate::{
     messages::msg,
     protocol::{HostFaults, LabInput, LinkAction, NodeAction, NodeState},
 };
+use ottla_controller::znodes::CONTROLLER;
 use ottla_shell::{START_SERVER, START_ZOOKEEPER};
 use ottla_world::Pid;
 
@@ -126,8 +127,12 @@ impl Lab {
             FaultTarget::Node(id) if self.cluster.nodes.contains_key(id) => Ok(*id),
             FaultTarget::Node(id) => Err(self.no_node(*id)),
             FaultTarget::Controller => {
-                let active = self.view().controllers.into_iter().find(|c| c.role == "Leader");
-                active.map(|c| c.id).ok_or_else(|| msg!(fault_no_controller).to_owned())
+                let view = self.view();
+                let active = match view.znodes {
+                    Some(znodes) => znodes.iter().find(|znode| znode.path == CONTROLLER).map(|znode| znode.value),
+                    None => view.controllers.iter().find(|card| card.role == "Leader").map(|card| card.id),
+                };
+                active.ok_or_else(|| msg!(fault_no_controller).to_owned())
             }
             FaultTarget::LeaderOf(topic, partition) => {
                 let image = crate::views::metadata(self).ok_or(msg!(fault_no_metadata))?;
