@@ -4,9 +4,12 @@ use super::output;
 use crate::messages::msg;
 use bytesize::ByteSize;
 use ottla_lab::Lab;
+use ottla_world::Time;
 
 /// Measuring visits every extent, so the files must grow by this fraction of the limit between two measurements.
 const MEASUREMENTS_PER_LIMIT: u64 = 128;
+/// At the limit, the interval between two searches for deleted logs. Each lists every file.
+const SWEEP_INTERVAL_MS: u64 = 100;
 
 /// Makes the brokers reject records while the disks use more than the limit.
 pub(super) struct MemoryLimit {
@@ -16,16 +19,18 @@ pub(super) struct MemoryLimit {
     /// How much the files may grow before the next measurement.
     headroom_bytes: u64,
     is_reached: bool,
+    next_sweep: Time,
 }
 
 impl MemoryLimit {
     pub(super) fn new(limit: ByteSize) -> MemoryLimit {
-        MemoryLimit { limit, file_bytes: 0, headroom_bytes: limit.as_u64(), is_reached: false }
+        MemoryLimit { limit, file_bytes: 0, headroom_bytes: limit.as_u64(), is_reached: false, next_sweep: Time::ZERO }
     }
 
     pub(super) fn enforce(&mut self, lab: &mut Lab) {
         // Kafka keeps a deleted topic's files for a minute, and forever on a broker that was down.
-        if self.is_reached {
+        if self.is_reached && lab.now() >= self.next_sweep {
+            self.next_sweep = lab.now().plus_millis(SWEEP_INTERVAL_MS);
             lab.remove_deleted_logs();
         }
         let previous_bytes = std::mem::replace(&mut self.file_bytes, lab.disk_bytes());

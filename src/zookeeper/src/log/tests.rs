@@ -48,6 +48,19 @@ fn what_is_damaged_ends_a_log_and_spoils_a_snapshot() {
 }
 
 #[test]
+fn old_files_are_removed_only_after_the_leaders_snapshot_is_written() {
+    let (mut storage, mut disk, old) = filled(25, 10);
+    let (.., new) = filled(40, 10);
+    disk.set_failing(true);
+    assert!(storage.replace_all(&mut disk, &new).is_err());
+    disk.set_failing(false);
+    assert_eq!(storage.recover(&disk).0, old);
+    storage.replace_all(&mut disk, &new).unwrap();
+    assert_eq!(storage.recover(&disk).0, new);
+    assert_eq!(disk.list("data/").count(), 1);
+}
+
+#[test]
 fn files_of_real_servers_are_read() {
     let log_3_5: &[u8] = include_bytes!("../../../../tests/zookeeper/files-3.5/log.1");
     let log_3_8: &[u8] = include_bytes!("../../../../tests/zookeeper/files-3.8/log.1");
