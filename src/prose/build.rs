@@ -6,6 +6,8 @@ use std::{collections::BTreeSet, env, error::Error, fmt::Write as _, fs, path::P
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Course {
+    #[serde(default)]
+    projects: Vec<String>,
     chapter: Vec<Chapter>,
     #[serde(default)]
     path: Vec<LearningPath>,
@@ -45,7 +47,7 @@ fn compile() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={FILE}");
     let course: Course = toml::from_str(&fs::read_to_string(FILE)?)?;
     validate(&course)?;
-    let mut code = String::from("const CHAPTERS: &[Chapter] = &[\n");
+    let mut code = format!("const PROJECTS: &[&str] = &{:?};\nconst CHAPTERS: &[Chapter] = &[\n", course.projects);
     for (number, Chapter { title: name, lessons }) in (1..).zip(&course.chapter) {
         let title = format!("{number} {name}");
         writeln!(code, "Chapter {{ title: {title:?}, name: {name:?}, lessons: &{lessons:?} }},")?;
@@ -65,6 +67,9 @@ fn validate(course: &Course) -> Result<(), Box<dyn Error>> {
     let mut ids = BTreeSet::new();
     if let Some(id) = course.chapter.iter().flat_map(|chapter| &chapter.lessons).find(|id| !ids.insert(*id)) {
         return Err(format!("lesson {id} is listed twice").into());
+    }
+    if let Some(id) = course.projects.iter().find(|id| !ids.contains(id)) {
+        return Err(format!("project {id} is in no chapter").into());
     }
     for path in &course.path {
         if path.lessons.is_empty() {

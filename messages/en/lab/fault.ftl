@@ -71,6 +71,9 @@ fault-clients = clients
 fault-own-machine = cannot cut the power to { $node }, because it runs on the same machine as your terminals
 fault-wrong-state = { $node } is { $state }
 fault-link = link { $from } -> { $to }
+fault-concealed =
+    during an incident, you cannot list the faults or heal all of them.
+    Investigate with Kafka's tools, ps, df and /opt/kafka/logs/NODE/server.log. Then repair the node, disk or link; see fault --help.
 fault-none = no active faults
 fault-state-running = running
 fault-state-paused = paused

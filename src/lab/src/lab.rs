@@ -51,6 +51,7 @@ pub struct Lab {
     exits: BTreeMap<Pid, u8>,
     stopped_at_interesting: bool,
     is_astray: bool,
+    is_concealed: bool,
     /// Requests to edit a file that the host has not taken yet.
     editing: Vec<EditRequest>,
     /// A scratch buffer, reused between events to avoid allocations.
@@ -136,6 +137,7 @@ impl Lab {
             exits: BTreeMap::new(),
             stopped_at_interesting: false,
             is_astray: false,
+            is_concealed: false,
             editing: Vec::new(),
             trace: Vec::new(),
             shells: Vec::new(),
@@ -146,6 +148,11 @@ impl Lab {
     /// Whether a replay has diverged from the recorded run. That is known at a recovery and at the end of the journal.
     pub fn is_astray(&self) -> bool {
         self.is_astray
+    }
+
+    /// Whether the cause of an incident is concealed from the learner.
+    pub fn is_concealed(&self) -> bool {
+        self.is_concealed
     }
 
     /// Prepends the inputs of an earlier run and adopts its origin.

@@ -52,6 +52,9 @@ pub(crate) fn open(lesson: &Lesson) -> Result<Lab, Finding> {
     for (name, text) in lesson.code.version(ottla_prose::STARTER) {
         lab.apply(&upload(&name, &text));
     }
+    if lesson.conceal_until.is_some() {
+        lab.apply(&LabInput::Conceal(true));
+    }
     for _ in 0..terminals(lesson) {
         lab.apply(&LabInput::OpenTerminal);
     }
@@ -99,6 +102,10 @@ pub fn check_with_options(lesson: &Lesson, glossary: &[Term], options: CheckOpti
         findings.extend(tester.check_wrong_solutions());
     }
     findings.extend(lesson.lab_config().refused_settings().map(Finding));
+    if let Some(challenge) = &lesson.challenge {
+        findings.extend(crate::challenge::proof::prove(lesson, challenge, options));
+        return findings;
+    }
     let lab = match open(lesson) {
         Ok(lab) => lab,
         Err(finding) => {

@@ -3,14 +3,14 @@
 //! Unknown keys and missing parts are errors that name their location.
 
 use crate::{
-    Predicate, WrongCode,
+    Challenge, Predicate, WrongCode,
     step::{Step, StepError},
 };
 use ottla_lab::{KafkaVersion, LabConfig, fault_test::TestSpec};
 use ottla_prose::{Block, LessonCode, LessonFile, StepHead, blocks, halves, read_lesson};
 use ottla_text::plain;
 use serde::Deserialize;
-use std::{collections::BTreeSet, path::Path};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 use thiserror::Error;
 
 /// An error from parsing a lesson file.
@@ -136,6 +136,7 @@ pub(crate) struct Head {
     setup: Vec<String>,
     #[serde(default)]
     solution: Vec<String>,
+    #[serde(default)]
     goal: Vec<Goal>,
     #[serde(default)]
     wrong: Vec<WrongSolution>,
@@ -150,6 +151,8 @@ pub(crate) struct Head {
     #[serde(default)]
     wrong_code: Vec<WrongCode>,
     test: Option<TestSpec>,
+    conceal_until: Option<String>,
+    challenge: Option<serde_json::Value>,
 }
 
 /// A lesson.
@@ -191,6 +194,10 @@ pub struct Lesson {
     pub wrong_code: Vec<WrongCode>,
     /// Its Test under faults.
     pub test: Option<TestSpec>,
+    /// The goal until which the lab conceals the cause of an incident.
+    pub conceal_until: Option<String>,
+    /// Its requirements and causes, if it is a challenge.
+    pub challenge: Option<Arc<Challenge>>,
 }
 
 impl Lesson {
@@ -222,7 +229,7 @@ impl Lesson {
         let steps = |all: &[String]| all.iter().map(|s| Step::parse(s)).collect::<Result<Vec<_>, _>>();
         let solution = if head.solution.is_empty() { asked(&blocks) } else { steps(&head.solution)? };
         let wrong = head.wrong.iter().map(|w| Ok((w.name.clone(), steps(&w.run)?)));
-        Ok(Lesson {
+        let lesson = Lesson {
             solution,
             wrong: wrong.collect::<Result<_, StepError>>()?,
             code: LessonCode::take(&mut blocks),
@@ -241,11 +248,26 @@ impl Lesson {
             files: head.file,
             wrong_code: head.wrong_code,
             test: head.test,
-        })
+            conceal_until: head.conceal_until,
+            challenge: None,
+        };
+        match head.challenge {
+            Some(table) => Challenge::attach(table, lesson),
+            None => Ok(lesson),
+        }
     }
 
     fn complete(&self) -> Result<(), LessonError> {
         let missing = |text: &str| Err(LessonError::Missing(format!("{}: {text}", self.id)));
+        if !self.blocks.iter().any(|b| matches!(b, Block::Remember(_) | Block::Summary(_))) {
+            return missing("a lesson needs a :::summary");
+        }
+        self.lab_config().check().or_else(|error| missing(&error.to_string()))?;
+        if self.challenge.is_some() {
+            let guides = |block: &Block| block.is_task() || matches!(block, Block::Step(_) | Block::Predict { .. });
+            let is_guided = !self.goals.is_empty() || self.blocks.iter().any(guides);
+            return if is_guided { missing("a challenge has no steps, tasks, predictions or goals") } else { Ok(()) };
+        }
         let has_code_tasks = self.blocks.iter().any(|block| matches!(block, Block::Edit { .. } | Block::Test { .. }));
         if has_code_tasks && self.steps().next().is_none() {
             return missing(":::edit and :::test need a :::step");
@@ -259,10 +281,10 @@ impl Lesson {
         if !self.blocks.iter().any(|b| matches!(b, Block::Predict { .. })) {
             return missing("a lesson needs a prediction (:::predict)");
         }
-        if !self.blocks.iter().any(|b| matches!(b, Block::Remember(_) | Block::Summary(_))) {
-            return missing("a lesson needs a :::summary");
+        if self.conceal_until.as_ref().is_some_and(|id| self.goals.iter().all(|goal| goal.id != *id)) {
+            return missing("conceal_until must be the ID of a goal");
         }
-        self.lab_config().check().map_err(|e| LessonError::Missing(format!("{}: {e}", self.id)))
+        Ok(())
     }
 
     fn validate_conditions(&self) -> Result<(), LessonError> {

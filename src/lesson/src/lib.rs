@@ -6,6 +6,7 @@
 mod alternatives;
 mod attempts;
 mod audit;
+mod challenge;
 mod check;
 mod check_code;
 mod code;
@@ -34,6 +35,10 @@ mod task;
 mod walk;
 
 pub use auto_pause::AutoPause;
+pub use challenge::{
+    Challenge, SolutionCheck,
+    proof::{attempt_variant, prove_variant},
+};
 pub use check::{CheckOptions, Finding, check, check_with_errors, check_with_glossary, check_with_options};
 pub use code::{TestResult, WrongCode, add_imported_files};
 pub use course::lesson_text;
@@ -41,7 +46,7 @@ pub use error_index::ErrorIndex;
 pub use facts::Facts;
 pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, WrongSolution};
 pub use glossary::{Term, glossary, parse_glossary};
-pub use ottla_prose::{Block, Chapter, CommandHint, LessonCode, LessonFile, StepHead, blocks, course};
+pub use ottla_prose::{Block, Chapter, CommandHint, LessonCode, LessonFile, MAX_VARIANT, StepHead, blocks, course};
 pub use ottla_view::messages::PauseReason;
 pub use predicate::{
     AddressPredicate, ClusterPredicate, ElectionPredicate, LogPredicate, PlacementPredicate, Predicate,

@@ -5,17 +5,17 @@ use crate::{Block, CommandHint, Finding, Lesson, StepHead, Term, course};
 
 /// The allowed duration of a lesson, in minutes.
 const MINUTES: std::ops::RangeInclusive<u32> = 3..=8;
-/// The same for a lesson in which the learner writes code.
-const CODE_MINUTES: std::ops::RangeInclusive<u32> = 3..=30;
+/// The same for a lesson in which the learner writes code, and for a challenge.
+const LONG_MINUTES: std::ops::RangeInclusive<u32> = 3..=30;
 
 /// Returns all problems that can be found without running the lesson.
 pub(crate) fn lint(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
     let mut all = place(lesson);
-    let minutes = if lesson.files.is_empty() { MINUTES } else { CODE_MINUTES };
+    let minutes = if lesson.files.is_empty() && lesson.challenge.is_none() { MINUTES } else { LONG_MINUTES };
     if !minutes.contains(&lesson.minutes) {
         all.push(format!("minutes is {}, but must be from {} to {}", lesson.minutes, minutes.start(), minutes.end()));
     }
-    if lesson.wrong.is_empty() && lesson.wrong_code.is_empty() {
+    if lesson.wrong.is_empty() && lesson.wrong_code.is_empty() && lesson.challenge.is_none() {
         all.push("the lesson has no [[wrong]] sequence or wrong solution".to_owned());
     }
     all.extend(steps(lesson));
@@ -102,6 +102,7 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
             | Block::Check(_)
             | Block::When(_)
             | Block::File { .. }
+            | Block::Challenge(_)
             | Block::Code(_) => {}
         }
     }

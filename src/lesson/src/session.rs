@@ -3,6 +3,7 @@
 
 use crate::{
     Facts, Goal, Lesson, TestResult, Verdict,
+    challenge::SOLVED,
     code::{TestResults, add_imported_files, digest, text_in},
     messages::msg,
     progress::{Progress, Run},
@@ -10,7 +11,7 @@ use crate::{
     task::{CodeState, Task, tasks},
 };
 use ottla_lab::{ActionId, Lab, fault_test::TestPlan};
-use ottla_view::{LessonStatus, TestReport};
+use ottla_view::{LabInput, LessonStatus, TestReport};
 use serde::{Deserialize, Serialize};
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -131,9 +132,24 @@ impl Session {
         &self.done
     }
 
-    /// Whether all goals are reached.
+    /// Whether all goals are reached, or the challenge has passed a check.
     pub fn is_won(&self) -> bool {
-        self.lesson.goals.iter().all(|g| self.done.contains(&g.id))
+        match self.lesson.challenge {
+            Some(_) => self.done.contains(SOLVED),
+            None => self.lesson.goals.iter().all(|g| self.done.contains(&g.id)),
+        }
+    }
+
+    /// Records that the challenge has passed a check.
+    pub fn record_solved(&mut self) {
+        self.done.insert(SOLVED.to_owned());
+    }
+
+    /// Ends the lab's concealment if the goal that it waits for is reached.
+    pub fn reveal_if_due(&self, lab: &mut Lab) {
+        if lab.is_concealed() && self.lesson.conceal_until.as_ref().is_none_or(|goal| self.done.contains(goal)) {
+            lab.apply(&LabInput::Conceal(false));
+        }
     }
 
     /// The steps that it was too late to complete at the last evaluation, each with its index and explanation.
@@ -195,7 +211,9 @@ impl Session {
         let is_attempting = task.as_ref().is_some_and(|task| task.is_running || task.mistake.is_some());
         self.results.update(&self.claims, self.step(), self.next_task(), is_attempting, &facts);
         let steps = self.lesson.steps().count() as u32;
-        let is_completed = if steps == 0 { self.is_won() } else { self.step() == steps };
+        // The result of a challenge also depends on the hints, which the window records.
+        let is_completed =
+            if steps == 0 { self.lesson.challenge.is_none() && self.is_won() } else { self.step() == steps };
         let status = self.progress.status(task, lab, !self.has_reached_step_goals(), is_held);
         let go_back_to = match self.missed_in.get(&status.step) {
             Some(cause) => (*cause < status.step).then_some(*cause),

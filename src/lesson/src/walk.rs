@@ -274,6 +274,7 @@ impl<'l> Walker<'l> {
 
     pub(crate) fn status(&mut self) -> LessonStatus {
         self.session.look(&self.lab);
+        self.session.reveal_if_due(&mut self.lab);
         let is_held = self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.holds() == Some(PauseReason::Step));
         let status = self.session.status(&self.lab, is_held);
         self.audit.iter_mut().for_each(|audit| audit.look(&self.session, &status, &self.lab));

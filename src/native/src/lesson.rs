@@ -1,7 +1,7 @@
 //! `ottla lesson check`: plays lessons and prints where they do not do what their text says.
 
 use crate::{files, messages::msg};
-use ottla_lesson::{CheckOptions, ErrorIndex, Lesson, check_with_options, glossary, parse_glossary};
+use ottla_lesson::{CheckOptions, ErrorIndex, Lesson, LessonError, check_with_options, glossary, parse_glossary};
 use std::{
     path::{Path, PathBuf},
     process::ExitCode,
@@ -22,6 +22,14 @@ pub struct Options {
 /// Parses a number of runs, or a seed.
 pub fn runs(text: &str) -> Result<u32, &'static str> {
     text.parse().ok().filter(|runs| *runs > 0).ok_or(msg!(cli_positive_number))
+}
+
+/// Reads a lesson file, or the lesson of the course with this ID.
+pub fn load(name: &Path) -> Result<Lesson, LessonError> {
+    match name.to_str() {
+        Some(id) if !name.is_file() && ottla_lesson::lesson_text(id).is_some() => Lesson::by_id(id),
+        _ => Lesson::load(name),
+    }
 }
 
 pub fn main(options: &Options) -> ExitCode {

@@ -42,11 +42,7 @@ pub fn main(options: &Options) -> ExitCode {
 
 fn test(options: &Options) -> Result<TestReport, String> {
     let in_lesson = |error: &dyn std::fmt::Display| format!("{}: {error}", options.lesson.display());
-    let lesson = match options.lesson.to_str() {
-        Some(id) if !options.lesson.is_file() && ottla_lesson::lesson_text(id).is_some() => Lesson::by_id(id),
-        _ => Lesson::load(&options.lesson),
-    };
-    let lesson = lesson.map_err(|error| in_lesson(&error))?;
+    let lesson = crate::lesson::load(&options.lesson).map_err(|error| in_lesson(&error))?;
     let mut plan =
         lesson.test_plan(code(&lesson, &options.code)?).ok_or_else(|| in_lesson(&msg!(cli_lesson_test_none)))?;
     plan.spec.runs = options.runs.unwrap_or(plan.spec.runs);

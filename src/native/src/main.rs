@@ -8,6 +8,7 @@ mod files;
 mod fuzz;
 mod lesson;
 mod lesson_test;
+mod lesson_try;
 mod outcome;
 mod page;
 #[cfg(feature = "python")]
@@ -80,6 +81,8 @@ enum Lesson {
     Check(lesson::Options),
     #[command(about = msg!(cli_lesson_test))]
     Test(lesson_test::Options),
+    #[command(about = msg!(cli_lesson_try))]
+    Try(lesson_try::Options),
 }
 
 fn main() -> ExitCode {
@@ -98,6 +101,7 @@ fn main() -> ExitCode {
         Command::Transcript(Transcript::Check(options)) => transcript::main(&options),
         Command::Lesson(Lesson::Check(options)) => lesson::main(&options),
         Command::Lesson(Lesson::Test(options)) => lesson_test::main(&options),
+        Command::Lesson(Lesson::Try(options)) => lesson_try::main(&options),
         Command::Simulate(options) => simulate::main(options),
         Command::FuzzLines(order) => fuzz::main(order),
         Command::Replay(options) => replay::main(&options),
@@ -128,6 +132,7 @@ mod tests {
             "transcript check --tools target/clients/java --strict a.transcript --known known.txt b.transcript",
             "transcript check --list-known",
             "lesson check lessons",
+            "lesson try challenge-producers --variant 2 --verbose",
             "lesson check --runs 20 lessons",
             "lesson test python-commit consumer.py --seed 17 --journal run.json",
             "simulate --runs 1000 --seed 2 --minutes 5 --plain --verbose --mutation all --runs 20",

@@ -48,6 +48,7 @@ fn passages(block: &Block) -> Vec<String> {
         | Block::When(_)
         | Block::Type { .. }
         | Block::File { .. }
+        | Block::Challenge(_)
         | Block::Code(_) => Vec::new(),
     }
 }

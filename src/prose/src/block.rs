@@ -1,6 +1,6 @@
 //! The blocks that make up a lesson's text. All HTML in them is generated from markdown.
 
-use crate::{CodeFile, Condition, Place, Scene, TaskCheck, TestTask};
+use crate::{ChallengeBrief, CodeFile, Condition, Place, Scene, TaskCheck, TestTask};
 use serde::{Deserialize, Serialize};
 
 /// A block of a lesson.
@@ -95,6 +95,8 @@ pub enum Block {
     },
     /// The files of the Code view. This is the last block of a [`Prose`](crate::Prose) that has any.
     Code(Vec<CodeFile>),
+    /// The requirements and values of a challenge. This is the last block of its [`Prose`](crate::Prose).
+    Challenge(ChallengeBrief),
 }
 
 impl Block {

@@ -37,6 +37,16 @@ pub fn paths() -> &'static [LearningPath] {
     PATHS
 }
 
+/// Whether a lesson has requirements and variants instead of steps.
+pub fn is_challenge(id: &str) -> bool {
+    id.starts_with("challenge-")
+}
+
+/// Whether a lesson's result is recorded as a challenge's. That includes the projects of `lessons/course.toml`.
+pub fn counts_as_challenge(id: &str) -> bool {
+    is_challenge(id) || PROJECTS.contains(&id)
+}
+
 impl Chapter {
     /// The ids of its lessons, in order.
     pub fn ids(&self) -> impl Iterator<Item = &'static str> {

@@ -5,6 +5,7 @@
 
 mod block;
 mod body;
+mod challenge;
 mod check;
 mod code;
 mod command_name;
@@ -18,6 +19,7 @@ mod scene;
 
 pub use block::{Block, CommandHint, DocLink, Reference, StepHead};
 pub use body::blocks;
+pub use challenge::{ChallengeBrief, ChallengeKind, MAX_VARIANT, RequirementBrief, choose};
 pub use check::{Outcome, TaskCheck};
 pub use code::{
     CodeFile, JavaFile, LessonCode, LessonFile, SOLUTION, STARTER, TestTask, code_digest, code_folder, read_lesson,
@@ -26,7 +28,7 @@ pub use code::{
 pub use command_name::does;
 pub use command_name::tool;
 pub use condition::{Condition, fill_values};
-pub use course::{Chapter, LearningPath, course, paths};
+pub use course::{Chapter, LearningPath, counts_as_challenge, course, is_challenge, paths};
 pub use definitions::Definitions;
 pub use lab_part::lab_part;
 pub use prose::{Prose, halves};

@@ -1,6 +1,6 @@
 //! The displayed part of a lesson file, with its blocks in file order.
 
-use crate::{Block, LessonCode, LessonFile, blocks};
+use crate::{Block, ChallengeBrief, LessonCode, LessonFile, blocks};
 use serde::{Deserialize, Serialize};
 
 /// A lesson's displayed content.
@@ -24,6 +24,7 @@ struct Head {
     minutes: u32,
     #[serde(default)]
     file: Vec<LessonFile>,
+    challenge: Option<ChallengeBrief>,
 }
 
 /// Splits a lesson file into its front matter and body. The front matter is between two `+++` lines at the start of the
@@ -47,11 +48,12 @@ impl Prose {
     pub fn parse(text: &str) -> Result<Prose, String> {
         let text = ottla_text::plain(text);
         let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
-        let Head { id, title, minutes, file } = toml::from_str(head).map_err(|error| error.to_string())?;
+        let Head { id, title, minutes, file, challenge } = toml::from_str(head).map_err(|error| error.to_string())?;
         let mut blocks = blocks(body)?;
         let code = LessonCode::take(&mut blocks);
         let files: Vec<_> = file.iter().filter_map(|file| code.for_page(file)).collect();
         blocks.extend((!files.is_empty()).then_some(Block::Code(files)));
+        blocks.extend(challenge.map(Block::Challenge));
         Ok(Prose { id, title, minutes, blocks })
     }
 }

@@ -91,6 +91,9 @@ pub struct LabView {
     /// The history of the metrics to alert on, for the whole cluster. Each series has its metric's JMX name.
     #[serde(default)]
     pub metrics: Vec<crate::Series>,
+    /// The learner is diagnosing an incident, and must be shown only what the operator of a real cluster would see.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_concealed: bool,
 }
 
 /// A broker.

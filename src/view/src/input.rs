@@ -108,6 +108,8 @@ pub enum LabInput {
         /// The hash of all events of the recorded run, in hexadecimal.
         history_hash: String,
     },
+    /// Starts or ends the concealment of an incident's cause. While it lasts, `fault list` and `fault heal` are refused.
+    Conceal(bool),
 }
 
 /// An action on a node.

@@ -1,6 +1,7 @@
 //! The messages between the window and the engine's worker. The window holds no engine state, only the latest views it
 //! received.
 
+mod challenge;
 mod cluster;
 mod code;
 mod files;
@@ -14,6 +15,9 @@ mod terminal;
 
 #[allow(deprecated)]
 pub use crate::compat::{FromEngine, ToEngine};
+pub use challenge::{
+    ChallengeRequest, ChallengeUpdate, ChallengeVariant, CheckOutcome, CheckReport, RequirementReport,
+};
 pub use cluster::{ClockRequest, ClusterUpdate, PauseReason};
 pub use code::{CodeRequest, CodeUpdate};
 pub use files::{FilesRequest, FilesUpdate};
@@ -48,6 +52,8 @@ grouped! {
         Files(FilesRequest),
         /// Source files and Test under faults.
         Code(CodeRequest),
+        /// Checking the solution of a challenge.
+        Challenge(ChallengeRequest),
     }
 }
 
@@ -70,5 +76,7 @@ grouped! {
         Files(FilesUpdate),
         /// Source files and Test under faults.
         Code(CodeUpdate),
+        /// The variant of a challenge, and its check.
+        Challenge(ChallengeUpdate),
     }
 }

@@ -43,6 +43,9 @@ impl Lab {
 
     /// Applies a parsed `fault` command and returns its output.
     pub(crate) fn obey(&mut self, order: &FaultCommand) -> Result<String, String> {
+        if self.is_concealed() && matches!(order, FaultCommand::List | FaultCommand::HealAll) {
+            return Err(msg!(fault_concealed).to_owned());
+        }
         let inputs = self.inputs_of(order)?;
         let nothing = inputs.contains(&LabInput::HealAll) && self.list_faults() == NOTHING;
         // A lesson's setup runs before there are terminals, and its faults stay hidden.

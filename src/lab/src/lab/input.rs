@@ -86,6 +86,7 @@ impl Lab {
             LabInput::Load(load) => self.start_load(load),
             LabInput::Reseed { seed } => self.world.reseed(*seed),
             LabInput::Reopened { disks } => self.lose_power_and_start(*disks),
+            LabInput::Conceal(is_concealed) => self.is_concealed = *is_concealed,
             LabInput::Sync => self.world.sync(),
             LabInput::Upload { path, content } => self.upload(path, content),
             LabInput::Mark | LabInput::End { .. } | LabInput::Died { .. } => {}

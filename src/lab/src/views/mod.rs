@@ -70,6 +70,7 @@ impl Lab {
             search: search::card(self),
             network: networks::view(self),
             metrics: self.metric_history.cluster_series(),
+            is_concealed: self.is_concealed(),
         }
     }
 

@@ -79,6 +79,19 @@ impl MeasurePredicate {
         msg!(measure_holds, state = self.measure.describe(facts))
     }
 
+    pub(crate) fn value(&self, facts: &Facts<'_>) -> String {
+        self.measure.read(facts).unwrap_or_else(|| NONE.to_owned())
+    }
+
+    /// The value as a number; 0 if it is not one.
+    pub(crate) fn number(&self, facts: &Facts<'_>) -> i64 {
+        self.value(facts).parse().unwrap_or(0)
+    }
+
+    pub(crate) fn accepts(&self, value: &str) -> bool {
+        self.comparison.accepts(value)
+    }
+
     pub(crate) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         let value = self.measure.read(facts);
         if self.comparison.accepts(value.as_deref().unwrap_or(NONE)) {

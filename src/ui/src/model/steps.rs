@@ -96,7 +96,7 @@ impl StepRow {
                     }
                     conditions += 1;
                 }
-                Block::Check(_) | Block::Code(_) => {}
+                Block::Check(_) | Block::Code(_) | Block::Challenge(_) => {}
                 _ => {
                     let Some(step) = row.steps.last_mut() else { continue };
                     let mut piece = Piece { number: 0, block: block.clone(), condition: None, is_unusual: false };

@@ -237,6 +237,7 @@ impl State {
             Update::History(update) => self.handle_history_update(update),
             Update::Files(update) => self.files_update(update),
             Update::Inspect(update) => self.inspect_update(update),
+            Update::Challenge(_) => Vec::new(),
             Update::Code(update) => {
                 if let CodeUpdate::TestRun(seed) = update {
                     self.handle_test_run(seed);

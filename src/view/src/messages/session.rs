@@ -25,6 +25,8 @@ pub enum SessionRequest {
     },
     /// Discards the lab and restarts the lesson or sandbox.
     Reset,
+    /// Starts this variant of the open challenge. A lab with unfinished work is set aside.
+    OpenVariant(u32),
     /// Replaces the sandbox with a new cluster.
     Make(ClusterSpec),
     /// Asks whether a cluster can be created. It needs no open lab, and leaves an open one alone.

@@ -20,6 +20,9 @@ impl Engine {
             return test_run.before_request(message);
         }
         let Request::Input(InputRequest::Apply(input)) = message else { return Vec::new() };
+        if self.is_forbidden(message) {
+            return Vec::new();
+        }
         let mut all = self.prepare_input(input);
         let mut lines = self.unsent_journal_lines();
         let entry = JournalEntry { at: self.lab.now(), input };

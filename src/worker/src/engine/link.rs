@@ -1,6 +1,11 @@
 //! Creates links to runs and opens them. A link opens in a separate lab, paused at the time that it points to.
 
-use super::{Engine, history::Player, open::embedded_lesson, playback::Playback};
+use super::{
+    Engine,
+    history::Player,
+    open::{embedded_lesson, in_variant},
+    playback::Playback,
+};
 use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput, recorded_hash};
 use ottla_lesson::Lesson;
 use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, Update};
@@ -40,10 +45,11 @@ impl Engine {
     /// Like [`Engine::link_updates`], with the link's lesson loaded by the caller.
     pub(crate) fn show_link(&mut self, arrival: LinkTarget, loaded: Option<Lesson>) -> Vec<Update> {
         let LinkTarget { at_us, says, lesson, compared } = arrival;
-        if let Some(lesson) = loaded {
+        if let Ok(Some(lesson)) = in_variant(loaded, Some(self.lab.config().seed)) {
             self.attach_lesson(lesson);
         }
         let mut all = vec![HistoryUpdate::Linked { says, lesson }.into()];
+        all.extend(self.variant_update());
         all.extend(self.screen.messages());
         if self.newest().is_astray() {
             all.push(SessionUpdate::Notice(Notice::Astray).into());

@@ -4,6 +4,7 @@
 //! the lab's journal. It is tested natively.
 
 mod advance;
+mod challenge;
 mod clock;
 mod code;
 mod files;
@@ -27,6 +28,7 @@ pub use clock::Clock;
 pub use code::code_key;
 pub use history::left_key;
 pub use link::LinkTarget;
+pub(crate) use open::in_variant;
 pub use resume::Replay;
 pub use run::{RunValues, run_key};
 pub use screen::screen_key;
@@ -105,6 +107,8 @@ pub struct Engine {
     opening: Vec<Update>,
     /// The learner's source files and their test.
     code: CodeState,
+    /// The latest check of a challenge's solution.
+    check: Option<Box<challenge::Check>>,
 }
 
 impl Engine {

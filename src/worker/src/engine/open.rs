@@ -37,6 +37,7 @@ impl Engine {
         stored: Option<&StoredLab>,
         sandbox: LabConfig,
     ) -> Result<Engine, String> {
+        let lesson = in_variant(lesson, stored.map(|stored| stored.meta.config.seed))?;
         let lab = match stored {
             // A saved lab uses its saved configuration, even if the lesson has changed since.
             Some(stored) => {
@@ -101,6 +102,7 @@ impl Engine {
             past: None,
             opening: Vec::new(),
             code: CodeState::default(),
+            check: None,
             lab,
         }
     }
@@ -111,6 +113,7 @@ impl Engine {
         let lesson = self.session.as_ref().map(|s| s.lesson().id.clone());
         let (restored, terminals) = (self.restored, self.terminals);
         let mut all = vec![SessionUpdate::Opened { lesson, restored, terminals }.into(), self.clock_message()];
+        all.extend(self.variant_update());
         all.extend(self.past());
         all.append(&mut self.opening);
         all.extend(self.news(AT_ONCE));
@@ -126,6 +129,14 @@ pub(super) fn embedded_lesson(id: Option<&str>) -> Result<Option<Lesson>, String
     id.map(Lesson::played).transpose().map_err(|error| error.to_string())
 }
 
+/// Gives a challenge the variant of a lab with this seed.
+pub(crate) fn in_variant(lesson: Option<Lesson>, seed: Option<u64>) -> Result<Option<Lesson>, String> {
+    match (lesson, seed) {
+        (Some(lesson), Some(seed)) => lesson.into_variant(seed).map(Some).map_err(|error| error.to_string()),
+        (lesson, _) => Ok(lesson),
+    }
+}
+
 fn set_up(lab: &mut Lab, lesson: &Lesson) -> Result<(), String> {
     for script in &lesson.setup {
         let Some(spawned) = lab.apply(&LabInput::Run { script: script.clone(), stdin: None }) else { continue };
@@ -134,6 +145,9 @@ fn set_up(lab: &mut Lab, lesson: &Lesson) -> Result<(), String> {
         if lab.exit_code(&spawned) != Some(0) {
             return Err(msg!(error_lesson_setup, script));
         }
+    }
+    if lesson.conceal_until.is_some() {
+        lab.apply(&LabInput::Conceal(true));
     }
     Ok(())
 }

@@ -16,6 +16,9 @@ impl Engine {
         if let Some(updates) = self.handle_in_test_run(message) {
             return updates;
         }
+        if self.is_forbidden(message) {
+            return Vec::new();
+        }
         if reads_files(message) {
             self.write_drafts();
         } else {
@@ -29,6 +32,7 @@ impl Engine {
             Request::Inspect(request) => self.handle_inspect(request),
             Request::Files(request) => vec![self.handle_files(request).into()],
             Request::Code(request) => self.handle_code(request),
+            Request::Challenge(request) => self.handle_challenge(request),
             Request::Session(_) => Vec::new(),
         }
     }
@@ -98,6 +102,7 @@ impl Engine {
                 .map(Update::from)
                 .into_iter()
                 .collect(),
+            InspectRequest::Why(_) if self.lab.is_concealed() => vec![InspectUpdate::Why(None).into()],
             InspectRequest::Why(symptom) => vec![InspectUpdate::Why(self.lab.why(symptom).map(Box::new)).into()],
             &InspectRequest::Script { terminal } => {
                 vec![InspectUpdate::Script { terminal, text: self.lab.script(terminal) }.into()]

@@ -3,7 +3,7 @@
 use super::{
     Engine,
     history::{LessonProgress, Player, is_user_input},
-    open::embedded_lesson,
+    open::{embedded_lesson, in_variant},
     run::{self, ResumePoint, RunValues, recovery_key},
     screen::Screen,
     snapshot::Snapshot,
@@ -69,6 +69,7 @@ impl Engine {
         values: &RunValues,
         replay: Replay<'_>,
     ) -> Result<Engine, String> {
+        let lesson = in_variant(lesson, Some(saved.meta.config.seed))?;
         let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &place));
         let progress = point.as_ref().map(|point| point.progress.clone()).unwrap_or_default();
         // An older release updates the record but not the resume point.

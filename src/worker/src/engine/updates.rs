@@ -58,6 +58,7 @@ impl Engine {
         if self.since_goals_us >= GOALS_EVERY_US {
             self.since_goals_us = 0;
             all.extend(self.goals());
+            self.reveal_if_due();
             self.auto_pause.look(&self.lab);
         }
         // Judging needs a view of the whole lab, which costs too much for every frame.

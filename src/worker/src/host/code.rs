@@ -1,37 +1,40 @@
-//! Serves the Code view, and runs Test under faults in time slices between the worker's other tasks.
+//! Serves the Code view, and runs Test under faults and the checks of challenges in time slices.
 
 use super::{Shared, now_ms, python};
 use gloo_timers::future::TimeoutFuture;
-use ottla_view::messages::{CodeRequest, CodeUpdate};
+use ottla_view::messages::{CodeRequest, CodeUpdate, Request};
 use wasm_bindgen_futures::spawn_local;
 
 /// The length of a time slice, in milliseconds. Browsers wait at least 4 ms between two slices.
 const SLICE_MS: f64 = 60.0;
 
 /// Handles a request. The view polls, so only a change of the code triggers a save.
-pub(super) fn handle(shared: &Shared, request: CodeRequest) {
+pub(super) fn handle(shared: &Shared, request: &Request) {
     let host = &mut *shared.borrow_mut();
     let Some(engine) = &mut host.engine else {
-        if let CodeRequest::CodeQuery { id, .. } = request {
+        if let Request::Code(CodeRequest::CodeQuery { id, .. }) = *request {
             host.port.post(&CodeUpdate::CodeResponse { id, response: None }.into());
         }
         return;
     };
-    if matches!(request, CodeRequest::CodeQuery { .. }) {
+    let needs_python = matches!(request, Request::Code(CodeRequest::CodeQuery { .. }));
+    if needs_python {
         python::preload();
     }
-    let updates = engine.handle_request(&request.into());
+    let updates = engine.handle_request(request);
     if engine.has_unstored_code() {
         host.keeping.hurry();
     }
     if engine.is_testing() && !std::mem::replace(&mut host.is_test_scheduled, true) {
-        spawn_local(run_test(shared.clone()));
+        spawn_local(run_test(shared.clone(), needs_python));
     }
     host.post_all(&updates);
 }
 
-async fn run_test(shared: Shared) {
-    python::ready().await;
+async fn run_test(shared: Shared, needs_python: bool) {
+    if needs_python {
+        python::ready().await;
+    }
     while run_slice(&shared) {
         TimeoutFuture::new(0).await;
     }

@@ -112,7 +112,7 @@ fn now_ms() -> f64 {
 fn take(host: &Shared, message: Request) {
     match message {
         Request::Session(request) => handle_session(host, request),
-        Request::Code(request) => code::handle(host, request),
+        Request::Code(_) | Request::Challenge(_) => code::handle(host, &message),
         Request::Lesson(LessonRequest::TryAgain) if is_step_start_lost(host, None) => {
             handle_session(host, SessionRequest::Reset)
         }
@@ -158,20 +158,8 @@ fn handle_session(host: &Shared, request: SessionRequest) {
             let owns = host.borrow().open_request.as_ref().is_some_and(|open_request| open_request.owns_storage);
             opening::open(host, OpenRequest::new(lesson, owns));
         }
-        SessionRequest::Reset => {
-            let open_request = host.borrow().open_request.clone().unwrap_or_default();
-            // A sandbox is reset with its current configuration.
-            let sandbox = host
-                .borrow()
-                .engine
-                .as_ref()
-                .filter(|_| open_request.lesson.is_none())
-                .map(|engine| engine.lab().config().clone());
-            opening::open(
-                host,
-                OpenRequest { afresh: true, given: None, sandbox: sandbox.unwrap_or_default(), ..open_request },
-            );
-        }
+        SessionRequest::Reset => restart(host, None),
+        SessionRequest::OpenVariant(variant) => restart(host, Some(variant.into())),
         SessionRequest::Make(spec) => match ottla_lab::config_from_spec(&spec) {
             Ok(sandbox) => {
                 let owns = host.borrow().open_request.as_ref().is_some_and(|open_request| open_request.owns_storage);
@@ -202,6 +190,17 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         }
         SessionRequest::AwaitSaved { id } => host.borrow_mut().keeping.await_save(id),
     }
+}
+
+/// Replaces the lab with a new one. A sandbox keeps its configuration, and a challenge its variant unless another is given.
+fn restart(shared: &Shared, variant: Option<u64>) {
+    let mut request = OpenRequest { afresh: true, ..shared.borrow().open_request.clone().unwrap_or_default() };
+    if let Some(engine) = &shared.borrow().engine {
+        request.sandbox = engine.lab().config().clone();
+        request.variant = engine.variant();
+        request.keeps_previous = variant.is_some() && engine.has_unfinished_work();
+    }
+    opening::open(shared, OpenRequest { variant: variant.or(request.variant), ..request });
 }
 
 fn is_step_start_lost(host: &Shared, step: Option<u32>) -> bool {

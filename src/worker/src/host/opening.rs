@@ -6,7 +6,7 @@ use super::{
     saving::{disconnect, flush, store, writer},
 };
 use crate::{
-    engine::{Engine, Replay, RunValues, code_key},
+    engine::{Engine, Replay, RunValues, code_key, in_variant},
     messages::msg,
     store::{
         LabAssembler, LabKey, StorageSlot, Store, StoreError, StoreOp, StoredLab, Summary, Unreadable, current,
@@ -27,6 +27,8 @@ const TRIES: u32 = 5;
 const FIRST_WAIT_MS: u32 = 60;
 /// A replay that takes longer is abandoned, and the cluster recovers from its stored disks.
 const REPLAY_BUDGET_MS: f64 = 3_000.0;
+/// The same for an incident, whose faults and programs a recovery would end.
+const INCIDENT_REPLAY_BUDGET_MS: f64 = 30_000.0;
 /// Of a longer gap between two checks only this much counts: the worker was loading code, or was suspended.
 const MAX_REPLAY_GAP_MS: f64 = 200.0;
 
@@ -37,6 +39,10 @@ pub(super) struct OpenRequest {
     pub owns_storage: bool,
     /// Whether to ignore the saved lab and start a new one.
     pub afresh: bool,
+    /// Whether the saved lab is then set aside instead of deleted.
+    pub keeps_previous: bool,
+    /// The variant in which a new lab of a challenge starts.
+    pub variant: Option<u64>,
     /// A lab imported from a file.
     pub given: Option<StoredLab>,
     /// The sandbox's configuration.
@@ -86,7 +92,8 @@ pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
         if host.engine.take().is_some() {
             host.asked_ms = now_ms();
         }
-        host.open_request = Some(OpenRequest { given: None, code: None, afresh: false, ..open_request.clone() });
+        host.open_request =
+            Some(OpenRequest { given: None, code: None, afresh: false, keeps_previous: false, ..open_request.clone() });
     }
     let shared = host.clone();
     spawn_local(async move {
@@ -173,17 +180,20 @@ fn open_engine(
     after_crash: bool,
 ) -> Result<Engine, String> {
     let Some(stored) = &found.stored else {
+        let lesson = in_variant(lesson, open_request.variant)?;
         let mut engine = Engine::open_lesson(lesson, None, open_request.sandbox.clone())?;
         if let Some(place) = &found.place {
             engine.keep_at(place.clone());
         }
         return Ok(engine);
     };
+    let is_incident = lesson.as_ref().is_some_and(|lesson| lesson.conceal_until.is_some());
+    let budget_ms = if is_incident { INCIDENT_REPLAY_BUDGET_MS } else { REPLAY_BUDGET_MS };
     let (mut last_ms, mut spent_ms) = (now_ms(), 0.0);
     let mut is_late = || {
         let now = now_ms();
         spent_ms += (now - std::mem::replace(&mut last_ms, now)).min(MAX_REPLAY_GAP_MS);
-        spent_ms > REPLAY_BUDGET_MS
+        spent_ms > budget_ms
     };
     let replay = if after_crash { Replay::AfterCrash } else { Replay::Until(&mut is_late) };
     let place = found.place.clone().unwrap_or_else(|| StorageSlot::fresh(0, open_request.lab()));
@@ -244,6 +254,10 @@ async fn try_find(shared: &Shared, open_request: &OpenRequest) -> Result<Found, 
         put_aside(&store, writer, &key, &text, open_request.lab(), msg!(error_replaced_by_file)).await?;
         store.commit(writer, 0, &[StoreOp::Delete { key: code_key(open_request.lab()) }]).await?;
         return Ok(Found { place: Some(place), ..Found::default() });
+    }
+    if open_request.keeps_previous {
+        put_aside(&store, writer, &key, &text, open_request.lab(), msg!(error_replaced_by_variant)).await?;
+        return Ok(Found { place: Some(place), code, ..Found::default() });
     }
     if open_request.afresh {
         return Ok(Found { place: Some(StorageSlot { replaces: Some(key), ..place }), code, ..Found::default() });

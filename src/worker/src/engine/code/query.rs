@@ -86,13 +86,16 @@ fn start_test(engine: &mut Engine) -> Result<Vec<Update>, Refusal> {
 }
 
 impl Engine {
-    /// Whether Test under faults is in progress.
+    /// Whether Test under faults or the check of a challenge is in progress.
     pub fn is_testing(&self) -> bool {
-        self.code.test.is_some()
+        self.code.test.is_some() || self.is_checking()
     }
 
-    /// Continues Test under faults for a few milliseconds. Returns the lesson's verdict once the test has finished.
+    /// Continues that test for a few milliseconds. Returns the lesson's verdict once the test has finished.
     pub fn advance_test(&mut self) -> Vec<Update> {
+        if self.is_checking() {
+            return self.advance_check();
+        }
         let Some(report) = self.code.test.as_mut().and_then(|test| test.advance()) else { return Vec::new() };
         self.update_sessions(|session| session.record_test(&report));
         (self.code.test, self.code.report) = (None, Some(report));

@@ -1,7 +1,8 @@
-//! Shows a failing run of Test under faults. It has an engine of its own, so the learner's run waits unchanged.
+//! Shows a failing run of Test under faults or of a challenge's check. It has an engine of its own, so the
+//! learner's run waits unchanged.
 
 use super::Engine;
-use crate::engine::{AT_ONCE, link::play};
+use crate::engine::{AT_ONCE, history::Player, link::play};
 use ottla_lab::LabJournal;
 use ottla_view::messages::{ClockRequest, CodeUpdate, HistoryUpdate, LessonRequest, LessonUpdate, Request, Update};
 use ottla_world::Time;
@@ -18,26 +19,42 @@ pub(super) fn open(own: &mut Engine) -> Option<Vec<Update>> {
     let failure = report.failure.as_ref()?;
     let journal = LabJournal::parse(&failure.journal).ok()?;
     let end = journal.entries.last().map_or(Time::ZERO, |last| last.at);
-    let (mut engine, mut player) = play(journal, end).ok()?;
-    let events = player.take_resume_messages().into_iter().filter(|update| matches!(update, Update::Cluster(_)));
-    engine.was_played(player);
-
-    let mut all: Vec<Update> = own.close_test_run();
-    all.extend(own.leave_what_if());
-    all.extend(own.return_to_present());
+    let (engine, player) = play(journal, end).ok()?;
+    let mut all = own.show_test_run(failure.seed, engine, player);
     own.update_sessions(|session| session.record_run_opened(&report));
-    all.push(CodeUpdate::TestRun(Some(failure.seed)).into());
-    all.extend(engine.all_updates());
-    all.extend(events);
     // The page saves a verdict only if it arrives before the rewind.
     own.last_status = None;
     all.extend(own.code_verdict());
-    all.extend(engine.visit(failure.at_us));
-    own.code.test_run = Some(TestRun { engine: Box::new(engine) });
+    all.extend(own.test_engine()?.visit(failure.at_us));
     Some(all)
 }
 
 impl Engine {
+    /// Shows the run that `player` has replayed, in an engine of its own.
+    pub(in crate::engine) fn show_test_run(
+        &mut self,
+        number: u32,
+        mut engine: Engine,
+        mut player: Player,
+    ) -> Vec<Update> {
+        let events = player.take_resume_messages().into_iter().filter(|update| matches!(update, Update::Cluster(_)));
+        engine.was_played(player);
+        let mut all = self.return_to_own_run();
+        all.push(CodeUpdate::TestRun(Some(number)).into());
+        all.extend(engine.all_updates());
+        all.extend(events);
+        self.code.test_run = Some(TestRun { engine: Box::new(engine) });
+        all
+    }
+
+    /// Shows the newest moment of the learner's own run.
+    pub(in crate::engine) fn return_to_own_run(&mut self) -> Vec<Update> {
+        let mut all = self.close_test_run();
+        all.extend(self.leave_what_if());
+        all.extend(self.return_to_present());
+        all
+    }
+
     /// The engine of the test run, while that is shown.
     pub(in crate::engine) fn test_engine(&mut self) -> Option<&mut Engine> {
         self.code.test_run.as_mut().map(|run| &mut *run.engine)
@@ -53,7 +70,10 @@ impl Engine {
         let step = self.session.as_ref().map(|session| session.step());
         let engine = &mut self.code.test_run.as_mut()?.engine;
         match request {
-            Request::Code(_) | Request::Session(_) | Request::Lesson(LessonRequest::Hint { .. }) => None,
+            Request::Code(_)
+            | Request::Challenge(_)
+            | Request::Session(_)
+            | Request::Lesson(LessonRequest::Hint { .. }) => None,
             Request::Lesson(LessonRequest::Predict { question, .. }) => {
                 self.auto_pause.answered(*question);
                 Some(Vec::new())

@@ -52,6 +52,7 @@ pub(in crate::engine) fn is_user_input(input: &LabInput) -> bool {
         | LabInput::Reseed { .. }
         | LabInput::Reopened { .. }
         | LabInput::Sync
+        | LabInput::Conceal(_)
         | LabInput::Mark
         | LabInput::End { .. }
         | LabInput::Died { .. } => false,

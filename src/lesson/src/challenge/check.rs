@@ -1,0 +1,66 @@
+//! "Check my solution": plays the runs of every requirement, each on its own copy of the learner's lab.
+
+use super::{Challenge, run::Run};
+use ottla_lab::{Lab, protocol::LabInput};
+use ottla_view::messages::{CheckOutcome, CheckReport, RequirementReport};
+use ottla_world::JournalEntry;
+use std::{collections::BTreeMap, sync::Arc};
+
+/// A check in progress, or a finished one. It does a few milliseconds of work at a time; drop it to cancel.
+#[derive(Debug)]
+pub struct SolutionCheck {
+    challenge: Arc<Challenge>,
+    start: Lab,
+    report: CheckReport,
+    run: Option<Run>,
+    /// The inputs that each failed run added, by requirement and run.
+    failures: BTreeMap<(usize, usize), Vec<JournalEntry<LabInput>>>,
+}
+
+impl SolutionCheck {
+    /// Creates a check of a lab. It does no work yet.
+    pub fn new(challenge: Arc<Challenge>, lab: &Lab) -> SolutionCheck {
+        let requirements = challenge.variant.requirements.iter().map(|requirement| RequirementReport {
+            text: requirement.text.clone(),
+            method: requirement.method.clone(),
+            runs: vec![CheckOutcome::Pending; requirement.runs.len()],
+        });
+        let (report, mut start) = (CheckReport { requirements: requirements.collect() }, lab.clone());
+        start.stop_tracking_disks();
+        start.take_chunks();
+        SolutionCheck { challenge, start, report, run: None, failures: BTreeMap::new() }
+    }
+
+    /// The results so far.
+    pub fn report(&self) -> &CheckReport {
+        &self.report
+    }
+
+    /// Does one slice of work. If that ends a run, returns its lab.
+    pub fn advance(&mut self) -> Option<Lab> {
+        let (requirement, index) = self.next_run()?;
+        let variant = &self.challenge.variant;
+        let run = self.run.get_or_insert_with(|| {
+            Run::new(self.start.clone(), variant.requirements[requirement].runs[index].clone(), &variant.functions)
+        });
+        let outcome = run.advance();
+        let mut lab = self.run.take_if(|_| outcome != CheckOutcome::Pending)?.lab;
+        if outcome != CheckOutcome::Passed {
+            lab.apply(&LabInput::Mark);
+            self.failures.insert((requirement, index), lab.entries()[self.start.entries().len()..].to_vec());
+        }
+        self.report.requirements[requirement].runs[index] = outcome;
+        Some(lab)
+    }
+
+    /// The inputs that turn the checked lab into a failed run. The last one marks the moment of the failure.
+    pub fn failed_run(&self, requirement: usize, run: usize) -> Option<&[JournalEntry<LabInput>]> {
+        self.failures.get(&(requirement, run)).map(Vec::as_slice)
+    }
+
+    fn next_run(&self) -> Option<(usize, usize)> {
+        self.report.requirements.iter().enumerate().find_map(|(index, requirement)| {
+            Some((index, requirement.runs.iter().position(|outcome| *outcome == CheckOutcome::Pending)?))
+        })
+    }
+}

@@ -1,0 +1,189 @@
+//! Reads the `[challenge]` table, and fills in the placeholders of a variant.
+
+use super::action::Action;
+use crate::{Lesson, LessonError};
+use ottla_prose::{ChallengeBrief, choose};
+use serde::{Deserialize, de::DeserializeOwned};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// In the `say` of an expectation, the value that was found.
+pub(super) const FOUND: &str = "%{found}";
+
+type Values = BTreeMap<String, String>;
+
+/// A challenge with its placeholders.
+#[derive(Debug)]
+pub(super) struct Template {
+    id: String,
+    pub(super) brief: ChallengeBrief,
+    setup: Vec<String>,
+    table: Table,
+}
+
+/// Actions stay JSON until they are filled in, because a placeholder may stand for a number.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Table {
+    #[serde(default)]
+    functions: String,
+    #[serde(default)]
+    prepare: Vec<Value>,
+    requirement: Vec<RequirementTable>,
+    cause: Vec<Value>,
+    #[serde(default)]
+    wrong: Vec<Value>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct RequirementTable {
+    text: String,
+    method: String,
+    #[serde(default)]
+    each: Vec<Values>,
+    run: Vec<Value>,
+}
+
+/// A challenge without placeholders.
+#[derive(Debug)]
+pub(super) struct Variant {
+    pub(super) number: u32,
+    pub(super) setup: Vec<String>,
+    /// Shell code that precedes every script of an expectation.
+    pub(super) functions: String,
+    pub(super) requirements: Vec<Requirement>,
+    pub(super) causes: Vec<Cause>,
+    cause_index: usize,
+    /// The shortcuts that must fail for every cause.
+    pub(super) wrong: Vec<Attempt>,
+}
+
+#[derive(Debug)]
+pub(super) struct Requirement {
+    pub(super) text: String,
+    pub(super) method: String,
+    pub(super) runs: Vec<Vec<Action>>,
+}
+
+/// One thing that can be wrong at the start.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Cause {
+    pub(super) id: String,
+    #[serde(default)]
+    pub(super) values: Values,
+    #[serde(default)]
+    setup: Vec<String>,
+    pub(super) hints: Vec<String>,
+    pub(super) explanation: String,
+    pub(super) solutions: Vec<Vec<Action>>,
+    #[serde(default)]
+    pub(super) wrong: Vec<Attempt>,
+}
+
+/// Actions that must not solve the challenge.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Attempt {
+    pub(super) name: String,
+    /// Whether the first solution comes before them, so that only their own damage can fail the check.
+    #[serde(default)]
+    pub(super) after_solution: bool,
+    pub(super) run: Vec<Action>,
+}
+
+impl Variant {
+    pub(super) fn cause(&self) -> &Cause {
+        &self.causes[self.cause_index]
+    }
+}
+
+impl Template {
+    pub(super) fn parse(mut table: Value, lesson: &Lesson) -> Result<Template, LessonError> {
+        let brief = read(table.clone())?;
+        if let Value::Object(keys) = &mut table {
+            keys.retain(|key, _| !["kind", "scene", "values"].contains(&key.as_str()));
+        }
+        let table: Table = read(table)?;
+        if table.cause.is_empty() || table.requirement.is_empty() {
+            return Err(invalid("it needs at least one requirement and one cause"));
+        }
+        Ok(Template { id: lesson.id.clone(), brief, setup: lesson.setup.clone(), table })
+    }
+
+    pub(super) fn variant(&self, number: u32) -> Result<Variant, LessonError> {
+        let filler = |values| Filler { brief: &self.brief, number, values };
+        let causes = self.table.cause.iter().map(|cause| {
+            filler(cause.get("values").cloned().map(read).transpose()?.unwrap_or_default()).read(cause.clone())
+        });
+        let causes: Vec<Cause> = causes.collect::<Result<_, _>>()?;
+        let cause_index = choose(number, causes.len(), &self.id);
+        let own = filler(causes[cause_index].values.clone());
+        let mut setup: Vec<String> = own.read(self.setup.clone().into())?;
+        setup.extend_from_slice(&causes[cause_index].setup);
+        let requirements = self.table.requirement.iter().map(|table| self.requirement(table, &own));
+        Ok(Variant {
+            number,
+            setup,
+            functions: own.text(&self.table.functions)?,
+            requirements: requirements.collect::<Result<_, _>>()?,
+            wrong: own.read(self.table.wrong.clone().into())?,
+            causes,
+            cause_index,
+        })
+    }
+
+    fn requirement(&self, table: &RequirementTable, filler: &Filler<'_>) -> Result<Requirement, LessonError> {
+        let once = [Values::new()];
+        let runs = if table.each.is_empty() { &once[..] } else { &table.each }.iter().map(|of_run| {
+            let values = filler.values.clone().into_iter().chain(of_run.clone()).collect();
+            Filler { values, ..*filler }.read([&self.table.prepare[..], &table.run].concat().into())
+        });
+        let runs = runs.collect::<Result<_, _>>()?;
+        Ok(Requirement { text: filler.text(&table.text)?, method: filler.text(&table.method)?, runs })
+    }
+}
+
+/// Replaces placeholders: first with the values of a cause or a run, and then with those of the variant.
+struct Filler<'a> {
+    brief: &'a ChallengeBrief,
+    number: u32,
+    values: Values,
+}
+
+impl Filler<'_> {
+    fn text(&self, text: &str) -> Result<String, LessonError> {
+        let own = self
+            .values
+            .iter()
+            .fold(text.to_owned(), |text, (name, value)| text.replace(&format!("%{{{name}}}"), value));
+        let filled = self.brief.fill(&own, self.number);
+        match filled.replace(FOUND, "").split_once("%{").and_then(|(_, rest)| rest.split('}').next()) {
+            Some(name) => Err(invalid(&format!("%{{{name}}} has no value"))),
+            None => Ok(filled),
+        }
+    }
+
+    fn read<T: DeserializeOwned>(&self, mut value: Value) -> Result<T, LessonError> {
+        self.fill(&mut value)?;
+        read(value)
+    }
+
+    fn fill(&self, value: &mut Value) -> Result<(), LessonError> {
+        match value {
+            Value::String(text) => self.text(text).map(|filled| *text = filled),
+            Value::Array(items) => items.iter_mut().try_for_each(|item| self.fill(item)),
+            Value::Object(table) => table.values_mut().try_for_each(|item| self.fill(item)),
+            _ => Ok(()),
+        }
+    }
+}
+
+fn read<T: DeserializeOwned>(value: Value) -> Result<T, LessonError> {
+    serde_json::from_value(value).map_err(|error| invalid(&error.to_string()))
+}
+
+fn invalid(reason: &str) -> LessonError {
+    LessonError::Missing(format!("[challenge]: {reason}"))
+}

@@ -1,0 +1,87 @@
+//! `ottla lesson try`: types standard input into a variant of a challenge, and then checks the solution.
+
+use crate::messages::msg;
+use ottla_lab::{Lab, protocol::messages::CheckOutcome};
+use ottla_lesson::{Lesson, Step, attempt_variant, prove_variant};
+use std::{
+    error::Error,
+    io::{self, Read},
+    path::PathBuf,
+    process::ExitCode,
+};
+
+#[derive(Debug, clap::Args)]
+pub struct Options {
+    #[arg(value_name = "CHALLENGE", help = msg!(cli_lesson_test_lesson))]
+    challenge: PathBuf,
+    #[arg(long, value_name = "N", default_value_t = 1, help = msg!(cli_lesson_try_variant))]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(ottla_lesson::MAX_VARIANT)))]
+    variant: u32,
+    #[arg(long, help = msg!(cli_lesson_try_no_check))]
+    no_check: bool,
+    #[arg(long, help = msg!(cli_lesson_try_verbose))]
+    verbose: bool,
+    #[arg(long, conflicts_with_all = ["no_check", "verbose"], help = msg!(cli_lesson_try_prove))]
+    prove: bool,
+}
+
+pub fn main(options: &Options) -> ExitCode {
+    run(options).map_or_else(
+        |error| {
+            eprintln!("{}: {error}", options.challenge.display());
+            ExitCode::from(2)
+        },
+        |has_passed| ExitCode::from(u8::from(!has_passed)),
+    )
+}
+
+fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
+    let lesson = crate::lesson::load(&options.challenge)?;
+    if options.prove {
+        let findings = prove_variant(&lesson, options.variant, false);
+        findings.iter().for_each(|finding| println!("{}", finding.0));
+        return Ok(findings.is_empty());
+    }
+    attempt(&lesson, read_steps()?, options)
+}
+
+fn read_steps() -> Result<Vec<Step>, Box<dyn Error>> {
+    let mut bytes = Vec::new();
+    io::stdin().read_to_end(&mut bytes)?;
+    let step = |line: &str| match Step::parse(line) {
+        Err(_) if !line.starts_with('@') => Ok(Step::Type(0, line.to_owned())),
+        parsed => parsed,
+    };
+    let text = ottla_lab::text_of(&bytes)?;
+    Ok(text.lines().filter(|line| !line.trim().is_empty()).map(step).collect::<Result<_, _>>()?)
+}
+
+fn attempt(lesson: &Lesson, steps: Vec<Step>, options: &Options) -> Result<bool, Box<dyn Error>> {
+    let (mut lab, mut check) = attempt_variant(lesson, options.variant, steps).map_err(|finding| finding.0)?;
+    print_terminals(&mut lab);
+    if options.no_check {
+        return Ok(true);
+    }
+    while !check.report().is_finished() {
+        if let Some(mut copy) = check.advance().filter(|_| options.verbose) {
+            let (seconds, events) =
+                (copy.now().millis_since(lab.now()) / 1000, copy.world().events() - lab.world().events());
+            println!("--- {}", msg!(cli_lesson_try_run, seconds, events));
+            print_terminals(&mut copy);
+        }
+    }
+    for requirement in &check.report().requirements {
+        let has_passed = requirement.runs.iter().all(|run| *run == CheckOutcome::Passed);
+        println!("{} {}", if has_passed { "ok  " } else { "FAIL" }, requirement.text);
+        for run in &requirement.runs {
+            if let CheckOutcome::Failed(reason) = run {
+                println!("       {reason}");
+            }
+        }
+    }
+    Ok(check.report().is_passed())
+}
+
+fn print_terminals(lab: &mut Lab) {
+    println!("{}", lab.take_chunks().into_iter().map(|chunk| chunk.text).collect::<String>());
+}

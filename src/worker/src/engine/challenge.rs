@@ -1,0 +1,114 @@
+//! Checks the solution of a challenge, opens its failed runs, and ends the concealment of an incident.
+
+use super::{AT_ONCE, Engine, history::Player, playback::Playback, snapshot::Snapshot};
+use ottla_lab::protocol::LabInput;
+use ottla_lesson::{AutoPause, Session, SolutionCheck};
+use ottla_view::messages::{ChallengeRequest, ChallengeUpdate, HistoryRequest, InputRequest, Request, Update};
+
+/// The latest check, and the moment that it copies.
+#[derive(Debug)]
+pub(super) struct Check {
+    runs: SolutionCheck,
+    start: Snapshot,
+}
+
+impl Engine {
+    /// The variant of the open challenge.
+    pub(crate) fn variant(&self) -> Option<u64> {
+        let lesson = self.session.as_ref()?.lesson();
+        lesson.challenge.as_ref().map(|_| lesson.lab.seed)
+    }
+
+    /// Whether the learner has worked on the open lesson without finishing it.
+    pub(crate) fn has_unfinished_work(&self) -> bool {
+        !self.session.as_ref().is_some_and(Session::is_won)
+            && self.newest().entries().iter().any(|entry| super::history::is_user_input(&entry.input))
+    }
+
+    pub(super) fn variant_update(&self) -> Option<Update> {
+        let session = self.session.as_ref()?;
+        let variant = session.lesson().challenge.as_ref()?.describe(self.newest(), session.is_won());
+        Some(ChallengeUpdate::Variant(Box::new(variant)).into())
+    }
+
+    /// Whether a request would show or heal a concealed fault, or change how a challenge started.
+    pub(super) fn is_forbidden(&self, request: &Request) -> bool {
+        match request {
+            Request::History(HistoryRequest::Differently(_)) => self.variant().is_some() || self.lab.is_concealed(),
+            Request::History(HistoryRequest::Guess) | Request::Input(InputRequest::Apply(LabInput::HealAll)) => {
+                self.lab.is_concealed()
+            }
+            _ => false,
+        }
+    }
+
+    /// Ends the concealment once the lesson allows it. An input would make a recorded run diverge, so that is left alone.
+    pub(super) fn reveal_if_due(&mut self) {
+        if let Some(session) =
+            self.session.as_ref().filter(|_| !self.times.is_away() && self.playback.next_at().is_none())
+        {
+            session.reveal_if_due(&mut self.lab);
+        }
+    }
+
+    pub(super) fn handle_challenge(&mut self, request: &ChallengeRequest) -> Vec<Update> {
+        match *request {
+            ChallengeRequest::StartCheck => self.start_check(),
+            ChallengeRequest::CancelCheck => {
+                self.check = None;
+                vec![ChallengeUpdate::Check(None).into()]
+            }
+            ChallengeRequest::OpenCheckRun { requirement, run } => {
+                self.open_check_run(requirement, run).unwrap_or_default()
+            }
+        }
+    }
+
+    fn start_check(&mut self) -> Vec<Update> {
+        let challenge = self.session.as_ref().and_then(|session| session.lesson().challenge.clone());
+        let Some(challenge) = challenge.filter(|challenge| !challenge.is_interrupted(self.newest())) else {
+            return self.variant_update().into_iter().chain([ChallengeUpdate::Check(None).into()]).collect();
+        };
+        let mut all = self.return_to_own_run();
+        self.write_drafts();
+        let (auto_pause, playback) = (AutoPause::default(), Playback::default());
+        let mut start = Snapshot { session: None, auto_pause, playback, ..self.snapshot() };
+        start.lab.stop_tracking_disks();
+        let runs = SolutionCheck::new(challenge, &start.lab);
+        all.push(ChallengeUpdate::Check(Some(runs.report().clone())).into());
+        self.check = Some(Box::new(Check { runs, start }));
+        all
+    }
+
+    pub(super) fn is_checking(&self) -> bool {
+        self.check.as_ref().is_some_and(|check| !check.runs.report().is_finished())
+    }
+
+    /// Continues the check for a few milliseconds.
+    pub(super) fn advance_check(&mut self) -> Vec<Update> {
+        let Some(report) =
+            self.check.as_mut().and_then(|check| check.runs.advance().map(|_| check.runs.report().clone()))
+        else {
+            return Vec::new();
+        };
+        let mut all = Vec::new();
+        if report.is_passed() {
+            self.update_sessions(Session::record_solved);
+            self.reveal_if_due();
+            all = self.news(AT_ONCE);
+        }
+        all.push(ChallengeUpdate::Check(Some(report)).into());
+        all
+    }
+
+    fn open_check_run(&mut self, requirement: u32, run: u32) -> Option<Vec<Update>> {
+        let Check { runs, start } = &**self.check.as_ref()?;
+        let inputs = runs.failed_run(requirement as usize, run as usize)?;
+        let (first_terminal, mut player) = (start.terminals, Player::new(start.clone()));
+        player.follow(inputs, inputs.last()?.at);
+        let engine = Engine::playing(start.lab.clone(), Playback::default(), first_terminal);
+        let mut all = self.show_test_run(run + 1, engine, player);
+        all.push(ChallengeUpdate::CheckRunOpened { first_terminal }.into());
+        Some(all)
+    }
+}
