@@ -24,7 +24,9 @@ async function makeMistake(page) {
   if (await task.locator('input').count() > 0) {
     await task.locator('.command-run').click();
   } else {
-    const [command] = await task.locator('code').allTextContents();
+    const show = task.getByRole('button', { name: 'Show command' });
+    if (await show.count() > 0) await show.click();
+    const command = await task.locator('pre code').textContent();
     const isTool = /^(kafka|order|stream|tweet|zookeeper|kcat)/.test(command);
     await type(page, terminal, isTool ? command.split('\n')[0].replace(/\s|$/, ' --no-such-option ') : 'no-such-command');
   }

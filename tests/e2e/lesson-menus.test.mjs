@@ -10,7 +10,7 @@ useSite();
 const LESSONS = {
   isr: {
     'fault pause 3': ['broker 3', 'Pause'],
-    'fault … 3': ['broker 3', 'Resume'],
+    'Bring broker 3 back into the ISR': ['broker 3', 'Resume'],
     'fault link 1 3 cut': ['broker 1', 'Cut: broker 1 to broker 3'],
     'Use the fault command to heal the link between brokers 1 and 3': ['broker 1', 'Heal: broker 1 to broker 3'],
   },

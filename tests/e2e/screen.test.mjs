@@ -47,11 +47,11 @@ const legend = async (page) => (await page.locator('.legend li').filter({ visibl
 test('the header names the chapter and links to the neighbouring lessons on the path', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
   await retry(async () => assert.match(await page.getByRole('navigation', { name: 'Breadcrumb' }).innerText(), /^Producers\s+Acks: 0, 1 and all/));
-  await page.getByText(/^Basics · Lesson 10 of 15 · \d+ minutes$/).waitFor();
-  await page.getByRole('link', { name: 'Next lesson: Consumer groups' }).click();
-  await page.getByText('Basics · Lesson 11 of 15').waitFor();
+  await page.getByText(/^Basics · Lesson 10 of 16 · \d+ minutes$/).waitFor();
+  await page.getByRole('link', { name: 'Next lesson: min.insync.replicas' }).click();
+  await page.getByText('Basics · Lesson 11 of 16').waitFor();
   await page.getByRole('link', { name: /^Previous lesson: Acks/ }).click();
-  await page.getByText('Basics · Lesson 10 of 15').waitFor();
+  await page.getByText('Basics · Lesson 10 of 16').waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -124,7 +124,8 @@ for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
       const colours = await text.locator('span').evaluateAll((spans) => spans.map((span) => getComputedStyle(span).color));
       assert.equal(new Set(colours).size, 3, 'program, options and values have different colours');
     };
-    await check(command.locator('code'));
+    await command.getByRole('button', { name: 'Show command' }).click();
+    await check(command.locator('pre code'));
     await command.locator('.command-run').click();
     await check(output(page, 1).locator('.terminal-command'));
   });

@@ -83,8 +83,8 @@ test('a finished step can be read again, and done again', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/rebalance' });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   const solve = async () => {
-    await lesson.getByLabel('fill in the blank').fill('--group eager');
-    await page.keyboard.press('Enter');
+    await lesson.getByRole('button', { name: 'Show command' }).click();
+    await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-consumer-groups/ }).click();
     await lesson.getByRole('button', { name: /^Next:/ }).click();
   };
   await hasBrokers(page);
