@@ -1,4 +1,4 @@
-// Builds elements and messages for the front page and for search. Values are always inserted as text.
+// Builds elements and messages for the static pages and for search. Values are always inserted as text.
 
 /**
  * Creates an element.
@@ -41,13 +41,13 @@ const MESSAGES = new Map(findAll('template[data-messages]')
   .map((source) => [source.id, source]));
 
 /**
- * A message with each `{name}` replaced by its value.
+ * A message with each `{name}` replaced by its value. If `count` is 1, the message `ID-one` is preferred.
  * @param {string} id
  * @param {Record<string, string | number>} [values]
  * @returns {DocumentFragment}
  */
 export function message(id, values = {}) {
-  const source = MESSAGES.get(id);
+  const source = (values.count === 1 && MESSAGES.get(`${id}-one`)) || MESSAGES.get(id);
   if (!source) throw new Error(`The page has no message ${id}`);
   const fragment = new DocumentFragment();
   fragment.append(...source.cloneNode(true).childNodes);
@@ -58,8 +58,11 @@ export function message(id, values = {}) {
   return fragment;
 }
 
-/** @param {string} key */
-const storageKey = (key) => key + (Reflect.get(globalThis, 'ottlaStorageSuffix') ?? '');
+/**
+ * This site's name for a local storage key; see `storage.js`.
+ * @param {string} key
+ */
+export const storageKey = (key) => key + (Reflect.get(globalThis, 'ottlaStorageSuffix') ?? '');
 
 /**
  * A JSON value from this site's local storage, or `undefined` if it is missing or unreadable.
@@ -71,18 +74,5 @@ export function stored(key) {
     return JSON.parse(localStorage.getItem(storageKey(key)) ?? '') ?? undefined;
   } catch {
     return undefined;
-  }
-}
-
-/**
- * Saves a JSON value in this site's local storage.
- * @param {string} key
- * @param {unknown} value
- */
-export function store(key, value) {
-  try {
-    localStorage.setItem(storageKey(key), JSON.stringify(value));
-  } catch {
-    // If storage is blocked or full, the old value remains.
   }
 }

@@ -3,9 +3,11 @@
 {
   const root = document.documentElement;
   const LAB = /^#\/*(?:(?:lesson|tool|run)\/[^/]|(?:sandbox|console)\/*$)/;
-  const STATIC_PAGE = /^#\/(glossary|errors|examples)(?:\/([\w-]*))?$/;
+  const STATIC_PAGE = /^#\/(glossary|errors|examples|progress|review)(?:\/([\w-]*))?$/;
   /** @type {Record<string, string>} */
-  const FILES = { glossary: './glossary.html', errors: './errors.html', examples: './examples.html' };
+  const FILES = {
+    glossary: './glossary.html', errors: './errors.html', examples: './examples.html', progress: './progress.html', review: './review.html',
+  };
 
   /** @param {Event} [event] */
   const route = (event) => {

@@ -105,7 +105,7 @@ test('#/glossary and its terms open the glossary page', async (t) => {
 test('a returning learner continues on their path', async (t) => {
   const cases = [
     [{ last: 'acks', lessons: { ...done('first-records', 'keys'), acks: { reached: 1 } } }, 'acks', /^Basics: 2 of \d+ lessons done/],
-    [{ last: 'acks', lessons: done('acks', 'groups') }, 'committed', /^Basics: 2 of /],
+    [{ last: 'acks', lessons: done('acks', 'min-isr', 'groups') }, 'committed', /^Basics: 3 of /],
     [{ last: 'heartbeats', lessons: done('segments', 'heartbeats') }, 'replay', /^Operator: 2 of /],
     [{ last: null, lessons: done('immutable') }, 'first-records', /^Basics: 0 of /],
     [{ last: 'heartbeats', path: 'developer', lessons: done('segments', 'heartbeats') }, 'slow-poll', /^Developer: 1 of /],
@@ -116,7 +116,7 @@ test('a returning learner continues on their path', async (t) => {
     const resume = await page.locator('.home-resume').innerText();
     assert.match(resume, summary);
     const path = page.locator('.home-path', { has: page.getByRole('heading', { name: resume.split(':')[0] }) });
-    assert.ok(resume.includes(` of ${await path.locator('.home-required li').count()} lessons done`), resume);
+    assert.ok(resume.includes(` of ${await path.locator('.home-required [data-kind=lesson]').count()} lessons done`), resume);
     const completed = Object.values(progress.lessons).filter((lesson) => lesson.done).length;
     assert.equal(await page.locator('#course').getByRole('link', { name: /Completed$/ }).count(), completed);
     await page.close();

@@ -1,5 +1,6 @@
 // Adds live links, progress and the running diagram to the static front page, and removes the page when the lab opens.
 import { find, findAll } from '../dom.js';
+import { watchProgress } from '../progress/store.js';
 import { showPreview } from './preview.js';
 import { rememberChosenPath, showProgress } from './progress.js';
 
@@ -36,6 +37,6 @@ function enhance(loadEngine, signal) {
   for (const link of findAll('a[data-lesson]', home)) link.setAttribute('href', `#/lesson/${link.dataset.lesson}`);
   showProgress(home);
   rememberChosenPath(home);
-  addEventListener('storage', () => showProgress(home), { signal });
+  watchProgress(() => showProgress(home), signal);
   import('./demo.js').then(({ startDemo }) => startDemo(find('.demo', home), loadEngine, signal)).catch(console.warn);
 }

@@ -12,7 +12,8 @@ import { textOf } from '../texts.js';
  * @param {HTMLElement} home The front page, whose course map has the titles.
  */
 export async function showPreview(home) {
-  const link = findAll('.home-chapter a', home).find(({ dataset }) => location.hash === `#/lesson/${dataset.lesson}`);
+  const id = /^#\/lesson\/([^/]+)/.exec(location.hash)?.[1];
+  const link = findAll('.home-chapter a', home).find(({ dataset }) => dataset.lesson === id);
   const pane = document.querySelector('.skeleton-lesson');
   if (!link || !pane) return;
   const [title = '', minutes = ''] = [...link.children].map((child) => child.textContent ?? '');
@@ -23,7 +24,8 @@ export async function showPreview(home) {
   /** @type {Block[]} */
   const blocks = JSON.parse(await textOf(link.dataset.lesson));
   for (const block of blocks.filter((block) => !('Step' in block))) {
-    const html = block.Objective ?? block.Prose;
+    // A challenge's brief has placeholders, whose values depend on the variant.
+    const html = block.Objective ?? (link.dataset.kind === 'challenge' ? undefined : block.Prose);
     if (block.Run) pane.append(element('pre', {}, element('code', {}, block.Run.command)));
     if (html === undefined) break;
     pane.insertAdjacentHTML('beforeend', html);

@@ -1,12 +1,11 @@
 // Shows the learner's saved progress on the front page. The course is read from the page itself.
-import { element, find, findAll, message, store, stored } from '../dom.js';
+import { element, find, findAll, message } from '../dom.js';
+import { firstOpen, isChallenge, isDone, isLesson, progressBar, statusOf, tally } from '../progress/status.js';
+import { readProgress, updateProgress } from '../progress/store.js';
 
 /**
- * The parts of `Progress` (`src/ui/src/state/progress.rs`) that the front page reads.
- * @typedef {{ done?: boolean, reached?: number, step?: number }} LessonProgress
- * @typedef {{ lessons?: Record<string, LessonProgress>, last?: string, path?: string }} Progress
- *
- * @typedef {{ id: string, title: string, minutes: number, isDone: boolean, isBegun: boolean, link: HTMLElement }} Lesson
+ * @typedef {import('../progress/format.js').Progress} Progress
+ * @typedef {import('../progress/status.js').Item & { title: string, minutes: number, link: HTMLElement }} Lesson
  * @typedef {{ title: string, lessons: Lesson[], optional: Lesson[], isChosen: boolean, card: HTMLElement }} Path
  */
 
@@ -17,18 +16,17 @@ import { element, find, findAll, message, store, stored } from '../dom.js';
  */
 function lessonsIn(list, progress) {
   return findAll('.home-lessons a', list).map((link) => {
-    const id = link.dataset.lesson ?? '';
-    const { done, reached, step } = progress.lessons?.[id] ?? {};
+    const { lesson: id = '', kind = '', minutes } = link.dataset;
     const title = find('span', link).textContent ?? '';
-    return { id, title, minutes: Number(link.dataset.minutes), isDone: done === true, isBegun: Boolean(reached || step), link };
+    return { id, kind, title, minutes: Number(minutes), status: statusOf(progress.lessons?.[id]), link };
   });
 }
 
 /** @param {Lesson[]} lessons */
-const tally = (lessons) => ({ done: lessons.filter(({ isDone }) => isDone).length, count: lessons.length });
-
-/** @param {Lesson[]} lessons */
-const firstOpen = (lessons) => lessons.find(({ isDone }) => !isDone);
+function totals(lessons) {
+  const { done: solved, count: challenges } = tally(lessons.filter(isChallenge));
+  return { ...tally(lessons.filter(isLesson)), solved, challenges };
+}
 
 /**
  * @param {Lesson[]} lessons
@@ -62,25 +60,29 @@ function lessonToContinue(course, paths, last) {
 }
 
 /**
- * @param {Lesson[]} lessons
- * @param {Lesson | undefined} current
- */
-const progressBar = (lessons, current) => element('div', { class: 'home-progress', 'aria-hidden': 'true' }, ...lessons.map(
-  ({ id, isDone }) => element('i', { class: isDone ? 'is-done' : id === current?.id ? 'is-current' : '' }),
-));
-
-/**
  * @param {Lesson} lesson
  * @param {Lesson | undefined} current
  */
-function markLink({ id, isDone, isBegun, link }, current) {
+function markLink(lesson, current) {
+  const { id, status, link } = lesson;
   const isCurrent = id === current?.id;
-  link.classList.toggle('is-done', isDone);
-  link.classList.toggle('is-begun', !isDone && (isBegun || isCurrent));
+  link.classList.toggle('is-done', isDone(lesson));
+  link.classList.toggle('is-begun', !isDone(lesson) && (status !== 'new' || isCurrent));
   link.classList.toggle('is-current', isCurrent);
   link.querySelector('.sr')?.remove();
-  const state = isDone ? 'home-completed' : isBegun ? 'home-in-progress' : isCurrent && 'home-up-next';
-  if (state) link.append(element('span', { class: 'sr' }, message(state)));
+  const state = status === 'new' ? isCurrent && 'home-up-next' : `result-${status}`;
+  if (isChallenge(lesson)) find('.home-challenge b', link).replaceChildren(...state ? [message(state)] : []);
+  else if (state) link.append(element('span', { class: 'sr' }, message(state)));
+}
+
+/**
+ * @param {HTMLElement} chapter
+ * @param {Lesson[]} lessons
+ */
+function showChapterTotals(chapter, lessons) {
+  const groups = Object.entries({ 'home-chapter-done': lessons.filter(isLesson), 'home-chapter-solved': lessons.filter(isChallenge) });
+  const parts = groups.flatMap(([id, group]) => (group.length > 0 ? [' · ', message(id, tally(group))] : []));
+  find('summary small', chapter).replaceChildren(...parts.slice(1));
 }
 
 /**
@@ -90,12 +92,12 @@ function markLink({ id, isDone, isBegun, link }, current) {
  */
 function showPath({ title, lessons, card }, current, isCurrent) {
   const button = find('.site-button', card);
-  const counts = tally(lessons);
+  const counts = totals(lessons);
   const next = (isCurrent ? current : firstOpen(lessons)) ?? lessons[0];
   card.classList.toggle('is-current', isCurrent);
   button.classList.toggle('is-primary', isCurrent);
   find('.home-progress', card).replaceWith(progressBar(lessons, current));
-  if (counts.done === 0 && !isCurrent) return;
+  if (!lessons.some(isDone) && !isCurrent) return;
   button.setAttribute('href', `#/lesson/${next?.id}`);
   button.replaceChildren(message(firstOpen(lessons) ? 'home-continue-path' : 'home-review-path', { path: title, ...counts }));
 }
@@ -115,18 +117,17 @@ function showContinue(home, current, path) {
   const resume = find('.home-resume', home);
   resume.replaceChildren();
   if (!path) return;
-  const minutes = path.lessons.reduce((sum, lesson) => sum + (lesson.isDone ? 0 : lesson.minutes), 0);
-  const done = element('span', {}, message('home-path-done', { path: path.title, ...tally(path.lessons) }));
+  const minutes = path.lessons.reduce((sum, lesson) => sum + (isDone(lesson) ? 0 : lesson.minutes), 0);
+  const done = element('span', {}, message('home-path-done', { path: path.title, ...totals(path.lessons) }));
   resume.append(element('p', {}, done, element('span', {}, message('home-minutes-left', { minutes }))), progressBar(path.lessons, current));
 }
 
 /** @param {HTMLElement} home */
 export function showProgress(home) {
-  /** @type {Progress} */
-  const progress = stored('ottla-progress') ?? {};
+  const progress = readProgress();
   const course = lessonsIn(find('#course', home), progress);
   // After a visit to the sandbox, no lesson is the last one.
-  const last = course.find(({ id }) => id === progress.last) ?? course.filter(({ isDone, isBegun }) => isDone || isBegun).pop();
+  const last = course.find(({ id }) => id === progress.last) ?? course.filter(({ status }) => status !== 'new').pop();
   if (!last) return;
   const paths = findAll('.home-path', home).map((card) => ({
     title: find('h3', card).textContent ?? '',
@@ -140,10 +141,10 @@ export function showProgress(home) {
   if (current) showContinue(home, current, currentPath);
   for (const path of paths) showPath(path, current, path === currentPath);
   for (const lesson of [...course, ...paths.flatMap(({ lessons, optional }) => [...lessons, ...optional])]) markLink(lesson, current);
-  find('#course > header p', home).replaceChildren(message('home-course-done', tally(course)));
+  find('#course > header p', home).replaceChildren(message('home-course-done', totals(course)));
   for (const chapter of findAll('.home-chapter', home)) {
     const lessons = lessonsIn(chapter, progress);
-    if (tally(lessons).done > 0) find('summary small', chapter).replaceChildren(message('home-chapter-done', tally(lessons)));
+    if (lessons.some(isDone)) showChapterTotals(chapter, lessons);
     if (lessons.some(({ id }) => id === current?.id)) chapter.setAttribute('open', '');
   }
 }
@@ -154,7 +155,7 @@ export function showProgress(home) {
  */
 export function rememberChosenPath(home) {
   for (const card of findAll('.home-path', home)) {
-    const choose = () => store('ottla-progress', { ...stored('ottla-progress'), path: card.dataset.path });
+    const choose = () => updateProgress((progress) => ({ ...progress, path: card.dataset.path }));
     for (const link of findAll('a', card)) {
       link.addEventListener('click', choose);
       link.addEventListener('auxclick', choose);

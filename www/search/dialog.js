@@ -91,7 +91,8 @@ function optionNode({ route, title, label, text, sample, lesson, foundIn }, id, 
   const marked = sample ? NO_MATCH : isMatch;
   const heading = element('strong', {}, ...label ? [message(label)] : highlighted(title, marked));
   const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, heading);
-  if (lesson) option.append(element('small', {}, message('search-lesson-details', { chapter: lesson.chapter, minutes: lesson.minutes })));
+  const details = lesson?.kind === 'challenge' ? 'search-challenge-details' : 'search-lesson-details';
+  if (lesson) option.append(element('small', {}, message(details, { chapter: lesson.chapter, minutes: lesson.minutes })));
   if (foundIn) option.append(element('small', {}, message('search-in-lesson', { title: foundIn.title })));
   if (text) option.append(element('span', {}, ...highlighted(text, marked, true)));
   if (sample) option.append(element('samp', {}, ...highlighted(sample, isMatch)));

@@ -6,7 +6,7 @@
  *   uncovered: Note[], synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
  * @typedef {Record<string, string[]>} Lists
  * @typedef {{ id: string, title: string, chapter: string, minutes: number, description: string, settings: string[],
- *   commands: string[], passages: string[] }} Lesson
+ *   commands: string[], passages: string[], kind: 'lesson' | 'challenge' | 'project', concealed: boolean }} Lesson
  * @typedef {{ name: string, also: string[], says: string, lesson: string, anchor: string }} Term
  * @typedef {{ name: string, says: string }} Tool
  * @typedef {{ name: string, also: string[], says: string }} Metric
@@ -24,6 +24,8 @@
 
 /** A lesson ranks above a reference entry that matches equally well. */
 const WEIGHTS = { lessons: 1, tools: 1, errors: 0.8, settings: 0.8, terms: 0.8, metrics: 0.7 };
+/** A challenge explains nothing, so it ranks below the lessons on its subject. */
+const CHALLENGE = { weight: 0.6, reference: ['challenge'] };
 
 /**
  * Every name of an entry.
@@ -56,7 +58,8 @@ const page = (kind, hit, text) => ({ kind, hit, weight: WEIGHTS[kind], names: [h
 
 /** @param {Index} index */
 export function pagesOf({ lessons, terms, tools, metrics, errors, questions }) {
-  const metricLesson = (/** @type {string} */ name) => lessons.find(({ passages }) => passages.some((passage) => passage.includes(name)))
+  const teaching = lessons.filter(({ kind }) => kind !== 'challenge');
+  const metricLesson = (/** @type {string} */ name) => teaching.find(({ passages }) => passages.some((passage) => passage.includes(name)))
     ?? lessons.find(({ id }) => id === 'monitoring');
   const settings = new Map(lessons.flatMap((lesson) => lesson.settings.map((name) => [name, lesson])));
   return [
@@ -64,6 +67,7 @@ export function pagesOf({ lessons, terms, tools, metrics, errors, questions }) {
       questions: questions.lesson[lesson.id],
       reference: [...lesson.settings, ...lesson.commands, ...terms.filter((term) => term.lesson === lesson.id).map(({ name }) => name)],
       body: lesson.passages,
+      ...lesson.kind === 'challenge' ? CHALLENGE : {},
     })),
     ...tools.map(({ name, says }) => page('tools', { route: `#/tool/${name}`, title: name, text: says }, { questions: questions.tool[name] })),
     ...errors.map((error) => page('errors', { route: `#/errors/${error.anchor}`, title: error.title ?? error.name, text: error.says }, {

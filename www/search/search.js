@@ -147,14 +147,15 @@ export class Search {
   }
 
   /**
-   * The metrics that a query names exactly, or the tool that it starts with, after any lesson of the same name.
+   * The metrics and challenges that a query names exactly, or the tool that it starts with, after any lesson of the same name.
    * @param {string} query
    */
   #pagesNamed(query) {
     const command = query.trim().toLowerCase().split(/\s/)[0].replace(/^.*\/|\.sh$/g, '');
-    return this.#pages.filter(({ kind, names, reference = [] }) => (
-      kind === 'metrics' ? [...names, ...reference].includes(query.trim()) : MAIN_KINDS.includes(kind) && names.includes(command)
-    ));
+    return this.#pages.filter(({ kind, hit, names, reference = [] }) => {
+      if (hit.lesson?.kind === 'challenge') return phrase(hit.title) === phrase(query);
+      return kind === 'metrics' ? [...names, ...reference].includes(query.trim()) : MAIN_KINDS.includes(kind) && names.includes(command);
+    });
   }
 
   /**
@@ -189,7 +190,8 @@ export class Search {
     if (kind === 'settings') {
       return referenceHit(hit.title, this.#lessonsAbout(hit.title).find(({ settings }) => settings.includes(hit.title)) ?? hit.foundIn);
     }
-    if (kind !== 'lessons') return hit;
+    // A passage of an incident could name its cause.
+    if (kind !== 'lessons' || hit.lesson?.concealed) return hit;
     const wanted = new Set(this.#language.terms(query));
     const texts = [description, ...questions, ...body];
     const counts = texts.map((text) => new Set(this.#language.terms(`${hit.title} ${text}`).filter((term) => wanted.has(term))).size);

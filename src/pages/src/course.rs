@@ -5,6 +5,7 @@ use crate::{
     error_index::{self, KnownError},
     html,
     search_data::SearchData,
+    spoilers,
 };
 use ottla_prose::{Block, Prose, Reference};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -27,12 +28,25 @@ pub struct Course {
     pub search: SearchData,
 }
 
+/// How a lesson counts towards progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Kind {
+    Lesson,
+    Challenge,
+    /// A lesson with steps that counts as a challenge.
+    Project,
+}
+
 /// A lesson with its text.
 #[derive(Debug, Serialize)]
 pub struct Lesson {
     pub id: String,
     pub title: String,
     pub minutes: u32,
+    pub kind: Kind,
+    /// Its text names a cause that the learner is meant to find.
+    pub concealed: bool,
     /// The name of its chapter.
     pub chapter: &'static str,
     /// Its objective as plain text, or its first paragraph if it has no objective.
@@ -95,10 +109,24 @@ impl Course {
     }
 }
 
+impl Kind {
+    fn from_id(id: &str) -> Kind {
+        if ottla_prose::is_challenge(id) {
+            Kind::Challenge
+        } else if ottla_prose::counts_as_challenge(id) {
+            Kind::Project
+        } else {
+            Kind::Lesson
+        }
+    }
+}
+
 impl Lesson {
     fn load(path: &Path, chapter: &'static str) -> Result<Lesson, Error> {
-        let parsed = Prose::parse(&read(path)?).map_err(|reason| Error::Malformed { path: path.to_owned(), reason });
-        let Prose { id, title, minutes, mut blocks } = parsed?;
+        let source = read(path)?;
+        let parsed = Prose::parse(&source).map_err(|reason| Error::Malformed { path: path.to_owned(), reason });
+        let Prose { id, title, minutes, blocks } = parsed?;
+        let mut blocks = spoilers::public_blocks(blocks);
         // A static page describes the lesson's own run.
         while let Some(at) = blocks.iter().position(|block| matches!(block, Block::When(when) if when.unusual)) {
             blocks.drain(at - 1..=at);
@@ -113,7 +141,8 @@ impl Lesson {
             _ => None,
         });
         let (description, reference) = (description.unwrap_or_default(), reference.unwrap_or_default());
-        Ok(Lesson { id, title, minutes, chapter, description, reference, blocks })
+        let (kind, concealed) = (Kind::from_id(&id), spoilers::conceals_cause(&source));
+        Ok(Lesson { id, title, minutes, kind, concealed, chapter, description, reference, blocks })
     }
 }
 

@@ -12,10 +12,12 @@ mod error_index;
 mod html;
 mod manual;
 mod notices;
+mod outline;
 mod render;
 mod run_link;
 mod search;
 mod search_data;
+mod spoilers;
 
 use error::Error;
 use notices::{Notices, Product};

@@ -5,6 +5,7 @@ use crate::{
     error::{Error, read},
     html, manual,
     notices::Notices,
+    outline::outline,
 };
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 use std::{collections::BTreeMap, path::Path};
@@ -34,6 +35,9 @@ pub fn pages(
     let text = Value::from_safe_string(manual::to_html(&read(&root.join("docs/examples.md"))?));
     render("examples.html".to_owned(), "examples.html", context! { text })?;
     render("legal/notices.html".to_owned(), "notices.html", context! { notices })?;
+    for page in ["progress.html", "review.html"] {
+        render(page.to_owned(), page, context! { outline => outline(course).to_string() })?;
+    }
     for lesson in &course.lessons {
         let values = context! { lesson, ..neighbours(&lesson.id) };
         render(format!("lesson/{}.html", lesson.id), "lesson.html", values)?;
@@ -143,6 +147,28 @@ mod tests {
                 {
                     assert!(text.contains(&html::to_text(html)), "{id}: {html}");
                 }
+            }
+        }
+    }
+
+    #[test]
+    fn challenges_have_requirements_and_no_solution_in_pages_and_search() {
+        let (course, pages) = site(None);
+        let (pages, index) = (pages.unwrap(), crate::search::index(&course));
+        let entries = index["lessons"].as_array().unwrap();
+        let challenges: Vec<_> = entries.iter().filter(|entry| entry["kind"] == "challenge").collect();
+        assert!(!challenges.is_empty());
+        for entry in challenges {
+            let id = entry["id"].as_str().unwrap();
+            let page = &pages[&format!("lesson/{id}.html")];
+            assert!(page.contains("<h2>Requirements</h2>"), "{id}");
+            for unwanted in ["%{", "<h2>Summary</h2>", "<h2>Reference</h2>"] {
+                assert!(!page.contains(unwanted), "{id}: {unwanted}");
+            }
+            assert!(entry["settings"].as_array().unwrap().is_empty(), "{id}");
+            let text = html::to_text(page);
+            for passage in entry["passages"].as_array().unwrap() {
+                assert!(text.contains(passage.as_str().unwrap()), "{id}: {passage}");
             }
         }
     }

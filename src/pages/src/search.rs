@@ -18,11 +18,12 @@ pub fn index(course: &Course) -> Value {
 }
 
 fn entry(lesson: &Lesson) -> Value {
-    let Lesson { id, title, minutes, chapter, description, reference, blocks } = lesson;
+    let Lesson { id, title, minutes, kind, concealed, chapter, description, reference, blocks } = lesson;
     let passages: Vec<String> = blocks.iter().flat_map(passages).collect();
     json!({
         "id": id, "title": title, "minutes": minutes, "chapter": chapter, "description": description,
         "settings": reference.settings, "commands": reference.commands, "passages": passages,
+        "kind": kind, "concealed": concealed,
     })
 }
 
@@ -42,13 +43,13 @@ fn passages(block: &Block) -> Vec<String> {
         Block::Predict { question, because, .. } => vec![question.replace('`', ""), because.replace('`', "")],
         Block::Remember(text) => vec![text.clone()],
         Block::Step(step) => vec![step.name.clone()],
+        Block::Challenge(brief) => brief.requirements.iter().map(|each| each.text.replace('`', "")).collect(),
         Block::Objective(_)
         | Block::Reference(_)
         | Block::Check(_)
         | Block::When(_)
         | Block::Type { .. }
         | Block::File { .. }
-        | Block::Challenge(_)
         | Block::Code(_) => Vec::new(),
     }
 }

@@ -59,7 +59,7 @@ impl SearchData {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::course::Course;
+    use crate::course::{Course, Kind};
     use std::path::PathBuf;
 
     fn folder() -> PathBuf {
@@ -69,7 +69,7 @@ mod tests {
     #[test]
     fn every_lesson_has_questions() {
         let course = Course::load(&folder()).unwrap();
-        for Lesson { id, .. } in &course.lessons {
+        for Lesson { id, .. } in course.lessons.iter().filter(|lesson| lesson.kind != Kind::Challenge) {
             let count = course.search.questions.lesson.get(id).map_or(0, Vec::len);
             assert!(count >= 2, "add at least two questions for {id} to lessons/search.toml");
         }

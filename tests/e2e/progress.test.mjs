@@ -1,0 +1,196 @@
+// The progress and review pages, and challenges on the front page.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { parseProgress } from '../../www/progress/format.js';
+import { mergeProgress } from '../../www/progress/merge.js';
+import { retry } from './retry.mjs';
+import { DIST, WIDE, built, looks, open, shot, useSite, violations } from './site.mjs';
+
+useSite({ prefix: '/some/path/' });
+
+const CHALLENGE = 'challenge-producers';
+const MISSED = { missed: { 0: { wrong: 1, cleared: 0 } } };
+const SHOWN = { result: 'solution_shown', variant: 2, help: { 2: { hints: 3, solution: true }, 3: { hints: 1, solution: false } } };
+const LEARNER = {
+  last: 'retries',
+  path: 'developer',
+  lessons: { 'more-partitions': { done: true }, retries: { done: true }, batching: MISSED, [CHALLENGE]: SHOWN, 'python-payments': { done: true } },
+};
+
+const save = (page, progress) => page.evaluate((text) => localStorage.setItem('ottla-progress', text), JSON.stringify(progress));
+const saved = async (page) => JSON.parse(await page.evaluate(() => localStorage.getItem('ottla-progress')));
+const shows = (page, selector, pattern) => retry(async () => assert.match(await page.locator(selector).innerText(), pattern));
+const press = (page, name) => page.getByRole('button', { name }).click();
+const href = (page, name) => page.getByRole('link', { name }).getAttribute('href');
+
+function openWith(t, path, progress, options) {
+  const prepare = (page) => page.addInitScript((text) => { localStorage['ottla-progress'] ??= text; }, JSON.stringify(progress));
+  return open(t, { path, ready: false, reducedMotion: 'reduce', prepare, ...options });
+}
+
+async function importFile(page, name, content, outcome) {
+  await page.locator('.progress-layout').waitFor();
+  await page.getByLabel('Import progress').setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(content) });
+  await shows(page, '#import-status', new RegExp(`${name} ${outcome}`));
+}
+
+async function exported(page) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export progress')]);
+  return JSON.parse(await readFile(await download.path(), 'utf8'));
+}
+
+async function firstPrediction(id) {
+  const [blocks] = JSON.parse(await readFile(`${DIST}/${await built(`lessons/${id}.json`)}`, 'utf8'));
+  const { correct, because } = JSON.parse(blocks).find((block) => block.Predict).Predict;
+  return { correct, wrong: correct === 0 ? 1 : 0, because: because.replaceAll('`', '') };
+}
+
+async function answer(page, index) {
+  await page.locator(`.review-card input[value="${index}"]:enabled`).check();
+  await press(page, 'Check answer');
+}
+
+test('values that the lab cannot parse are not progress', () => {
+  const lessons = [
+    null, [], { done: 1 }, { reached: -1 }, { hints: 0.5 }, { step: 2 ** 32 }, { answers: { '01': 1 } }, { result: 'won' }, { deeds: {} },
+    { help: { 1: { solution: 'yes' } } }, { missed: null }, { note: '\ud800' }, { note: JSON.parse('['.repeat(200) + ']'.repeat(200)) },
+  ];
+  assert.deepEqual(lessons.filter((a) => parseProgress(JSON.stringify({ lessons: { a } }))), []);
+  assert.deepEqual(parseProgress(JSON.stringify(LEARNER)), LEARNER);
+});
+
+test('a merge keeps the best of both sides, unknown fields, and the step of the local lab', () => {
+  const merge = (a, b) => JSON.parse(JSON.stringify(mergeProgress({ lessons: { a } }, { lessons: { a: b } }).lessons.a));
+  const local = { ...SHOWN, reached: 2, step: 1, answers: { 0: 1 }, missed: { 0: { wrong: 2, cleared: 0 } }, ours: 1 };
+  const imported = {
+    result: 'solved', done: true, variant: 9, help: { 2: { hints: 1, solution: false } }, hints: 3, step: 4, deeds: [1],
+    answers: { 0: 2, 1: 0 }, missed: { 0: { wrong: 1, cleared: 1 } }, theirs: 2,
+  };
+  assert.deepEqual(merge(local, imported), {
+    ...local, result: 'solved', done: true, hints: 3, answers: { 0: 1, 1: 0 }, missed: { 0: { wrong: 2, cleared: 1 } }, theirs: 2,
+  });
+  assert.equal(merge(imported, local).result, 'solved');
+  assert.equal(merge({ done: true }, SHOWN).result, undefined);
+  assert.deepEqual([merge(local, { restarts: 1 }).answers, merge({ restarts: 1 }, local).answers], [{}, {}]);
+});
+
+test('lessons and challenges are counted separately, and follow another tab', async (t) => {
+  const { page, errors, url } = await openWith(t, '', LEARNER);
+  await shows(page, '.home-resume', /^Developer: 2 of \d+ lessons done, 1 of \d+ challenges solved/);
+  await shows(page, `#course [data-lesson=${CHALLENGE}]:not(.is-done)`, /Challenge\s+Solution shown/);
+  await page.evaluate(() => { location.hash = '#/progress/operator'; });
+  await shows(page, '#path-title', /Operator/);
+  await page.getByRole('link', { name: 'Developer', exact: true }).click();
+  await shows(page, '#lesson-total', /^2 of /);
+  await shows(page, '#challenge-total', /^1 of [^]*1 completed\s+1 solution shown/);
+  assert.equal(await href(page, /^Continue$/), './#/lesson/idempotence');
+  assert.equal(await href(page, /^New variant/), `./#/lesson/${CHALLENGE}/4`);
+  const other = await page.context().newPage();
+  await other.goto(`${url}review.html`);
+  await shows(other, '#review h2', /^Batching/);
+  await save(page, {});
+  await shows(other, '#review h2', /Nothing to review/);
+  await save(other, { lessons: { [CHALLENGE]: { ...SHOWN, done: true, result: 'solved_with_hints', variant: 999 } } });
+  await shows(page, '#challenge-total', /^1 of [^]*1 with hints\s+0 solutions shown/);
+  assert.equal(await href(page, /^New variant/), `./#/lesson/${CHALLENGE}/1`);
+  assert.deepEqual(errors, []);
+});
+
+test('import accepts UTF-8 and UTF-16, refuses other files, and writes what the lab reads', async (t) => {
+  const { page, errors } = await openWith(t, 'progress.html#basics', LEARNER);
+  await importFile(page, 'large', ' '.repeat(2 ** 20 + 1), 'is larger than the limit of 1 MB');
+  for (const [index, text] of ['', '{}', 'PK\x03', '{"lessons":{"acks":1}}'].entries()) await importFile(page, `<b>${index}`, text, 'is not an Ottla');
+  assert.deepEqual(await saved(page), LEARNER);
+  const file = (id) => `\ufeff{\r\n"lessons": {"${id}": {"done": true, "note": [1.5, "é"]}}}\r\n`;
+  await importFile(page, 'utf-8', file('acks'), 'was added');
+  await importFile(page, 'utf-16le', Buffer.from(file('isr'), 'utf16le'), 'was added');
+  await importFile(page, 'utf-16be', Buffer.from(file('keys'), 'utf16le').swap16(), 'was added');
+  await importFile(page, 'own', JSON.stringify(await exported(page)), 'was added');
+  await shows(page, '#lesson-total', /^3 of /);
+  assert.deepEqual((await saved(page)).lessons.keys.note, [1.5, 'é']);
+  await page.locator('#next a').click();
+  await press(page, 'Settings');
+  const fromLab = await exported(page);
+  assert.deepEqual([fromLab.path, fromLab.lessons.keys.done, fromLab.lessons[CHALLENGE].result], ['basics', true, 'solution_shown']);
+  assert.deepEqual(parseProgress(JSON.stringify(fromLab)), fromLab);
+  assert.deepEqual(errors, []);
+});
+
+test('unreadable progress is never overwritten, and blocked storage is reported', async (t) => {
+  const unreadable = { lessons: { acks: { result: 'from a newer version' } } };
+  const { page, errors } = await openWith(t, 'progress.html', unreadable);
+  await shows(page, '#storage-notice', /damaged/);
+  assert.deepEqual(await exported(page), unreadable);
+  await importFile(page, 'file', JSON.stringify(LEARNER), 'is shown, but could not be saved');
+  assert.deepEqual(await saved(page), unreadable);
+  await page.addInitScript(() => Object.defineProperty(globalThis, 'localStorage', { get() { throw new Error('blocked'); } }));
+  await page.reload();
+  await shows(page, '#storage-notice', /blocked or full/);
+  await importFile(page, 'file', JSON.stringify(LEARNER), 'is shown, but could not be saved');
+  await shows(page, '#lesson-total', /^2 of /);
+  assert.deepEqual(errors, []);
+});
+
+test('offline, a right answer removes a question from the review and a wrong one keeps it', async (t) => {
+  const [first, batching, lag] = await Promise.all(['first-records', 'batching', 'lag'].map(firstPrediction));
+  const lessons = { 'first-records': { answers: { 0: first.wrong } }, batching: MISSED, lag: { answers: { 0: lag.correct, 99: 0 } }, removed: MISSED };
+  const { page } = await openWith(t, '', { lessons }, { serviceWorkers: 'allow' });
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await page.context().setOffline(true);
+  await page.evaluate(() => { location.hash = '#/review'; });
+  await shows(page, '.review-context', /^Question 1 of 2[^]*kafka-console-producer\.sh/);
+  assert.doesNotMatch(await page.locator('#review').textContent(), /--from-beginning/);
+  assert.equal(await href(page, 'Open the lesson'), './#/lesson/first-records');
+  await answer(page, first.correct);
+  assert.equal(await page.locator(':focus p').innerText(), `Correct. ${first.because}`);
+  await press(page, 'Next question');
+  await answer(page, batching.wrong);
+  await press(page, 'Finish review');
+  await shows(page, '#review', /1 of 2 correctly\.\s+1 question remains/);
+  const after = (await saved(page)).lessons;
+  assert.deepEqual([after['first-records'].missed[0], after.batching.missed[0]], [{ wrong: 1, cleared: 1 }, { wrong: 2, cleared: 0 }]);
+  await page.getByRole('link', { name: 'Show your progress' }).click();
+  await shows(page, '#missed', /Batching[^]*Review 1 question$/);
+});
+
+test('a question that failed to load can be tried again, has shuffled answers, and can be skipped', async (t) => {
+  const { page } = await openWith(t, 'progress.html', LEARNER);
+  await page.route('**/lessons/batching-*', (route) => route.abort(), { times: 1 });
+  await page.getByRole('link', { name: 'Review 1 question' }).click();
+  await shows(page, '#review h2', /could not be loaded/);
+  await page.evaluate(() => { let value = 1; Math.random = () => (value /= 2); });
+  await press(page, 'Try again');
+  assert.equal(await page.getByRole('radio').last().getAttribute('value'), '0');
+  await press(page, 'Skip');
+  await shows(page, '#review', /1 question remains/);
+  assert.deepEqual(await saved(page), LEARNER);
+});
+
+test('the loading screen of a variant has the objective and no placeholder', async (t) => {
+  const prepare = (page) => page.addInitScript(() => { WebAssembly.validate = () => false; });
+  const { page } = await open(t, { path: `#/lesson/${CHALLENGE}/7`, ready: false, prepare });
+  await shows(page, '.skeleton-lesson', /^[^%]*no acknowledged payment is lost[^%]*$/);
+});
+
+const LOOKS = {
+  wide: { viewport: WIDE },
+  dark: { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' },
+  phone: { viewport: { width: 390, height: 844 } },
+};
+
+for (const [name, options] of looks(LOOKS, 'dark')) {
+  test(`the progress and review pages have no accessibility violation: ${name}`, async (t) => {
+    const { page, errors } = await openWith(t, 'progress.html', LEARNER, options);
+    const check = async (what) => {
+      await shot(page, `${what}-${name}`);
+      assert.deepEqual([await violations(page), await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)], [[], false], what);
+    };
+    await shows(page, '#path-title', /Developer/);
+    await check('progress');
+    await page.getByRole('link', { name: 'Review 1 question' }).click();
+    await answer(page, (await firstPrediction('batching')).wrong);
+    await check('review');
+    assert.deepEqual(errors, []);
+  });
+}

@@ -1,0 +1,104 @@
+// Shows what led up to a prediction. It uses only what precedes the question in the lesson, and no other prediction.
+import { element, findAll, message } from '../dom.js';
+
+/**
+ * The kinds of `ottla_prose::Block` that a review uses. Their HTML was generated from Markdown when the site was built.
+ * @typedef {{ question: string, answers: string[], correct: number, because: string }} Prediction
+ * @typedef {{ terminal: number, command: string, given?: { Words?: string, Blank?: { instruction: string } } }} Command
+ * @typedef {{ name: string, starter: string, solution: string, versions: [string, string][] }} CodeFile
+ * @typedef {{ Objective?: string, Step?: { name: string }, Prose?: string, Look?: { text: string }, When?: { unusual: boolean },
+ *   Run?: Command, Find?: Command, Type?: { terminal: number, line: string }, Test?: { instruction: string },
+ *   Edit?: { file: string, version: string, instruction: string }, Predict?: Prediction, Code?: CodeFile[] }} Block
+ */
+
+/** A prediction often opens its step, so the step before it describes the situation. */
+const OPEN_STEPS = 2;
+
+/** @param {string} text Text with code between backticks. */
+export const inlineCode = (text) => text.split('`').map((part, index) => (index % 2 === 1 ? element('code', {}, part) : part));
+
+/** @param {string} html */
+function prose(html, className = '') {
+  const node = element('div', { class: className });
+  node.innerHTML = html;
+  // A glossary definition could contain the answer.
+  for (const term of findAll('.term', node)) term.replaceWith(element('em', {}, term.textContent ?? ''));
+  for (const link of findAll('a[href^="#/"]', node)) link.setAttribute('href', `./${link.getAttribute('href')}`);
+  for (const scrollable of findAll('pre, table', node)) scrollable.tabIndex = 0;
+  return node;
+}
+
+/** @param {...(Node | string)} content */
+const listing = (...content) => element('pre', { tabindex: '0' }, element('code', {}, ...content));
+
+/**
+ * Each word is a span, so that a line never breaks at a hyphen inside an option.
+ * @param {string} label
+ * @param {number} terminal
+ * @param {string} text
+ */
+function terminalText(label, terminal, text) {
+  const words = (/** @type {string} */ line) => line.split(/( )/).map((word) => (word === ' ' ? word : element('span', {}, word)));
+  const lines = text.split('\n').map((line) => element('span', { class: 'doc-line' }, ...words(line)));
+  return element('div', { class: 'doc-command' }, element('small', {}, message(label, { terminal: terminal + 1 })), listing(...lines));
+}
+
+/** @param {Block} block */
+function blockNodes({ Prose, Look, Edit, Test, Run, Find, Type }) {
+  const html = Prose ?? Look?.text ?? (Edit ?? Test)?.instruction;
+  if (html) return [prose(html)];
+  if (Type) return [terminalText('review-type', Type.terminal, Type.line)];
+  const task = Run ?? Find;
+  if (!task) return [];
+  const instruction = task.given?.Words ?? task.given?.Blank?.instruction;
+  return [...instruction ? [element('p', {}, ...inlineCode(instruction))] : [], terminalText('review-run', task.terminal, task.command)];
+}
+
+/**
+ * One section per step that has anything to show, as in the lesson's usual run.
+ * @param {Block[]} blocks
+ */
+function stepSections(blocks) {
+  /** @type {{ name: string, blocks: Block[] }[]} */
+  const steps = [];
+  for (const block of blocks) {
+    const shown = steps.at(-1)?.blocks ?? [];
+    const typed = shown.at(-1)?.Type;
+    if (block.Step) steps.push({ name: block.Step.name, blocks: [] });
+    else if (block.When?.unusual) shown.pop();
+    else if (typed && block.Type?.terminal === typed.terminal) shown.splice(-1, 1, { Type: { ...typed, line: `${typed.line}\n${block.Type.line}` } });
+    else if (!('Check' in block)) shown.push(block);
+  }
+  return steps.map((step, index) => {
+    const nodes = step.blocks.flatMap(blockNodes);
+    const heading = element('h3', {}, message('review-step', { number: index + 1 }), ...inlineCode(step.name));
+    return nodes.length > 0 ? element('section', {}, heading, ...nodes) : '';
+  });
+}
+
+/**
+ * A source file with the edits that precede the question.
+ * @param {CodeFile} file
+ * @param {Block[]} before
+ */
+function sourceFile({ name, starter, solution, versions }, before) {
+  const version = before.filter(({ Edit }) => Edit?.file === name).pop()?.Edit?.version ?? '';
+  const text = new Map(versions).set('solution', solution).get(version) ?? starter;
+  return element('details', { open: '' }, element('summary', {}, name), listing(text));
+}
+
+/**
+ * @param {Block[]} blocks All blocks of the lesson.
+ * @param {Prediction} prediction
+ */
+export function contextOf(blocks, prediction) {
+  const before = blocks.slice(0, blocks.findIndex(({ Predict }) => Predict === prediction));
+  const steps = stepSections(before);
+  const earlier = steps.slice(0, -OPEN_STEPS).filter(Boolean);
+  return [
+    ...before.flatMap(({ Objective }) => (Objective ? prose(Objective, 'muted') : [])),
+    earlier.length > 0 ? element('details', {}, element('summary', {}, message('review-earlier')), ...earlier) : '',
+    ...steps.slice(-OPEN_STEPS),
+    ...blocks.flatMap(({ Code = [] }) => Code).map((file) => sourceFile(file, before)),
+  ];
+}

@@ -1,0 +1,66 @@
+// Merges imported progress, by the rules of `Progress::merge` in `src/ui/src/state/progress.rs`.
+import { RESULTS } from './format.js';
+
+/**
+ * @typedef {import('./format.js').LessonProgress} LessonProgress
+ * @typedef {import('./format.js').Progress} Progress
+ */
+
+const max = (a = 0, b = 0) => Math.max(a, b);
+
+/**
+ * @template {object} T
+ * @param {Record<string, T> | undefined} local
+ * @param {Record<string, T> | undefined} imported
+ * @param {(local: Partial<T>, imported: T) => T} mergeKnownFields
+ * @returns {Record<string, T> | undefined}
+ */
+function mergeEntries(local, imported, mergeKnownFields) {
+  const merged = new Map(Object.entries(local ?? {}));
+  for (const [key, entry] of Object.entries(imported ?? {})) {
+    const own = merged.get(key) ?? {};
+    merged.set(key, { ...entry, ...own, ...mergeKnownFields(own, entry) });
+  }
+  return merged.size > 0 ? Object.fromEntries(merged) : undefined;
+}
+
+/**
+ * @param {LessonProgress} local
+ * @param {LessonProgress} imported
+ * @returns {LessonProgress}
+ */
+function mergeLesson(local, imported) {
+  const restarts = max(local.restarts, imported.restarts);
+  const latestAnswers = (/** @type {LessonProgress} */ side) => ((side.restarts ?? 0) === restarts ? side.answers : {});
+  const best = RESULTS.filter((result) => result === local.result || result === imported.result).pop();
+  const isSolved = best !== undefined && best !== 'solution_shown';
+  const done = local.done || imported.done || isSolved;
+  return {
+    done,
+    reached: max(local.reached, imported.reached),
+    hints: max(local.hints, imported.hints),
+    // These two describe this browser's saved lab, which a file does not contain.
+    step: local.step,
+    deeds: local.deeds,
+    restarts: restarts || undefined,
+    answers: { ...latestAnswers(imported), ...latestAnswers(local) },
+    missed: mergeEntries(local.missed, imported.missed, (a, b) => ({ wrong: max(a.wrong, b.wrong), cleared: max(a.cleared, b.cleared) })),
+    // A project that was completed without a result still counts as solved.
+    result: isSolved || !done ? best : undefined,
+    variant: local.variant ?? imported.variant,
+    help: mergeEntries(local.help, imported.help, (a, b) => ({ hints: max(a.hints, b.hints), solution: Boolean(a.solution || b.solution) })),
+  };
+}
+
+/**
+ * @param {Progress} local
+ * @param {Progress} imported
+ * @returns {Progress}
+ */
+export const mergeProgress = (local, imported) => ({
+  ...imported,
+  ...local,
+  lessons: mergeEntries(local.lessons, imported.lessons, mergeLesson) ?? {},
+  last: local.last ?? imported.last,
+  path: local.path ?? imported.path,
+});

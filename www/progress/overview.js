@@ -1,0 +1,86 @@
+// The progress page. The address's fragment selects the learning path.
+import { element, find, findAll, message } from '../dom.js';
+import { COURSE } from './course.js';
+import { dueQuestions } from './missed.js';
+import { openStorage, showStorageProblem } from './page.js';
+import { continueUrl, showResults } from './results.js';
+import { firstOpen, isChallenge, isLesson, statusOf } from './status.js';
+import { readProgress, updateProgress, watchProgress } from './store.js';
+import { connectTransfer } from './transfer.js';
+
+/** @typedef {import('./format.js').Progress} Progress */
+
+/** Missed predictions of further lessons are counted in one row. */
+const MAX_MISSED_LESSONS = 5;
+
+/** @param {Progress} progress */
+const shownPath = ({ path, last }) => COURSE.paths.find(({ id }) => location.hash === `#${id}`)
+  ?? COURSE.paths.find(({ id }) => id === path)
+  ?? COURSE.paths.find(({ ids }) => ids.includes(last ?? ''))
+  ?? COURSE.paths[0];
+
+/**
+ * @param {import('./results.js').Entry | undefined} next
+ * @param {boolean} isPathBegun
+ */
+function showNext(next, isPathBegun) {
+  find('#next').hidden = !next;
+  find('#path-completed').hidden = Boolean(next);
+  if (!next) return;
+  find('#next h3').replaceChildren(message(`progress-next-${next.kind}`));
+  find('#next p').textContent = next.title;
+  find('#next small').replaceChildren(message('progress-next-about', { chapter: next.chapter, minutes: next.minutes }));
+  find('#next a').setAttribute('href', continueUrl(next));
+  find('#next a span').replaceChildren(message(isPathBegun ? 'progress-continue' : 'progress-start'));
+}
+
+/** @param {import('./missed.js').Question[]} due */
+function showMissed(due) {
+  find('#missed').hidden = due.length === 0;
+  find('#none-missed').hidden = due.length > 0;
+  /** @type {(title: Node | string, count: number) => HTMLElement} */
+  const row = (title, count) => element('li', {}, title, element('small', {}, message('progress-questions', { count })));
+  const listed = [...new Set(due.map(({ lesson }) => lesson))].slice(0, MAX_MISSED_LESSONS);
+  const rows = listed.map((lesson) => row(lesson.title, due.filter((question) => question.lesson === lesson).length));
+  const others = due.filter(({ lesson }) => !listed.includes(lesson)).length;
+  find('#missed ul').replaceChildren(...rows, others > 0 ? row(message('progress-more-lessons'), others) : '');
+  find('#missed a').replaceChildren(message('progress-review', { count: due.length }));
+}
+
+function show() {
+  const progress = readProgress();
+  const path = shownPath(progress);
+  const entries = path.ids.flatMap((id) => COURSE.lessons.filter((lesson) => lesson.id === id)).map((lesson) => {
+    const saved = progress.lessons?.[lesson.id] ?? {};
+    return { ...lesson, saved, status: statusOf(saved) };
+  });
+  const next = firstOpen(entries, progress.last);
+  for (const link of findAll('.progress-head a')) link.setAttribute('aria-current', String(link.getAttribute('href') === `#${path.id}`));
+  find('#path-size').replaceChildren(message('progress-size', { lessons: entries.filter(isLesson).length, count: entries.filter(isChallenge).length }));
+  find('#path-title').textContent = path.title;
+  find('#path-description').textContent = path.description;
+  showNext(next, entries.some(({ status }) => status !== 'new'));
+  showMissed(dueQuestions(progress));
+  showResults(entries, next);
+  showStorageProblem();
+  find('.progress-layout').hidden = false;
+}
+
+/**
+ * Saves the path from which the learner opens a lesson, because some lessons are on several paths.
+ * @param {Event} event
+ */
+function rememberPath({ target }) {
+  if (!(target instanceof Element && target.closest('#next a, tbody a'))) return;
+  const path = shownPath(readProgress()).id;
+  updateProgress((progress) => ({ ...progress, path }));
+}
+
+openStorage().then(() => {
+  show();
+  watchProgress(show);
+  connectTransfer(show);
+  addEventListener('hashchange', show);
+  addEventListener('click', rememberPath);
+  addEventListener('auxclick', rememberPath);
+});

@@ -1,0 +1,50 @@
+// The status of lessons and challenges, as the front page and the progress page count and draw it.
+import { element } from '../dom.js';
+
+/**
+ * @typedef {import('./format.js').Result | 'completed' | 'begun' | 'new'} Status
+ * @typedef {{ id: string, kind: string, status: Status }} Item `kind` is `lesson`, `challenge` or `project`.
+ */
+
+/**
+ * A project that was completed before results were recorded stays completed, even if its solution is shown later.
+ * @param {import('./format.js').LessonProgress} [saved]
+ * @returns {Status}
+ */
+export function statusOf({ result, done, reached, step, variant, answers, help } = {}) {
+  if (result === 'solved' || result === 'solved_with_hints') return result;
+  if (done) return 'completed';
+  return result ?? (reached || step || variant || Object.keys({ ...answers, ...help }).length > 0 ? 'begun' : 'new');
+}
+
+/** @param {Item} item */
+export const isDone = ({ status }) => ['solved', 'solved_with_hints', 'completed'].includes(status);
+
+/** @param {Item} item */
+export const isLesson = ({ kind }) => kind === 'lesson';
+
+/** @param {Item} item */
+export const isChallenge = (item) => !isLesson(item);
+
+/** @param {Item[]} items */
+export const tally = (items) => ({ done: items.filter(isDone).length, count: items.length });
+
+/**
+ * The first unfinished item, starting at the last one that was open and wrapping around.
+ * @template {Item} T
+ * @param {T[]} items
+ * @param {string | null} [last]
+ */
+export function firstOpen(items, last) {
+  const start = Math.max(0, items.findIndex(({ id }) => id === last));
+  return [...items.slice(start), ...items].find((item) => !isDone(item));
+}
+
+/**
+ * A bar with one segment per lesson. Challenges have none.
+ * @param {Item[]} items
+ * @param {Item | undefined} current
+ */
+export const progressBar = (items, current) => element('div', { class: 'home-progress', 'aria-hidden': 'true' }, ...items.filter(isLesson).map(
+  (item) => element('i', { class: isDone(item) ? 'is-done' : item.id === current?.id ? 'is-current' : '' }),
+));

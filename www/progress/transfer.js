@@ -1,0 +1,55 @@
+// Exports and imports the progress file, which the lab's Settings also read and write.
+import { element, find, message } from '../dom.js';
+import { parseProgress } from './format.js';
+import { mergeProgress } from './merge.js';
+import { exportedText, updateProgress } from './store.js';
+
+const MAX_FILE_MB = 1;
+/** Some browsers read a download's URL only once the user has confirmed the download. */
+const DOWNLOAD_URL_LIFETIME_MS = 60_000;
+
+/**
+ * Decodes UTF-8 or UTF-16. JSON starts with an ASCII character, so a zero byte identifies UTF-16 that has no byte order mark.
+ * @param {Uint8Array} bytes
+ */
+function decode(bytes) {
+  const [first, second] = bytes;
+  const encoding = first === 0xff || second === 0 ? 'utf-16le' : first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
+  return new TextDecoder(encoding).decode(bytes);
+}
+
+/**
+ * @param {File} file
+ * @returns {Promise<string>} The ID of the message that reports the outcome.
+ */
+async function importFile(file) {
+  if (file.size > MAX_FILE_MB * 2 ** 20) return 'import-too-large';
+  const buffer = await file.arrayBuffer().catch(() => undefined);
+  if (!buffer) return 'import-failed';
+  const imported = parseProgress(decode(new Uint8Array(buffer)));
+  if (!imported?.lessons) return 'import-invalid';
+  return updateProgress((progress) => mergeProgress(progress, imported)) ? 'import-done' : 'import-unsaved';
+}
+
+function exportFile() {
+  const href = URL.createObjectURL(new Blob([exportedText()], { type: 'application/json' }));
+  element('a', { href, download: 'ottla-progress.json' }).click();
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_URL_LIFETIME_MS);
+}
+
+/** @param {() => void} onImport */
+export function connectTransfer(onImport) {
+  find('#export').addEventListener('click', exportFile);
+  const input = /** @type {HTMLInputElement} */ (find('#import'));
+  input.addEventListener('change', async () => {
+    const file = input.files?.[0];
+    if (!file) return;
+    const outcome = await importFile(file);
+    input.value = '';
+    onImport();
+    const status = find('#import-status');
+    status.classList.toggle('is-success', outcome === 'import-done');
+    status.replaceChildren(message(outcome, { name: file.name, limit: MAX_FILE_MB }));
+    status.scrollIntoView({ block: 'nearest' });
+  });
+}
