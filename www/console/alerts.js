@@ -70,7 +70,8 @@ function brokerAlerts(page, { id, state, faults, is_ready: isReady }) {
   if (faults.disk_full || faults.disk_failing) {
     found.push(alert('bad', faults.disk_full ? 'alert-disk-full' : 'alert-disk-failing', values, fix('heal-disk', `disk ${id} heal`)));
   }
-  if (state === 'paused') found.push(alert('bad', 'alert-broker', values, fix('resume-broker', `resume ${id}`)));
+  if (page.cluster.is_concealed && state !== 'running') found.push(alert('bad', 'alert-unreachable', values, goTo(page, t('view-log'), 'logs', String(id))));
+  else if (state === 'paused') found.push(alert('bad', 'alert-broker', values, fix('resume-broker', `resume ${id}`)));
   else if (state !== 'running') found.push(alert('bad', 'alert-broker', values, state === 'stopping' ? undefined : fix('start-broker', `start ${id}`)));
   else if (!isReady) found.push(alert('warn', 'alert-fenced', values));
   return found;

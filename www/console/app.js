@@ -4,6 +4,7 @@ import { CommandBar } from './bar.js';
 import { brokerView } from './config.js';
 import { h, patch } from './dom.js';
 import { groupView, groupsView } from './groups.js';
+import { logsView } from './logs.js';
 import { t } from './messages.js';
 import { metricsView } from './metrics.js';
 import { overviewView } from './overview.js';
@@ -19,13 +20,14 @@ const POLL_MS = 400;
 const STYLES = [
   new URL('./console.css', import.meta.url), new URL('./views.css', import.meta.url), new URL('./records.css', import.meta.url),
 ];
-const SECTIONS = /** @type {const} */ (['overview', 'topics', 'groups', 'metrics', 'quotas']);
+const SECTIONS = /** @type {const} */ (['overview', 'topics', 'groups', 'metrics', 'quotas', 'logs']);
 const MAX_SUGGESTIONS = 20;
 /** @type {Record<string, [section: string, create: (page: Page, ...args: string[]) => View]>} */
 const VIEWS = {
   overview: ['overview', overviewView], broker: ['overview', brokerView],
   topics: ['topics', topicsView], 'create-topic': ['topics', createTopicView], topic: ['topics', topicView],
   groups: ['groups', groupsView], group: ['groups', groupView], metrics: ['metrics', metricsView], quotas: ['quotas', quotasView],
+  logs: ['logs', logsView],
 };
 
 /**

@@ -25,6 +25,8 @@ export type Variables = {
   'alert-under-min-isr-text': never;
   'alert-under-replicated': 'count' | 'topics';
   'alert-under-replicated-text': never;
+  'alert-unreachable': 'id';
+  'alert-unreachable-text': never;
   'alert-zookeeper': 'count';
   'alert-zookeeper-text': 'majority';
   'alerts': 'count';
@@ -170,6 +172,15 @@ export type Variables = {
   'lag-unknown': never;
   'leader': never;
   'leaders': never;
+  'logs-all-nodes': never;
+  'logs-broker': 'id';
+  'logs-controller': 'id';
+  'logs-entries': never;
+  'logs-follow': never;
+  'logs-level': never;
+  'logs-newest': 'count' | 'shown';
+  'logs-no-match': never;
+  'logs-node': never;
   'member-id': never;
   'members': never;
   'message-count': never;
@@ -310,9 +321,11 @@ export type Variables = {
   'search-config': never;
   'search-groups': never;
   'search-label': never;
+  'search-logs': never;
   'search-metrics': never;
   'search-topics': never;
   'section-groups': never;
+  'section-logs': never;
   'section-metrics': never;
   'section-overview': never;
   'section-quotas': never;
@@ -392,6 +405,7 @@ export type Variables = {
   'value-null': never;
   'value-truncated': 'shown' | 'size';
   'view-group': never;
+  'view-log': never;
   'view-partitions': never;
   'zookeeper-ensemble': never;
 };

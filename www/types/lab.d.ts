@@ -19,7 +19,11 @@ is_controller: boolean, leaders: number, replicas: number, in_sync: number,
  */
 size_bytes: number | null, };
 
-export type Cluster = { now_us: number, wall_ms: number, version: string, has_zookeeper: boolean, brokers: Array<Broker>,
+export type Cluster = { now_us: number, wall_ms: number, version: string, has_zookeeper: boolean,
+/**
+ * Whether the cause of an incident is concealed. Nodes then have no faults, and are either running or down.
+ */
+is_concealed: boolean, brokers: Array<Broker>,
 /**
  * KRaft controllers, or ZooKeeper servers.
  */
@@ -85,6 +89,28 @@ export type LastCommand = { number: number, terminal: number, prefix: string, is
  */
 failure: number | null, };
 
+export type LogEntry = { node: number, time: string, level: string,
+/**
+ * The message, the logger and any exception.
+ */
+text: string, };
+
+export type LogSearch = {
+/**
+ * Without a node, all logs are merged by time.
+ */
+node: number | null,
+/**
+ * Text that an entry must contain, in any case.
+ */
+text: string, levels: Array<string>, };
+
+export type Logs = {
+/**
+ * The newest matches, oldest first.
+ */
+entries: Array<LogEntry>, matches: number, };
+
 export type Member = { member_id: string, client_id: string, instance_id: string | null, assignment: { [key in string]: Array<number> }, };
 
 export type Message = { timestamp: number, is_append_time: boolean, compression: string, transaction: Transaction | null, key: Field | null, value: Field | null, headers: Array<[string, string | null]>, has_binary_header: boolean, };
@@ -121,7 +147,7 @@ export type Query = { "cluster": {
 /**
  * The route of the view that is open.
  */
-view: Array<string>, } } | { "topic": { name: string, } } | { "offsets": { topic: string, timestamp: number, } } | { "partition_for_key": { topic: string, key: string, } } | { "group": { id: string, } } | { "topic_config": { name: string, } } | { "broker_config": { id: number, } } | { "messages": Scan } | { "message": { topic: string, partition: number, offset: number, } } | { "metrics": Record<symbol, never> };
+view: Array<string>, } } | { "topic": { name: string, } } | { "offsets": { topic: string, timestamp: number, } } | { "partition_for_key": { topic: string, key: string, } } | { "group": { id: string, } } | { "topic_config": { name: string, } } | { "broker_config": { id: number, } } | { "messages": Scan } | { "message": { topic: string, partition: number, offset: number, } } | { "metrics": Record<symbol, never> } | { "logs": LogSearch };
 
 export type Quota = {
 /**
@@ -134,7 +160,7 @@ export type Response<T> = { "ok": T } | { "error": string };
 /**
  * The result of each query.
  */
-export type Results = { cluster: Cluster, topic: Array<Partition>, offsets: Array<number | null>, partition_for_key: number, group: Group, topic_config: Array<Property>, broker_config: Array<Property>, messages: Slice, message: Message, metrics: Metrics, };
+export type Results = { cluster: Cluster, topic: Array<Partition>, offsets: Array<number | null>, partition_for_key: number, group: Group, topic_config: Array<Property>, broker_config: Array<Property>, messages: Slice, message: Message, metrics: Metrics, logs: Logs, };
 
 export type Row = { partition: number, offset: number, timestamp: number, key: string | null, value: string | null,
 /**

@@ -71,6 +71,7 @@ summary-cp = copy files
 summary-cut = print selected fields of each line
 summary-date = print the lab's virtual date and time
 summary-dd = copy blocks of bytes: dd if=/dev/urandom bs=1k count=4
+summary-df = show free disk space
 summary-diff = show the differences between two files
 summary-dirname = print a path without its last component
 summary-docker = run the command of docker exec or docker compose exec

@@ -73,6 +73,9 @@ man-date-rfc-3339 = use RFC 3339 format; SPEC is date, seconds or ns
 man-date-iso-8601 = use ISO 8601 format; =seconds adds the time
 man-date-note = Shows the lab's virtual time, not your computer's. UTC is the only time zone.
 man-dd-note = Copies N blocks of SIZE bytes each. It does not report a transfer rate.
+man-df-human-readable = show sizes with K, M and G
+man-df-kibibytes = show sizes in KiB (the default)
+man-df-note = Shows the space on the disk of each FILE, or on all disks. A node's disk is mounted on /node-ID.
 man-diff-u = unified format, with three lines of context
 man-diff-unified = unified format, with this many lines of context
 man-diff-brief = report only whether the files differ

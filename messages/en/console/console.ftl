@@ -11,6 +11,7 @@ search-by-name = Search by name
 section-overview = Overview
 section-topics = Topics
 section-groups = Consumer groups
+section-logs = Logs
 section-metrics = Metrics
 section-quotas = Quotas
 engine-timeout = The cluster is not responding.
@@ -126,6 +127,8 @@ alert-under-replicated = { $count ->
 alert-under-replicated-text = At least one replica is not in the ISR. The partitions are still online.
 alert-broker = Broker { $id } is { $state }
 alert-broker-text = It serves no clients and replicates no partitions.
+alert-unreachable = Broker { $id } is not responding
+alert-unreachable-text = Check its process, its log and its disk.
 alert-fenced = Broker { $id } is not serving clients
 alert-fenced-text = It is still starting, or the controller has not received its heartbeats.
 alert-disk-full = The disk of broker { $id } is full
@@ -505,3 +508,17 @@ baseline-hint = Set a baseline before you inject a fault to see which metrics ch
 baseline-at = Baseline at { $seconds } s
 baseline-before-fault = Set the baseline just before this fault
 fault-at = { $fault } at { $seconds } s
+
+## Logs
+
+view-log = View log
+search-logs = Search logs
+logs-node = Node
+logs-all-nodes = All nodes
+logs-broker = Broker { $id }
+logs-controller = Controller { $id }
+logs-level = Minimum level
+logs-follow = Follow
+logs-entries = Log entries
+logs-no-match = No log entry matches
+logs-newest = These are the newest { $shown } of { $count } entries. Search to find older ones.

@@ -69,6 +69,7 @@ fault-controller = controller { $node }
 fault-zookeeper = ZooKeeper server { $node }
 fault-clients = clients
 fault-own-machine = cannot cut the power to { $node }, because it runs on the same machine as your terminals
+fault-no-effect = That has no effect on { $node } in its current state. Check its process with ps, and read its server.log.
 fault-wrong-state = { $node } is { $state }
 fault-link = link { $from } -> { $to }
 fault-concealed =

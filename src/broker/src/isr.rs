@@ -5,6 +5,7 @@ use crate::{
     controller_channel::Purpose,
     node::Broker,
     replica::{Proposal, Role, TopicIdPartition},
+    server_log,
 };
 use ottla_fact::{Fact, LogFact};
 use ottla_wire::{
@@ -84,6 +85,9 @@ impl Broker {
         let Role::Leader(leading) = &mut partition.role else { return };
         if leading.proposal.as_ref().is_none_or(|proposal| proposal.partition_epoch != proposed_at) {
             // The metadata log was faster.
+            if row.error_code == 0 && row.partition_epoch == partition.state.partition_epoch {
+                server_log::isr_updated(cx, &self.config, partition);
+            }
             return;
         }
         match ErrorCode::from_code(row.error_code) {
@@ -97,6 +101,7 @@ impl Broker {
                 partition.state.isr = isr;
                 partition.state.partition_epoch = row.partition_epoch;
                 partition.assert_isr();
+                server_log::isr_updated(cx, &self.config, partition);
                 cx.note(Fact::Log(name, LogFact::InSync { isr: partition.state.isr.clone() }));
             }
             ErrorCode::None => leading.proposal = None,

@@ -26,6 +26,7 @@ mod quota;
 mod refusal;
 mod replica;
 mod request_metrics;
+mod server_log;
 mod share;
 mod source;
 mod transaction;

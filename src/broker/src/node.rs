@@ -16,6 +16,7 @@ use crate::{
         ReplicaManager, TopicIdPartition,
         fetcher::{FetchSettings, Fetchers},
     },
+    server_log,
     share::Shares,
     source::MetadataSource,
     zookeeper::ZkBroker,
@@ -33,7 +34,7 @@ use ottla_wire::{
     java,
     messages::{ApiVersionsRequest, ApiVersionsResponse},
 };
-use ottla_world::{ConnectionId, Context, Input, Process, Signal, Time};
+use ottla_world::{ConnectionId, Context, Input, Output, Process, Signal, Time};
 use std::{
     any::Any,
     collections::{BTreeMap, BTreeSet},
@@ -245,6 +246,7 @@ impl Broker {
         let directory_id = directory_id(cx, config);
         let clean = format!("{dir}/{CLEAN_SHUTDOWN_FILE}");
         let kept = cx.disk().read_all(&clean);
+        server_log::starting(cx, config, kept.is_some());
         let previous_epoch = kept.as_ref().and_then(|text| epoch_in(text)).unwrap_or(-1);
         // Beside a controller, whose log lies in the same directory, it is nobody the quorum counts.
         let has_vote = config.voters.iter().any(|(id, _)| *id == config.node_id);
@@ -334,6 +336,7 @@ impl Broker {
             }
             Input::Signal(signal @ (Signal::Terminate | Signal::Interrupt | Signal::HangUp)) => {
                 cx.note("told to stop");
+                server_log::terminating(cx, &self.config, signal);
                 self.exit_code = 128 + signal.number();
                 if !self.config.flag("controlled.shutdown.enable") || !self.lifecycle.begin_shutdown(cx.now()) {
                     self.end(cx);
@@ -377,7 +380,10 @@ impl Broker {
     fn given_up(&mut self, cx: &mut Context<'_>, purpose: Purpose) {
         let now = cx.now();
         match purpose {
-            Purpose::Register | Purpose::Heartbeat => self.lifecycle.unanswered(now),
+            Purpose::Register | Purpose::Heartbeat => {
+                server_log::controller_timed_out(cx, self.config.node_id, purpose == Purpose::Heartbeat);
+                self.lifecycle.unanswered(now);
+            }
             Purpose::AlterPartition(place, at) => self.proposal_unanswered(now, place, at),
             Purpose::ProducerIds | Purpose::Directories => {}
             Purpose::Forward(id, key, _) => self.forward_given_up(cx, id, key),
@@ -429,7 +435,8 @@ impl Broker {
             return;
         }
         let done = cx.apart(|cx| self.round(cx, controller));
-        self.rest = done.is_empty().then(|| Rest { controller, until: self.others_due() });
+        let is_idle = done.iter().all(|output| matches!(output, Output::Log { .. }));
+        self.rest = is_idle.then(|| Rest { controller, until: self.others_due() });
         done.into_iter().for_each(|output| cx.emit(output));
     }
 
@@ -672,6 +679,7 @@ impl Broker {
             let text = format!("{{\"version\":0,\"brokerEpoch\":{}}}", self.lifecycle.epoch);
             drop(cx.disk().replace(&marker, text.as_bytes()));
         }
+        server_log::server(cx, &self.config, "shut down completed");
         cx.exit(self.exit_code);
     }
 

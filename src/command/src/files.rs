@@ -42,7 +42,7 @@ impl<'a> Files<'a> {
     }
 
     /// The disk a name is on: the host's own, unless another host has that node's directory.
-    fn disk(self, name: &str) -> &'a Disk {
+    pub fn disk(self, name: &str) -> &'a Disk {
         if !name.starts_with(NODE) {
             return self.own;
         }

@@ -7,6 +7,7 @@ mod broker;
 mod compat;
 mod controller;
 mod log;
+mod log_line;
 mod partition;
 
 mod messages {
@@ -16,6 +17,7 @@ mod messages {
 pub use broker::{BrokerFact, MemberFact, MissedDeadline};
 pub use controller::{BrokerChange, Change, ControllerFact, Decision, PartitionChange, QuorumFact, Reason, RoleName};
 pub use log::{CoordinatorState, DeletedSegment, DeletionCause, LogFact};
+pub use log_line::LogLine;
 pub use partition::TopicPartition;
 
 /// The name of a partition in facts.

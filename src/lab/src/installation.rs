@@ -39,6 +39,7 @@ fn install_distribution(disk: &mut Disk, version: KafkaVersion) {
         disk.preinstall(&path, format!("{}\n", msg!(installation_jar)).as_bytes());
     }
     preinstall_directory(disk, &format!("{KAFKA_HOME}/config"));
+    preinstall_directory(disk, &format!("{KAFKA_HOME}/logs"));
     preinstall_directory(disk, "config");
 }
 

@@ -15,6 +15,7 @@ use crate::{
     code::PythonExits,
     history::History,
     metrics::MetricHistory,
+    node_log::NodeLogs,
     programs::Programs,
     protocol::{EditRequest, EventLine, LabInput, TerminalChunk},
     replay::Origin,
@@ -39,6 +40,7 @@ pub struct Lab {
     pub(crate) python_exits: PythonExits,
     pub(crate) history: History,
     pub(crate) metric_history: MetricHistory,
+    node_logs: NodeLogs,
     origin: Origin,
     entries: Vec<JournalEntry<LabInput>>,
     /// The user's terminals. Inputs and views refer to them by index.
@@ -104,6 +106,7 @@ impl Lab {
         let start_ms = config.start_ms.saturating_add_unsigned(start.as_millis());
         let mut world = World::new(WorldConfig { seed: config.seed, start_ms, start, ..WorldConfig::default() });
         world.watch();
+        world.collect_log_entries();
         let mut cluster = Cluster::build(&mut world, &config);
         for host in world.hosts() {
             let Some(files) = disks.get(world.host_name(host)) else { continue };
@@ -127,6 +130,7 @@ impl Lab {
             python_exits: PythonExits::default(),
             history: History::default(),
             metric_history: MetricHistory::new(start),
+            node_logs: NodeLogs::default(),
             origin,
             entries: Vec::new(),
             terminals: Vec::new(),

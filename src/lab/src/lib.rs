@@ -25,6 +25,7 @@ mod link;
 pub mod load;
 pub mod metrics;
 mod networks;
+mod node_log;
 mod programs;
 pub mod protocol;
 mod replay;

@@ -31,6 +31,8 @@ mod metrics;
 mod pictures;
 #[path = "room.rs"]
 mod room;
+#[path = "server_logs.rs"]
+mod server_logs;
 #[path = "server_properties.rs"]
 mod server_properties;
 #[path = "share_groups.rs"]

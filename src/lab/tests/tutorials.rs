@@ -85,7 +85,7 @@ fn scripts_run_from_the_installation_in_every_way() {
     let mut terminal = Terminal::small(KafkaVersion::V4_3);
     assert_eq!(
         terminal.enter("ls /opt/kafka; ls /opt/kafka/libs | head -1"),
-        "bin\nconfig\nlibs\nkafka-clients-4.3.1.jar\n"
+        "bin\nconfig\nlibs\nlogs\nkafka-clients-4.3.1.jar\n"
     );
     assert_eq!(terminal.enter("(cd /opt/kafka/config; pwd; cd ..; pwd)"), "/opt/kafka/config\n/opt/kafka\n");
     assert_eq!(terminal.enter("find / -name kafka-topics.sh"), "/opt/kafka/bin/kafka-topics.sh\n");

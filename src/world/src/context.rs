@@ -65,6 +65,8 @@ pub enum Output {
     Bind { host: String, port: u16 },
     /// Move a process into a container's network.
     EnterContainer { pid: Pid, name: String },
+    /// An entry for the process's log file.
+    Log { entry: Note },
 }
 
 /// What a process needs to start.
@@ -306,6 +308,11 @@ impl<'a> Context<'a> {
     /// Tells those who watch what happened: a fact that can say itself, or a text.
     pub fn note(&mut self, what: impl NoteData) {
         self.outputs.push(Output::Note { note: Note::new(what) });
+    }
+
+    /// Reports an entry for the process's log file. Unlike a note, it is not traced; see [`crate::World::take_log_entries`].
+    pub fn log(&mut self, entry: impl NoteData) {
+        self.outputs.push(Output::Log { entry: Note::new(entry) });
     }
 
     /// Asks whoever runs the world for something no process can do, such as causing a fault. The answer comes as

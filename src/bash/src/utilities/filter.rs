@@ -391,7 +391,7 @@ impl FilterProcess {
             return ["cmp", "comm", "dd", "join", "paste"].contains(&self.name).then_some(1);
         };
         filter.tool_file(io, name);
-        let seen = data.len() as u64;
+        let seen = io.cx.own_disk().dropped_bytes(&path) + data.len() as u64;
         self.followed.push(Followed { name: name.to_owned(), path, seen });
         self.feed(io, &data).or_else(|| self.flush(io))
     }
@@ -418,11 +418,13 @@ impl FilterProcess {
         for at in 0..self.followed.len() {
             let file = &mut self.followed[at];
             let files = Files::new(io.cx);
-            if files.len(&file.path).is_some_and(|length| length < file.seen) {
+            let dropped = io.cx.own_disk().dropped_bytes(&file.path);
+            if files.len(&file.path).is_some_and(|length| dropped + length < file.seen) {
                 io.error(format!("{}: file truncated", file.name));
                 file.seen = 0;
             }
-            let more = Files::new(io.cx).read_from(&file.path, file.seen).unwrap_or_default();
+            file.seen = file.seen.max(dropped);
+            let more = Files::new(io.cx).read_from(&file.path, file.seen - dropped).unwrap_or_default();
             if more.is_empty() {
                 continue;
             }

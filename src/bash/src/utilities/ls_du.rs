@@ -11,7 +11,7 @@ use ottla_command::{
 const MISSING: &str = "No such file or directory";
 
 /// A length with K, M and G, as `-h` shows it.
-fn human(bytes: u64) -> String {
+pub(super) fn human(bytes: u64) -> String {
     let (mut size, mut unit) = (bytes.saturating_mul(10), 0);
     while size >= 10_240 && unit < 4 {
         size = size.div_ceil(1024);

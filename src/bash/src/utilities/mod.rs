@@ -21,6 +21,7 @@ mod compare;
 mod containers;
 mod date_parser;
 pub mod device;
+mod df;
 mod diff;
 mod edit;
 pub mod escape;
@@ -109,6 +110,7 @@ const TOOLS: &[Tool] = &[
     tool("cut", msg!(summary_cut), |name, call| filter::start(name, cut::cut, call)),
     tool("date", msg!(summary_date), |name, call| one_shot::start(name, misc::date, call)),
     tool("dd", msg!(summary_dd), |name, call| filter::start(name, dd::dd, call)),
+    tool("df", msg!(summary_df), |name, call| one_shot::start(name, df::df, call)),
     tool("diff", msg!(summary_diff), |name, call| filter::start(name, diff::diff, call)),
     tool("dirname", msg!(summary_dirname), |name, call| one_shot::start(name, misc::dirname, call)),
     tool("docker", msg!(summary_docker), containers::start),

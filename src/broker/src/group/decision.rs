@@ -20,6 +20,8 @@ pub(crate) struct Decision {
     pub(crate) replies: Vec<(RequestId, ResponseKind)>,
     /// To be handed to `written` once the records are committed or could not be.
     pub(crate) ticket: Option<AfterWrite>,
+    /// Messages for `server.log`, in Kafka's wording.
+    pub(crate) log: Vec<String>,
 }
 
 /// What has to happen to a group once records are in the log.
@@ -39,6 +41,7 @@ pub(super) struct Outcome {
     pub(super) records: Vec<GroupRecord>,
     pub(super) replies: Vec<(RequestId, ResponseKind)>,
     pub(super) ticket: Option<AfterWrite>,
+    pub(super) log: Vec<String>,
     /// Members that are put out because they did not do something in time.
     pub(super) late: Vec<MemberFact>,
 }
@@ -56,8 +59,8 @@ impl Outcome {
 
     /// As a decision on a partition of `__consumer_offsets`; none if nothing came of it.
     pub(super) fn decision(self, partition: i32) -> Option<Decision> {
-        let Outcome { records, replies, ticket, .. } = self;
-        let something = !records.is_empty() || !replies.is_empty();
-        something.then_some(Decision { partition, records, replies, ticket })
+        let Outcome { records, replies, ticket, log, .. } = self;
+        let something = !records.is_empty() || !replies.is_empty() || !log.is_empty();
+        something.then_some(Decision { partition, records, replies, ticket, log })
     }
 }

@@ -160,7 +160,8 @@ impl GroupCoordinator {
             rows.push(DeletableGroupResult::default().with_group_id(id.clone()).with_error_code(error.code()));
         }
         let response = ResponseKind::DeleteGroups(DeleteGroupsResponse::default().with_results(rows));
-        let decision = |(partition, records)| Decision { partition, records, replies: Vec::new(), ticket: None };
+        let decision =
+            |(partition, records)| Decision { partition, records, replies: Vec::new(), ticket: None, log: Vec::new() };
         let mut decisions: Vec<Decision> = records.into_iter().map(decision).collect();
         match decisions.last_mut() {
             Some(last) => last.replies.push((request, response)),

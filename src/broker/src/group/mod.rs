@@ -161,7 +161,7 @@ impl GroupCoordinator {
 
     /// An answer without records.
     fn answer(partition: i32, id: RequestId, response: ResponseKind) -> Vec<Decision> {
-        vec![Decision { partition, records: Vec::new(), replies: vec![(id, response)], ticket: None }]
+        vec![Decision { partition, records: Vec::new(), replies: vec![(id, response)], ticket: None, log: Vec::new() }]
     }
 
     /// Group, topic and partition, next offset to read.

@@ -62,7 +62,7 @@ impl GroupCoordinator {
         // What is not there is told first.
         topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetCommit(OffsetCommitResponse::default().with_topics(topics));
-        vec![Decision { partition, records, replies: vec![(asked.id, response)], ticket: None }]
+        vec![Decision { partition, records, replies: vec![(asked.id, response)], ticket: None, log: Vec::new() }]
     }
 
     pub(super) fn check_offset(
@@ -141,7 +141,7 @@ impl GroupCoordinator {
         }
         topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetDelete(OffsetDeleteResponse::default().with_topics(topics));
-        vec![Decision { partition, records, replies: vec![(asked.id, response)], ticket: None }]
+        vec![Decision { partition, records, replies: vec![(asked.id, response)], ticket: None, log: Vec::new() }]
     }
 }
 

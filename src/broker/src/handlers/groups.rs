@@ -7,6 +7,7 @@ use crate::{
     group::{AfterWrite, Decision, RequestContext},
     node::Broker,
     replica::{TopicIdPartition, coordinator_error},
+    server_log,
     share::STATE_TOPIC,
 };
 use bytes::Bytes;
@@ -79,13 +80,15 @@ impl Broker {
         match self.groups.handle(asked, &request.body) {
             Some(decisions) => {
                 let awaited = self.unwritten(&request.body);
-                for Decision { partition, records, replies, ticket } in decisions {
+                for decision in decisions {
                     match awaited {
-                        Some((place, required)) if records.is_empty() => {
-                            let pending = replies.into_iter().map(|r| PendingReplies::one(now, place, required, r));
+                        Some((place, required)) if decision.records.is_empty() => {
+                            server_log::groups(cx, self.config.node_id, decision.partition, decision.log);
+                            let pending =
+                                decision.replies.into_iter().map(|r| PendingReplies::one(now, place, required, r));
                             self.pending_replies.extend(pending);
                         }
-                        _ => self.decide(cx, Decision { partition, records, replies, ticket }),
+                        _ => self.decide(cx, decision),
                     }
                 }
             }
@@ -187,7 +190,8 @@ impl Broker {
 
     /// Carries a decision out: records first, answers when they are committed.
     pub(crate) fn decide(&mut self, cx: &mut Context<'_>, decision: Decision) {
-        let Decision { partition, records, replies, ticket } = decision;
+        let Decision { partition, records, replies, ticket, log } = decision;
+        server_log::groups(cx, self.config.node_id, partition, log);
         if records.is_empty() {
             return replies.into_iter().for_each(|(id, reply)| self.respond(cx, id, reply));
         }

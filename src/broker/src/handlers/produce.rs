@@ -7,6 +7,7 @@ use crate::{
     node::Broker,
     purgatory::DelayedProduce,
     replica::{Role, TopicIdPartition},
+    server_log,
 };
 use bytes::Bytes;
 use ottla_fact::{Fact, LogFact};
@@ -193,7 +194,9 @@ impl Broker {
         }
         if acks == -1 && partition.state.isr.len() < partition.min_isr(self.config.version) {
             let (isr, needed) = (partition.state.isr.clone(), partition.min_isr(self.config.version));
-            cx.note(Fact::Log(partition.name(), LogFact::TooFewInSync { isr, needed }));
+            let fact = Fact::Log(partition.name(), LogFact::TooFewInSync { isr, needed });
+            server_log::append_failed(cx, self.config.node_id, partition, ErrorCode::NotEnoughReplicas, &fact);
+            cx.note(fact);
             let start = partition.log.log_start_offset();
             return Err(Box::new(refusal(ErrorCode::NotEnoughReplicas).with_log_start_offset(start)));
         }
@@ -212,10 +215,12 @@ impl Broker {
             Err(error) => {
                 let name = format!("{}-{}", partition.topic, partition.index);
                 let start = partition.log.log_start_offset();
+                server_log::append_failed(cx, self.config.node_id, partition, error.error_code(), &error);
                 self.replicas.note_error(cx, &name, &error);
                 return Err(Box::new(rejected(&error, start)));
             }
         };
+        server_log::rolled(cx, &partition.log, info.rolled_segment);
         let row = PartitionProduceResponse::default()
             .with_base_offset(info.first_offset)
             .with_log_append_time_ms(info.log_append_time_ms)

@@ -1,7 +1,7 @@
 //! The retention task (`LogManager.cleanupLogs`): old segments of every log here, led or followed. Serves the log tasks;
 //! invariant: a replica deletes by its own clock and its own configs, below its own high watermark.
 
-use crate::node::Broker;
+use crate::{node::Broker, server_log};
 use ottla_fact::{DeletedSegment, DeletionCause, Fact, LogFact, PartitionName};
 use ottla_log::{Deleted, DeletionReason, LogConfig};
 use ottla_world::Context;
@@ -19,6 +19,7 @@ impl Broker {
             match log.delete_old_segments(cx.disk(), wall_ms) {
                 Ok(deleted) if deleted.segments.is_empty() => {}
                 Ok(deleted) => {
+                    server_log::rolled(cx, log, deleted.rolled.then(|| log.log_end_offset()));
                     let what = to_fact(&deleted, log.config(), log.log_start_offset());
                     cx.note(Fact::Log(name(), what));
                     self.replicas.moved.insert(*place);

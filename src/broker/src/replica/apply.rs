@@ -2,6 +2,7 @@
 //! a newer one.
 
 use super::{Partition, ReplicaManager, Role, TopicIdPartition};
+use crate::server_log;
 use ottla_controller::{MetadataImage, image::PartitionState};
 use ottla_fact::{Fact, LogFact};
 use ottla_log::{
@@ -184,6 +185,9 @@ impl ReplicaManager {
         }
         let new_epoch = state.leader_epoch > partition.state.leader_epoch;
         let was_leader = partition.is_leader();
+        if new_epoch {
+            server_log::new_epoch(cx, me, partition, state);
+        }
         self.meters.record_isr(now, partition, &state.isr);
         partition.state = state.clone();
         partition.assert_isr();

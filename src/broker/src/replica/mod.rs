@@ -15,7 +15,7 @@ pub(crate) use coordinator_log::coordinator_error;
 pub(crate) use follower::{FollowerFetch, FollowerState};
 pub(crate) use partition::{Eligible, Partition, Proposal, Role};
 
-use crate::{BrokerConfig, BrokerMeters};
+use crate::{BrokerConfig, BrokerMeters, server_log};
 use checkpoints::Checkpoints;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_fact::{Fact, LogFact};
@@ -155,7 +155,9 @@ impl ReplicaManager {
                 cx.note(Fact::Log(partition.name(), what));
             }
             let is_late = |id: &i32| late.iter().any(|(follower, _)| follower == id);
-            smaller.push((*place, partition.state.isr.iter().filter(|id| !is_late(id)).copied().collect()));
+            let isr: Vec<i32> = partition.state.isr.iter().filter(|id| !is_late(id)).copied().collect();
+            server_log::shrinking_isr(cx, self.me, partition, &isr);
+            smaller.push((*place, isr));
         }
         smaller
     }

@@ -61,6 +61,7 @@ impl Timers {
 pub(super) struct Active {
     pub(super) controller: Controller,
     pub(super) epoch: i32,
+    node_id: i32,
     linger_ms: u64,
     pending: Vec<MetadataRecord>,
     drain_at: Option<Time>,
@@ -82,6 +83,7 @@ impl Active {
         Active {
             controller: Controller::new(config, image, now),
             epoch,
+            node_id: config.node_id,
             linger_ms: config.number("controller.quorum.append.linger.ms"),
             pending: Vec::new(),
             drain_at: None,
@@ -106,6 +108,7 @@ impl Active {
             cx.note(Fact::Decided(decision));
         }
         for record in &records {
+            super::server_log::replaying(cx, self.node_id, self.controller.image(), reason, record);
             self.controller.replay(now, self.next_offset, record);
             self.next_offset += 1;
         }

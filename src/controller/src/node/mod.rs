@@ -7,6 +7,7 @@ mod notes;
 mod reply;
 mod requests;
 mod running;
+mod server_log;
 mod startup;
 mod view;
 
@@ -64,6 +65,7 @@ impl ControllerNode {
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
+        server_log::server(cx, self.config.node_id, "Starting controller");
         if let Err(fault) = startup::check_meta_properties(cx, &self.config) {
             cx.note(Fact::Fatal(format!("Exiting Kafka due to fatal exception: {fault}")));
             return cx.exit(1);

@@ -196,6 +196,7 @@ impl Running {
         }
         cx.note(Fact::Controller(self.config.node_id, ControllerFact::Active { epoch }));
         let next_offset = raft.log().end_offset();
+        super::server_log::activated(cx, self.config.node_id, epoch, next_offset);
         let mut active = Active::new(&self.config, self.committed.clone(), epoch, next_offset, cx.now());
         if self.committed.features().is_empty() {
             let records = bootstrap_records(cx.disk(), &self.config);
@@ -226,6 +227,7 @@ impl Running {
 
     /// A clean stop: a leader tells the other voters first.
     fn stop(&mut self, cx: &mut Context<'_>, signal: Signal) {
+        super::server_log::server(cx, self.config.node_id, "shutting down");
         self.quorum.resign(cx);
         self.stop.get_or_insert((signal, cx.now().plus_millis(STOP_TIMEOUT_MS)));
     }

@@ -20,6 +20,8 @@ pub(super) struct Cluster {
     wall_ms: i64,
     version: &'static str,
     has_zookeeper: bool,
+    /// Whether the cause of an incident is concealed. Nodes then have no faults, and are either running or down.
+    is_concealed: bool,
     brokers: Vec<Broker>,
     /// KRaft controllers, or ZooKeeper servers.
     #[cfg_attr(test, ts(type = "import('./view.js').ControllerCard[]"))]
@@ -76,17 +78,43 @@ pub(super) fn describe(lab: &Lab) -> Cluster {
         entity: entity.clone(),
         values: values.iter().map(|(name, bits)| (name.clone(), f64::from_bits(*bits))).collect(),
     };
-    Cluster {
+    let mut cluster = Cluster {
         now_us: lab.now().as_micros(),
         wall_ms: lab.world.wall_ms(lab.cluster.laptop()),
         version: lab.cluster.version().as_str(),
         has_zookeeper: lab.cluster.version().has_zookeeper(),
+        is_concealed: lab.is_concealed(),
         brokers: lab.cluster.ids(NodeKind::Broker).map(|id| broker(lab, &image, id)).collect(),
         controllers: lab.controller_cards(),
         topics: image.topics_by_name().map(|topic| topics::summary(lab, topic)).collect(),
         groups: groups::summaries(lab),
         quotas: image.quotas().iter().map(quota).collect(),
         last_command: last_command(lab),
+    };
+    if cluster.is_concealed {
+        conceal(&mut cluster);
+    }
+    cluster
+}
+
+/// Leaves what a real console could know: whether a node responds, but not why it does not.
+fn conceal(cluster: &mut Cluster) {
+    let observed = |state| match state {
+        NodeState::Running | NodeState::Stopping => NodeState::Running,
+        _ => NodeState::Down,
+    };
+    for broker in &mut cluster.brokers {
+        (broker.state, broker.faults) = (observed(broker.state), HostFaults::default());
+        if broker.state == NodeState::Down {
+            (broker.is_ready, broker.is_controller, broker.size_bytes) = (false, false, None);
+        }
+    }
+    for card in &mut cluster.controllers {
+        (card.state, card.faults, card.pid) = (observed(card.state), HostFaults::default(), None);
+        if card.state == NodeState::Down {
+            (card.role, card.followers, card.voted_for) = (String::new(), Vec::new(), None);
+            (card.epoch, card.log_end_offset, card.high_watermark) = (0, 0, 0);
+        }
     }
 }
 

@@ -7,13 +7,14 @@ mod config;
 mod cursor;
 mod filter;
 mod groups;
+mod logs;
 mod messages;
 mod metrics;
 mod topics;
 #[cfg(test)]
 mod typescript;
 
-use crate::{ActionId, Lab, messages::msg};
+use crate::{ActionId, Lab, messages::msg, protocol::NodeState};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -46,6 +47,8 @@ enum Query {
     Message { topic: String, partition: i32, offset: i64 },
     /// All metrics with their history, and the recent faults.
     Metrics {},
+    /// The newest matching entries of the nodes' `server.log`.
+    Logs(logs::LogSearch),
 }
 
 /// Why a query has no result.
@@ -105,10 +108,14 @@ fn answer(lab: &Lab, request: &str) -> Result<String, QueryError> {
         Query::PartitionForKey { topic, key } => ok(topics::partition_for_key(lab, &topic, &key)?),
         Query::Group { id } => ok(groups::describe(lab, &id)?),
         Query::TopicConfig { name } => ok(config::of_topic(lab, &name)?),
+        Query::BrokerConfig { id } if lab.is_concealed() && lab.cluster.state(&lab.world, id) == NodeState::Paused => {
+            return Err(QueryError::BrokerDown(id));
+        }
         Query::BrokerConfig { id } => ok(config::of_broker(lab, id)?),
         Query::Messages(scan) => ok(messages::scan(lab, &scan)?),
         Query::Message { topic, partition, offset } => ok(messages::read(lab, &topic, partition, offset)?),
         Query::Metrics {} => ok(metrics::describe(lab)),
+        Query::Logs(search) => ok(logs::search(lab, &search)),
     })
 }
 

@@ -1,6 +1,6 @@
 //! Generates and checks `www/types/lab.d.ts`.
 
-use super::{Query, QueryError, Response, cluster, config, groups, messages, metrics, topics};
+use super::{Query, QueryError, Response, cluster, config, groups, logs, messages, metrics, topics};
 use crate::{Lab, SourceError};
 
 /// The result of each query.
@@ -16,10 +16,11 @@ struct Results {
     messages: messages::Slice,
     message: messages::Message,
     metrics: metrics::Metrics,
+    logs: logs::Logs,
 }
 
 /// Compiles only while [`Results`] has the types that the handlers return.
-fn _results(lab: &Lab, scan: &messages::Scan) -> Result<Results, QueryError> {
+fn _results(lab: &Lab, scan: &messages::Scan, search: &logs::LogSearch) -> Result<Results, QueryError> {
     Ok(Results {
         cluster: cluster::describe(lab),
         topic: topics::describe(lab, "")?,
@@ -31,6 +32,7 @@ fn _results(lab: &Lab, scan: &messages::Scan) -> Result<Results, QueryError> {
         messages: messages::scan(lab, scan)?,
         message: messages::read(lab, "", 0, 0)?,
         metrics: metrics::describe(lab),
+        logs: logs::search(lab, search),
     })
 }
 

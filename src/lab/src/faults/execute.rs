@@ -189,7 +189,9 @@ impl Lab {
             NodeAction::PowerCut => state == NodeState::NoPower,
             _ => false,
         };
-        if senseless {
+        if senseless && self.is_concealed() {
+            Err(msg!(fault_no_effect, node = self.name(node)))
+        } else if senseless {
             Err(msg!(fault_wrong_state, node = self.name(node), state = state_words(state)))
         } else {
             Ok(())

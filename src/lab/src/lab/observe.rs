@@ -64,6 +64,7 @@ impl Lab {
     pub(crate) fn drain(&mut self) {
         self.stopped_at_interesting = false;
         loop {
+            self.node_logs.write(&mut self.world, &self.cluster);
             self.drain_trace();
             let questions = self.world.take_questions();
             if questions.is_empty() {

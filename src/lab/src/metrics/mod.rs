@@ -93,6 +93,6 @@ impl Lab {
 
     /// The most recent faults, oldest first. Those of a lesson's setup are left out.
     pub fn fault_markers(&self) -> Vec<FaultMarker> {
-        self.metric_history.markers().to_vec()
+        if self.is_concealed() { Vec::new() } else { self.metric_history.markers().to_vec() }
     }
 }

@@ -12,6 +12,8 @@ pub(super) struct File {
     pub(super) dirty_from: Option<u64>,
     /// See [`super::Disk::preinstall`].
     pub(super) is_preinstalled: bool,
+    /// See [`super::Disk::dropped_bytes`].
+    pub(super) dropped_bytes: u64,
 }
 
 /// The flushed part. Most files only grow: then it is told by a number, and nothing is copied when they grow on.

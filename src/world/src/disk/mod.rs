@@ -10,6 +10,7 @@ mod change;
 mod content;
 mod extent;
 mod file;
+mod log_file;
 mod tail;
 
 pub(crate) use allowance::{Allowance, LOW_BYTES};
@@ -137,6 +138,12 @@ impl Disk {
     /// Bytes in all files.
     pub fn used_bytes(&self) -> u64 {
         self.used_bytes
+    }
+
+    /// The bytes that still fit, if the disk has a capacity or its shared budget is almost used up.
+    pub fn free_bytes(&self) -> Option<u64> {
+        let of_budget = self.room.as_ref().map(|room| room.left).filter(|left| *left < LOW_BYTES);
+        self.capacity_bytes.map(|limit| limit.saturating_sub(self.used_bytes)).into_iter().chain(of_budget).min()
     }
 
     fn admit(&mut self, path: &str, more: u64) -> Result<(), DiskError> {

@@ -2,9 +2,25 @@
 //! given, and none after the exit.
 
 use super::{PendingFlush, World, event::Event, network::Segment};
-use crate::{ExitStatus, HostId, Output, Pid, TraceEvent};
+use crate::{ExitStatus, HostId, Note, Output, Pid, TraceEvent};
 
 impl World {
+    /// Starts collecting notes and log entries, whether or not the world is watched.
+    pub fn collect_log_entries(&mut self) {
+        self.log_entries.get_or_insert_default();
+    }
+
+    /// Takes the notes and log entries since the last call, in the order in which processes reported them.
+    pub fn take_log_entries(&mut self) -> Vec<(Pid, Note)> {
+        self.log_entries.as_mut().map(std::mem::take).unwrap_or_default()
+    }
+
+    fn log(&mut self, pid: Pid, entry: &Note) {
+        if let Some(entries) = &mut self.log_entries {
+            entries.push((pid, entry.clone()));
+        }
+    }
+
     pub(super) fn apply(&mut self, pid: Pid, host: HostId, outputs: &mut Vec<Output>) {
         for output in outputs.drain(..) {
             if !self.slots.contains_key(&pid) {
@@ -39,7 +55,9 @@ impl World {
             Output::Unread { pipe, data } => self.unread(pid, pipe, data),
             Output::Fill { pipe, data } => self.fill(pipe, data),
             Output::Rewind { data } => self.rewind(pid, data),
+            Output::Log { entry } => self.log(pid, &entry),
             Output::Note { note } => {
+                self.log(pid, &note);
                 let at = self.now;
                 self.record(|| TraceEvent::Note { at, pid, note });
             }

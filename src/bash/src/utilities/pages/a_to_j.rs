@@ -146,6 +146,12 @@ pub const PAGES: &[Page] = &[
     ),
     page("dd", "[if=FILE] [of=FILE] [bs=SIZE] [count=N] [skip=N] [status=none]", &[], &[msg!(man_dd_note)]),
     page(
+        "df",
+        "[OPTION]... [FILE]...",
+        &[flag('h', "human-readable", msg!(man_df_human_readable)), flag('k', "", msg!(man_df_kibibytes))],
+        &[msg!(man_df_note)],
+    ),
+    page(
         "diff",
         "[OPTION]... FILE FILE",
         &[

@@ -31,6 +31,11 @@ pub(in crate::group) fn refusal(error: ErrorCode, member_id: &str) -> ResponseKi
     )
 }
 
+/// A client's reason for joining or leaving, as Kafka logs it (KIP-800).
+pub(super) fn client_reason(reason: Option<&str>) -> &str {
+    reason.filter(|reason| !reason.is_empty()).unwrap_or("not provided")
+}
+
 /// What a request says of its member.
 struct JoinParams {
     protocol_type: String,
@@ -38,6 +43,7 @@ struct JoinParams {
     instance_id: Option<String>,
     session_timeout_ms: i32,
     rebalance_timeout_ms: i32,
+    reason: String,
 }
 
 impl JoinParams {
@@ -50,6 +56,7 @@ impl JoinParams {
             session_timeout_ms,
             // Version 0 has no rebalance timeout.
             rebalance_timeout_ms: if version == 0 { session_timeout_ms } else { r.rebalance_timeout_ms },
+            reason: client_reason(r.reason.as_deref()).to_owned(),
         }
     }
 }
@@ -143,8 +150,14 @@ impl ClassicGroup {
             ClassicGroupState::CompletingRebalance if unchanged => out.reply(asked.id, self.joined_answer(id)),
             ClassicGroupState::Stable if unchanged && !leads => out.reply(asked.id, self.joined_answer(id)),
             _ => {
+                let change = if leads && self.state == ClassicGroupState::Stable {
+                    format!("Leader {id} re-joining group")
+                } else {
+                    format!("Updating metadata for member {id}")
+                };
+                let reason = format!("{change} during {}; client reason: {}", self.state.name(), joining.reason);
                 self.update(asked, joining, id);
-                self.rebalance(asked.clock(), delay_ms, out);
+                self.rebalance(asked.clock(), delay_ms, &reason, out);
             }
         }
     }
@@ -158,6 +171,9 @@ impl ClassicGroup {
     }
 
     fn admit(&mut self, asked: &RequestContext<'_>, joining: JoinParams, id: &str, delay_ms: u64, out: &mut Outcome) {
+        let instance = joining.instance_id.as_deref().unwrap_or("null");
+        let reason =
+            format!("Adding new member {id} with group instance id {instance}; client reason: {}", joining.reason);
         let mut member = Member {
             instance_id: joining.instance_id,
             client_id: asked.client_id.to_owned(),
@@ -173,7 +189,7 @@ impl ClassicGroup {
         self.newcomer |=
             self.state == ClassicGroupState::PreparingRebalance && self.previous == ClassicGroupState::Empty;
         self.add(member, &joining.protocol_type);
-        self.rebalance(asked.clock(), delay_ms, out);
+        self.rebalance(asked.clock(), delay_ms, &reason, out);
     }
 
     /// A static member is back under a new id: it takes its old place, without a rebalance if the protocol stays.
@@ -201,13 +217,24 @@ impl ClassicGroup {
         if old_leader == old {
             self.leader = Some(id.to_owned());
         }
+        let instance = joining.instance_id.as_deref().unwrap_or_default();
+        out.log.push(format!(
+            "Static member with groupInstanceId={instance} and unknown member id joins group {} in {} state. Replacing \
+             previously mapped member {old} with this groupInstanceId.",
+            self.id,
+            self.state.name()
+        ));
+        let reason = format!(
+            "Updating metadata for static member {id} with instance id {instance}; client reason: {}",
+            joining.reason
+        );
         self.update(asked, joining, id);
         match self.state {
             ClassicGroupState::Stable if self.elect_protocol() == self.protocol => {
                 self.take_place(asked, &old_leader, id, out)
             }
             ClassicGroupState::Stable | ClassicGroupState::CompletingRebalance => {
-                self.prepare_rebalance(asked.clock(), delay_ms, out);
+                self.prepare_rebalance(asked.clock(), delay_ms, &reason, out);
             }
             ClassicGroupState::PreparingRebalance | ClassicGroupState::Empty => self.maybe_end_join(asked.clock(), out),
         }

@@ -56,8 +56,9 @@ impl GroupCoordinator {
             None => self.leave_consumer_group(asked, &r.group_id, &leaving, &mut out),
             Some(group) => {
                 let results: Vec<_> = leaving.iter().map(|member| group.let_go(member, &mut out)).collect();
+                let reason = log_departures(&group.id, &leaving, &results, &mut out);
                 if results.iter().any(Result::is_ok) && group.state != ClassicGroupState::Empty {
-                    group.rebalance(asked.clock(), delay_ms, &mut out);
+                    group.rebalance(asked.clock(), delay_ms, &reason, &mut out);
                 }
                 results
             }
@@ -78,6 +79,24 @@ impl GroupCoordinator {
         out.reply(asked.id, ResponseKind::LeaveGroup(response));
         out.decision(partition).into_iter().collect()
     }
+}
+
+/// Logs the members that have left, and returns the reason for the rebalance.
+fn log_departures(
+    group: &str,
+    leaving: &[MemberIdentity],
+    results: &[Result<(), ErrorCode>],
+    out: &mut Outcome,
+) -> String {
+    let mut ids = Vec::new();
+    for (member, _) in leaving.iter().zip(results).filter(|(_, result)| result.is_ok()) {
+        let (id, reason) = (&*member.member_id, super::join::client_reason(member.reason.as_deref()));
+        out.log.push(format!(
+            "[Group {group}] Member {id} has left group through explicit `LeaveGroup` request; client reason: {reason}"
+        ));
+        ids.push(id);
+    }
+    format!("explicit `LeaveGroup` request for ({}) members.", ids.join(", "))
 }
 
 impl ClassicGroup {

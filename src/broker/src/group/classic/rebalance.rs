@@ -12,16 +12,16 @@ use std::collections::BTreeMap;
 
 impl ClassicGroup {
     /// Begins a join phase, or ends the one that is on if all are there.
-    pub(super) fn rebalance(&mut self, clock: Clock, initial_delay_ms: u64, out: &mut Outcome) {
+    pub(super) fn rebalance(&mut self, clock: Clock, initial_delay_ms: u64, reason: &str, out: &mut Outcome) {
         if self.state == ClassicGroupState::PreparingRebalance {
             self.maybe_end_join(clock, out);
         } else {
-            self.prepare_rebalance(clock, initial_delay_ms, out);
+            self.prepare_rebalance(clock, initial_delay_ms, reason, out);
         }
     }
 
     /// Begins a join phase. The first members of a group wait for each other (`group.initial.rebalance.delay.ms`).
-    pub(super) fn prepare_rebalance(&mut self, clock: Clock, initial_delay_ms: u64, out: &mut Outcome) {
+    pub(super) fn prepare_rebalance(&mut self, clock: Clock, initial_delay_ms: u64, reason: &str, out: &mut Outcome) {
         if self.state == ClassicGroupState::CompletingRebalance {
             self.refuse_syncs(clock, ErrorCode::RebalanceInProgress, out);
         }
@@ -29,6 +29,10 @@ impl ClassicGroup {
         self.sync_deadline = None;
         let initial = self.state == ClassicGroupState::Empty;
         self.transition(ClassicGroupState::PreparingRebalance, clock);
+        out.log.push(format!(
+            "Preparing to rebalance group {} in state PreparingRebalance with old generation {} (reason: {reason}).",
+            self.id, self.generation
+        ));
         if initial {
             let remaining_ms = self.rebalance_timeout_ms().saturating_sub(initial_delay_ms);
             let at = clock.now.plus_millis(initial_delay_ms);
@@ -86,6 +90,13 @@ impl ClassicGroup {
         let missing = |m: &&Member| m.joining.is_none() && m.instance_id.is_none();
         let missing: Vec<String> = self.members.values().filter(missing).map(|m| m.id.clone()).collect();
         let allowed_ms = self.rebalance_timeout_ms() as i32;
+        if !missing.is_empty() {
+            out.log.push(format!(
+                "Group {} removed dynamic members who haven't joined: [{}]",
+                self.id,
+                missing.join(", ")
+            ));
+        }
         for id in missing {
             out.note_missed_deadline(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
             self.remove(&id);
@@ -95,6 +106,10 @@ impl ClassicGroup {
             return self.wait_for_members(clock);
         }
         self.next_generation(clock);
+        out.log.push(match self.members.len() {
+            0 => format!("Group {} with generation {} is now empty.", self.id, self.generation),
+            count => format!("Stabilized group {} generation {} with {count} members.", self.id, self.generation),
+        });
         if self.members.is_empty() {
             out.records.push(self.record(&BTreeMap::new()));
             return;

@@ -58,7 +58,7 @@ impl GroupCoordinator {
         let records = vec![group.record(&assignments)];
         let (group, generation) = (group.id.clone(), group.generation);
         let ticket = Some(AfterWrite::Assignment { partition, group, generation, assignments });
-        vec![Decision { partition, records, replies: Vec::new(), ticket }]
+        vec![Decision { partition, records, replies: Vec::new(), ticket, log: Vec::new() }]
     }
 
     /// The record of a decision with a ticket is committed, or could not be written.
@@ -86,7 +86,8 @@ impl GroupCoordinator {
             AfterWrite::Downgrade { rebalances, .. } => {
                 group.members.values_mut().for_each(|member| member.renew(clock));
                 if *rebalances && group.state == ClassicGroupState::Stable {
-                    group.prepare_rebalance(clock, delay_ms, &mut out);
+                    let reason = format!("Downgrade group {} from consumer to classic for member leaving.", group.id);
+                    group.prepare_rebalance(clock, delay_ms, &reason, &mut out);
                 }
             }
         }
@@ -112,7 +113,10 @@ impl ClassicGroup {
             Ok(()) => self.assign(clock, assignments, out),
             Err(error) => {
                 self.refuse_syncs(clock, error, out);
-                self.rebalance(clock, delay_ms, out);
+                let (name, leader) = (error.name(), self.leader.as_deref().unwrap_or_default());
+                // The missing space is Kafka's.
+                let reason = format!("Error {name} when storing group assignmentduring SyncGroup (member: {leader}).");
+                self.rebalance(clock, delay_ms, &reason, out);
             }
         }
     }

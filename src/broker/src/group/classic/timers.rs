@@ -25,7 +25,7 @@ impl ClassicGroup {
             self.promised.iter().filter(|(_, ends)| **ends <= clock.now).map(|(id, _)| id.clone()).collect();
         for id in late {
             self.remove(&id);
-            self.after_loss(clock, delay_ms, false, out);
+            self.after_loss(clock, delay_ms, None, out);
         }
         let is_late = |ends: Option<Time>| ends.is_some_and(|at| at <= clock.now);
         let late: Vec<String> =
@@ -36,8 +36,9 @@ impl ClassicGroup {
             member.session_ends = None;
             if !member.may_be_silent() && !mutation::is(Mutation::SessionsNeverEnd) {
                 out.note_missed_deadline(&self.id, &id, MissedDeadline::Heartbeat, member.session_timeout_ms);
+                out.log.push(format!("Member {id} in group {} has failed, removing it from the group.", self.id));
                 self.dismiss(&id, out);
-                self.after_loss(clock, delay_ms, true, out);
+                self.after_loss(clock, delay_ms, Some(&id), out);
             }
         }
         if self.join_timer.is_some_and(|timer| timer.at <= clock.now) {
@@ -48,11 +49,11 @@ impl ClassicGroup {
         }
     }
 
-    fn after_loss(&mut self, clock: Clock, delay_ms: u64, was_member: bool, out: &mut Outcome) {
-        match self.state {
-            ClassicGroupState::PreparingRebalance if self.all_joined() => self.end_join(clock, out),
-            ClassicGroupState::CompletingRebalance | ClassicGroupState::Stable if was_member => {
-                self.rebalance(clock, delay_ms, out)
+    fn after_loss(&mut self, clock: Clock, delay_ms: u64, member: Option<&str>, out: &mut Outcome) {
+        match (self.state, member) {
+            (ClassicGroupState::PreparingRebalance, _) if self.all_joined() => self.end_join(clock, out),
+            (ClassicGroupState::CompletingRebalance | ClassicGroupState::Stable, Some(id)) => {
+                self.rebalance(clock, delay_ms, &format!("removing member {id} on heartbeat expiration."), out);
             }
             _ => {}
         }
@@ -66,10 +67,12 @@ impl ClassicGroup {
             return;
         }
         let allowed_ms = self.rebalance_timeout_ms() as i32;
+        let ids: Vec<&str> = self.pending_syncs.iter().map(String::as_str).collect();
+        let reason = format!("Removing [{}] on pending sync request expiration", ids.join(", "));
         for id in std::mem::take(&mut self.pending_syncs) {
             out.note_missed_deadline(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
             self.dismiss(&id, out);
         }
-        self.prepare_rebalance(clock, delay_ms, out);
+        self.prepare_rebalance(clock, delay_ms, &reason, out);
     }
 }

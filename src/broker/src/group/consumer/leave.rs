@@ -28,6 +28,7 @@ impl Step<'_> {
         if r.member_epoch == AWAY_EPOCH && r.instance_id.is_some() {
             self.keep_place(&id);
         } else {
+            self.log(&format!("Member {id} left the consumer group."));
             self.fence(partition, std::slice::from_ref(&id));
         }
         Ok(ConsumerGroupHeartbeatResponse::default()
@@ -128,6 +129,11 @@ impl Step<'_> {
                     Due::Session => (MissedDeadline::Heartbeat, self.session_timeout_ms(id)),
                     _ => (MissedDeadline::Rebalance, member.subscription.rebalance_timeout_ms),
                 };
+                let reason = match due {
+                    Due::Session => "the member session expired".to_owned(),
+                    _ => format!("it failed to transition from epoch {} within {allowed_ms}ms", member.current.epoch),
+                };
+                self.log(&format!("Member {id} fenced from the group because {reason}."));
                 let group = self.id.clone();
                 self.out.note_missed_deadline(&group, id, missed, allowed_ms);
                 self.fence(partition, &[id.to_owned()]);

@@ -56,8 +56,15 @@ impl<'a> Step<'a> {
         let hash = self.current_hash();
         if has_changed || hash != self.metadata_hash {
             let epoch = self.epoch.saturating_add(1);
+            self.log(&format!("Bumped group epoch to {epoch} with metadata hash {hash}."));
             self.write(ConsumerRecord::Group(Some(StoredEpoch { epoch, metadata_hash: hash })));
         }
+    }
+
+    /// Adds a message about this group to `server.log`.
+    pub(super) fn log(&mut self, message: &str) {
+        let message = format!("[GroupId {}] {message}", self.id);
+        self.out.log.push(message);
     }
 
     /// A setting in milliseconds that groups can have of their own.

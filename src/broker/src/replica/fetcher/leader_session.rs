@@ -7,6 +7,7 @@ use super::{BY_ID, FetchSettings};
 use crate::{
     fetch_session::{NO_SESSION, next_epoch},
     replica::{Partition, ReplicaManager, TopicIdPartition},
+    server_log::{self, FetchFailure},
 };
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, Uuid,
@@ -115,18 +116,27 @@ pub(super) struct Conversation {
     /// Of what is wanted, the throttled replicas that are behind: each fetch looks whether they may catch up now.
     pub(super) throttled: BTreeSet<TopicIdPartition>,
     correlation_id: i32,
+    /// The address of the latest connection attempt.
+    address: String,
 }
 
 impl Conversation {
     /// Asks for a connection. Nobody answers from a host without power, so this has to end as a fetch has to.
     pub(super) fn connect(&mut self, cx: &mut Context<'_>, host: &str, port: u16) {
         self.connection = Some(cx.connect(host, port));
+        self.address = format!("{host}:{port}");
         self.asked = Some(cx.now());
     }
 
     pub(super) fn connected(&mut self) {
         self.open = true;
         self.asked = None;
+    }
+
+    /// Logs why the connection was lost, or that it never opened.
+    pub(super) fn log_failure(&self, cx: &mut Context<'_>, me: i32, leader: i32, failure: FetchFailure) {
+        let failure = if self.open { failure } else { FetchFailure::NotConnected };
+        server_log::fetch_failed(cx, me, leader, &self.address, failure);
     }
 
     pub(super) fn lost(&mut self, until: Time) {

@@ -7,6 +7,7 @@ mod leader_session;
 mod process;
 
 use super::{ReplicaManager, Role, TopicIdPartition};
+use crate::server_log::FetchFailure;
 use bytes::Bytes;
 use leader_session::{Conversation, WantedOf};
 use ottla_controller::MetadataImage;
@@ -93,7 +94,10 @@ impl Fetchers {
                 conversation.asked = None;
                 self.answer(cx, replicas, (leader, fetch_version(kafka)), frame);
             }
-            _ => conversation.lost(cx.now().plus_millis(self.settings.backoff_ms)),
+            _ => {
+                conversation.log_failure(cx, replicas.me, *leader, FetchFailure::Disconnected);
+                conversation.lost(cx.now().plus_millis(self.settings.backoff_ms));
+            }
         }
         true
     }
@@ -119,6 +123,7 @@ impl Fetchers {
             conversation.not_before = conversation.not_before.filter(|at| *at > now);
             let silent_ms = conversation.asked.map_or(0, |at| now.millis_since(at));
             if silent_ms >= self.settings.socket_timeout_ms {
+                conversation.log_failure(cx, replicas.me, *leader, FetchFailure::TimedOut);
                 conversation.close(cx);
                 conversation.lost(now);
             }

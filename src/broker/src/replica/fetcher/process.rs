@@ -1,7 +1,7 @@
 //! What a follower does with a leader's answer for one partition (`AbstractFetcherThread.processFetchRequest`). Serves the
 //! fetchers; invariant: what diverges is cut off before anything is appended, and nothing else is.
 
-use crate::replica::Partition;
+use crate::{replica::Partition, server_log};
 use ottla_fact::{Fact, LogFact};
 use ottla_log::LogError;
 use ottla_wire::{ErrorCode, messages::fetch_response::PartitionData};
@@ -52,7 +52,8 @@ pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: Partit
     }
     let records = data.records.unwrap_or_default();
     if !records.is_empty() {
-        partition.log.append_as_follower(cx.disk(), records)?;
+        let appended = partition.log.append_as_follower(cx.disk(), records)?;
+        server_log::rolled(cx, &partition.log, appended.rolled_segment);
     }
     // It may go back: a new leader learns only now what was committed (`maybeUpdateHighWatermark`).
     partition.log.set_high_watermark(data.high_watermark);

@@ -1,0 +1,69 @@
+//! `df`: the space on the terminals' disk and on each node's disk.
+
+use super::{io::Io, ls_du::human, one_shot::args};
+use ottla_command::{
+    files::{Files, resolve},
+    program::Invocation,
+};
+
+/// The size of a disk that has no limit. It is doubled until the disk is at most half full.
+const NOMINAL_BYTES: u64 = 4 << 30;
+
+/// GNU's minimum width of each column but the last.
+const MIN_WIDTHS: [usize; 5] = [14, 5, 5, 5, 4];
+
+type Row = [String; 6];
+
+/// `df`.
+pub fn df(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let args = match args(io, invocation) {
+        Ok(args) => args,
+        Err(code) => return code,
+    };
+    let mut mounts = if args.operands.is_empty() { all_mounts(Files::new(io.cx)) } else { Vec::new() };
+    let mut code = 0;
+    for name in &args.operands {
+        let (files, path) = (Files::new(io.cx), resolve(&invocation.cwd, name));
+        if files.exists(&path) || files.is_directory(&path) || path == invocation.cwd {
+            mounts.push(path.split('/').next().filter(|first| files.is_foreign(first)).unwrap_or_default().to_owned());
+        } else {
+            io.error(format!("{name}: No such file or directory"));
+            code = 1;
+        }
+    }
+    if !mounts.is_empty() {
+        let (size, free) = if args.has('h') { ("Size", "Avail") } else { ("1K-blocks", "Available") };
+        let mut rows = vec![["Filesystem", size, "Used", free, "Use%", "Mounted on"].map(str::to_owned)];
+        rows.extend(mounts.iter().map(|mount| row(Files::new(io.cx), mount, args.has('h'))));
+        print(io, &rows);
+    }
+    code
+}
+
+/// The root, then the nodes' directories by node ID.
+fn all_mounts(files: Files<'_>) -> Vec<String> {
+    let mut mounts = vec![String::new()];
+    mounts.extend(files.all_entries("").into_iter().map(|(name, _)| name).filter(|name| files.is_foreign(name)));
+    mounts.sort_by_key(String::len);
+    mounts
+}
+
+fn row(files: Files<'_>, mount: &str, is_human: bool) -> Row {
+    let disk = files.disk(mount);
+    let used = disk.used_bytes();
+    let free = disk.free_bytes().unwrap_or_else(|| NOMINAL_BYTES.max((2 * used).next_power_of_two()) - used);
+    // Only whole blocks are available.
+    let (used, free) = (used.div_ceil(1024), free / 1024);
+    let percent = if free == 0 { 100 } else { (100 * used).div_ceil(used + free) };
+    let size = |blocks: u64| if is_human { human(blocks * 1024) } else { blocks.to_string() };
+    let device = format!("/dev/{}", if mount.is_empty() { "root" } else { mount });
+    [device, size(used + free), size(used), size(free), format!("{percent}%"), format!("/{mount}")]
+}
+
+fn print(io: &mut Io<'_, '_>, rows: &[Row]) {
+    let width = |column: usize| rows.iter().map(|row| row[column].len()).fold(MIN_WIDTHS[column], usize::max);
+    let [a, b, c, d, e] = std::array::from_fn(width);
+    for [device, size, used, free, percent, mount] in rows {
+        io.line(format!("{device:<a$} {size:>b$} {used:>c$} {free:>d$} {percent:>e$} {mount}"));
+    }
+}
