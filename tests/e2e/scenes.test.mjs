@@ -58,11 +58,11 @@ test('a stopped broker has offline replicas, and raises the plotted metric', asy
   assert.deepEqual([await violations(page), errors], [[], []]);
 });
 
-test('a full disk is drawn, and later the replica that filled it', ONLY_WHOLE, async (t) => {
-  const { page, errors } = await play(t, 'on-call-4', 'Find the cause');
-  await shows(page, place('disk:2'), /MB, full/);
-  await learn(page, { until: 'Find what filled the disk' });
+test('the replica that filled a disk is drawn, and so is a full disk', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await play(t, 'on-call-4', 'Find what filled the disk');
   await shows(page, place('copy:debug-logs-0/2'), /^Leader 3.5 MB$/);
+  await run(page, 'fault disk 2 full');
+  await shows(page, place('disk:2'), /MB, full/);
   assert.deepEqual([await violations(page), errors], [[], []]);
 });
 
