@@ -2,12 +2,14 @@
 // file, and the page that it frames stands in its own folder.
 //
 //   lesson  a lesson's id; without one the lab stands alone
+//   variant the variant of a challenge, from 1 to 999
 //   run     a run in the lesson's place: the link that "Share" makes, or what stands behind `#/run/` in it
 //   height  in pixels, or any length of CSS; 640 without
 //   theme   light or dark; without it the reader's system decides
 //   page    where Ottla's page is, if this script does not come from there
 //
 // It tells which goals are reached: the event `ottla-goal` for each, and `ottla-won` when all are. What a reader types stays in the frame.
+// A challenge sends `ottla-challenge` after each check, and `ottla-won` when it is solved.
 {
   const home = document.currentScript instanceof HTMLScriptElement ? new URL('.', document.currentScript.src).href : '';
 
@@ -19,15 +21,26 @@
    * @property {{ id: string, text: string, done: boolean }[]} goals
    */
 
+  /** An attempt at a challenge or project, which is the `detail` of `ottla-challenge`.
+   * @typedef {object} ChallengeOutcome
+   * @property {string} lesson
+   * @property {number} variant
+   * @property {'solved' | 'solved_with_hints' | 'solution_shown' | null} result
+   * @property {number} met The number of requirements that are met.
+   * @property {number} of The number of requirements.
+   */
+
   class OttlaLab extends HTMLElement {
-    static observedAttributes = ['lesson', 'run', 'theme', 'page', 'height'];
+    static observedAttributes = ['lesson', 'variant', 'run', 'theme', 'page', 'height'];
 
     /** @type {HTMLIFrameElement | null} */
     #frame = null;
     /** @type {Set<string>} Reached goals that were told. */
     #told = new Set();
     #hear = (/** @type {MessageEvent} */ event) => {
-      if (event.source === this.#frame?.contentWindow && event.data?.ottla === 'goals') this.#tell(event.data);
+      if (event.source !== this.#frame?.contentWindow) return;
+      if (event.data?.ottla === 'goals') this.#tell(event.data);
+      if (event.data?.ottla === 'challenge') this.#reportChallenge(event.data);
     };
 
     connectedCallback() {
@@ -56,10 +69,11 @@
         return;
       }
       const address = new URL(page, document.baseURI);
-      const [lesson, run, theme] = ['lesson', 'run', 'theme'].map((name) => this.getAttribute(name)?.trim());
+      const [lesson, variant, run, theme] = ['lesson', 'variant', 'run', 'theme'].map((name) => this.getAttribute(name)?.trim());
       if (theme) address.searchParams.set('theme', theme);
       if (run) address.hash = `#/run/${encodeURIComponent(run.replace(/^.*#\/run\//, ''))}`;
       else address.hash = lesson ? `#/lesson/${encodeURIComponent(lesson)}` : '#/sandbox';
+      if (!run && variant && lesson?.startsWith('challenge-')) address.hash += `/${encodeURIComponent(variant)}`;
       const frame = document.createElement('iframe');
       frame.title = 'Ottla: a Kafka cluster to try things on';
       frame.loading = 'lazy';
@@ -74,6 +88,16 @@
     #size() {
       const height = this.getAttribute('height') ?? '640';
       if (this.#frame) this.#frame.style.height = /^\d+$/.test(height) ? `${height}px` : height;
+    }
+
+    /** @param {ChallengeOutcome} outcome */
+    #reportChallenge({ lesson, variant, result, met, of }) {
+      this.dispatchEvent(new CustomEvent('ottla-challenge', { bubbles: true, detail: { lesson, variant, result, met, of } }));
+      // A project has goals, which send `ottla-won`.
+      const isSolved = lesson.startsWith('challenge-') && (result === 'solved' || result === 'solved_with_hints');
+      if (!isSolved || this.#told.has(`${lesson}/${variant}`)) return;
+      this.#told.add(`${lesson}/${variant}`);
+      this.dispatchEvent(new CustomEvent('ottla-won', { bubbles: true, detail: { lesson, of } }));
     }
 
     /** @param {Told} told */

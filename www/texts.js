@@ -14,7 +14,7 @@ const texts = new Map();
  * @returns {Promise<string>}
  */
 export async function textOf(lesson) {
-  const asked = lesson ?? location.hash.replace('#/lesson/', '');
+  const asked = lesson ?? location.hash.replace(/^#\/lesson\/([^/]*).*/, '$1');
   const id = Object.hasOwn(LESSONS, asked) ? asked : Object.keys(LESSONS)[0] ?? '';
   const text = texts.get(id) ?? load(LESSONS[id] ?? '').then(([blocks]) => blocks);
   texts.set(id, text);

@@ -4,6 +4,7 @@ steps-show-all = Show all steps
 steps-show-current = Show current step
 steps-list = Steps
 steps-spoken-done = Completed:{ " " }
+steps-spoken-missed = Completed with a wrong prediction:{ " " }
 steps-spoken-current = Current:{ " " }
 steps-spoken-upcoming = Upcoming:{ " " }
 steps-missed = This step can no longer be completed

@@ -61,5 +61,6 @@ fn host_request(request: WindowRequest) -> Option<HostRequest> {
         WindowRequest::TakeOver => HostRequest::TakeOver,
         WindowRequest::Restart => HostRequest::Restart,
         WindowRequest::Renew => HostRequest::Renew,
+        WindowRequest::ReportChallenge(_) => return None,
     })
 }

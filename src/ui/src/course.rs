@@ -1,6 +1,6 @@
 //! The course as the page needs it: titles, chapters and routes. All of it is compiled in.
 
-use crate::model::route::Route;
+use crate::{messages::msg, model::route::Route};
 use ottla_prose::course;
 
 /// A lesson of the course.
@@ -56,6 +56,9 @@ pub fn ids() -> Vec<&'static str> {
 /// The title of a lesson or of the sandbox. An unknown id is returned unchanged.
 pub fn title(id: &str) -> String {
     let found = Stored::by_id(id).map(|lesson| lesson.title);
+    if let Some(title) = found.filter(|_| ottla_prose::is_challenge(id)) {
+        return msg!(challenge_title, title);
+    }
     found.unwrap_or(if id == SANDBOX { crate::text::SANDBOX } else { id }).to_owned()
 }
 
@@ -72,8 +75,8 @@ pub fn lesson_of(route: &Route, last: Option<&str>) -> (Option<String>, Option<S
     match route {
         Route::Sandbox => (None, None),
         Route::Console => (last.filter(|last| ids.contains(last)).map(str::to_owned), None),
-        Route::Lesson(id) if ids.contains(&id.as_str()) => (Some(id.clone()), None),
-        Route::Lesson(id) => (first(), Some(id.clone())),
+        Route::Lesson(id) | Route::Variant(id, _) if ids.contains(&id.as_str()) => (Some(id.clone()), None),
+        Route::Lesson(id) | Route::Variant(id, _) => (first(), Some(id.clone())),
         Route::Start | Route::Tool(_) | Route::Run(_) => {
             (last.filter(|last| ids.contains(last)).map(str::to_owned).or_else(first), None)
         }

@@ -4,7 +4,11 @@
 
 #[allow(deprecated)]
 pub use crate::compat::{HostEvent, HostRequest};
-use crate::protocol::{Request, Update};
+use crate::{
+    messages::msg,
+    protocol::{Request, Update},
+};
+use serde::{Deserialize, Serialize};
 
 /// An event from the host to the UI.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,4 +65,47 @@ pub enum WindowRequest {
     Restart,
     /// Saves the lab and reloads the page with the newer build.
     Renew,
+    /// Tells an embedding page about an attempt at a challenge or project.
+    ReportChallenge(ChallengeOutcome),
+}
+
+/// The result of a challenge or project, from worst to best. Its names are stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ChallengeResult {
+    /// The solution was shown. This does not count as solved.
+    SolutionShown,
+    /// All requirements were met after at least one hint.
+    SolvedWithHints,
+    /// All requirements were met without help.
+    Solved,
+}
+
+impl ChallengeResult {
+    pub(crate) fn is_solved(self) -> bool {
+        self != Self::SolutionShown
+    }
+
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Self::SolutionShown => msg!(challenge_solution_shown),
+            Self::SolvedWithHints => msg!(challenge_solved_with_hints),
+            Self::Solved => msg!(challenge_solved),
+        }
+    }
+}
+
+/// An attempt at a challenge or project, after a check or after its solution was shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChallengeOutcome {
+    /// The lesson's id.
+    pub lesson: String,
+    /// The variant; 1 for a project.
+    pub variant: u32,
+    /// The result in this variant, if the attempt has one.
+    pub result: Option<ChallengeResult>,
+    /// The number of requirements that are met.
+    pub met: usize,
+    /// The number of requirements.
+    pub of: usize,
 }

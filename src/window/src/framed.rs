@@ -1,6 +1,6 @@
 //! Messages to a page that embeds this one in an iframe. `www/lab.js` turns them into events.
 //!
-//! Any site can receive them, so they contain only the goals, their text and whether they are met. They never contain
+//! Any site can receive them, so they contain only the goals and the results of challenges. They never contain
 //! input or output.
 
 use ottla_view::messages::GoalRow;
@@ -11,6 +11,13 @@ pub fn goals(lesson: Option<&str>, goals: &[GoalRow]) -> Value {
     let rows: Vec<Value> =
         goals.iter().map(|GoalRow { id, text, done, .. }| json!({ "id": id, "text": text, "done": done })).collect();
     json!({ "ottla": "goals", "lesson": lesson, "done": goals.iter().filter(|goal| goal.done).count(), "goals": rows })
+}
+
+/// The message that reports an attempt at a challenge.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn challenge(outcome: &ottla_ui::host::ChallengeOutcome) -> Value {
+    let ottla_ui::host::ChallengeOutcome { lesson, variant, result, met, of } = outcome;
+    json!({ "ottla": "challenge", "lesson": lesson, "variant": variant, "result": result, "met": met, "of": of })
 }
 
 /// Posts a message to the embedding page, if there is one.

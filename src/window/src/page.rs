@@ -133,6 +133,7 @@ fn asked(request: WindowRequest) {
                 engine.send_file(&file);
             }
         }),
+        WindowRequest::ReportChallenge(outcome) => framed::tell(&framed::challenge(&outcome)),
         WindowRequest::TakeOver => spawn_local(claim(true)),
         WindowRequest::Restart if WINDOW.with(|window| window.outdated.get()) => reload(),
         WindowRequest::Restart => renew(),

@@ -101,6 +101,13 @@ pub fn go(hash: &str) {
     }
 }
 
+/// Changes the fragment without a navigation or a new history entry.
+pub fn replace_hash(hash: &str) {
+    if let Some(history) = window().and_then(|window| window.history().ok()) {
+        drop(history.replace_state_with_url(&JsValue::NULL, "", Some(&address(hash))));
+    }
+}
+
 /// Reloads the page.
 pub fn load_again() {
     drop(window().map(|window| window.location().reload()));

@@ -2,6 +2,7 @@
 
 pub mod animation;
 pub mod assignments;
+pub mod check;
 pub mod columns;
 pub mod command;
 pub mod complete;

@@ -7,6 +7,8 @@ pub enum Route {
     Start,
     /// A lesson, by its id.
     Lesson(String),
+    /// A challenge and its variant as written, which may be invalid.
+    Variant(String, String),
     /// The lab without a lesson.
     Sandbox,
     /// A tool's manual page, shown over the current lab.
@@ -23,6 +25,12 @@ impl Route {
         let path = hash.trim_start_matches('#').trim_matches('/');
         match path.split_once('/') {
             Some(("lesson", id)) if is_id(id) => Self::Lesson(id.to_owned()),
+            Some(("lesson", rest)) => match rest.split_once('/') {
+                Some((id, variant)) if is_id(id) && ottla_prose::is_challenge(id) => {
+                    Self::Variant(id.to_owned(), variant.to_owned())
+                }
+                _ => Self::Start,
+            },
             Some(("tool", name)) if is_id(name) => Self::Tool(name.to_owned()),
             Some(("run", run)) if !run.is_empty() => Self::Run(run.to_owned()),
             None if path == "sandbox" => Self::Sandbox,
@@ -34,6 +42,11 @@ impl Route {
     /// The fragment for a lesson, or for the sandbox.
     pub fn hash(lesson: Option<&str>) -> String {
         lesson.map_or_else(|| "#/sandbox".to_owned(), |id| format!("#/lesson/{id}"))
+    }
+
+    /// The fragment for a variant of a challenge.
+    pub fn variant(id: &str, number: u32) -> String {
+        format!("#/lesson/{id}/{number}")
     }
 
     /// The fragment for a shared run.
@@ -63,6 +76,7 @@ mod tests {
             ("#/lesson/", Route::Start),
             ("#/lesson/a/b", Route::Start),
             ("#/lesson/<b>", Route::Start),
+            ("#/lesson/challenge-a/7/", Route::Variant("challenge-a".into(), "7".into())),
             ("#/sandbox", Route::Sandbox),
             ("#/sandbox/", Route::Sandbox),
             ("#/console", Route::Console),

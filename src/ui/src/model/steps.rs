@@ -179,6 +179,14 @@ impl Step {
         reached.clone().any(Piece::is_task) && !reached.any(|piece| matches!(piece.block, Block::Look { .. }))
     }
 
+    /// Whether one of its questions was answered wrongly.
+    pub fn has_wrong_answer(&self, progress: &LessonProgress) -> bool {
+        self.pieces.iter().any(|piece| match (&piece.block, progress.answers.get(&piece.number)) {
+            (Block::Predict { correct, .. }, Some(answer)) => answer != correct,
+            _ => false,
+        })
+    }
+
     /// Whether it has an unanswered question.
     fn asks(&self, stand: StepProgress<'_>) -> bool {
         self.pieces.iter().any(|piece| piece.is_question() && !stand.is_done(piece))

@@ -183,6 +183,8 @@ pub enum Action {
     },
     /// Opens, closes or uses the console.
     Console(super::console::ConsoleAction),
+    /// Acts on the open challenge.
+    Challenge(super::challenge::ChallengeAction),
     /// Requests a hint for a goal.
     Hint(String),
     /// Sets whether letter keys act as page shortcuts instead of going to the terminal.

@@ -8,6 +8,7 @@ use super::{
     progress::Progress,
     runs,
     typing::lab,
+    variant::PendingLab,
     xray::{OpenXray, Script},
 };
 use crate::{
@@ -31,6 +32,7 @@ impl State {
     pub fn apply(&mut self, action: Action) -> Vec<Effect> {
         let mut effects = self.change(action);
         effects.extend(self.branch_on_input(&effects));
+        self.watch_report(&effects);
         self.watch_fork();
         self.renew_marks();
         effects
@@ -45,6 +47,7 @@ impl State {
             Action::Lab(input) => vec![lab(input)],
             Action::Shortcut(_) => Vec::new(),
             Action::Console(action) => self.console_action(action),
+            Action::Challenge(action) => self.challenge_action(action),
             Action::Edited { pid, text } => {
                 self.editing.retain(|editing| editing.pid != pid);
                 vec![lab(LabInput::Edited { pid, text })]
@@ -95,14 +98,12 @@ impl State {
             | Action::OpenRun(_)
             | Action::Labs(_)
             | Action::OpenFile(_) => self.other_lab(action),
-            Action::Predict { .. } | Action::Hint(_) | Action::ExportProgress | Action::ImportProgress(_) => {
-                self.course(action)
-            }
+            Action::Predict { .. }
+            | Action::Hint(_)
+            | Action::ExportProgress
+            | Action::ImportProgress(_)
+            | Action::ReachedElsewhere(_) => self.course(action),
             Action::Step(_) | Action::AllSteps(_) | Action::TryAgain | Action::GoBackTo(_) => self.go_step(&action),
-            Action::ReachedElsewhere(progress) => {
-                self.progress.make_mut().merge(&progress);
-                Vec::new()
-            }
         }
     }
 
@@ -139,7 +140,7 @@ impl State {
                 self.wake();
                 self.dialog = None;
                 self.terminals.close();
-                vec![engine(SessionRequest::Reset)]
+                [engine(SessionRequest::Reset)].into_iter().chain(self.clear_answers()).collect()
             }
             Action::OpenRun(text) => {
                 self.dialog = None;
@@ -204,7 +205,7 @@ impl State {
             self.terminals.close();
         }
         self.close_files();
-        self.new_cluster.checking = None;
+        (self.new_cluster.checking, self.challenge.report) = (None, None);
         let run = run.or_else(|| self.crash.run.clone());
         let page_notice = PageNotice::Died { words: words.clone(), has_run: run.is_some() };
         self.crash = Shared::new(Crash { words, run });
@@ -237,13 +238,12 @@ impl State {
             Update::History(update) => self.handle_history_update(update),
             Update::Files(update) => self.files_update(update),
             Update::Inspect(update) => self.inspect_update(update),
-            Update::Challenge(_) => Vec::new(),
-            Update::Code(update) => {
-                if let CodeUpdate::TestRun(seed) = update {
-                    self.handle_test_run(seed);
-                }
-                Vec::new()
+            Update::Challenge(update) => self.challenge_update(update),
+            Update::Code(CodeUpdate::TestRun(seed)) => {
+                self.handle_test_run(seed);
+                if seed.is_none() { self.show_report() } else { Vec::new() }
             }
+            Update::Code(_) => Vec::new(),
         }
     }
 
@@ -342,6 +342,10 @@ impl State {
     fn handle_notice(&mut self, notice: Notice) {
         match notice {
             Notice::KeepsAgain => self.notices.keeps_again(),
+            // A challenge has no steps, and its pane says whether it must be restarted.
+            Notice::Recovered { reason, .. } if self.is_challenge() => {
+                self.notices.tell(PageNotice::Engine(Notice::Recovered { reason, can_restart_step: false }));
+            }
             Notice::Recovered { reason, can_restart_step: false } if self.lesson.is_some() => {
                 self.notices.tell(PageNotice::RecoveredLesson(reason));
             }
@@ -415,6 +419,16 @@ impl State {
             // This lab answers an earlier request. Queued input waits for the latest one.
             return Vec::new();
         }
+        if self.is_challenge() && *lesson == self.lesson && !self.linked.is_coming {
+            (self.challenge.pending, self.challenge.variant) = (Some(PendingLab { restored, terminals }), None);
+            self.is_leaving = true;
+            return Vec::new();
+        }
+        self.enter_lab(restored, terminals)
+    }
+
+    /// Starts using the lab that has opened, and sends it the queued input.
+    pub(super) fn enter_lab(&mut self, restored: bool, terminals: u32) -> Vec<Effect> {
         self.is_leaving = false;
         self.touched = restored;
         let typed = self.terminals.open(terminals);
@@ -432,6 +446,9 @@ impl State {
     fn see(&mut self, view: LabView) -> Vec<Effect> {
         self.vocabulary
             .renew(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::from_view(&view) });
+        if self.line.visit.is_none() {
+            self.is_concealed = view.is_concealed;
+        }
         self.picture.renew(view);
         self.check_outcome();
         if self.line.visit.is_some() {
@@ -468,7 +485,7 @@ impl State {
         // The browser's Back button leaves a shared run too, even for the lesson that is shown beside it.
         let leaves_link = self.leave_link();
         if lesson == self.lesson && !leaves_link {
-            return Vec::new();
+            return self.route_variant(route);
         }
         if let (Some(from), Some(to)) = (&self.lesson, &lesson) {
             path::follow(from, to, self.progress.make_mut());
@@ -479,7 +496,9 @@ impl State {
         self.progress.make_mut().last.clone_from(&lesson);
         self.layout.current = Pane::Lesson;
         self.wake();
-        text.into_iter().chain([engine(SessionRequest::OpenLesson { lesson }), Effect::KeepProgress]).collect()
+        self.notices.dismiss(&PageNotice::NoVariant);
+        let open = [engine(SessionRequest::OpenLesson { lesson }), Effect::KeepProgress];
+        text.into_iter().chain(open).chain(self.route_variant(route)).collect()
     }
 
     fn panes(&mut self, action: Action) -> Vec<Effect> {
@@ -523,7 +542,7 @@ impl State {
         match action {
             Action::Predict { question, answer, words } => {
                 let Some(lesson) = self.lesson.clone() else { return Vec::new() };
-                self.course_mut().lesson_mut(&lesson).answers.entry(question).or_insert(answer);
+                self.record_prediction(&lesson, question, answer);
                 if self.line.visit.is_some() {
                     return Vec::new();
                 }
@@ -532,7 +551,12 @@ impl State {
             Action::Hint(goal) => {
                 let Some(lesson) = self.lesson.clone() else { return Vec::new() };
                 self.course_mut().lesson_mut(&lesson).hints += 1;
+                self.record_hint();
                 vec![Effect::KeepProgress, engine(LessonRequest::Hint { goal })]
+            }
+            Action::ReachedElsewhere(progress) => {
+                self.progress.make_mut().merge(&progress);
+                Vec::new()
             }
             Action::ExportProgress => {
                 // Progress is plain data, so serializing it cannot fail.

@@ -65,7 +65,7 @@ impl State {
             .filter(|choice| self.line.visit.is_some() || choice.step.is_none_or(|step| step == self.step()));
         match choice {
             Some(choice) => choice.view,
-            None if self.steps.scene(self.step()).is_some_and(|scene| scene.show == Show::Console) => View::Console,
+            None if self.scene().is_some_and(|scene| scene.show == Show::Console) => View::Console,
             None if !self.code_files().is_empty() => View::Code,
             None => View::Cluster,
         }

@@ -2,6 +2,7 @@
 
 pub mod action;
 mod apply;
+pub mod challenge;
 pub mod cluster;
 mod code;
 pub mod console;
@@ -12,6 +13,7 @@ pub mod new_cluster;
 pub mod notices;
 pub mod prediction;
 pub mod progress;
+pub mod results;
 #[cfg(test)]
 pub mod sample;
 mod scope;
@@ -24,6 +26,7 @@ pub mod terminal;
 mod time;
 pub mod timeline;
 mod typing;
+mod variant;
 mod watch;
 pub mod what_if;
 mod why;
@@ -117,6 +120,8 @@ pub enum Dialog {
     Share,
     /// Uploads and downloads.
     Files,
+    /// The confirmation for showing a challenge's solution.
+    Solution,
 }
 
 /// The subject of the details panel.
@@ -231,6 +236,10 @@ pub struct State {
     pub linked: share::SharedRunState,
     /// The Files dialog.
     pub files: Shared<files::FilesState>,
+    /// The open challenge.
+    pub challenge: challenge::ChallengeState,
+    /// Whether the cause of an incident is concealed. The run's newest moment decides, also while the history is shown.
+    pub is_concealed: bool,
     /// The New cluster form.
     pub new_cluster: new_cluster::NewCluster,
 }
@@ -285,6 +294,8 @@ impl State {
             sharing: Shared::default(),
             linked: share::SharedRunState::default(),
             files: Shared::default(),
+            challenge: challenge::ChallengeState::default(),
+            is_concealed: false,
             new_cluster: new_cluster::NewCluster::default(),
         }
     }
@@ -330,6 +341,8 @@ pub enum Effect {
     },
     /// Sets the URL fragment.
     Address(String),
+    /// Puts this variant into the URL fragment, if that names this challenge.
+    VariantAddress(String, u32),
     /// Sets this attribute of the root element to an acknowledgement's number, after rendering.
     Acknowledge(&'static str, u32),
     /// Focuses the element with this id.

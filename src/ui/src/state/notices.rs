@@ -20,6 +20,8 @@ pub enum PageNotice {
     },
     /// The URL names an unknown lesson.
     NoLesson(String),
+    /// The URL names a variant that does not exist.
+    NoVariant,
     /// The chosen file is not an Ottla progress file.
     NotImported,
     /// The lesson's cluster restarted from its stored disks, and only the whole lesson can be restarted.
@@ -68,6 +70,7 @@ impl PageNotice {
             // A crash and an unknown lesson are reported before the lab that replaces them opens.
             Self::Died { .. }
             | Self::NoLesson(_)
+            | Self::NoVariant
             | Self::TakenAway
             | Self::NotImported
             | Self::ForgetsSoon

@@ -39,7 +39,7 @@ impl State {
     pub fn can_guess(&self) -> bool {
         let is_free = self.line.visit.is_none() && !self.what_if.is_open() && self.asked.is_none();
         let is_paused = self.engine == Engine::Running && !self.clock.playing;
-        is_free && is_paused && !self.steps.asks_next(self.step(), self.stand())
+        is_free && is_paused && !self.is_concealed && !self.steps.asks_next(self.step(), self.stand())
     }
 
     pub(super) fn guess(&mut self, guessing: PredictionAction) -> Vec<Effect> {

@@ -1,6 +1,7 @@
 //! The learner's progress in the course. Goals that were met stay counted after the lab is discarded.
 
-use crate::protocol::GoalRow;
+use super::results::{Help, Missed};
+use crate::{host::ChallengeResult, protocol::GoalRow};
 use ottla_view::envelope::decode;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,7 +25,7 @@ pub struct Progress {
 pub struct LessonProgress {
     /// The highest number of goals met at the same time.
     pub reached: u32,
-    /// The last step was finished.
+    /// The last step was finished, or the challenge or project was solved.
     pub done: bool,
     /// The number of hints requested.
     pub hints: u32,
@@ -35,6 +36,25 @@ pub struct LessonProgress {
     /// The tasks completed in the saved lab.
     #[serde(rename = "deeds")]
     pub tasks: BTreeSet<u32>,
+    /// The best result of a challenge or project.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub result: Option<ChallengeResult>,
+    /// The variant that was open last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub variant: Option<u32>,
+    /// What was revealed, by variant.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub help: BTreeMap<u32, Help>,
+    /// The predictions that were ever answered wrongly, by question.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub missed: BTreeMap<u32, Missed>,
+    /// How often a restart has cleared the answers.
+    #[serde(skip_serializing_if = "is_default")]
+    pub restarts: u32,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 /// A lesson's status in the picker.
@@ -61,6 +81,7 @@ impl Progress {
             Some(progress) if progress.reached > 0 || progress.step > 0 || !progress.answers.is_empty() => {
                 CompletionStatus::Begun
             }
+            Some(progress) if progress.variant.is_some() || progress.result.is_some() => CompletionStatus::Begun,
             _ => CompletionStatus::New,
         }
     }
@@ -76,14 +97,18 @@ impl Progress {
         news
     }
 
-    /// Merges progress from another tab or a file. Existing progress never decreases.
+    /// Merges progress from another tab or a file. Existing progress never decreases, but a restart clears older answers.
     pub fn merge(&mut self, other: &Progress) {
         for (lesson, there) in &other.lessons {
             let here = self.lesson_mut(lesson);
             here.reached = here.reached.max(there.reached);
             here.done |= there.done;
             here.hints = here.hints.max(there.hints);
-            for (question, answer) in &there.answers {
+            here.merge_results(there);
+            if there.restarts > here.restarts {
+                (here.restarts, here.answers) = (there.restarts, BTreeMap::new());
+            }
+            for (question, answer) in there.answers.iter().filter(|_| there.restarts == here.restarts) {
                 here.answers.entry(*question).or_insert(*answer);
             }
         }

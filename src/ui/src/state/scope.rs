@@ -25,7 +25,8 @@ impl State {
     pub(super) fn clear_lab_state(&mut self) {
         self.clear_run_state();
         self.notices.end(Scope::Lab);
-        (self.events, self.goals) = Default::default();
+        (self.events, self.goals, self.challenge) = Default::default();
+        self.dialog.take_if(|dialog| *dialog == Dialog::Solution);
         (self.open_lane, self.test_run) = (None, None);
         self.close_files();
         (self.line, self.what_if) = Default::default();

@@ -95,10 +95,12 @@ impl State {
         let is_running =
             |status: &LessonStatus| status.task.as_ref().filter(|task| task.is_running).map(|task| task.number);
         let was_running = is_running(&self.status);
+        let is_project = self.is_project();
+        let has_finished_project = is_project && status.is_completed && !self.status.is_completed;
         let progress = self.course_mut().lesson_mut(&lesson);
         let before = progress.clone();
         (progress.step, progress.tasks) = (status.step, status.done.iter().copied().collect());
-        progress.done |= status.is_completed;
+        progress.done |= status.is_completed && !is_project;
         let is_changed = *progress != before;
         let is_done_at_once = status.done.len() == before.tasks.len() + 1 && was_running != status.done.last().copied();
         let has_started = is_running(&status).is_some() && is_running(&status) != was_running;
@@ -106,7 +108,11 @@ impl State {
             self.did();
         }
         self.status.renew(status);
-        if is_changed && self.line.visit.is_none() { vec![Effect::KeepProgress] } else { Vec::new() }
+        if self.line.visit.is_some() {
+            return Vec::new();
+        }
+        let outcome = if has_finished_project { self.complete_project() } else { Vec::new() };
+        is_changed.then_some(Effect::KeepProgress).into_iter().chain(outcome).collect()
     }
 
     pub(super) fn go_step(&mut self, action: &Action) -> Vec<Effect> {

@@ -308,6 +308,7 @@ impl State {
                 let is_done = match &moment.what {
                     // The learner's own inputs are never hidden.
                     TimelineEvent::Did { .. } => return true,
+                    TimelineEvent::Complained { .. } if hidden.is_concealed => return true,
                     TimelineEvent::Happened(event) => matches!(event.what, EventKind::Fault(_)),
                     _ => false,
                 };

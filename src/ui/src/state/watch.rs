@@ -33,12 +33,15 @@ pub(super) struct HiddenEvents {
     begun_us: Option<u64>,
     /// While a question is next, events after this time are hidden.
     did_us: Option<u64>,
+    /// During an incident, all of the cluster's events are hidden.
+    pub(super) is_concealed: bool,
 }
 
 impl HiddenEvents {
     /// Whether an event at this time is shown. `is_done` marks an injected fault, which never gives away an answer.
     pub(super) fn shows_event(&self, at_us: u64, is_done: bool) -> bool {
         match self.begun_us {
+            _ if self.is_concealed => false,
             Some(begun_us) if is_done => at_us > begun_us,
             _ => is_done || self.did_us.is_none_or(|did_us| at_us <= did_us),
         }
@@ -53,11 +56,12 @@ impl State {
         let has_text = self.lesson.is_none() || !self.blocks.is_empty();
         let is_open = !has_text || step < self.steps.steps.len();
         let asks = self.steps.asks_next(step, self.step_progress_in(course));
-        if self.is_theirs() || self.test_run.is_some() {
-            return HiddenEvents { begun_us: None, did_us: None };
+        let is_concealed = self.is_concealed;
+        if is_concealed || self.is_theirs() || self.test_run.is_some() {
+            return HiddenEvents { begun_us: None, did_us: None, is_concealed };
         }
         let Moments { begun_us, did_us, .. } = self.moments;
-        HiddenEvents { begun_us: begun_us.filter(|_| is_open), did_us: asks.then_some(did_us) }
+        HiddenEvents { begun_us: begun_us.filter(|_| is_open), did_us: asks.then_some(did_us), is_concealed }
     }
 
     /// Adjusts the times after branching from an earlier time.
@@ -108,7 +112,7 @@ impl State {
 
     /// Slows time down for the first event after a task that is relevant to the open step.
     pub(super) fn watch(&mut self, lines: &[EventLine]) -> Vec<Effect> {
-        if self.line.visit.is_some() {
+        if self.line.visit.is_some() || self.is_concealed {
             return Vec::new();
         }
         let scene = self.steps.scene(self.step()).filter(|_| self.step() < self.steps.steps.len());

@@ -71,7 +71,7 @@ impl Component for App {
         if let Some(id) = unknown {
             state.apply(Action::Route(Route::Lesson(id)));
         }
-        if matches!(route, Route::Tool(_) | Route::Run(_) | Route::Console) {
+        if matches!(route, Route::Tool(_) | Route::Run(_) | Route::Console | Route::Variant(..)) {
             for effect in state.apply(Action::Route(route)) {
                 if let Effect::Host(request) = effect {
                     cx.props().host.emit(request);
@@ -202,9 +202,9 @@ impl App {
         match key {
             ESCAPE => Some(Action::PageKeys(!self.state.page_keys)),
             "?" => Some(Action::Dialog(Some(Dialog::Help))),
-            "t" => Some(Action::Tables),
+            "t" if !self.state.is_concealed => Some(Action::Tables),
             "h" => Some(Action::Runs),
-            "d" => Some(Action::Differ(WhatIfAction::Choose)),
+            "d" if self.state.offers_what_if() => Some(Action::Differ(WhatIfAction::Choose)),
             "w" => {
                 dom::press(super::why::ASK);
                 None
@@ -240,6 +240,11 @@ impl App {
             }
             Effect::Download { name, text } => dom::download(&name, &text),
             Effect::Address(hash) => dom::go(&hash),
+            Effect::VariantAddress(lesson, number) => {
+                if matches!(Route::parse(&dom::hash()), Route::Lesson(id) | Route::Variant(id, _) if id == lesson) {
+                    dom::replace_hash(&Route::variant(&lesson, number));
+                }
+            }
             Effect::Acknowledge(attribute, id) => self.acknowledgements.push((attribute, id)),
         }
     }

@@ -87,6 +87,7 @@ fn parts(page_notice: &PageNotice) -> (String, Option<Help>) {
             (words::died(last), has_run.then_some((words::SAVE_CRASH, (|| Action::SaveCrash) as _)))
         }
         PageNotice::NoLesson(id) => (words::no_lesson(id), None),
+        PageNotice::NoVariant => (msg!(challenge_no_variant, max = ottla_prose::MAX_VARIANT), None),
         PageNotice::NotImported => (words::NOT_IMPORTED.into(), None),
         PageNotice::Engine(Notice::Recovered { reason, can_restart_step }) => {
             let restart: Help = (msg!(resume_restart_step), || Action::TryAgain);

@@ -3,6 +3,7 @@
 
 use super::{
     kit::Button,
+    lesson::check_run_banner,
     timeline::{go, sign},
 };
 use crate::{
@@ -17,7 +18,7 @@ use yew::prelude::*;
 /// The history bar.
 pub fn past(state: &State, act: &Callback<Action>) -> Html {
     if let Some(seed) = state.test_run() {
-        return test_run(state, seed, act);
+        return check_run_banner(state, play_button(state, act), act).unwrap_or_else(|| test_run(state, seed, act));
     }
     let Some(visit) = state.line.visit else { return Html::default() };
     let at_us = state.at_us();
@@ -32,7 +33,7 @@ pub fn past(state: &State, act: &Callback<Action>) -> Html {
                 }
                 <span class="past-more">{ words::SECOND_RUN }</span>
             </p>
-            <Button label={if watches { words::STOP } else { words::WATCH }} class="past-watch" on={act.reform(move |_| Action::Play(!watches))} />
+            { play_button(state, act) }
             <button type="button" class="button past-back" onclick={go(act, TimelineAction::Now)}>{ words::BACK }</button>
         </section>
     }
@@ -40,12 +41,16 @@ pub fn past(state: &State, act: &Callback<Action>) -> Html {
 
 /// The bar while a run of Test under faults is shown.
 fn test_run(state: &State, seed: u32, act: &Callback<Action>) -> Html {
-    let watches = state.clock.runs();
     html! {
         <section class="past is-test-run" aria-label={words::PAST}>
             <p><strong>{ msg!(code_test_run, seed) }</strong><span class="past-next">{ msg!(code_test_run_note) }</span></p>
-            <Button label={if watches { words::STOP } else { words::WATCH }} class="past-watch" on={act.reform(move |_| Action::Play(!watches))} />
+            { play_button(state, act) }
             <Button label={msg!(code_test_run_close)} class="past-back" on={act.reform(|_| Action::Engine(CodeRequest::CloseTestRun.into()))} />
         </section>
     }
+}
+
+fn play_button(state: &State, act: &Callback<Action>) -> Html {
+    let watches = state.clock.runs();
+    html! { <Button label={if watches { words::STOP } else { words::WATCH }} class="past-watch" on={act.reform(move |_| Action::Play(!watches))} /> }
 }

@@ -10,7 +10,7 @@ use crate::{
     state::{action::Action, timeline::TimelineAction, what_if::WhatIfAction},
     text::{terminal, timeline as words, what_if},
 };
-use ottla_view::Branch;
+use ottla_view::{Branch, TimelineEvent};
 use yew::prelude::*;
 
 /// The rows of the expanded timeline.
@@ -41,10 +41,12 @@ pub fn rows(line: &TimelineLayout<'_>, act: &Callback<Action>) -> Html {
             <div class="run-does">
                 { for rows.iter().map(|_| html! { <span></span> }) }
                 <span>
-                    { lost_records(state.picture.ledger.lost) }
-                    <button type="button" class="button is-quiet" title={what_if::CHANGE_KEY} onclick={act.reform(|_| Action::Differ(WhatIfAction::Choose))}>{ what_if::CHANGE }</button>
+                    if !state.is_concealed { { lost_records(state.picture.ledger.lost) } }
+                    if state.offers_what_if() {
+                        <button type="button" class="button is-quiet" title={what_if::CHANGE_KEY} onclick={act.reform(|_| Action::Differ(WhatIfAction::Choose))}>{ what_if::CHANGE }</button>
+                    }
                 </span>
-                { for others.iter().map(|run| does(run, &name(run), act)) }
+                { for others.iter().map(|run| does(run, &name(run), state.is_concealed, act)) }
             </div>
         </section>
     }
@@ -65,7 +67,9 @@ fn moments(line: &TimelineLayout<'_>, row: Row) -> Html {
 fn branch(line: &TimelineLayout<'_>, nth: usize, run: &Branch) -> Html {
     let (from, to) = (line.scale.place(run.from_us), line.scale.place(run.to_us));
     let style = format!("{}; inline-size: {}%; --up: {}", at(from), Decimal((to - from) * 100.0), nth + 1);
-    let marks = words::marks(&run.moments, &|_| true);
+    let marks = words::marks(&run.moments, &|moment| {
+        !line.state.is_concealed || matches!(moment.what, TimelineEvent::Did { .. })
+    });
     let dots = line.scale.thin(&marks, None, line.apart);
     html! {
         <span class="time-row is-other">
@@ -81,12 +85,14 @@ fn lost_records(lost: u64) -> Html {
     html! { <small {class}>{ words::lost(lost) }</small> }
 }
 
-fn does(run: &Branch, name: &str, act: &Callback<Action>) -> Html {
+fn does(run: &Branch, name: &str, is_concealed: bool, act: &Callback<Action>) -> Html {
     let id = run.id;
     html! {
         <span>
-            { lost_records(run.lost) }
-            <button type="button" class="button is-quiet" onclick={act.reform(move |_| Action::Differ(WhatIfAction::Compare(id)))}>{ what_if::COMPARE }</button>
+            if !is_concealed {
+                { lost_records(run.lost) }
+                <button type="button" class="button is-quiet" onclick={act.reform(move |_| Action::Differ(WhatIfAction::Compare(id)))}>{ what_if::COMPARE }</button>
+            }
             <button type="button" class="button is-quiet" aria-label={words::open(name)} onclick={go(act, TimelineAction::Run(run.id))}>{ words::GO_ON }</button>
             <button type="button" class="button is-quiet" aria-label={words::drop(name)} title={words::DROP} onclick={go(act, TimelineAction::Drop(run.id))}>{ "\u{2715}" }</button>
         </span>

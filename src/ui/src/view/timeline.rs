@@ -6,6 +6,7 @@
 use super::{kit::Button, runs};
 use crate::{
     dom,
+    messages::msg,
     model::{
         decimal::Decimal,
         time,
@@ -35,7 +36,8 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
     let others = state.line.others.len();
     html! {
         <footer class={classes!("timeline", is_past.then_some("is-past"), open.then_some("is-open"))} aria-label={text::TIMELINE}>
-            if state.layout.events { <EventList events={state.visible_events()} wall_ms={began_ms(&state.picture)} /> }
+            if state.layout.events && state.is_concealed { <p class="empty">{ msg!(incident_no_events) }</p> }
+            else if state.layout.events { <EventList events={state.visible_events()} wall_ms={began_ms(&state.picture)} /> }
             if open { { runs::rows(&line, act) } }
             if state.is_going() { <p class="timeline-going" role="status">{ words::GOING }</p> }
             <div class="timeline-strip">

@@ -112,3 +112,7 @@ impl Engine {
         Some(all)
     }
 }
+
+#[cfg(test)]
+#[path = "challenge_tests.rs"]
+mod tests;

@@ -114,6 +114,10 @@ impl Engine {
         let (restored, terminals) = (self.restored, self.terminals);
         let mut all = vec![SessionUpdate::Opened { lesson, restored, terminals }.into(), self.clock_message()];
         all.extend(self.variant_update());
+        if self.lab.is_concealed() {
+            // The page must know of the concealment before any event arrives.
+            all.push(ottla_view::messages::ClusterUpdate::View(Box::new(self.lab.picture(&self.looked_at))).into());
+        }
         all.extend(self.past());
         all.append(&mut self.opening);
         all.extend(self.news(AT_ONCE));

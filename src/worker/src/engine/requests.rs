@@ -102,7 +102,7 @@ impl Engine {
                 .map(Update::from)
                 .into_iter()
                 .collect(),
-            InspectRequest::Why(_) if self.lab.is_concealed() => vec![InspectUpdate::Why(None).into()],
+            InspectRequest::Why(_) if self.newest().is_concealed() => vec![InspectUpdate::Why(None).into()],
             InspectRequest::Why(symptom) => vec![InspectUpdate::Why(self.lab.why(symptom).map(Box::new)).into()],
             &InspectRequest::Script { terminal } => {
                 vec![InspectUpdate::Script { terminal, text: self.lab.script(terminal) }.into()]

@@ -194,11 +194,13 @@ fn handle_session(host: &Shared, request: SessionRequest) {
 
 /// Replaces the lab with a new one. A sandbox keeps its configuration, and a challenge its variant unless another is given.
 fn restart(shared: &Shared, variant: Option<u64>) {
-    let mut request = OpenRequest { afresh: true, ..shared.borrow().open_request.clone().unwrap_or_default() };
+    // The page means the lab that it asked for last, even if another one is still opening.
+    let latest = shared.borrow().next.clone().or_else(|| shared.borrow().open_request.clone()).unwrap_or_default();
+    let mut request = OpenRequest { afresh: true, given: None, keeps_previous: variant.is_some(), ..latest };
     if let Some(engine) = &shared.borrow().engine {
         request.sandbox = engine.lab().config().clone();
         request.variant = engine.variant();
-        request.keeps_previous = variant.is_some() && engine.has_unfinished_work();
+        request.keeps_previous &= engine.has_unfinished_work();
     }
     opening::open(shared, OpenRequest { variant: variant.or(request.variant), ..request });
 }

@@ -36,7 +36,8 @@ pub fn search_button() -> Html {
 
 /// The chapter and the open lesson, which is a button that opens the list of lessons. `None` is the sandbox.
 pub fn breadcrumb(lesson: Option<&str>, progress: &Progress, open_list: Callback<MouseEvent>) -> Html {
-    let ids = course::ids();
+    let mut ids = course::ids();
+    ids.retain(|id| !ottla_prose::counts_as_challenge(id));
     let (total, done) = (ids.len(), progress.done_of(ids.into_iter()));
     html! {
         <nav class="breadcrumb" aria-label={msg!(nav_breadcrumb)}>

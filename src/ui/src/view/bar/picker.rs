@@ -2,11 +2,15 @@
 
 use crate::{
     course::{self, Chapter, Stored},
+    host::ChallengeResult,
     model::route::Route,
     shared::Shared,
     state::progress::{CompletionStatus, Progress},
     text,
-    view::kit::{Dialog, Glyph},
+    view::{
+        kit::{Dialog, Glyph},
+        lesson::progress_link,
+    },
 };
 use yew::prelude::*;
 
@@ -25,6 +29,7 @@ pub fn picker(props: &Picker) -> Html {
     let all: Html = course::chapters().iter().map(|chapter| chapter_html(props, chapter)).collect();
     html! {
         <Dialog title={text::LESSONS}>
+            { progress_link() }
             <nav class="picker" aria-label={text::LESSONS}>
                 { all }
                 <section>
@@ -51,7 +56,9 @@ fn chapter_html(props: &Picker, chapter: &Chapter) -> Html {
 
 fn entry_html(props: &Picker, entry: &Stored) -> Html {
     let standing = props.progress.standing(entry.id);
-    link(props, Some(entry.id), entry.title.to_owned(), text::minutes(entry.minutes), standing)
+    let result = props.progress.lessons.get(entry.id).and_then(|progress| progress.result);
+    let about = result.map(ChallengeResult::label).map_or_else(|| text::minutes(entry.minutes), str::to_owned);
+    link(props, Some(entry.id), course::title(entry.id), about, standing)
 }
 
 fn link(props: &Picker, id: Option<&str>, title: String, about: String, standing: CompletionStatus) -> Html {
@@ -60,6 +67,8 @@ fn link(props: &Picker, id: Option<&str>, title: String, about: String, standing
         CompletionStatus::Begun => (Glyph::Half, "is-begun"),
         CompletionStatus::Done => (Glyph::Check, "is-done"),
     };
+    let is_open_challenge = id.is_some_and(ottla_prose::counts_as_challenge) && standing != CompletionStatus::Done;
+    let glyph = if is_open_challenge { Glyph::Flag } else { glyph };
     let current = (props.lesson.as_deref() == id).then_some("page");
     html! {
         <a class={classes!("picker-link", class)} href={Route::hash(id)} aria-current={current}

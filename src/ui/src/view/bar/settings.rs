@@ -9,7 +9,10 @@ use crate::{
         settings::{Settings, Theme},
     },
     text::settings as words,
-    view::kit::{Button, ConfirmButton, Dialog, on_some},
+    view::{
+        kit::{Button, ConfirmButton, Dialog, on_some},
+        lesson::progress_link,
+    },
 };
 use ottla_text::text_of;
 use wasm_bindgen::{JsCast, closure::Closure};
@@ -47,7 +50,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, act: &
             </fieldset>
             <fieldset class="field">
                 <legend>{ words::PROGRESS }</legend>
-                <p>{ words::PROGRESS_ABOUT }</p>
+                <p>{ words::PROGRESS_ABOUT }{ " " }{ progress_link() }</p>
                 <div class="row">
                     <Button label={words::EXPORT} on={act.reform(|_| Action::ExportProgress)} />
                     <label class="button file-picker">

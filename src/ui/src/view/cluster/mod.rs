@@ -75,6 +75,10 @@ pub struct ClusterPaneProps {
     /// Whether the Code view is open beside the diagram.
     #[prop_or_default]
     pub code: bool,
+    /// Whether the incident panel replaces the diagram, the details and the tables.
+    pub is_concealed: bool,
+    /// The results of a challenge's check, shown beside the diagram.
+    pub results: Option<Html>,
     /// Whether the pane is maximized.
     pub full: bool,
 }
@@ -98,15 +102,18 @@ fn view_switch(props: &ClusterPaneProps, act: &Callback<Action>) -> Html {
             actions.into_iter().flatten().for_each(|action| act.emit(action));
         })
     };
-    let (is_tables, is_everything) = (has_tables && is_cluster, has_everything && !has_tables && is_cluster);
+    let has_details = is_cluster && !props.is_concealed;
+    let (is_tables, is_everything) = (has_tables && has_details, has_everything && !has_tables && has_details);
     let to_console = act.reform(|_: MouseEvent| Action::Console(ConsoleAction::Show(true)));
     html! {
         <div class="view-switch" role="group" aria-label={msg!(diagram_views)}>
             <Button label={msg!(diagram_view)} pressed={is_cluster && !is_tables && !is_everything} on={switch_to(false, false)} />
             <Button label={msg!(console_view)} pressed={is_console} on={to_console} />
             <Button label={msg!(code_view)} pressed={props.code} on={act.reform(|_| Action::Console(ConsoleAction::ShowCode))} />
-            <Button label={words::EVERYTHING} pressed={is_everything} on={switch_to(false, !is_everything)} />
-            <Button label={words::TABLE} key_name="t" pressed={is_tables} on={switch_to(!is_tables, has_everything)} />
+            if !props.is_concealed {
+                <Button label={words::EVERYTHING} pressed={is_everything} on={switch_to(false, !is_everything)} />
+                <Button label={words::TABLE} key_name="t" pressed={is_tables} on={switch_to(!is_tables, has_everything)} />
+            }
         </div>
     }
 }
@@ -116,7 +123,7 @@ fn view_switch(props: &ClusterPaneProps, act: &Callback<Action>) -> Html {
 pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
     let act = use_act();
     let ledger = &props.picture.ledger;
-    let on_stage = props.code || (!props.tables && !props.everything);
+    let on_stage = props.code || props.is_concealed || (!props.tables && !props.everything);
     let head = html! {
         <div class="cluster-head">
             { view_switch(props, &act) }
@@ -135,6 +142,8 @@ pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
                 <LazyView console={props.console.clone()} />
             } else if props.code {
                 <div class="code-split"><LazyView />{ cluster(props, on_stage) }</div>
+            } else if let Some(results) = &props.results {
+                <div class="check-split">{ cluster(props, on_stage) }{ results.clone() }</div>
             } else {
                 { cluster(props, on_stage) }
             }
@@ -149,8 +158,8 @@ fn cluster(props: &ClusterPaneProps, on_stage: bool) -> Html {
     html! {
         <div class="stage-and-details">
             <Stage picture={props.picture.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} mends={props.mends} open={props.open_lane.clone()}
-                travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
-            if let Some(what) = &props.inspected { <Details picture={props.picture.clone()} what={what.clone()} internal={props.internal} /> }
+                is_concealed={props.is_concealed} travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
+            if let Some(what) = props.inspected.as_ref().filter(|_| !props.is_concealed) { <Details picture={props.picture.clone()} what={what.clone()} internal={props.internal} /> }
         </div>
     }
 }

@@ -59,6 +59,8 @@ pub enum Glyph {
     Folder,
     /// Download.
     Download,
+    /// A challenge.
+    Flag,
 }
 
 impl Glyph {
@@ -91,6 +93,7 @@ impl Glyph {
             Self::Look => "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3l3.7 3.7",
             Self::Folder => "M2 3.5h4l1.5 2H14v7H2z",
             Self::Download => "M3 13.5h10M8 2.5v8M5 7.5l3 3 3-3",
+            Self::Flag => "M3 14V2.5h10l-2.5 3.25L13 9H3",
             Self::Broken => "M3 5h3M10 5h3M3 11h3M10 11h3M9 3L7 13",
         }
     }

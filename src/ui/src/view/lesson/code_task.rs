@@ -3,7 +3,7 @@
 use super::raw;
 use crate::{
     messages::msg,
-    state::{action::Action, console::ConsoleAction},
+    state::{action::Action, challenge::ChallengeAction, console::ConsoleAction},
     text::steps as words,
     view::{
         kit::{Button, Glyph},
@@ -29,7 +29,10 @@ pub fn code_task(key: &str, block: &Block, done: bool, act: &Callback<Action>) -
         let (file, version) = (file.to_owned(), version.to_owned());
         act.reform(move |_: MouseEvent| {
             perform_code_task(task, &file, &version);
-            Action::Console(ConsoleAction::ShowCode)
+            match task {
+                "solution" => Action::Challenge(ChallengeAction::CodeSolution),
+                _ => Action::Console(ConsoleAction::ShowCode),
+            }
         })
     };
     // An edit counts as done after the first keystroke, so its instruction and solution stay available.

@@ -59,7 +59,7 @@ fn sentence(mistake: &Mistake) -> Html {
 }
 
 /// Sets the parts between backticks as code.
-pub(super) fn with_code(text: &str) -> Html {
+pub fn with_code(text: &str) -> Html {
     let part = |(index, part): (usize, &str)| {
         if index % 2 == 1 {
             html! { <code>{ part }</code> }

@@ -13,6 +13,8 @@ use yew::prelude::*;
 pub struct FinishedStepProps {
     /// The step's name.
     pub name: AttrValue,
+    /// Whether one of its predictions was wrong.
+    pub is_missed: bool,
     /// Its content, which is mounted only while the step is expanded.
     pub children: Html,
 }
@@ -25,13 +27,15 @@ pub fn FinishedStep(props: &FinishedStepProps) -> Html {
         let is_expanded = is_expanded.clone();
         Callback::from(move |_: MouseEvent| is_expanded.set(!*is_expanded))
     };
+    let (glyph, status) =
+        if props.is_missed { (Glyph::Close, msg!(steps_spoken_missed)) } else { (Glyph::Check, words::DONE) };
     html! {
-        <li class="step is-done">
-            <span class="tick">{ Html::from(Glyph::Check) }</span>
+        <li class={classes!("step", "is-done", props.is_missed.then_some("is-missed"))}>
+            <span class="tick">{ Html::from(glyph) }</span>
             <div class="step-body">
                 <h3>
                     <button type="button" class="step-toggle" aria-expanded={is_expanded.to_string()} {onclick}>
-                        <span><span class="sr">{ words::DONE }</span>{ &props.name }</span>{ Glyph::Down }
+                        <span><span class="sr">{ status }</span>{ &props.name }</span>{ Glyph::Down }
                     </button>
                 </h3>
                 if *is_expanded { { props.children.clone() } }

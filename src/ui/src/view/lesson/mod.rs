@@ -1,5 +1,6 @@
 //! The lesson pane: the objective and the steps, or the summary once the lesson is complete.
 
+mod challenge;
 mod code_task;
 mod diagram_note;
 mod excerpt;
@@ -17,10 +18,13 @@ mod summary;
 mod task;
 
 pub use self::{
+    challenge::{CheckResults, challenge_pane, check_run_banner, solution_dialog},
     diagram_note::DiagramNote,
+    feedback::with_code,
     predict::{Question, predict},
     restart::again_dialog,
     run::{RunCommand, highlighted},
+    summary::progress_link,
 };
 use self::{
     excerpt::{all_excerpts, prose_with_excerpts},
@@ -38,6 +42,7 @@ use super::{
 use crate::{
     course::Stored,
     dom,
+    host::ChallengeResult,
     messages::msg,
     model::{command::wrap_long_code, order::in_order, path, steps::StepRow},
     protocol::{CommandName, GoalRow},
@@ -45,7 +50,7 @@ use crate::{
     state::{OPEN_STEP, action::Action, layout::Pane, new_cluster::NewCluster, progress::Progress},
     text::{self, lesson as words, steps as step_words},
 };
-use ottla_prose::Block;
+use ottla_prose::{Block, counts_as_challenge, is_challenge};
 use ottla_view::messages::PauseReason;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -108,7 +113,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             <div class="lesson-foot">
                 if props.lesson.is_some() && props.steps.steps.is_empty() { { goal_bar(&props.goals) } }
                 if !props.steps.steps.is_empty() { { step_controls(props, &act) } }
-                { start_again(props.lesson.is_none(), &act) }
+                { start_again(props.lesson.as_deref(), &act) }
             </div>
         </PaneFrame>
     }
@@ -152,20 +157,34 @@ fn heading(props: &LessonPaneProps, lesson: &Stored) -> Html {
         _ => None,
     });
     let duration = msg!(pane_lesson_duration, minutes = lesson.minutes);
+    let is_project = counts_as_challenge(lesson.id) && !is_challenge(lesson.id);
     let position = path::position(lesson.id, &props.progress).map(|at| match at.number {
+        _ if is_challenge(lesson.id) => msg!(challenge_about, duration),
+        _ if is_project => msg!(challenge_project_position, path = at.path.title, duration),
         Some(number) => {
-            msg!(pane_lesson_position, path = at.path.title, number, count = at.path.ids().count(), duration)
+            let lessons = |count: usize| at.path.ids().take(count).filter(|id| !counts_as_challenge(id)).count();
+            msg!(
+                pane_lesson_position,
+                path = at.path.title,
+                number = lessons(number),
+                count = lessons(usize::MAX),
+                duration
+            )
         }
         None => msg!(pane_lesson_optional, path = at.path.title, duration),
     });
     let is_complete = props.is_finished() && !props.all_steps;
+    let result = props.progress.lessons.get(lesson.id).and_then(|progress| progress.result);
+    let is_unsolved = result.is_some_and(|result| !result.is_solved());
     html! {
         <>
-            <p class={classes!("lesson-about", is_complete.then_some("is-complete"))}>
-                if is_complete { { Glyph::Check }{ msg!(summary_complete) } } else { { position } }
+            <p class={classes!("lesson-about", is_complete.then_some("is-complete"), is_unsolved.then_some("is-unsolved"))}>
+                if is_complete && !is_unsolved { { Glyph::Check } }
+                if is_complete { { result.map_or(msg!(summary_complete), ChallengeResult::label) } } else { { position } }
             </p>
             <h2>{ lesson.title }</h2>
             { objective.filter(|_| !is_complete) }
+            if is_project && !is_complete { <div class="objective">{ msg!(challenge_project_about) }</div> }
         </>
     }
 }

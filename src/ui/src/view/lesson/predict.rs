@@ -33,6 +33,7 @@ pub struct Question<'p> {
 /// Renders a question, either open or with its result.
 pub fn predict(key: String, props: &Question<'_>, act: &Callback<Action>) -> Html {
     let number = props.number;
+    let is_missed = props.chosen.is_some_and(|chosen| chosen != props.correct);
     let answer = |index: usize| {
         let (at, text) = (u32::try_from(index).unwrap_or(0), props.answers[index].clone());
         let class = classes!("choice", props.chosen.map(|_| mark_class(props, at)));
@@ -45,7 +46,7 @@ pub fn predict(key: String, props: &Question<'_>, act: &Callback<Action>) -> Htm
         html! { <li {class}><button type="button" class="answer" {onclick}>{ text }</button></li> }
     };
     html! {
-        <section {key} class="predict" aria-label={words::PREDICT}>
+        <section {key} class={classes!("predict", is_missed.then_some("is-missed"))} aria-label={words::PREDICT}>
             <p class="predict-question">{ props.question }</p>
             <ul>{ for order(props.lesson, number, props.answers.len()).into_iter().map(answer) }</ul>
             if props.waits && props.chosen.is_none() { { time_stands(Some(PauseReason::Answer(number)), act) } }
@@ -70,9 +71,9 @@ fn mark_class(props: &Question<'_>, index: u32) -> &'static str {
 
 fn mark(props: &Question<'_>, index: u32) -> Html {
     if index == props.correct {
-        html! { <span class="choice-mark">{ Glyph::Check }{ words::THE_ANSWER }</span> }
+        html! { <span class="choice-mark">if props.chosen == Some(index) { { Glyph::Check } }{ words::THE_ANSWER }</span> }
     } else if props.chosen == Some(index) {
-        html! { <span class="choice-mark">{ words::YOUR_ANSWER }</span> }
+        html! { <span class="choice-mark">{ Glyph::Close }{ words::YOUR_ANSWER }</span> }
     } else {
         Html::default()
     }

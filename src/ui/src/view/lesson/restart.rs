@@ -6,25 +6,34 @@ use crate::{
     text::pause as words,
     view::kit::{Button, Dialog},
 };
+use ottla_prose::is_challenge;
 use yew::prelude::*;
 
-fn label(is_sandbox: bool) -> &'static str {
-    if is_sandbox { msg!(sandbox_reset) } else { words::AGAIN }
+fn label(lesson: Option<&str>) -> &'static str {
+    match lesson {
+        None => msg!(sandbox_reset),
+        Some(id) if is_challenge(id) => msg!(challenge_restart),
+        Some(_) => words::AGAIN,
+    }
 }
 
 /// The button in the pane's footer.
-pub fn start_again(is_sandbox: bool, act: &Callback<Action>) -> Html {
-    html! { <Button label={label(is_sandbox)} class="is-quiet start-again" on={act.reform(|_| Action::Again)} /> }
+pub fn start_again(lesson: Option<&str>, act: &Callback<Action>) -> Html {
+    html! { <Button label={label(lesson)} class="is-quiet start-again" on={act.reform(|_| Action::Again)} /> }
 }
 
 /// The confirmation.
-pub fn again_dialog(is_sandbox: bool, act: &Callback<Action>) -> Html {
-    let about = if is_sandbox { msg!(sandbox_reset_about) } else { words::AGAIN_ABOUT };
+pub fn again_dialog(lesson: Option<&str>, act: &Callback<Action>) -> Html {
+    let about = match lesson {
+        None => msg!(sandbox_reset_about),
+        Some(id) if is_challenge(id) => msg!(challenge_restart_about),
+        Some(_) => words::AGAIN_ABOUT,
+    };
     html! {
-        <Dialog title={label(is_sandbox)}>
+        <Dialog title={label(lesson)}>
             <p>{ about }</p>
             <div class="row">
-                <Button label={label(is_sandbox)} class="is-main" on={act.reform(|_| Action::Reset)} />
+                <Button label={label(lesson)} class="is-main" on={act.reform(|_| Action::Reset)} />
                 <Button label={words::STAY} on={act.reform(|_| Action::Dialog(None))} />
             </div>
         </Dialog>

@@ -62,7 +62,7 @@ pub fn steps(props: &Steps<'_>, act: &Callback<Action>) -> Html {
             return html! { <li key={at} class="step is-open" id={(at == open).then_some(OPEN_STEP)} tabindex="-1">{ opened(props, at, step, act) }</li> };
         }
         if at < open {
-            return html! { <FinishedStep key={at} name={step.head.name.clone()}>{ finished(props, at, step, act) }</FinishedStep> };
+            return html! { <FinishedStep key={at} name={step.head.name.clone()} is_missed={step.has_wrong_answer(props.progress)}>{ finished(props, at, step, act) }</FinishedStep> };
         }
         let name = step.head.later.as_ref().unwrap_or(&step.head.name);
         html! { <li key={at} class="step is-later"><span class="tick">{ at + 1 }</span><h3><span class="sr">{ words::LATER }</span>{ name }</h3></li> }

@@ -2,7 +2,8 @@
 
 use super::{excerpt::prose_with_excerpts, raw};
 use crate::{
-    course::Stored,
+    course::{self, Stored},
+    dom,
     messages::msg,
     model::{path, route::Route},
     protocol::CommandName,
@@ -64,13 +65,14 @@ pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
     let next = at.path.next(finished).and_then(Stored::by_id);
     if let Some(next) = next.filter(|_| at.path.ids().last() != Some(finished)) {
         let heading = match at.number {
+            _ if ottla_prose::is_challenge(next.id) => msg!(challenge_next, path = at.path.title),
             Some(_) => msg!(summary_next_on_path, path = at.path.title),
             None => msg!(summary_next_optional, path = at.path.title),
         };
         return html! {
             <div class="onward">
                 <p><span>{ heading }</span><span>{ text::minutes(next.minutes) }</span></p>
-                { link(Some(next.id), next.title) }
+                { link(Some(next.id), &course::title(next.id)) }
             </div>
         };
     }
@@ -84,7 +86,14 @@ pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
         <div class="onward">
             <p>{ msg!(summary_path_end, path = at.path.title) }</p>
             { for links }
-            if let Some(next) = next { <a class="onward-optional" href={Route::hash(Some(next.id))}>{ msg!(summary_optional, title = next.title) }</a> }
+            if !ottla_prose::is_challenge(finished) { { progress_link() } }
+            if let Some(next) = next { <a class="onward-optional" href={Route::hash(Some(next.id))}>{ msg!(summary_optional, title = course::title(next.id)) }</a> }
         </div>
     }
+}
+
+/// The link to the progress page. An embedded lab has none: its frame must stay on the lesson, and a new tab may have
+/// another storage.
+pub fn progress_link() -> Html {
+    html! { if !dom::is_framed() { <a class="progress-link" href="#/progress">{ msg!(challenge_progress) }</a> } }
 }

@@ -7,7 +7,7 @@ use self::{safe::safe_start, separator::separator_bar};
 use super::{
     cluster::ClusterPane,
     kit::{Button, Glyph, use_act},
-    lesson::LessonPane,
+    lesson::{CheckResults, LessonPane, challenge_pane},
     share::arrival,
     terminal::{TerminalsPane, terminals_pane},
 };
@@ -39,6 +39,7 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
     let mentioned: Vec<Place> = looks.collect();
     let class = classes!(
         "panes",
+        state.is_concealed.then_some("is-concealed"),
         state.line.visit.is_some().then_some("is-past"),
         state.widens_terminal().then_some("has-wide-output"),
         state
@@ -51,23 +52,29 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
         layout.percent(Separator::Lesson),
         layout.percent(Separator::Terminals)
     );
+    let results = state
+        .shown_report()
+        .map(|report| html! { <CheckResults report={report.clone()} is_stale={state.challenge.is_stale} /> });
     html! {
         <main id={COLUMN} {class} ~style={sizes} data-current={layout.current.word()}
             data-steps={(!state.steps.steps.is_empty() || state.linked.says.is_some()).then_some("")}
             data-full={layout.full.map(Pane::word)}>
-            if let Some(says) = &state.linked.says { { arrival(state, act, says) } } else { <LessonPane lesson={state.lesson.clone()} status={state.status.clone()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} can_go_back={!state.is_theirs()} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
+            if let Some(says) = &state.linked.says { { arrival(state, act, says) } }
+            else if let Some(pane) = challenge_pane(state) { { pane } }
+            else { <LessonPane lesson={state.lesson.clone()} status={state.status.clone()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} can_go_back={!state.is_theirs()} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
                 progress={state.course_seen().clone()} commands={state.commands.clone()} new_cluster={state.new_cluster.clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
             { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
             if state.engine == Engine::Stopped {
                 { safe_start(&state.crash, &state.labs, act) }
             } else {
                 <ClusterPane picture={state.picture.clone()} events={state.visible_events()} clock={state.clock} tables={layout.tables} everything={layout.everything}
-                    scene={state.steps.scene(state.step()).cloned()} {hidden} {mentioned} mends={state.mends_everything()} inspected={state.inspected.clone()} open_lane={state.open_lane.clone()}
+                    scene={state.scene().cloned()} is_concealed={state.is_concealed} {results} {hidden} {mentioned} mends={state.mends_everything()} inspected={state.inspected.clone()} open_lane={state.open_lane.clone()}
                     console={state.console_moment()} code={state.shows_code()} internal={layout.internal} full={layout.full == Some(Pane::Cluster)} />
             }
             { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), act) }
             { terminals_pane(&TerminalsPane {
                 terminals: state.terminals.all.clone(),
+                first: state.first_terminal(),
                 current: state.terminals.current,
                 history: state.terminals.history.clone(),
                 vocabulary: state.vocabulary.clone(),

@@ -9,6 +9,7 @@ mod connections;
 mod context;
 mod details;
 mod history;
+mod incident;
 mod kit;
 mod lag;
 mod lanes;
@@ -65,6 +66,9 @@ pub struct StageProps {
     /// Whether this is the second diagram in a comparison.
     #[prop_or_default]
     pub beside: bool,
+    /// Whether the incident panel replaces the diagram.
+    #[prop_or_default]
+    pub is_concealed: bool,
 }
 
 /// The diagram.
@@ -110,13 +114,17 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     html! {
         <div class="stage" id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
-            <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
-                znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} />
-            { draw(&s) }
-            { metrics::draw(&s) }
-            { legend::legend() }
-            <Arrows {render} />
-            <animation::Animation picture={props.picture.clone()} moves={props.travels} />
+            if props.is_concealed {
+                { incident::draw(&s) }
+            } else {
+                <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
+                    znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} />
+                { draw(&s) }
+                { metrics::draw(&s) }
+                { legend::legend() }
+                <Arrows {render} />
+                <animation::Animation picture={props.picture.clone()} moves={props.travels} />
+            }
         </div>
     }
 }

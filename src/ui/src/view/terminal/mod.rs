@@ -36,6 +36,8 @@ use yew::prelude::*;
 pub struct TerminalsPane {
     /// The terminals.
     pub terminals: Vec<Shared<Terminal>>,
+    /// The first terminal that is shown.
+    pub first: usize,
     /// The selected terminal.
     pub current: usize,
     /// The command history.
@@ -60,9 +62,9 @@ fn is_beside(index: usize, current: usize, count: usize) -> bool {
 
 /// The terminals pane.
 pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
-    let count = props.terminals.len();
+    let (count, first, current) = (props.terminals.len(), props.first, props.current.max(props.first));
     let tab = |index: usize| {
-        let pressed = index == props.current;
+        let pressed = index == current;
         html! {
             <button type="button" key={index} class="button terminal-tab" aria-label={words::name(index)} title={words::name(index)}
                 aria-pressed={pressed.to_string()} data-number={(index + 1).to_string()}
@@ -72,7 +74,7 @@ pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
     let head = html! {
         <>
             <div class="terminal-tabs" role="group" aria-label={words::CHOOSE}>
-                { for (0..count).map(tab) }
+                { for (first..count).map(tab) }
                 <Button label={words::OPEN} glyph={Glyph::Plus} disabled={!props.has_room}
                     on={act.reform(|_| Action::OpenTerminal)} />
             </div>
@@ -82,10 +84,10 @@ pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
     html! {
         <PaneFrame pane={Pane::Terminals} full={props.full} {head}>
             <div class="terminals">
-                { for props.terminals.iter().enumerate().map(|(index, terminal)| html! {
+                { for props.terminals.iter().enumerate().skip(first).map(|(index, terminal)| html! {
                     <TerminalView key={index} {index} terminal={terminal.clone()} history={props.history.clone()}
-                        vocabulary={props.vocabulary.clone()} current={index == props.current}
-                        beside={is_beside(index, props.current, count)} waits={props.waits} engine={props.engine}
+                        vocabulary={props.vocabulary.clone()} current={index == current}
+                        beside={is_beside(index - first, current - first, count - first)} waits={props.waits} engine={props.engine}
                         elsewhere={elsewhere(&props.terminals, index)} />
                 }) }
             </div>

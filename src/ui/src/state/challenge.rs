@@ -1,0 +1,206 @@
+//! The open challenge: its hints, the check of the solution, and the concealment of an incident.
+
+use super::{
+    Dialog, Effect, State, action::Action, apply::engine, console::ConsoleAction, layout::Pane, variant::PendingLab,
+};
+use crate::{
+    host::WindowRequest,
+    protocol::{
+        ChallengeRequest, ChallengeUpdate, ChallengeVariant, CheckReport, CodeRequest, HistoryRequest, InputRequest,
+        Request,
+    },
+    shared::Shared,
+};
+use ottla_prose::{Block, ChallengeBrief, Scene};
+use ottla_view::LabInput;
+
+/// The ids of the elements that take the focus.
+pub const CHECK_BUTTON: &str = "check-solution";
+pub const CHECK_RESULTS: &str = "check-results";
+pub const CHECK_RUN: &str = "check-run";
+pub const LATEST_HINT: &str = "latest-hint";
+pub const SOLUTION: &str = "solution";
+pub const VERDICT: &str = "verdict";
+
+/// What the learner does in a challenge.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChallengeAction {
+    /// Starts a check.
+    Check,
+    /// Shows the results of the last check, and leaves any of its runs.
+    ShowResults,
+    /// Hides the results, and cancels a check in progress.
+    CloseResults,
+    /// Opens a failed run: the requirement and its run, from 0.
+    OpenRun(u32, u32),
+    /// Reveals the next hint.
+    Hint,
+    /// Reveals the solution.
+    Solution,
+    /// A step's solution was put into the Code view.
+    CodeSolution,
+    /// Opens another variant.
+    NewVariant,
+}
+
+/// The page's state of a challenge. It lasts as long as the lab.
+#[derive(Clone, Debug, Default)]
+pub struct ChallengeState {
+    /// The open variant; `None` until the engine has sent it.
+    pub variant: Option<Shared<ChallengeVariant>>,
+    /// The latest check, finished or not.
+    pub report: Option<Shared<CheckReport>>,
+    /// The learner has acted since that check started.
+    pub is_stale: bool,
+    /// The requirement of the run that was opened last.
+    pub opened_requirement: usize,
+    is_report_open: bool,
+    first_terminal: usize,
+    /// The variant that the address names, until it is open.
+    pub(super) wanted: Option<u32>,
+    pub(super) pending: Option<PendingLab>,
+}
+
+impl ChallengeState {
+    /// The number of the open variant.
+    pub fn number(&self) -> Option<u32> {
+        self.variant.as_ref().map(|variant| variant.number)
+    }
+
+    /// Whether a check is in progress.
+    pub fn is_checking(&self) -> bool {
+        self.report.as_ref().is_some_and(|report| !report.is_finished())
+    }
+}
+
+impl State {
+    /// Whether the open lesson is a challenge.
+    pub fn is_challenge(&self) -> bool {
+        self.lesson.as_deref().is_some_and(ottla_prose::is_challenge)
+    }
+
+    /// The brief of the open challenge, once its text has loaded.
+    pub fn brief(&self) -> Option<&ChallengeBrief> {
+        match self.blocks.last() {
+            Some(Block::Challenge(brief)) => Some(brief),
+            _ => None,
+        }
+    }
+
+    /// The scene of the challenge or of the open step.
+    pub fn scene(&self) -> Option<&Scene> {
+        self.brief().map(|brief| &brief.scene).or_else(|| self.steps.scene(self.step()))
+    }
+
+    /// Whether what-if runs are offered.
+    pub fn offers_what_if(&self) -> bool {
+        !self.is_concealed && !self.is_challenge()
+    }
+
+    /// The report, while the cluster pane shows it.
+    pub fn shown_report(&self) -> Option<&Shared<CheckReport>> {
+        let has_room = self.test_run().is_none() && !self.shows_code() && self.console_moment().is_none();
+        self.challenge.report.as_ref().filter(|_| self.challenge.is_report_open && has_room)
+    }
+
+    /// The first terminal to show. In a run of a check that has terminals of its own, the learner's are left out.
+    pub fn first_terminal(&self) -> usize {
+        let first = self.challenge.first_terminal;
+        if self.test_run().is_some() && first < self.terminals.all.len() { first } else { 0 }
+    }
+
+    pub(super) fn challenge_action(&mut self, action: ChallengeAction) -> Vec<Effect> {
+        let hints = self.challenge.variant.as_ref().map_or(0, |variant| variant.hints.len());
+        let has_more_hints = (self.help().hints as usize) < hints;
+        match action {
+            ChallengeAction::Check => {
+                self.challenge.is_stale = false;
+                vec![engine(ChallengeRequest::StartCheck)]
+            }
+            ChallengeAction::ShowResults if self.test_run().is_some() => vec![engine(CodeRequest::CloseTestRun)],
+            ChallengeAction::ShowResults => self.show_report(),
+            ChallengeAction::CloseResults => {
+                self.challenge.is_report_open = false;
+                let mut effects = self.focus_in(Pane::Lesson, CHECK_BUTTON);
+                effects.extend(self.challenge.is_checking().then(|| engine(ChallengeRequest::CancelCheck)));
+                effects
+            }
+            ChallengeAction::OpenRun(requirement, run) => {
+                self.challenge.opened_requirement = requirement as usize;
+                vec![engine(ChallengeRequest::OpenCheckRun { requirement, run })]
+            }
+            ChallengeAction::Hint if has_more_hints => {
+                self.record_hint();
+                vec![Effect::KeepProgress, Effect::Focus(LATEST_HINT)]
+            }
+            ChallengeAction::Solution if !has_more_hints => {
+                self.dialog.take_if(|dialog| *dialog == Dialog::Solution);
+                self.record_solution().into_iter().chain([Effect::Focus(SOLUTION)]).collect()
+            }
+            ChallengeAction::Hint | ChallengeAction::Solution => Vec::new(),
+            ChallengeAction::CodeSolution => {
+                self.record_solution().into_iter().chain(self.console_action(ConsoleAction::ShowCode)).collect()
+            }
+            ChallengeAction::NewVariant => self.new_variant(),
+        }
+    }
+
+    fn focus_in(&mut self, pane: Pane, id: &'static str) -> Vec<Effect> {
+        self.apply(Action::Show(pane)).into_iter().chain([Effect::Focus(id)]).collect()
+    }
+
+    /// Shows the latest check, if there is one.
+    pub(super) fn show_report(&mut self) -> Vec<Effect> {
+        if self.challenge.report.is_none() {
+            return Vec::new();
+        }
+        (self.challenge.is_report_open, self.inspected) = (true, None);
+        self.console_action(ConsoleAction::Show(false));
+        self.focus_in(Pane::Cluster, CHECK_RESULTS)
+    }
+
+    pub(super) fn challenge_update(&mut self, update: ChallengeUpdate) -> Vec<Effect> {
+        match update {
+            ChallengeUpdate::Variant(variant) => self.handle_variant(*variant),
+            // The update is from a lab that the learner has left.
+            _ if self.challenge.variant.is_none() => Vec::new(),
+            ChallengeUpdate::Check(report) => self.handle_report(report),
+            ChallengeUpdate::CheckRunOpened { first_terminal } => {
+                self.challenge.first_terminal = first_terminal as usize;
+                self.terminals.current = self.first_terminal();
+                self.focus_in(if self.first_terminal() > 0 { Pane::Terminals } else { Pane::Cluster }, CHECK_RUN)
+            }
+        }
+    }
+
+    fn handle_report(&mut self, report: Option<CheckReport>) -> Vec<Effect> {
+        let was_checking = self.challenge.is_checking();
+        let verdict = report.as_ref().filter(|report| report.is_finished()).map(CheckReport::is_passed);
+        self.challenge.report = report.map(Shared::new);
+        let mut effects = if was_checking { Vec::new() } else { self.show_report() };
+        if let Some(is_passed) = verdict {
+            effects.extend(self.record_outcome(is_passed));
+        }
+        if let (Some(true), Some(variant)) = (verdict, &mut self.challenge.variant) {
+            variant.make_mut().is_solved = true;
+            effects.extend(self.focus_in(Pane::Lesson, VERDICT));
+        }
+        effects
+    }
+
+    /// Marks the report as out of date if these effects change the learner's own run.
+    pub(super) fn watch_report(&mut self, effects: &[Effect]) {
+        let changes_run = |effect: &Effect| match effect {
+            Effect::Host(WindowRequest::Engine(Request::Input(InputRequest::Apply(input)))) => {
+                *input != LabInput::OpenTerminal
+            }
+            Effect::Host(WindowRequest::Engine(Request::History(HistoryRequest::GoOnWith { .. }))) => true,
+            _ => false,
+        };
+        self.challenge.is_stale |= self.test_run().is_none() && effects.iter().any(changes_run);
+    }
+}
+
+#[cfg(test)]
+#[path = "challenge_tests.rs"]
+mod tests;

@@ -1,0 +1,156 @@
+//! Variants, results, missed predictions and concealment in the reducer.
+
+use super::*;
+use crate::{
+    course::Stored,
+    host::{ChallengeResult, WindowEvent},
+    model::route::Route,
+    protocol::{CheckOutcome, ClusterUpdate, LessonUpdate, RequirementReport, SessionRequest, SessionUpdate, Update},
+    state::{SavedState, notices::PageNotice, progress::Progress, results::Missed, sample, typing::lab},
+};
+use ottla_view::{LabView, LessonStatus};
+
+const ID: &str = "challenge-producers";
+const PROJECT: &str = "python-payments";
+
+fn receive(state: &mut State, update: impl Into<Update>) -> Vec<Effect> {
+    state.apply(Action::Host(WindowEvent::Engine(Box::new(update.into()))))
+}
+
+fn reading(id: &str) -> State {
+    let mut state = State::new(Some(id.into()), SavedState::default());
+    state.apply(Action::Host(WindowEvent::Text { lesson: id.into(), text: Stored::by_id(id).map(Stored::text) }));
+    state
+}
+
+fn open_lab(state: &mut State, number: u32) -> Vec<Effect> {
+    let mut effects = receive(state, SessionUpdate::Opened { lesson: Some(ID.into()), restored: false, terminals: 2 });
+    let variant = ChallengeVariant { number, hints: vec!["Hint".to_owned(); 3], ..ChallengeVariant::default() };
+    effects.extend(receive(state, ChallengeUpdate::Variant(Box::new(variant))));
+    effects
+}
+
+fn check(state: &mut State, outcome: CheckOutcome) {
+    state.challenge_action(ChallengeAction::Check);
+    let requirements = vec![RequirementReport { text: String::new(), method: String::new(), runs: vec![outcome] }];
+    receive(state, ChallengeUpdate::Check(Some(CheckReport { requirements })));
+}
+
+fn result(state: &State) -> (Option<ChallengeResult>, bool) {
+    let progress = &state.progress.lessons[state.lesson.as_ref().unwrap()];
+    (progress.result, progress.done)
+}
+
+#[test]
+fn queued_input_waits_for_the_variant_in_the_address() {
+    let mut state = reading(ID);
+    state.apply(Action::Route(Route::Variant(ID.into(), "7".into())));
+    state.apply(Action::Line { terminal: 0, text: "ls".into() });
+    assert_eq!(open_lab(&mut state, 1), [engine(SessionRequest::OpenVariant(7))]);
+    let effects = open_lab(&mut state, 7);
+    assert!(effects.contains(&lab(LabInput::Type { terminal: 0, text: "ls".into() })));
+    for invalid in ["0", "1000", "99999999999", "x"] {
+        let effects = state.apply(Action::Route(Route::Variant(ID.into(), invalid.into())));
+        assert_eq!(effects, [Effect::VariantAddress(ID.into(), 7)]);
+        assert_eq!(state.notices.all(), [PageNotice::NoVariant]);
+    }
+}
+
+#[test]
+fn help_survives_a_restart_and_the_best_result_is_kept() {
+    let mut state = reading(ID);
+    open_lab(&mut state, 1);
+    for _ in 0..3 {
+        state.challenge_action(ChallengeAction::Solution);
+        state.challenge_action(ChallengeAction::Hint);
+    }
+    assert_eq!(result(&state), (None, false), "the solution comes after the last hint");
+    state.challenge_action(ChallengeAction::Solution);
+    state.apply(Action::Reset);
+    open_lab(&mut state, 1);
+    check(&mut state, CheckOutcome::Passed);
+    assert_eq!(result(&state), (Some(ChallengeResult::SolutionShown), false));
+
+    state.apply(Action::Route(Route::Variant(ID.into(), "999".into())));
+    open_lab(&mut state, 999);
+    state.challenge_action(ChallengeAction::Hint);
+    check(&mut state, CheckOutcome::Passed);
+    assert_eq!(result(&state), (Some(ChallengeResult::SolvedWithHints), true));
+
+    assert!(state.challenge_action(ChallengeAction::NewVariant).contains(&engine(SessionRequest::OpenVariant(2))));
+    open_lab(&mut state, 2);
+    check(&mut state, CheckOutcome::Passed);
+    check(&mut state, CheckOutcome::Failed(String::new()));
+    assert_eq!(result(&state), (Some(ChallengeResult::Solved), true));
+}
+
+#[test]
+fn a_shared_run_leaves_the_saved_progress_alone() {
+    let mut state = reading(ID);
+    open_lab(&mut state, 1);
+    state.linked(String::new(), Some(ID.into()));
+    state.challenge_action(ChallengeAction::Hint);
+    check(&mut state, CheckOutcome::Passed);
+    assert_eq!((state.help().hints, state.progress.lessons[ID].help.len(), result(&state)), (1, 0, (None, false)));
+}
+
+#[test]
+fn the_projects_result_depends_on_its_help() {
+    for (action, expected) in [
+        (Action::AllSteps(true), (Some(ChallengeResult::Solved), true)),
+        (Action::Hint("topic".into()), (Some(ChallengeResult::SolvedWithHints), true)),
+        (Action::Challenge(ChallengeAction::CodeSolution), (Some(ChallengeResult::SolutionShown), false)),
+    ] {
+        let mut state = reading(PROJECT);
+        state.apply(action);
+        let status = LessonStatus { is_completed: true, ..LessonStatus::default() };
+        receive(&mut state, LessonUpdate::Progress(Box::new(status)));
+        assert_eq!(result(&state), expected);
+    }
+}
+
+#[test]
+fn a_project_that_was_completed_without_a_result_stays_completed() {
+    let mut state = reading(PROJECT);
+    state.progress.make_mut().lesson_mut(PROJECT).done = true;
+    state.challenge_action(ChallengeAction::CodeSolution);
+    assert_eq!(result(&state), (None, true));
+}
+
+#[test]
+fn a_restart_asks_a_missed_prediction_again_even_after_a_merge() {
+    let mut state = reading("acks");
+    let correct = state.blocks.iter().find_map(|block| match block {
+        Block::Predict { correct, .. } => Some(*correct),
+        _ => None,
+    });
+    state.record_prediction("acks", 0, u32::from(correct == Some(0)));
+    let stored = (*state.progress).clone();
+    assert_eq!(stored.lessons["acks"].missed[&0], Missed { wrong: 1, cleared: 0 });
+    state.apply(Action::Reset);
+    state.apply(Action::ReachedElsewhere(stored));
+    assert!(state.progress.lessons["acks"].answers.is_empty());
+    state.record_prediction("acks", 0, correct.unwrap());
+    assert_eq!(state.progress.lessons["acks"].missed[&0], Missed { wrong: 1, cleared: 1 });
+}
+
+#[test]
+fn results_are_merged_and_exported() {
+    let import = |fields: &str| Progress::import(&format!(r#"{{"lessons":{{"a":{{{fields}}}}}}}"#)).unwrap();
+    let mut here = import(r#""result":"solution_shown","variant":2,"help":{"2":{"solution":true}},"answers":{"0":1}"#);
+    here.merge(&import(r#""result":"solved","variant":3,"help":{"2":{"hints":3}},"restarts":1"#));
+    let merged = r#""result":"solved","done":true,"variant":2,"help":{"2":{"hints":3,"solution":true}},"restarts":1"#;
+    assert_eq!(Progress::import(&serde_json::to_string(&here).unwrap()), Some(import(merged)));
+}
+
+#[test]
+fn a_concealed_lab_hides_its_events_and_offers_no_look_ahead() {
+    let mut state = State::new(None, SavedState::default());
+    receive(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 });
+    state.apply(Action::Play(false));
+    for is_concealed in [true, false] {
+        receive(&mut state, ClusterUpdate::View(Box::new(LabView { is_concealed, ..sample::view() })));
+        let shows = |is_fault| state.hidden_events().shows_event(u64::MAX, is_fault);
+        assert_eq!([shows(true), shows(false), state.can_guess(), state.offers_what_if()], [!is_concealed; 4]);
+    }
+}

@@ -1,0 +1,185 @@
+//! The results of challenges and projects, and the predictions that the learner missed.
+
+use super::{Effect, State, progress::LessonProgress};
+use crate::{
+    host::{ChallengeOutcome, ChallengeResult, WindowRequest},
+    model::check::count_met,
+};
+use ottla_prose::{Block, counts_as_challenge, is_challenge};
+use serde::{Deserialize, Serialize};
+
+/// A project has no variants, so its help is recorded under this one.
+const PROJECT_VARIANT: u32 = 1;
+
+/// What was revealed in one variant.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Help {
+    /// The number of hints.
+    pub hints: u32,
+    /// Whether the solution was shown.
+    pub solution: bool,
+}
+
+impl Help {
+    /// The result of meeting all requirements with this help.
+    pub fn result(self) -> ChallengeResult {
+        match self {
+            Help { solution: true, .. } => ChallengeResult::SolutionShown,
+            Help { hints: 0, .. } => ChallengeResult::Solved,
+            _ => ChallengeResult::SolvedWithHints,
+        }
+    }
+}
+
+/// A prediction is due for review while `wrong` exceeds `cleared`. Both only grow, so that tabs and files can be merged.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Missed {
+    /// Grows with each wrong answer.
+    pub wrong: u32,
+    /// The value of `wrong` at the last correct answer.
+    pub cleared: u32,
+}
+
+impl LessonProgress {
+    /// Keeps the better result. A project that was completed without a result still counts as solved.
+    pub(super) fn record_result(&mut self, result: Option<ChallengeResult>) {
+        let best = self.result.max(result);
+        self.done |= best.is_some_and(ChallengeResult::is_solved);
+        self.result = best.filter(|best| best.is_solved() || !self.done);
+    }
+
+    pub(super) fn merge_results(&mut self, other: &LessonProgress) {
+        self.record_result(other.result);
+        self.variant = self.variant.or(other.variant);
+        for (variant, there) in &other.help {
+            let here = self.help.entry(*variant).or_default();
+            *here = Help { hints: here.hints.max(there.hints), solution: here.solution || there.solution };
+        }
+        for (question, there) in &other.missed {
+            let here = self.missed.entry(*question).or_default();
+            *here = Missed { wrong: here.wrong.max(there.wrong), cleared: here.cleared.max(there.cleared) };
+        }
+    }
+
+    fn record_answer(&mut self, question: u32, is_correct: bool) {
+        if !is_correct {
+            let missed = self.missed.entry(question).or_default();
+            missed.wrong = missed.wrong.max(missed.cleared).saturating_add(1);
+        } else if let Some(missed) = self.missed.get_mut(&question) {
+            missed.cleared = missed.cleared.max(missed.wrong);
+        }
+    }
+}
+
+impl State {
+    /// The open lesson's progress in the current run. Changes to it outlast a visit to the history.
+    pub(super) fn lesson_progress_mut(&mut self) -> Option<&mut LessonProgress> {
+        let lesson = self.lesson.as_ref()?;
+        Some(self.trail.theirs.as_mut().unwrap_or(&mut self.progress).make_mut().lesson_mut(lesson))
+    }
+
+    pub(super) fn lesson_progress(&self) -> Option<&LessonProgress> {
+        self.course_now().lessons.get(self.lesson.as_ref()?)
+    }
+
+    pub(super) fn is_project(&self) -> bool {
+        self.lesson.as_deref().is_some_and(|id| counts_as_challenge(id) && !is_challenge(id))
+    }
+
+    fn graded_variant(&self) -> Option<u32> {
+        if self.is_project() { Some(PROJECT_VARIANT) } else { self.challenge.number() }
+    }
+
+    fn help_in(&self, variant: u32) -> Help {
+        self.lesson_progress().and_then(|progress| progress.help.get(&variant)).copied().unwrap_or_default()
+    }
+
+    /// What was revealed in the open variant or project.
+    pub fn help(&self) -> Help {
+        self.graded_variant().map(|variant| self.help_in(variant)).unwrap_or_default()
+    }
+
+    /// Counts a hint, if the open lesson has a result.
+    pub(super) fn record_hint(&mut self) {
+        if let (Some(variant), Some(progress)) = (self.graded_variant(), self.lesson_progress_mut()) {
+            let help = progress.help.entry(variant).or_default();
+            help.hints = help.hints.saturating_add(1);
+        }
+    }
+
+    /// Records that the solution was shown, if the open lesson has a result.
+    pub(super) fn record_solution(&mut self) -> Vec<Effect> {
+        if let (Some(variant), Some(progress)) = (self.graded_variant(), self.lesson_progress_mut()) {
+            progress.help.entry(variant).or_default().solution = true;
+        }
+        self.record_outcome(false)
+    }
+
+    /// The learner has finished the project's last step.
+    pub(super) fn complete_project(&mut self) -> Vec<Effect> {
+        let Some(progress) = self.lesson_progress_mut() else { return Vec::new() };
+        // Progress without a result does not say whether the solution was shown.
+        if progress.done && progress.result.is_none() {
+            return Vec::new();
+        }
+        if progress.hints > 0 {
+            let help = progress.help.entry(PROJECT_VARIANT).or_default();
+            help.hints = help.hints.max(progress.hints);
+        }
+        self.record_outcome(true)
+    }
+
+    /// Saves the result of an attempt, and reports it to the host unless the run is someone else's.
+    pub(super) fn record_outcome(&mut self, is_passed: bool) -> Vec<Effect> {
+        let (Some(lesson), Some(variant)) = (self.lesson.clone(), self.graded_variant()) else { return Vec::new() };
+        let help = self.help();
+        let result = (is_passed || help.solution).then(|| help.result());
+        if let Some(progress) = self.lesson_progress_mut() {
+            progress.record_result(result);
+        }
+        if self.is_theirs() {
+            return Vec::new();
+        }
+        let (met, of) = match (&self.challenge.report, self.brief()) {
+            (Some(report), _) => (count_met(report), report.requirements.len()),
+            (None, Some(brief)) => (0, brief.requirements.len()),
+            (None, None) => (self.goals.iter().filter(|goal| goal.done).count(), self.goals.len()),
+        };
+        let outcome = ChallengeOutcome { lesson, variant, result, met, of };
+        vec![Effect::KeepProgress, Effect::Host(WindowRequest::ReportChallenge(outcome))]
+    }
+
+    /// Stores the first answer to a prediction.
+    pub(super) fn record_prediction(&mut self, lesson: &str, question: u32, answer: u32) {
+        let is_correct = is_correct(&self.blocks, question, answer);
+        let progress = self.course_mut().lesson_mut(lesson);
+        if !progress.answers.contains_key(&question) {
+            progress.record_answer(question, is_correct);
+            progress.answers.insert(question, answer);
+        }
+    }
+
+    /// Reopens the lesson's predictions. The wrong ones stay due for review.
+    pub(super) fn clear_answers(&mut self) -> Option<Effect> {
+        let blocks = self.blocks.clone();
+        let progress = self.lesson_progress_mut().filter(|progress| !progress.answers.is_empty())?;
+        for (question, answer) in std::mem::take(&mut progress.answers) {
+            if !progress.missed.contains_key(&question) {
+                progress.record_answer(question, is_correct(&blocks, question, answer));
+            }
+        }
+        progress.restarts = progress.restarts.saturating_add(1);
+        Some(Effect::KeepProgress)
+    }
+}
+
+/// A question that the lesson does not have cannot be missed.
+fn is_correct(blocks: &[Block], question: u32, answer: u32) -> bool {
+    let mut solutions = blocks.iter().filter_map(|block| match block {
+        Block::Predict { correct, .. } => Some(*correct),
+        _ => None,
+    });
+    solutions.nth(question as usize).is_none_or(|correct| correct == answer)
+}

@@ -1,0 +1,87 @@
+//! Opens the variant of a challenge that the address names, and keeps the address current.
+//!
+//! The engine opens the saved lab first, and then says which variant that is. The terminals stay closed until the variant
+//! is the wanted one, so that queued input never runs in another.
+
+use super::{Effect, Engine, State, action::Action, apply::engine, layout::Pane, notices::PageNotice};
+use crate::{
+    model::route::Route,
+    protocol::{ChallengeVariant, SessionRequest},
+    shared::Shared,
+};
+use ottla_prose::MAX_VARIANT;
+
+/// A lab that has opened, and whose variant is not known yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PendingLab {
+    pub(super) restored: bool,
+    pub(super) terminals: u32,
+}
+
+impl State {
+    /// Applies the variant in a route to the open lesson.
+    pub(super) fn route_variant(&mut self, route: &Route) -> Vec<Effect> {
+        if let Route::Variant(id, number) = route
+            && self.lesson.as_ref() == Some(id)
+        {
+            self.challenge.wanted = number.parse().ok().filter(|number| (1..=MAX_VARIANT).contains(number));
+            match self.challenge.wanted {
+                Some(_) => self.notices.dismiss(&PageNotice::NoVariant),
+                None => self.notices.tell(PageNotice::NoVariant),
+            }
+        }
+        let Some(open) = self.challenge.number().filter(|_| self.engine == Engine::Running) else { return Vec::new() };
+        let Some(wanted) = self.challenge.wanted.take().filter(|wanted| *wanted != open) else {
+            return self.variant_address(open).into_iter().collect();
+        };
+        self.leave();
+        self.request_variant(wanted)
+    }
+
+    fn request_variant(&mut self, number: u32) -> Vec<Effect> {
+        (self.challenge.wanted, self.is_leaving) = (Some(number), true);
+        vec![engine(SessionRequest::OpenVariant(number))]
+    }
+
+    fn variant_address(&self, number: u32) -> Option<Effect> {
+        Some(Effect::VariantAddress(self.lesson.clone()?, number))
+    }
+
+    /// Opens the next variant in which nothing has been revealed. It also leaves a shared run.
+    pub(super) fn new_variant(&mut self) -> Vec<Effect> {
+        let (Some(lesson), Some(open)) = (self.lesson.clone(), self.challenge.number()) else { return Vec::new() };
+        let after = |steps: u32| (open + steps - 1) % MAX_VARIANT + 1;
+        let own = self.progress.lessons.get(&lesson);
+        let is_fresh = |number: &u32| own.is_none_or(|own| !own.help.contains_key(number));
+        let number = (1..MAX_VARIANT).map(after).find(is_fresh).unwrap_or(after(1));
+        let address = if self.is_theirs() {
+            Effect::Address(Route::variant(&lesson, number))
+        } else {
+            Effect::VariantAddress(lesson.clone(), number)
+        };
+        let mut effects = self.apply(Action::Route(Route::Variant(lesson, number.to_string())));
+        effects.extend([address, Effect::Focus(Pane::Lesson.id())]);
+        effects
+    }
+
+    pub(super) fn handle_variant(&mut self, variant: ChallengeVariant) -> Vec<Effect> {
+        let (number, mut effects) = (variant.number, Vec::new());
+        if let Some(PendingLab { restored, terminals }) = self.challenge.pending.take() {
+            // Without a saved lab, the learner continues with the variant in their progress.
+            let last = self.lesson_progress().and_then(|progress| progress.variant);
+            let last = last.filter(|last| !restored && (1..=MAX_VARIANT).contains(last));
+            if let Some(wanted) = self.challenge.wanted.or(last).filter(|wanted| *wanted != number) {
+                return self.request_variant(wanted);
+            }
+            effects = self.enter_lab(restored, terminals);
+            effects.extend(self.variant_address(number));
+        } else if self.is_leaving {
+            return effects;
+        }
+        if let Some(progress) = self.lesson_progress_mut() {
+            progress.variant = Some(number);
+        }
+        self.challenge.variant = Some(Shared::new(variant));
+        effects
+    }
+}

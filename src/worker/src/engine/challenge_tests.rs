@@ -1,0 +1,101 @@
+//! Checks of a challenge's solution, as the worker runs them.
+
+use super::*;
+use crate::{
+    engine::{Replay, RunValues, in_variant},
+    store::memory::MemoryStore,
+};
+use ottla_lab::LabConfig;
+use ottla_lesson::Lesson;
+use ottla_view::messages::{ChallengeVariant, CheckOutcome, CheckReport, ClusterUpdate, CodeRequest};
+
+const ID: &str = "challenge-producers";
+
+fn open(variant: u64) -> Engine {
+    let lesson = in_variant(Some(Lesson::played(ID).unwrap()), Some(variant)).unwrap();
+    Engine::open_lesson(lesson, None, LabConfig::default()).unwrap()
+}
+
+fn variant_in(updates: Vec<Update>) -> ChallengeVariant {
+    let variant = updates.into_iter().find_map(|update| match update {
+        Update::Challenge(ChallengeUpdate::Variant(variant)) => Some(*variant),
+        _ => None,
+    });
+    variant.unwrap()
+}
+
+fn check(engine: &mut Engine) -> CheckReport {
+    let mut updates = engine.handle_request(&ChallengeRequest::StartCheck.into());
+    while engine.is_testing() {
+        updates.extend(engine.advance_test());
+    }
+    let Some(Update::Challenge(ChallengeUpdate::Check(Some(report)))) = updates.pop() else { panic!("no report") };
+    report
+}
+
+#[test]
+fn a_check_and_its_failed_run_leave_the_lab_unchanged() {
+    let mut engine = open(1);
+    engine.initial_updates();
+    let state = |engine: &Engine| (engine.lab.state_hash(), engine.lab.now(), engine.lab.entries().len());
+    let before = state(&engine);
+    let report = check(&mut engine);
+    assert!(report.is_finished() && matches!(report.requirements[1].runs[0], CheckOutcome::Failed(_)));
+    assert_eq!(state(&engine), before);
+
+    for requirement in [0, 99] {
+        assert!(engine.handle_request(&ChallengeRequest::OpenCheckRun { requirement, run: 0 }.into()).is_empty());
+    }
+    let updates = engine.handle_request(&ChallengeRequest::OpenCheckRun { requirement: 1, run: 0 }.into());
+    assert_eq!(updates.last(), Some(&Update::from(ChallengeUpdate::CheckRunOpened { first_terminal: 2 })));
+    let run = engine.test_lab().unwrap();
+    assert!(run.now() > before.1 && run.running().len() == 3);
+    engine.handle_request(&CodeRequest::CloseTestRun.into());
+    assert!(engine.test_lab().is_none());
+    assert_eq!(state(&engine), before);
+}
+
+#[test]
+fn a_cancelled_check_does_no_more_work() {
+    let mut engine = open(1);
+    engine.handle_request(&ChallengeRequest::StartCheck.into());
+    engine.advance_test();
+    assert!(engine.is_testing());
+    assert_eq!(
+        engine.handle_request(&ChallengeRequest::CancelCheck.into()),
+        [Update::from(ChallengeUpdate::Check(None))]
+    );
+    assert!(!engine.is_testing() && engine.advance_test().is_empty());
+}
+
+#[test]
+fn a_reload_keeps_the_variant_and_its_passed_check() {
+    let (mut store, mut engine) = (MemoryStore::default(), open(2));
+    engine.keep_at(store.fresh(ID));
+    let variant = variant_in(engine.initial_updates());
+    assert_eq!((variant.number, variant.is_solved, engine.has_unfinished_work()), (2, false, false));
+    for text in variant.solution.clone() {
+        engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text }).into());
+        (0..30).for_each(|_| drop(engine.advance(100_000)));
+    }
+    assert!(engine.has_unfinished_work());
+    assert!(check(&mut engine).is_passed() && !engine.has_unfinished_work());
+
+    store.take(engine.take_batch(1_000));
+    let (place, stored) = store.open(ID).unwrap();
+    let values = RunValues::read(ID, |key| store.values.get(&key).cloned());
+    let mut engine = Engine::reopen(Some(ID), &stored, place, &values, Replay::Until(&mut || false)).unwrap();
+    assert_eq!(variant_in(engine.initial_updates()), ChallengeVariant { is_solved: true, ..variant });
+}
+
+#[test]
+fn the_page_learns_of_a_concealment_before_any_event() {
+    let mut engine = open(1);
+    engine.lab.apply(&LabInput::Conceal(true));
+    let first = engine.initial_updates().into_iter().find_map(|update| match update {
+        Update::Cluster(ClusterUpdate::View(view)) => Some(view.is_concealed),
+        Update::Cluster(ClusterUpdate::Events(_)) | Update::History(_) => Some(false),
+        _ => None,
+    });
+    assert_eq!(first, Some(true));
+}
