@@ -242,3 +242,11 @@ fn with_zookeeper_the_controller_is_a_broker() {
     run(&mut lab, "fault kill controller");
     assert_eq!(state(&lab, controller), NodeState::Down);
 }
+
+#[test]
+fn kcat_finds_the_new_leader_if_it_starts_just_after_the_old_one_died() {
+    let script =
+        "echo a | kcat -b localhost:9092 -P -t t; fault kill 2; timeout 20 kcat -b localhost:9092 -C -t t -e -q";
+    let output = run(&mut lab(), script);
+    assert!(output.lines().any(|line| line == "a"), "{output}");
+}

@@ -6,9 +6,13 @@ use super::{
     options::{Options, StartOffset},
 };
 use crate::tools::tool::Tool;
-use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError, OffsetSpec, TopicPartition};
+use ottla_client::{Admin, AdminRequest, AdminResponse, CallId, JavaError, OffsetSpec, TopicPartition};
 use ottla_world::{Input, Time};
 use std::collections::{BTreeMap, VecDeque};
+
+/// An unanswered request is repeated after this time. Java's admin client keeps waiting for a leader that has died, while
+/// librdkafka looks the leader up again.
+const REPEAT_MS: u64 = 2_000;
 
 /// Offsets by partition.
 type Offsets = BTreeMap<TopicPartition, i64>;
@@ -19,7 +23,8 @@ pub struct Query {
     admin: Admin,
     open: VecDeque<BTreeMap<TopicPartition, OffsetSpec>>,
     answers: Vec<Offsets>,
-    is_asking: bool,
+    /// The first call for the request at the front of `open`, and the time of the latest.
+    pending: Option<(CallId, Time)>,
     /// Logs end where the first open transaction begins.
     read_committed: bool,
 }
@@ -45,7 +50,7 @@ impl Query {
     ) -> Result<Query, JavaError> {
         let admin =
             Admin::with_resolver(&options.settings.client(&options.servers.to_string(), &[]), tool.cx.resolver())?;
-        Ok(Query { admin, open: open.into(), answers: Vec::new(), is_asking: false, read_committed: false })
+        Ok(Query { admin, open: open.into(), answers: Vec::new(), pending: None, read_committed: false })
     }
 
     /// Asks where partitions begin and end, and where the time of `-o s@…` begins.
@@ -69,18 +74,22 @@ impl Query {
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, input: &Input) -> Option<Result<Vec<Offsets>, JavaError>> {
         self.admin.handle(tool.cx, input);
         loop {
-            if !self.is_asking {
-                let Some(partitions) = self.open.pop_front() else {
-                    self.admin.close(tool.cx);
-                    return Some(Ok(std::mem::take(&mut self.answers)));
-                };
-                self.is_asking = true;
-                self.admin.call(tool.cx, AdminRequest::ListOffsets { partitions, read_committed: self.read_committed });
+            let Some(partitions) = self.open.front() else {
+                self.admin.close(tool.cx);
+                return Some(Ok(std::mem::take(&mut self.answers)));
+            };
+            let now = tool.cx.now();
+            if self.pending.is_none_or(|(_, called)| now.millis_since(called) >= REPEAT_MS) {
+                let (partitions, read_committed) = (partitions.clone(), self.read_committed);
+                let call = self.admin.call(tool.cx, AdminRequest::ListOffsets { partitions, read_committed });
+                self.pending.get_or_insert((call, now)).1 = now;
             }
             self.admin.poll(tool.cx);
             self.admin.take_log();
-            let event = self.admin.take_events().into_iter().next()?;
-            self.is_asking = false;
+            let (first_call, _) = self.pending?;
+            let event = self.admin.take_events().into_iter().find(|event| event.call >= first_call)?;
+            self.pending = None;
+            self.open.pop_front();
             match offsets(event.result) {
                 Ok(offsets) => self.answers.push(offsets),
                 Err(error) => return Some(Err(error)),
