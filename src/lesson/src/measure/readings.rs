@@ -4,7 +4,7 @@ use crate::Facts;
 use ottla_lab::{
     LogRecord,
     metrics::MetricOwner,
-    protocol::{GroupRow, NodeState, PartitionRow, ReplicaStrip},
+    protocol::{GroupRow, NodeState, OffsetHistory, PartitionRow, ReplicaStrip},
 };
 
 /// A lab and the arguments of a measure. An argument that is left out is empty.
@@ -83,7 +83,9 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("generation GROUP", |r| text(r.group()?.generation)),
     ("committed GROUP", |r| text(r.group()?.committed.iter().map(|(.., offset)| *offset).reduce(|a, b| a + b)?)),
     ("lag GROUP", |r| {
-        let latest = r.group()?.past.iter().filter_map(|history| history.points.last());
+        // The history outlives a deleted partition.
+        let exists = |history: &&OffsetHistory| !r.facts.lab.lacks_partition(&history.topic, history.partition);
+        let latest = r.group()?.past.iter().filter(exists).filter_map(|history| history.points.last());
         text(latest.map(|(_, offsets)| offsets.end - offsets.committed.unwrap_or(0)).sum::<i64>())
     }),
     ("state NODE", |r| {

@@ -36,6 +36,9 @@ fn measures_read_the_cluster() {
     ] {
         assert_eq!(verdict(text), Verdict::Missing(message.to_owned()));
     }
+    Step::Type(0, "kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic t".to_owned()).take(&mut lab);
+    lab.run_for_ms(3000);
+    assert_eq!(MeasurePredicate::parse("lag g = 0").unwrap().number(&Facts::from_lab(&lab)), 0);
 }
 
 #[test]
