@@ -33,7 +33,7 @@ pub const CI: &[Stage] = &[
     Stage { name: "scripts", about: "ruff, mypy and ShellCheck", needs: &[Clients, Linters], check: scripts::lint },
     Stage {
         name: "lessons",
-        about: "The full check of four lessons, with commands, faults and code",
+        about: "The full check of four lessons, with commands, faults and code, and of one challenge",
         needs: &[Binary],
         check: sample_lessons,
     },
@@ -137,7 +137,8 @@ fn clippy() -> Result<()> {
 }
 
 fn sample_lessons() -> Result<()> {
-    let files = ["first-records", "broker-dies", "groups", "python-commit"].map(|id| format!("lessons/{id}.md"));
+    let files = ["first-records", "broker-dies", "groups", "python-commit", "challenge-pipelines"]
+        .map(|id| format!("lessons/{id}.md"));
     ottla("debug", &format!("{LESSON_CHECK} --runs 10 {}", files.join(" ")))
 }
 
