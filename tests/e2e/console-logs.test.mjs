@@ -19,7 +19,7 @@ test('the alert of a concealed incident leads to the log, which can be filtered 
   assert.deepEqual(await violations(page), []);
   await view.getByRole('radio', { name: 'ERROR' }).check();
   await view.locator('.is-info').first().waitFor({ state: 'detached' });
-  assert.equal(await view.locator('.log-entry').count(), 2);
+  assert.match(await view.locator('.log-entry').first().innerText(), /ERROR.*No space left/s);
 
   await view.getByRole('radio', { name: 'INFO' }).check();
   await view.getByRole('combobox', { name: 'Node' }).selectOption('Broker 3');
