@@ -59,7 +59,9 @@ test('a stopped broker has offline replicas, and raises the plotted metric', asy
 });
 
 test('the replica that filled a disk is drawn, and so is a full disk', ONLY_WHOLE, async (t) => {
-  const { page, errors } = await play(t, 'on-call-4', 'Find what filled the disk');
+  const { page, errors } = await open(t, { path: '#/lesson/on-call-4' });
+  await shows(page, place('metric:OfflinePartitionsCount'), /1/);
+  await learn(page, { until: 'Find what filled the disk' });
   await shows(page, place('copy:debug-logs-0/2'), /^Leader 3.5 MB$/);
   await run(page, 'fault disk 2 full');
   await shows(page, place('disk:2'), /MB, full/);
