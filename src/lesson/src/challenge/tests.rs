@@ -1,3 +1,5 @@
+//! Tests of the proof and the check, on a challenge about files.
+
 use super::proof::{attempt_variant, prove};
 use crate::{CheckOptions, Lesson, Step};
 use ottla_view::messages::CheckOutcome;
