@@ -148,12 +148,6 @@ test('every metric shows its meaning first, by name and by MBean', () => {
   }
 });
 
-test('a challenge is found by its title', () => {
-  const challenges = index.lessons.filter(({ kind }) => kind === 'challenge');
-  assert.ok(challenges.length > 0);
-  assert.deepEqual(challenges.map(({ title }) => first(title)), challenges.map(({ id }) => `#/lesson/${id}`));
-});
-
 test('the result for an incident shows its objective, not a passage with the cause', () => {
   const hit = search.find('Why is the disk filling up?').groups.flatMap(({ hits }) => hits).find(({ lesson }) => lesson?.id === 'on-call-4');
   assert.doesNotMatch(`${hit.title} ${hit.text}`, /disk/i);

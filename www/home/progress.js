@@ -24,8 +24,8 @@ function lessonsIn(list, progress) {
 
 /** @param {Lesson[]} lessons */
 function totals(lessons) {
-  const { done: solved, count: challenges } = tally(lessons.filter(isChallenge));
-  return { ...tally(lessons.filter(isLesson)), solved, challenges };
+  const challenges = message('home-solved', tally(lessons.filter(isChallenge))).textContent ?? '';
+  return { ...tally(lessons.filter(isLesson)), challenges };
 }
 
 /**
@@ -80,7 +80,7 @@ function markLink(lesson, current) {
  * @param {Lesson[]} lessons
  */
 function showChapterTotals(chapter, lessons) {
-  const groups = Object.entries({ 'home-chapter-done': lessons.filter(isLesson), 'home-chapter-solved': lessons.filter(isChallenge) });
+  const groups = Object.entries({ 'home-chapter-done': lessons.filter(isLesson), 'home-solved': lessons.filter(isChallenge) });
   const parts = groups.flatMap(([id, group]) => (group.length > 0 ? [' · ', message(id, tally(group))] : []));
   find('summary small', chapter).replaceChildren(...parts.slice(1));
 }
