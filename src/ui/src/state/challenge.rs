@@ -1,7 +1,8 @@
 //! The open challenge: its hints, the check of the solution, and the concealment of an incident.
 
 use super::{
-    Dialog, Effect, State, action::Action, apply::engine, console::ConsoleAction, layout::Pane, variant::PendingLab,
+    Dialog, Effect, State, action::Action, apply::engine, console::ConsoleAction, layout::Pane,
+    timeline::TimelineAction, variant::PendingLab,
 };
 use crate::{
     host::WindowRequest,
@@ -33,6 +34,8 @@ pub enum ChallengeAction {
     CloseResults,
     /// Opens a failed run: the requirement and its run, from 0.
     OpenRun(u32, u32),
+    /// Plays that run from its start.
+    ReplayRun,
     /// Reveals the next hint.
     Hint,
     /// Reveals the solution.
@@ -128,6 +131,10 @@ impl State {
             ChallengeAction::OpenRun(requirement, run) => {
                 self.challenge.opened_requirement = requirement as usize;
                 vec![engine(ChallengeRequest::OpenCheckRun { requirement, run })]
+            }
+            ChallengeAction::ReplayRun => {
+                let start_us = self.line.marks.first().map_or(0, |mark| mark.at_us);
+                self.travel(TimelineAction::To(start_us)).into_iter().chain([engine(self.play(true))]).collect()
             }
             ChallengeAction::Hint if has_more_hints => {
                 self.record_hint();

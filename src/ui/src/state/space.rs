@@ -2,9 +2,16 @@
 
 use super::{State, layout::Layout, terminal::OutputSize};
 
+/// The rows of output that the terminals have room for during a diagnosis.
+const DIAGNOSIS_ROWS: usize = 11;
+
 impl State {
     /// The layout as it is displayed.
     pub fn shown_layout(&self) -> Layout {
+        let has_view = self.shows_code() || self.console_moment().is_some() || self.shown_report().is_some();
+        if self.is_concealed && self.is_challenge() && !has_view {
+            return self.layout.for_output(DIAGNOSIS_ROWS);
+        }
         self.featured_output().map_or_else(|| self.view_layout(), |output| self.layout.for_output(output.rows))
     }
 

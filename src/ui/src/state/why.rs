@@ -32,12 +32,12 @@ impl State {
 
     /// Handles the engine's answer.
     pub(super) fn answer(&mut self, why: Option<Box<Explanation>>) {
-        let hidden = self.hidden_events();
+        let (hidden, offers_what_if) = (self.hidden_events(), self.offers_what_if());
         let Some(Inspected::Why(symptom, answer)) = &mut self.inspected else { return };
         let Explanation { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
         let is_visible = |event: &EventLine| hidden.shows_event(event.at_us, matches!(event.what, EventKind::Fault(_)));
         // The suggested fix would give away a hidden cause.
-        let instead = instead.filter(|_| chain.iter().all(|cause| is_visible(&cause.event)));
+        let instead = instead.filter(|_| offers_what_if && chain.iter().all(|cause| is_visible(&cause.event)));
         let until_us = until(&chain);
         let done = self.line.user_inputs().filter(|(at_us, _)| *at_us <= until_us);
         let instead = instead

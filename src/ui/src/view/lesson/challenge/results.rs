@@ -2,6 +2,7 @@
 
 use super::{on, with_code};
 use crate::{
+    dom,
     messages::msg,
     model::check::{count_met, is_met},
     protocol::{CheckOutcome, CheckReport, RequirementReport},
@@ -29,6 +30,13 @@ pub struct CheckResultsProps {
 pub fn CheckResults(props: &CheckResultsProps) -> Html {
     let (act, report) = (use_act(), &props.report);
     let is_finished = report.is_finished();
+    use_effect_with(is_finished, |_| {
+        if let Some(failed) =
+            dom::element(CHECK_RESULTS).and_then(|panel| panel.query_selector(".check-card.is-failed").ok()?)
+        {
+            dom::show(&failed);
+        }
+    });
     let (title, label, glyph) = if is_finished {
         (
             msg!(check_met, met = count_met(report), count = report.requirements.len()),
@@ -136,7 +144,11 @@ pub fn check_run_banner(state: &State, play: Html, act: &Callback<Action>) -> Op
                 <strong>{ with_code(&msg!(check_run_title, number, requirement = &requirement.text)) }</strong>
                 <span class="past-next">{ msg!(check_run_note) }</span>
             </p>
-            { play }
+            if state.line.visit.is_some() || state.clock.runs() {
+                { play }
+            } else {
+                <Button label={msg!(timeline_watch)} class="past-watch" on={on(act, ChallengeAction::ReplayRun)} />
+            }
             <Button label={msg!(check_run_close)} class="past-back" on={on(act, ChallengeAction::ShowResults)} />
         </section>
     })
