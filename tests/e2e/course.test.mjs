@@ -52,7 +52,7 @@ function mishaps(page, lesson) {
       await page.reload();
       await page.locator('html[data-engine="running"] .step.is-open .deed-done').nth(tasks - 1).waitFor();
       // These lessons start without a cluster, so their diagram is empty.
-      if (!lesson.endsWith('-by-hand')) await page.locator('.stage [data-place], ottla-console').first().waitFor();
+      if (!lesson.endsWith('-by-hand')) await page.locator('.stage [data-place], .incident, ottla-console').first().waitFor();
     }
     // On a busy machine the replay can exceed its time limit. The page then recovers from the disks and offers a restart.
     const restart = page.locator('.notice', { hasText: 'saved disks' }).getByRole('button', { name: 'Restart this step' });

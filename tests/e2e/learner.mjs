@@ -83,13 +83,13 @@ function seen({ offers, end }) {
   };
 }
 
-/// The lessons in the page's own list, in its order.
+/// The lessons in the page's own list, in its order. Challenges have no steps to follow, and are left out.
 export async function listed(page) {
   await page.getByRole('button', { name: /lessons completed/ }).click();
   const links = page.getByRole('dialog').getByRole('link');
   await links.first().waitFor();
   const addresses = await links.evaluateAll((links) => links.map((link) => link.hash));
-  return addresses.filter((address) => address.startsWith('#/lesson/')).map((address) => address.replace('#/lesson/', ''));
+  return addresses.filter((address) => /^#\/lesson\/(?!challenge-)/.test(address)).map((address) => address.replace('#/lesson/', ''));
 }
 
 /// The places that each step of a lesson speaks of.

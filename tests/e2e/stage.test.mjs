@@ -82,21 +82,14 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
   });
 }
 
-test('who is to find a fault is neither told of it nor offered to mend it', async (t) => {
+test('an on-call lesson shows its plot, but neither the fault nor a button that heals it', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/on-call-1' });
-  await hasBrokers(page);
-  await node(page, 'broker 4').waitFor();
-  await place(page, 'mark:down').first().waitFor();
-  const mend = page.getByRole('button', { name: 'Heal all faults' });
+  await place(page, 'metric:UnderReplicatedPartitions').waitFor();
   await applied(page);
-  assert.equal(await mend.count(), 0);
-  await page.getByRole('button', { name: 'Show everything', exact: true }).click();
-  await applied(page);
-  assert.equal(await mend.count(), 0);
-  await page.getByRole('button', { name: 'Events', exact: true }).click();
-  await applied(page);
-  const events = await page.locator('.events').innerText();
-  assert.ok(events.length > 0 && !/disk/.test(events), events);
+  assert.equal(await place(page, 'mark:down').count(), 0);
+  assert.equal(await page.getByRole('button', { name: /^(Heal all faults|Faults for|Show everything)/ }).count(), 0);
   await shot(page, 'stage-on-call');
+  await page.getByRole('button', { name: 'Events', exact: true }).click();
+  await page.getByText('events are hidden until the incident is solved').waitFor();
   assert.deepEqual(errors, []);
 });
