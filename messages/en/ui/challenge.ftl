@@ -64,7 +64,7 @@ check-open-run = Open this run
 check-open-run-about = Opens at the end of the run
 check-run-label = Run of the check
 check-run-title = Failed run { $number }: { $requirement }
-check-run-note = This is a copy. Changes that you make here do not reach your lab.
+check-run-note = Changes that you make in this run do not reach your lab.
 check-run-close = Back to my lab
 
 ## A concealed incident

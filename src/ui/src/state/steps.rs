@@ -170,7 +170,14 @@ impl State {
         let is_input = |effect: &Effect| {
             matches!(effect, Effect::Host(WindowRequest::Engine(Request::Input(InputRequest::Apply(_)))))
         };
-        if effects.iter().any(is_input) { self.begin_run() } else { Vec::new() }
+        if !effects.iter().any(is_input) {
+            return Vec::new();
+        }
+        // The recipient of a challenge needs its brief, also if the link points to the end of the run.
+        if self.is_challenge() {
+            self.dismiss_shared_message();
+        }
+        self.begin_run()
     }
 
     /// Whether the open step offers "Heal all faults". It does not until the lesson's text has loaded, because the step
