@@ -87,3 +87,9 @@ test('offline, its warnings do not understate what will be lost', async (t) => {
   await button(page, 'Delete…').click();
   await shows(page, /1 offline partition/);
 });
+
+test('a broker setting that needs a restart shows its value', async (t) => {
+  const { page } = await open(t, { path: '#/console' });
+  await consoleOf(page).locator('.panels tbody :is(a, button)').first().click();
+  assert.equal(await consoleOf(page).locator('[data-name="node.id"] .config-value').innerText(), '1');
+});

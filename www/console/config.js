@@ -179,11 +179,12 @@ class ConfigEditor {
   #row(property) {
     const { name, value, description, source, overrides } = property;
     const shown = [h('code', {}, display(name, value)), value !== null && readable(name, value) && value.length < 14 && h('small', {}, value)];
-    const fixed = h('span', { class: 'config-value', title: t('config-read-only') }, shown);
-    const editable = h('button', { class: 'config-value', title: t('config-edit', { name }), onclick: () => this.#edit(property) }, shown);
+    const control = property.is_dynamic
+      ? h('button', { class: 'config-value', title: t('config-edit', { name }), onclick: () => this.#edit(property) }, shown)
+      : h('span', { class: 'config-value', title: t('config-read-only') }, shown);
     return h('div', { class: `config-row ${name === this.#editing?.name ? 'is-editing' : ''}`, 'data-name': name },
       h('div', { class: 'described' }, h('code', {}, name), h('small', {}, description)),
-      name === this.#editing?.name ? this.#editor(property) : property.is_dynamic ? editable : fixed,
+      name === this.#editing?.name ? this.#editor(property) : control,
       h('div', {}, h('span', { class: `badge ${source === SOURCE[this.#type] ? 'is-own' : ''}` }, t(`source-${source}`)),
         !property.is_dynamic && h('small', {}, ` ${t('config-read-only')}`),
         overrides && source !== SOURCE.default && h('small', {}, ` ${t('config-overrides', { value: overridden(overrides) })}`)));

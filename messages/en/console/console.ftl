@@ -101,8 +101,8 @@ command-failed = Failed with exit status { $status }. See Terminal { $terminal }
 
 healthy = The cluster is healthy
 healthy-text = { $count ->
-    [one] { $count } broker is running, all replicas are in sync, and no group is falling behind.
-   *[other] { $count } brokers are running, all replicas are in sync, and no group is falling behind.
+    [one] { $count } broker is running, and all replicas are in sync.
+   *[other] { $count } brokers are running, and all replicas are in sync.
 }
 no-cluster = No server is running
 no-cluster-text = Start a broker in a terminal, and it appears here.
