@@ -121,7 +121,7 @@ app-rate = Records per second, or 0 for no limit.
 app-quiet = Print only errors and the summary, not a line per record.
 app-rate-too-high = --rate must be at most 1000000
 app-produced = { $sent } sent, { $acknowledged } acknowledged, { $failed } failed
-app-send-failed = NOT WRITTEN  { $record }: { $exception }: { $reason }
+app-send-failed = NOT ACKNOWLEDGED  { $record }: { $exception }: { $reason }
 app-stream-about =
     consumes one topic, transforms its records and produces the results to another.
     Its consumer group is named after --id. With --count-by-key, it also writes the counts to the changelog topic ID-counts-changelog and restores them from there.
