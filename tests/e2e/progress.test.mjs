@@ -132,6 +132,13 @@ test('unreadable progress is never overwritten, and blocked storage is reported'
   assert.deepEqual(errors, []);
 });
 
+test('the lab keeps a copy of progress that it cannot read', async (t) => {
+  const unreadable = { lessons: { acks: { result: 'from a newer version' } } };
+  const { page } = await openWith(t, '#/lesson/first-records', unreadable, { ready: true });
+  await retry(async () => assert.equal((await saved(page)).last, 'first-records'));
+  assert.equal(await page.evaluate(() => localStorage.getItem('ottla-progress-unreadable')), JSON.stringify(unreadable));
+});
+
 test('offline, a right answer removes a question from the review and a wrong one keeps it', async (t) => {
   const [first, batching, lag] = await Promise.all(['first-records', 'batching', 'lag'].map(firstPrediction));
   const lessons = { 'first-records': { answers: { 0: first.wrong } }, batching: MISSED, lag: { answers: { 0: lag.correct, 99: 0 } }, removed: MISSED };

@@ -15,8 +15,9 @@ const MAX_MISSED_LESSONS = 5;
 
 /** @param {Progress} progress */
 const shownPath = ({ path, last }) => COURSE.paths.find(({ id }) => location.hash === `#${id}`)
-  ?? COURSE.paths.find(({ id }) => id === path)
+  ?? COURSE.paths.find(({ id, ids }) => id === path && ids.includes(last ?? ''))
   ?? COURSE.paths.find(({ ids }) => ids.includes(last ?? ''))
+  ?? COURSE.paths.find(({ id }) => id === path)
   ?? COURSE.paths[0];
 
 /**

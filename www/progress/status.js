@@ -37,7 +37,9 @@ export const tally = (items) => ({ done: items.filter(isDone).length, count: ite
  */
 export function firstOpen(items, last) {
   const start = Math.max(0, items.findIndex(({ id }) => id === last));
-  return [...items.slice(start), ...items].find((item) => !isDone(item));
+  const open = [...items.slice(start), ...items].filter((item) => !isDone(item));
+  // A project has no other variant to solve once its solution was shown.
+  return open.find(({ kind, status }) => kind !== 'project' || status !== 'solution_shown') ?? open[0];
 }
 
 /**

@@ -29,8 +29,8 @@ command-in-terminal = in Terminal { $number }
 
 summary-complete = Lesson complete
 summary-title = Summary
-summary-settings = Settings used
-summary-commands = Commands used
+summary-settings = Related settings
+summary-commands = Related commands
 summary-docs = Kafka documentation
 summary-excerpts = Code from this lesson
 summary-next-on-path = Next lesson on the { $path } path

@@ -14,6 +14,7 @@ pub const LAYOUT: &str = "ottla-layout";
 pub const SETTINGS: &str = "ottla-settings";
 /// The storage key for course progress.
 pub const PROGRESS: &str = "ottla-progress";
+const UNREADABLE_PROGRESS: &str = "ottla-progress-unreadable";
 /// The storage key for the command history.
 pub const HISTORY: &str = "ottla-history";
 
@@ -28,9 +29,12 @@ pub fn load_saved() -> SavedState {
     saved
 }
 
-/// Loads the saved progress, which another tab may have updated.
+/// Loads the saved progress, which another tab may have updated. The caller is about to replace it, so an unreadable value is
+/// copied to another key first.
 pub fn progress() -> Progress {
-    read(PROGRESS)
+    let Some(storage) = storage() else { return Progress::default() };
+    let Ok(Some(text)) = storage.get_item(&storage_name(PROGRESS)) else { return Progress::default() };
+    decode(&text).inspect_err(|_| drop(storage.set_item(&storage_name(UNREADABLE_PROGRESS), &text))).unwrap_or_default()
 }
 
 /// Saves a value.

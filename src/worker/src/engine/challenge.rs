@@ -20,6 +20,7 @@ impl Engine {
     }
 
     /// Whether the learner has worked on the open lesson without finishing it.
+    #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn has_unfinished_work(&self) -> bool {
         !self.session.as_ref().is_some_and(Session::is_won)
             && self.newest().entries().iter().any(|entry| super::history::is_user_input(&entry.input))

@@ -28,6 +28,7 @@ pub use clock::Clock;
 pub use code::code_key;
 pub use history::left_key;
 pub use link::LinkTarget;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use open::in_variant;
 pub use resume::Replay;
 pub use run::{RunValues, run_key};

@@ -27,7 +27,7 @@ const TRIES: u32 = 5;
 const FIRST_WAIT_MS: u32 = 60;
 /// A replay that takes longer is abandoned, and the cluster recovers from its stored disks.
 const REPLAY_BUDGET_MS: f64 = 3_000.0;
-/// The same for an incident, whose faults and programs a recovery would end.
+/// The same for an incident or a challenge, whose faults and programs a recovery would end.
 const INCIDENT_REPLAY_BUDGET_MS: f64 = 30_000.0;
 /// Of a longer gap between two checks only this much counts: the worker was loading code, or was suspended.
 const MAX_REPLAY_GAP_MS: f64 = 200.0;
@@ -187,7 +187,8 @@ fn open_engine(
         }
         return Ok(engine);
     };
-    let is_incident = lesson.as_ref().is_some_and(|lesson| lesson.conceal_until.is_some());
+    let is_incident =
+        lesson.as_ref().is_some_and(|lesson| lesson.conceal_until.is_some() || lesson.challenge.is_some());
     let budget_ms = if is_incident { INCIDENT_REPLAY_BUDGET_MS } else { REPLAY_BUDGET_MS };
     let (mut last_ms, mut spent_ms) = (now_ms(), 0.0);
     let mut is_late = || {

@@ -138,11 +138,12 @@ fn RequirementCard(props: &RequirementCardProps) -> Html {
 pub fn check_run_banner(state: &State, play: Html, act: &Callback<Action>) -> Option<Html> {
     let number = state.test_run()?;
     let requirement = state.challenge.report.as_ref()?.requirements.get(state.challenge.opened_requirement)?;
+    let (_, reason) = failures(requirement).find(|(run, _)| run + 1 == number)?;
     Some(html! {
         <section id={CHECK_RUN} class="past is-test-run is-check-run" tabindex="-1" aria-label={msg!(check_run_label)}>
             <p>
                 <strong>{ with_code(&msg!(check_run_title, number, requirement = &requirement.text)) }</strong>
-                <span class="past-next">{ msg!(check_run_note) }</span>
+                <span class="past-next">{ with_code(reason) }{ " " }{ msg!(check_run_note) }</span>
             </p>
             if state.line.visit.is_some() || state.clock.runs() {
                 { play }
