@@ -38,7 +38,7 @@ async function audit(page, name, sizes = Object.keys(SIZES)) {
   await page.setViewportSize(WIDE);
 }
 
-test('a failed check opens its run, and a typed fix solves the challenge', async (t) => {
+test('a failed check opens its run, and a typed fix solves the challenge once a mistake is undone', async (t) => {
   const { page, errors } = await open(t, { path: `#/lesson/${BUILD}` });
   await hasHash(page, `#/lesson/${BUILD}/1`);
   assert.doesNotMatch(await page.locator('.challenge').innerText(), /%\{|Show solution/);
@@ -59,8 +59,10 @@ test('a failed check opens its run, and a typed fix solves the challenge', async
   await page.locator('#check-results:focus').waitFor();
   await settles(page, () => page.locator('.terminal').count(), 2);
 
-  await run(page, [FIX_TOPIC]);
+  await run(page, [FIX_TOPIC, `kafka-topics.sh ${SERVER} --delete --topic payments`]);
   await resultsOf(page).getByText('You have used the lab since this check').waitFor();
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await page.locator('.panes.is-past').waitFor();
   assert.equal(await check(page), '4 of 4 requirements met');
   assert.deepEqual(await resultOf(page, BUILD), ['solved', true]);
   await audit(page, 'solved', ['wide']);

@@ -71,7 +71,7 @@ function seen({ offers, end }) {
     /// How much was done.
     done: counts.join(' '),
     /// Differs as soon as something was done.
-    at: [...counts, offer, command].join(' '),
+    at: [...counts, offer, command, shown('.step.is-open .is-danger').length].join(' '),
     step: counts[0],
     isWon: shown('.step-end .onward').length > 0,
     isTesting,

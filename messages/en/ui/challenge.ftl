@@ -37,6 +37,7 @@ challenge-verdict-hints = Your lab met every requirement. Try a new variant to s
 challenge-verdict-solution = Your lab met every requirement. Solve a new variant without the solution to complete the challenge.
 challenge-verdict-shared = This lab met every requirement. It is a shared run, so your progress is unchanged.
 challenge-project-about = Hints are recorded in your result. After Show solution, this project no longer counts as solved.
+challenge-project-confirm = Show solution and give up
 challenge-progress = View your progress
 
 ## The check

@@ -264,9 +264,12 @@ impl Session {
         self.tests.record(result);
     }
 
-    /// Takes over the test results of another session. They belong to the code, so going back in the run keeps them.
+    /// Takes over the test results and the passed check of another session, so that going back in the run keeps them.
     pub fn keep_tests_of(&mut self, other: &Session) {
         self.tests.clone_from(&other.tests);
+        if other.lesson.challenge.is_some() && other.is_won() {
+            self.record_solved();
+        }
     }
 
     /// Sets the texts that the editor has not written to the lab yet, by path. They count in place of the lab's files.

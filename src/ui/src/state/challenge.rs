@@ -118,7 +118,14 @@ impl State {
         match action {
             ChallengeAction::Check => {
                 self.challenge.is_stale = false;
-                vec![engine(ChallengeRequest::StartCheck)]
+                let mut effects = Vec::new();
+                // After Undo or a rewind, the learner means the lab that is shown.
+                if self.line.visit.is_some() && self.test_run().is_none() {
+                    effects.push(engine(HistoryRequest::Part));
+                    effects.extend(self.begin_run());
+                }
+                effects.push(engine(ChallengeRequest::StartCheck));
+                effects
             }
             ChallengeAction::ShowResults if self.test_run().is_some() => vec![engine(CodeRequest::CloseTestRun)],
             ChallengeAction::ShowResults => self.show_report(),

@@ -22,8 +22,8 @@ impl Engine {
     /// Whether the learner has worked on the open lesson without finishing it.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn has_unfinished_work(&self) -> bool {
-        !self.session.as_ref().is_some_and(Session::is_won)
-            && self.newest().entries().iter().any(|entry| super::history::is_user_input(&entry.input))
+        let has_input = self.newest().entries().iter().any(|entry| super::history::is_user_input(&entry.input));
+        (has_input || self.newest().starts_from_disks()) && !self.session.as_ref().is_some_and(Session::is_won)
     }
 
     pub(super) fn variant_update(&self) -> Option<Update> {
@@ -35,9 +35,11 @@ impl Engine {
     /// Whether a request would show or heal a concealed fault, or change how a challenge started.
     pub(super) fn is_forbidden(&self, request: &Request) -> bool {
         match request {
-            Request::History(HistoryRequest::Differently(_)) => self.variant().is_some() || self.lab.is_concealed(),
+            Request::History(HistoryRequest::Differently(_)) => {
+                self.variant().is_some() || self.newest().is_concealed()
+            }
             Request::History(HistoryRequest::Guess) | Request::Input(InputRequest::Apply(LabInput::HealAll)) => {
-                self.lab.is_concealed()
+                self.newest().is_concealed()
             }
             _ => false,
         }
@@ -49,6 +51,13 @@ impl Engine {
             self.session.as_ref().filter(|_| !self.times.is_away() && self.playback.next_at().is_none())
         {
             session.reveal_if_due(&mut self.lab);
+        }
+    }
+
+    /// A run that was opened without its lesson has no goal to wait for, so the user's first input ends its concealment.
+    pub(super) fn reveal_without_lesson(&mut self) {
+        if self.lab.is_concealed() && self.session.is_none() && !self.is_check_run {
+            self.lab.apply(&LabInput::Conceal(false));
         }
     }
 
@@ -108,7 +117,7 @@ impl Engine {
         let (first_terminal, mut player) = (start.terminals, Player::new(start.clone()));
         player.follow(inputs, inputs.last()?.at);
         let engine = Engine::playing(start.lab.clone(), Playback::default(), first_terminal);
-        let mut all = self.show_test_run(run + 1, engine, player);
+        let mut all = self.show_test_run(run + 1, Engine { is_check_run: true, ..engine }, player);
         all.push(ChallengeUpdate::CheckRunOpened { first_terminal }.into());
         Some(all)
     }

@@ -99,3 +99,25 @@ fn the_page_learns_of_a_concealment_before_any_event() {
     });
     assert_eq!(first, Some(true));
 }
+
+#[test]
+fn an_incident_is_revealed_on_every_branch_once_solved_and_in_a_run_without_its_lesson() {
+    let type_line = |engine: &mut Engine| {
+        engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: "ls".into() }).into());
+        engine.advance(400_000);
+        engine.lab.is_concealed()
+    };
+    let mut engine = Engine::open(Some("challenge-pipelines"), None).unwrap();
+    engine.initial_updates();
+    assert!(type_line(&mut engine));
+
+    let link = engine.lab.comparison_link(None, engine.lab.now(), None, "").unwrap();
+    let (mut shared, _) = Engine::open_link(&link).unwrap();
+    assert!(shared.lab.is_concealed() && !type_line(&mut shared));
+
+    engine.update_sessions(Session::record_solved);
+    assert!(!type_line(&mut engine));
+    engine.handle_request(&HistoryRequest::Visit { at_us: 0 }.into());
+    assert!(engine.lab.is_concealed() && !engine.is_forbidden(&HistoryRequest::Guess.into()));
+    assert!(!type_line(&mut engine));
+}

@@ -110,6 +110,8 @@ pub struct Engine {
     code: CodeState,
     /// The latest check of a challenge's solution.
     check: Option<Box<challenge::Check>>,
+    /// Whether this engine shows a failed run of another engine's check.
+    is_check_run: bool,
 }
 
 impl Engine {

@@ -103,6 +103,7 @@ impl Engine {
             opening: Vec::new(),
             code: CodeState::default(),
             check: None,
+            is_check_run: false,
             lab,
         }
     }

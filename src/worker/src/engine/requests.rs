@@ -120,6 +120,7 @@ impl Engine {
         self.follow_disk();
         let updates = self.begin_run();
         self.playback.leave();
+        self.reveal_without_lesson();
         if matches!(input, LabInput::Type { .. }) {
             self.write_drafts();
         }

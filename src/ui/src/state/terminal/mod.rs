@@ -57,7 +57,7 @@ impl Terminals {
     /// Resets the terminals for a newly opened lab that has `count` of them. Returns the inputs that were queued
     /// meanwhile.
     pub fn open(&mut self, count: u32) -> Vec<LabInput> {
-        let there = usize::try_from(count).unwrap_or(0).clamp(1, MAX_TERMINALS);
+        let there = usize::try_from(count).unwrap_or(0).clamp(1, MAX_SHOWN_TERMINALS);
         let is_wanted = |terminal: &Shared<Terminal>| terminal.is_new || !terminal.queue.is_empty();
         let wanted = self.all.iter().rposition(is_wanted).map_or(0, |last| last + 1);
         let count = there.max(wanted);
@@ -130,7 +130,7 @@ impl Terminals {
     /// queued input.
     pub fn restore(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
-            if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MAX_TERMINALS) {
+            if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MAX_SHOWN_TERMINALS) {
                 let buffer = &mut self.at(index).buffer;
                 buffer.write_chunk(&chunk);
             }
@@ -148,8 +148,8 @@ impl Terminals {
     /// Writes output from the engine.
     pub fn print(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
-            let index = usize::try_from(chunk.terminal).unwrap_or(MAX_TERMINALS);
-            if index < MAX_TERMINALS {
+            let index = usize::try_from(chunk.terminal).unwrap_or(MAX_SHOWN_TERMINALS);
+            if index < MAX_SHOWN_TERMINALS {
                 let Terminal { buffer, queue, .. } = self.at(index);
                 if chunk.stream == TerminalStream::Typed {
                     queue.heard(&chunk.text);
@@ -163,7 +163,7 @@ impl Terminals {
     pub fn turn_back(&mut self, count: u32) -> Terminals {
         let left = self.clone();
         let queue = Queue::new(true);
-        let count = usize::try_from(count).unwrap_or(0).clamp(1, MAX_TERMINALS);
+        let count = usize::try_from(count).unwrap_or(0).clamp(1, MAX_SHOWN_TERMINALS);
         self.all = vec![Shared::new(Terminal { queue, is_past: true, ..Terminal::default() }); count];
         self.current = self.current.min(count - 1);
         self.last = None;
@@ -186,7 +186,7 @@ impl Terminals {
     /// Marks the typed lines that have a trace.
     pub fn mark(&mut self, marks: &[CommandMark]) {
         for mark in marks {
-            if let Some(terminal) = self.all.get_mut(usize::try_from(mark.terminal).unwrap_or(MAX_TERMINALS)) {
+            if let Some(terminal) = self.all.get_mut(usize::try_from(mark.terminal).unwrap_or(MAX_SHOWN_TERMINALS)) {
                 terminal.make_mut().buffer.mark(mark.line);
             }
         }
@@ -213,8 +213,10 @@ pub fn elsewhere(all: &[Shared<Terminal>], from: usize) -> Option<usize> {
     idle.or((all.len() < MAX_TERMINALS).then_some(all.len()))
 }
 
-/// The maximum number of terminals.
+/// The maximum number of terminals that the user can open.
 const MAX_TERMINALS: usize = 8;
+/// The run of a challenge's check adds terminals to the user's.
+const MAX_SHOWN_TERMINALS: usize = MAX_TERMINALS + 2;
 /// The maximum number of dropped lines that are reported.
 const MAX_LOST_LINES: usize = 20;
 

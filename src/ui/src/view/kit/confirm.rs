@@ -14,6 +14,9 @@ pub struct ConfirmButtonProps {
     pub label: &'static str,
     /// Its label while it asks for confirmation.
     pub sure: &'static str,
+    /// Additional classes.
+    #[prop_or_default]
+    pub class: Classes,
     /// Called on the second click.
     pub on: Callback<()>,
 }
@@ -31,7 +34,12 @@ pub fn ConfirmButton(props: &ConfirmButtonProps) -> Html {
     }
     let on = {
         let (asking, on) = (asking.clone(), props.on.clone());
-        Callback::from(move |_: MouseEvent| if *asking { on.emit(()) } else { asking.set(true) })
+        Callback::from(move |_: MouseEvent| {
+            if *asking {
+                on.emit(());
+            }
+            asking.set(!*asking);
+        })
     };
-    html! { <Button label={if *asking { props.sure } else { props.label }} {on} class={classes!(asking.then_some("is-danger"))} /> }
+    html! { <Button label={if *asking { props.sure } else { props.label }} {on} class={classes!(props.class.clone(), asking.then_some("is-danger"))} /> }
 }

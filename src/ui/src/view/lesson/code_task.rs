@@ -6,15 +6,16 @@ use crate::{
     state::{action::Action, challenge::ChallengeAction, console::ConsoleAction},
     text::steps as words,
     view::{
-        kit::{Button, Glyph},
+        kit::{Button, ConfirmButton, Glyph},
         lazy_view::perform_code_task,
     },
 };
 use ottla_prose::{Block, TestTask};
 use yew::prelude::*;
 
-/// The task's instruction, and the buttons that open the Code view for it.
-pub fn code_task(key: &str, block: &Block, done: bool, act: &Callback<Action>) -> Html {
+/// The task's instruction, and the buttons that open the Code view for it. In a project, showing the solution decides
+/// the result, so it needs a second click.
+pub fn code_task(key: &str, block: &Block, done: bool, is_project: bool, act: &Callback<Action>) -> Html {
     let (instruction, file, version, task, label) = match block {
         Block::Edit { instruction, file, version, .. } => {
             (instruction, file.as_str(), version.as_str(), "edit", msg!(code_task_edit, file))
@@ -27,7 +28,7 @@ pub fn code_task(key: &str, block: &Block, done: bool, act: &Callback<Action>) -
     };
     let perform = |task: &'static str| {
         let (file, version) = (file.to_owned(), version.to_owned());
-        act.reform(move |_: MouseEvent| {
+        act.reform(move |(): ()| {
             perform_code_task(task, &file, &version);
             match task {
                 "solution" => Action::Challenge(ChallengeAction::CodeSolution),
@@ -46,9 +47,13 @@ pub fn code_task(key: &str, block: &Block, done: bool, act: &Callback<Action>) -
                 if done {
                     <span class="deed-told">{ Glyph::Check }{ msg!(code_task_edited, file) }</span>
                 } else {
-                    <button type="button" class="command-run" aria-label={label.clone()} onclick={perform(task)}>{ label }</button>
+                    <button type="button" class="command-run" aria-label={label.clone()} onclick={perform(task).reform(|_: MouseEvent| ())}>{ label }</button>
                 }
-                if !file.is_empty() { <Button label={msg!(code_task_solution)} class="is-quiet" on={perform("solution")} /> }
+                if !file.is_empty() && is_project {
+                    <ConfirmButton label={msg!(code_task_solution)} sure={msg!(challenge_project_confirm)} class="is-quiet" on={perform("solution")} />
+                } else if !file.is_empty() {
+                    <Button label={msg!(code_task_solution)} class="is-quiet" on={perform("solution").reform(|_: MouseEvent| ())} />
+                }
             </div>
         </div>
     }

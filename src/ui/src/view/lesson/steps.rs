@@ -198,7 +198,8 @@ fn piece_html(props: &Steps<'_>, nth: &str, piece: &Piece, act: &Callback<Action
             }
         }
         Block::Edit { .. } | Block::Test { .. } => {
-            code_task(nth, &piece.block, !props.all && props.progress.tasks.contains(&piece.number), act)
+            let is_done = !props.all && props.progress.tasks.contains(&piece.number);
+            code_task(nth, &piece.block, is_done, ottla_prose::counts_as_challenge(props.lesson.id), act)
         }
         other => block_html(key, other),
     }
