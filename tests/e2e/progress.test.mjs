@@ -135,7 +135,7 @@ test('unreadable progress is never overwritten, and blocked storage is reported'
 test('the lab keeps a copy of progress that it cannot read', async (t) => {
   const unreadable = { lessons: { acks: { result: 'from a newer version' } } };
   const { page } = await openWith(t, '#/lesson/first-records', unreadable, { ready: true });
-  await retry(async () => assert.equal((await saved(page)).last, 'first-records'));
+  await retry(async () => assert.deepEqual(Object.keys((await saved(page)).lessons), ['first-records']));
   assert.equal(await page.evaluate(() => localStorage.getItem('ottla-progress-unreadable')), JSON.stringify(unreadable));
 });
 

@@ -142,6 +142,8 @@ impl State {
         if self.is_theirs() {
             return Vec::new();
         }
+        // The progress page opens on the path of the last lesson.
+        self.course_mut().last = Some(lesson.clone());
         let (met, of) = match (&self.challenge.report, self.brief()) {
             (Some(report), _) => (count_met(report), report.requirements.len()),
             (None, Some(brief)) => (0, brief.requirements.len()),
