@@ -52,7 +52,7 @@ impl Containers {
         self.entered.remove(&pid);
     }
 
-    /// The container that a host is.
+    /// The container in which the processes of `host` run.
     pub(crate) fn on(&self, host: HostId) -> Option<&Container> {
         self.all.iter().find(|container| container.host == Some(host))
     }

@@ -1,5 +1,7 @@
-//! What a process may do. Serves every state machine; invariant: all effects are outputs in a list, applied by the world
-//! after the input is handled; only the host's own disk is written at once (its page cache).
+//! The system calls of a process.
+//!
+//! Effects are collected as outputs, which the world applies after the input has been handled. Only writes to the host's own
+//! disk (its page cache) take effect immediately.
 
 use crate::{
     ConnectionId, Disk, Ends, Fd, FlushId, HostId, Ids, Note, NoteData, OtherDisks, Pid, Process, ProcessInfo,
@@ -13,35 +15,35 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum Output {
-    /// Open a connection; answered by `Connected` or `ConnectFailed`, or not at all if the network is silent.
+    /// Open a connection. The result is `Connected` or `ConnectFailed`; none arrives while the peer is unreachable.
     Connect { connection: ConnectionId, host: String, port: u16 },
-    /// Take connections on a port from now on.
+    /// Start accepting connections on a port.
     Listen { port: u16 },
     /// Send a frame.
     Send { connection: ConnectionId, frame: Bytes },
     /// Send a frame, but not before this flush has reached the disk.
     SendAfter { flush: FlushId, connection: ConnectionId, frame: Bytes },
-    /// Close a connection, after what was sent on it.
+    /// Close a connection after the frames already sent.
     Close { connection: ConnectionId },
-    /// Bring files to the flushed part; answered by `Flushed`.
+    /// Flush files to disk. The result is `Flushed` or `FlushFailed`.
     Flush { flush: FlushId, paths: Vec<String> },
     /// Write to a stream.
     Print { fd: Fd, data: Bytes },
-    /// Write to what another descriptor than the two leads to; `fd` says how those who watch take it.
+    /// Write to an explicit sink. `fd` is the stream that the trace reports.
     Write { fd: Fd, sink: Sink, data: Bytes },
-    /// Hold these ends of pipes beside the three streams, and no others.
+    /// Replace the set of pipe ends that the process holds in addition to its standard streams.
     Hold { ends: Ends },
-    /// Read, before all others, a pipe that it holds.
+    /// Become the reader of a pipe that the process holds.
     ClaimPipe { pipe: crate::PipeId },
-    /// Put back what was read of a pipe and is for somebody else.
+    /// Push data back into a pipe for the next reader.
     Unread { pipe: crate::PipeId, data: Bytes },
-    /// Let a pipe hold a file.
+    /// Fill a pipe with a file's contents.
     Fill { pipe: crate::PipeId, data: Bytes },
-    /// Put back what was read of standard input and not used, if that is a file.
+    /// Push back unused standard input, if it comes from a file.
     Rewind { data: Bytes },
-    /// Something for those who watch.
+    /// Report an event to the trace.
     Note { note: Note },
-    /// Ask whoever runs the world for something that no process can do; answered by `HostAnswered`.
+    /// Send a request to the program that runs the world. The response is `HostAnswered`.
     AskHost { words: Vec<String> },
     /// Start a process.
     Spawn { pid: Pid, spec: SpawnSpec },
@@ -49,17 +51,17 @@ pub enum Output {
     Signal { pid: Pid, signal: Signal },
     /// Put these processes into a terminal's foreground (`tcsetpgrp`).
     Foreground { terminal: TerminalId, pids: Vec<Pid> },
-    /// Let these have the terminal too, if the process itself has it: children are of their parent's process group.
+    /// Add processes to a terminal's foreground if the caller is in it, as children join their parent's process group.
     ShareForeground { terminal: TerminalId, pids: Vec<Pid> },
-    /// Become the reader of a pipe beside standard input.
+    /// Start reading a pipe other than standard input.
     ReadPipe { pipe: crate::PipeId },
-    /// Go on as another program (`execve`).
+    /// Replace the process with another program (`execve`).
     Exec { process: Box<dyn Process>, stdout: Sink, stderr: Sink, command: String, reads_stdin: bool, delay_us: u64 },
-    /// Read standard input from now on, before all others.
+    /// Become the reader of standard input.
     ReadStdin,
-    /// Put input back that was read from a terminal and is for somebody else.
+    /// Push input back to a terminal for the next reader.
     GiveBack { terminal: TerminalId, data: Bytes },
-    /// End.
+    /// Exit the process.
     Exit { code: u8 },
     /// Accept connections on one address from now on. An empty host means all interfaces.
     Bind { host: String, port: u16 },
@@ -69,20 +71,20 @@ pub enum Output {
     Log { entry: Note },
 }
 
-/// What a process needs to start.
+/// The parameters for starting a process.
 #[derive(Clone, Debug)]
 pub struct SpawnSpec {
     /// The program.
     pub process: Box<dyn Process>,
-    /// Where it runs.
+    /// The host to run on.
     pub host: HostId,
-    /// Its streams.
+    /// The standard streams.
     pub stdio: Stdio,
     /// The command line that `ps` shows.
     pub command: String,
     /// Whether it reads its standard input; a terminal keeps typed lines for the next reader otherwise.
     pub reads_stdin: bool,
-    /// How long it takes to come up before its `Start`, in microseconds.
+    /// The startup delay before `Start` is delivered, in microseconds.
     pub delay_us: u64,
 }
 
@@ -105,7 +107,7 @@ pub struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    /// A context outside any world, for tests of a process by itself.
+    /// Creates a context without a world, for testing a process in isolation.
     pub fn detached(
         now: Time,
         wall_ms: i64,
@@ -134,8 +136,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Lets `part`, a state machine inside this process, handle something, and gives back what it asks for: the process decides
-    /// what becomes of it and hands the rest on by [`Context::emit`].
+    /// Runs `part`, a nested state machine, and returns its outputs instead of applying them. The process can intercept some
+    /// and forward the rest with [`Context::emit`].
     pub fn apart(&mut self, part: impl FnOnce(&mut Context<'_>)) -> Vec<Output> {
         let mut outputs = Vec::new();
         part(&mut Context {
@@ -156,7 +158,7 @@ impl<'a> Context<'a> {
         outputs
     }
 
-    /// Asks for an effect that a part of this process wanted.
+    /// Forwards an output of a nested state machine.
     pub fn emit(&mut self, output: Output) {
         self.outputs.push(output);
     }
@@ -186,12 +188,12 @@ impl<'a> Context<'a> {
         self.disk
     }
 
-    /// The host's disk, to read.
+    /// Read-only access to the host's disk.
     pub fn own_disk(&self) -> &Disk {
         self.disk
     }
 
-    /// The other hosts' disks, to read: a person may look at them as over ssh. Only shells and tools may use it.
+    /// Read-only access to the other hosts' disks, as over ssh. Only shells and tools may use it.
     pub fn other_disks(&self) -> OtherDisks<'a> {
         self.others
     }
@@ -206,7 +208,7 @@ impl<'a> Context<'a> {
         self.processes
     }
 
-    /// The process's own streams, to hand them on to a child or to ask whether they are a terminal.
+    /// The process's standard streams.
     pub fn stdio(&self) -> &Stdio {
         self.stdio
     }
@@ -223,7 +225,7 @@ impl<'a> Context<'a> {
         connection
     }
 
-    /// Takes connections on a port from now on.
+    /// Starts accepting connections on a port.
     pub fn listen(&mut self, port: u16) {
         self.outputs.push(Output::Listen { port });
     }
@@ -263,7 +265,7 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::Close { connection });
     }
 
-    /// Asks the disk to bring files to its flushed part.
+    /// Starts flushing files to disk.
     pub fn flush(&mut self, paths: Vec<String>) -> FlushId {
         let flush = self.ids.flush();
         self.outputs.push(Output::Flush { flush, paths });
@@ -275,37 +277,38 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::Print { fd, data: data.into() });
     }
 
-    /// Writes to what a descriptor of its own leads to.
+    /// Writes to an explicit sink, such as a redirected file descriptor.
     pub fn write(&mut self, fd: Fd, sink: Sink, data: impl Into<Bytes>) {
         self.outputs.push(Output::Write { fd, sink, data: data.into() });
     }
 
-    /// Holds these ends of pipes from now on, and no others: a pipe that nobody can write to has ended.
+    /// Replaces the set of extra pipe ends that the process holds. A pipe reaches EOF when its last write end closes.
     pub fn hold(&mut self, ends: Ends) {
         self.outputs.push(Output::Hold { ends });
     }
 
-    /// Becomes the reader of a pipe that it holds, also if that is its standard input and a child had it meanwhile.
+    /// Becomes the reader of a pipe that the process holds. This also reclaims standard input from a child.
     pub fn claim_pipe(&mut self, pipe: crate::PipeId) {
         self.outputs.push(Output::ClaimPipe { pipe });
     }
 
-    /// Gives back what it has read of a pipe: the next reader gets it, before all that comes later.
+    /// Pushes data back into a pipe. The next reader receives it before any later data.
     pub fn unread(&mut self, pipe: crate::PipeId, data: Bytes) {
         self.outputs.push(Output::Unread { pipe, data });
     }
 
-    /// Lets a pipe hold a file: unlike what others write, what one reader leaves of it the next one finds.
+    /// Fills a pipe with a file's contents. Unlike in an ordinary pipe, data that one reader leaves unused remains for the
+    /// next.
     pub fn fill(&mut self, pipe: crate::PipeId, data: Bytes) {
         self.outputs.push(Output::Fill { pipe, data });
     }
 
-    /// Gives back what it has read of its standard input and did not use, before it ends. Of what others write it is lost.
+    /// Pushes back unused standard input before the process exits. The data is discarded unless standard input is a file.
     pub fn rewind(&mut self, data: Bytes) {
         self.outputs.push(Output::Rewind { data });
     }
 
-    /// Tells those who watch what happened: a fact that can say itself, or a text.
+    /// Reports an event to the trace, as a typed fact or as text.
     pub fn note(&mut self, what: impl NoteData) {
         self.outputs.push(Output::Note { note: Note::new(what) });
     }
@@ -315,13 +318,13 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::Log { entry: Note::new(entry) });
     }
 
-    /// Asks whoever runs the world for something no process can do, such as causing a fault. The answer comes as
-    /// [`crate::Input::HostAnswered`], at the same moment; a world that nobody answers for is silent.
+    /// Asks the program that runs the world to do something that a process cannot, such as injecting a fault. The response
+    /// arrives as [`crate::Input::HostAnswered`] at the same virtual time, or never if that program does not handle requests.
     pub fn ask_host(&mut self, words: Vec<String>) {
         self.outputs.push(Output::AskHost { words });
     }
 
-    /// Starts a process; its id is known at once.
+    /// Starts a process and returns its PID.
     pub fn spawn(&mut self, spec: SpawnSpec) -> Pid {
         let pid = self.ids.pid();
         self.outputs.push(Output::Spawn { pid, spec });
@@ -333,14 +336,13 @@ impl<'a> Context<'a> {
         self.ids.pipe()
     }
 
-    /// Becomes the reader of a pipe: what is written to it comes as [`crate::Input::Piped`], its end as
-    /// [`crate::Input::PipeClosed`].
+    /// Starts reading a pipe. Data arrives as [`crate::Input::Piped`] and EOF as [`crate::Input::PipeClosed`].
     pub fn read_pipe(&mut self, pipe: crate::PipeId) {
         self.outputs.push(Output::ReadPipe { pipe });
     }
 
-    /// Goes on as another program after this input, with the same id and standard input. The new program gets a
-    /// `Start` of its own; `host` and `stdio.stdin` of the spec are not looked at.
+    /// Replaces the process with another program after this input, keeping its PID and standard input. The new program receives
+    /// its own `Start`. The spec's `host` and `stdio.stdin` are ignored.
     pub fn exec(&mut self, spec: SpawnSpec) {
         let SpawnSpec { process, stdio, command, reads_stdin, delay_us, .. } = spec;
         let (stdout, stderr) = (stdio.stdout, stdio.stderr);
@@ -357,12 +359,12 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::Foreground { terminal, pids });
     }
 
-    /// Lets processes have a terminal beside this one, before it; nothing happens if it is not in the foreground itself.
+    /// Adds processes to a terminal's foreground, ahead of this one. Does nothing unless this process is in the foreground.
     pub fn share_foreground(&mut self, terminal: TerminalId, pids: Vec<Pid>) {
         self.outputs.push(Output::ShareForeground { terminal, pids });
     }
 
-    /// Makes this process the one that reads its standard input, also if it was started as one that leaves it to its children.
+    /// Starts reading standard input, even if the process was spawned without `reads_stdin`.
     pub fn read_stdin(&mut self) {
         self.outputs.push(Output::ReadStdin);
     }

@@ -1,5 +1,4 @@
-//! A running digest of a run. Serves the state hash; invariant: the same bytes in the same order give the same number on
-//! every machine.
+//! The incremental hash behind the state hash. The same input gives the same value on every platform.
 
 /// A 64-bit digest fed eight bytes at a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,13 +11,13 @@ impl Default for Digest {
 }
 
 impl Digest {
-    /// Takes in one number.
+    /// Adds a number.
     pub fn number(&mut self, n: u64) {
         let product = u128::from(self.0 ^ n).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
         self.0 = (product as u64) ^ ((product >> 64) as u64) ^ n.rotate_left(17);
     }
 
-    /// Takes in bytes, their length included.
+    /// Adds a byte string and its length.
     pub fn bytes(&mut self, bytes: &[u8]) {
         self.number(bytes.len() as u64);
         let (words, rest) = bytes.as_chunks();
@@ -43,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn order_and_length_count() {
+    fn digest_depends_on_order_and_length() {
         let of = |parts: &[&[u8]]| {
             let mut digest = Digest::default();
             parts.iter().for_each(|p| digest.bytes(p));

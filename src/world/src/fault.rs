@@ -1,97 +1,98 @@
-//! What can go wrong with hosts, links and processes. Serves labs and simulations; invariant: a fault is data, so it
-//! stands in a journal and is undone only by going back in time or by its opposite.
+//! Faults that can be injected into hosts, links and processes.
+//!
+//! A fault is plain data, so it can be journaled. It is undone only by the opposite fault or by rewinding.
 
 use crate::{HostId, Pid, Signal};
 use serde::{Deserialize, Serialize};
 
-/// A fault, or the end of one.
+/// A fault to inject or heal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fault {
     /// A signal: SIGKILL kills, SIGTERM stops, SIGSTOP pauses, SIGCONT resumes.
     Signal {
-        /// To whom.
+        /// The target process.
         pid: Pid,
-        /// Which.
+        /// The signal to send.
         signal: Signal,
     },
-    /// A host loses power: its processes vanish without a word, its disk falls back to the flushed part.
+    /// A host loses power. Its processes die without closing their connections, and unflushed data may be lost.
     PowerCut {
-        /// Which host.
+        /// The affected host.
         host: HostId,
     },
-    /// The host has power again; its processes must be started anew.
+    /// Power is restored. The host's processes must be restarted separately.
     PowerOn {
-        /// Which host.
+        /// The affected host.
         host: HostId,
     },
-    /// Nothing gets from one host to the other.
+    /// Blocks all traffic in one direction.
     CutLink {
-        /// From here.
+        /// The sending host.
         from: HostId,
-        /// To there.
+        /// The receiving host.
         to: HostId,
     },
-    /// The link carries again what was held back.
+    /// Restores a cut link and sends the segments that were held back.
     HealLink {
-        /// From here.
+        /// The sending host.
         from: HostId,
-        /// To there.
+        /// The receiving host.
         to: HostId,
     },
-    /// Every frame takes longer; 0 ends it.
+    /// Adds latency to a link. A value of 0 heals the fault.
     SlowLink {
-        /// From here.
+        /// The sending host.
         from: HostId,
-        /// To there.
+        /// The receiving host.
         to: HostId,
-        /// By so many microseconds.
+        /// The added latency in microseconds.
         extra_us: u64,
     },
-    /// Each segment is lost with this chance and sent again by TCP; 0 ends it.
+    /// Drops segments at random, which TCP then retransmits. A rate of 0 heals the fault.
     LossyLink {
-        /// From here.
+        /// The sending host.
         from: HostId,
-        /// To there.
+        /// The receiving host.
         to: HostId,
-        /// Of a hundred segments, so many are lost.
+        /// The loss rate in percent.
         percent: u8,
     },
     /// The next segments are lost once each and sent again by TCP.
     LoseNext {
-        /// From here.
+        /// The sending host.
         from: HostId,
-        /// To there.
+        /// The receiving host.
         to: HostId,
-        /// How many.
+        /// The number of segments to drop.
         segments: u32,
     },
-    /// Not one byte more fits on a host's disk.
+    /// A host's disk runs out of space.
     FullDisk {
-        /// Which host.
+        /// The affected host.
         host: HostId,
     },
-    /// A host's disk refuses every change and every flush.
+    /// Every write and flush on a host's disk fails.
     FailDisk {
-        /// Which host.
+        /// The affected host.
         host: HostId,
     },
-    /// A host's disk is neither full nor failing nor slow any more.
+    /// Heals a full, failing or slow disk.
     HealDisk {
-        /// Which host.
+        /// The affected host.
         host: HostId,
     },
-    /// Flushes take longer on a host's disk; 0 ends it.
+    /// Slows down flushes on a host's disk. A value of 0 heals the fault.
     SlowDisk {
-        /// Which host.
+        /// The affected host.
         host: HostId,
-        /// By so many microseconds.
+        /// The added flush time in microseconds.
         extra_us: u64,
     },
-    /// A host's wall clock is off by so many milliseconds.
+    /// Skews a host's wall clock.
     SkewClock {
-        /// Which host.
+        /// The affected host.
         host: HostId,
-        /// Ahead (positive) or behind (negative).
+        /// The skew in milliseconds. Positive means ahead.
         skew_ms: i64,
     },
 }

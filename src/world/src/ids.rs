@@ -1,5 +1,4 @@
-//! The names of things in a world. Serves all modules; invariant: ids are dealt out by one counter a kind and never
-//! used twice in a run.
+//! Typed identifiers. They are allocated from counters and never reused within a run.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,16 +16,16 @@ id!(/// A process, as `ps` numbers it.
     Pid, u32);
 id!(/// A connection between two processes.
     ConnectionId, u64);
-id!(/// A terminal a person types at.
+id!(/// An interactive terminal.
     TerminalId, u32);
 id!(/// A pipe between processes.
     PipeId, u32);
-id!(/// A sink that keeps what is written, for a host that asks later.
+id!(/// A buffer that captures a process's output.
     CaptureId, u32);
-id!(/// A request to bring files to the disk's flushed part.
+id!(/// A request to flush files to disk.
     FlushId, u64);
 
-/// The counters behind the ids.
+/// The ID allocator.
 #[derive(Clone, Debug)]
 pub struct Ids {
     next_pid: u32,

@@ -1,5 +1,6 @@
-//! A run as data: header, then inputs with their times. Serves replay, bug reports and shared links; invariant: the
-//! stored form has its own frozen shape (a line of JSON each), apart from engine types; nothing in it is passed over in silence.
+//! The journal of a run: a header followed by timestamped inputs. It is used for replay, bug reports and shared links.
+//!
+//! The stored format has one JSON value per line, and is frozen and independent of engine types. Unknown fields are errors.
 
 use crate::{Time, plain};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -8,17 +9,17 @@ use thiserror::Error;
 /// This engine's version.
 pub const ENGINE_VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// What a run starts from.
+/// The initial conditions of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct JournalHeader {
-    /// The engine that made the run; another one may behave otherwise.
+    /// The engine version that recorded the run. Other versions may behave differently.
     pub engine: String,
     /// The seed of all random streams.
     pub seed: u64,
-    /// The wall-clock moment the run pretends to start at, in milliseconds since 1970.
+    /// The simulated wall-clock start time, in milliseconds since 1970.
     pub start_ms: i64,
-    /// What the world is built from: the lab's own description, as JSON.
+    /// The lab's configuration, as JSON.
     pub lab: serde_json::Value,
 }
 
@@ -26,16 +27,16 @@ pub struct JournalHeader {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct JournalEntry<I> {
-    /// When, in microseconds of virtual time.
+    /// The virtual time of the input.
     pub at: Time,
-    /// What.
+    /// The input.
     pub input: I,
 }
 
 /// A header and its inputs in order of time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Journal<I> {
-    /// What the run starts from.
+    /// The initial conditions.
     pub header: JournalHeader,
     /// The inputs.
     pub entries: Vec<JournalEntry<I>>,
@@ -44,66 +45,66 @@ pub struct Journal<I> {
 /// Why a journal can't be read.
 #[derive(Debug, Error)]
 pub enum JournalError {
-    /// A line is not what it should be.
+    /// A line is malformed.
     #[error("line {line}: {reason}")]
     Line {
-        /// Counted from 1.
+        /// The line number, starting at 1.
         line: usize,
-        /// What is wrong with it.
+        /// The parse error.
         reason: String,
     },
-    /// A line says something that this version has no idea of.
+    /// Another version wrote a line that this version does not understand.
     #[error("line {line}: version {engine} of Ottla wrote this, and version {ENGINE_VERSION} can't read it: {reason}")]
     Foreign {
-        /// Counted from 1.
+        /// The line number, starting at 1.
         line: usize,
         /// The version that wrote it.
         engine: String,
-        /// What is not known.
+        /// The parse error.
         reason: String,
     },
     /// There is no header.
     #[error("the journal is empty")]
     Empty,
-    /// Times go back.
+    /// An entry has an earlier time than the previous one.
     #[error("line {line}: earlier than the line before it")]
     Order {
-        /// Counted from 1.
+        /// The line number, starting at 1.
         line: usize,
     },
 }
 
 impl JournalHeader {
-    /// The version that made the run, if it is not this one: the run may go another way here.
+    /// The version that recorded the run, if it differs from this one. The replay may then diverge.
     pub fn other_version(&self) -> Option<&str> {
         (self.engine != ENGINE_VERSION).then_some(self.engine.as_str())
     }
 
-    /// Why a line of this journal can't be read.
+    /// Converts the JSON error for a line into a [`JournalError`].
     pub fn blame(&self, line: usize, error: &serde_json::Error) -> JournalError {
         blame(self.other_version(), line, error)
     }
 }
 
-/// JSON that says something else than expected is no damage if another version wrote it.
+/// Classifies a JSON error. Valid JSON with an unexpected schema is not corruption if another version wrote it.
 fn blame(other_version: Option<&str>, line: usize, error: &serde_json::Error) -> JournalError {
-    // Each line is a text of its own for the reader of JSON, and a value has no place.
-    let (place, error_of) = (format!(" at line {} column {}", error.line(), error.column()), error.to_string());
-    let reason = error_of.strip_suffix(&place).unwrap_or(&error_of).to_owned();
+    // Each line is parsed separately, so serde's position would be misleading. Errors from a `Value` have no position.
+    let (position, error_of) = (format!(" at line {} column {}", error.line(), error.column()), error.to_string());
+    let reason = error_of.strip_suffix(&position).unwrap_or(&error_of).to_owned();
     match other_version.filter(|_| error.is_data()) {
         Some(engine) => JournalError::Foreign { line, engine: engine.escape_debug().to_string(), reason },
         None => JournalError::Line { line, reason },
     }
 }
 
-/// The version that a header names which can't be read otherwise.
+/// Extracts the engine version from a header that failed to parse, if it differs from this version.
 fn version_in(header: &str) -> Option<String> {
     let header: serde_json::Value = serde_json::from_str(header).ok()?;
     header.get("engine")?.as_str().filter(|engine| *engine != ENGINE_VERSION).map(str::to_owned)
 }
 
 impl<I: Serialize + DeserializeOwned> Journal<I> {
-    /// The stored form.
+    /// Serializes the journal.
     pub fn to_text(&self) -> String {
         let mut text = to_line(&self.header);
         for entry in &self.entries {
@@ -114,10 +115,10 @@ impl<I: Serialize + DeserializeOwned> Journal<I> {
         text
     }
 
-    /// Reads the stored form, of this version or another.
+    /// Parses a journal written by any version.
     ///
     /// # Errors
-    /// A line that can't be read, no header, or times that go back.
+    /// Fails if a line is invalid, the header is missing or the entries are out of order.
     pub fn parse(text: &str) -> Result<Journal<I>, JournalError> {
         let text = plain(text);
         let mut lines = text.lines().enumerate().filter(|(_, l)| !l.trim().is_empty());
@@ -158,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn other_versions_are_read_and_what_only_they_know_is_named() {
+    fn other_versions_parse_and_unknown_fields_are_reported() {
         let parse = |text: &str| Journal::<String>::parse(text);
         let header =
             |engine: &str, more: &str| format!(r#"{{"engine":"{engine}","seed":7,"start_ms":1,"lab":{{}}{more}}}"#);

@@ -1,83 +1,86 @@
-//! Links: one direction from host to host. Serves the network; invariant: latency and loss are drawn from the link's own
-//! stream, and frames of one connection never overtake each other.
+//! One-way network links between hosts. Each link draws latency and loss from its own random stream.
 //!
-//! Loss is what TCP makes of it. A frame counts as one segment. A lost segment is sent again after a retransmission timeout,
-//! which doubles each time, over the link as it is then. So a lossy link shows as delay; and as the connection delivers in order, what was sent later
-//! waits as well (head-of-line blocking). Fast retransmission is left out: Kafka's requests and answers mostly travel alone,
-//! with nothing behind them that would provoke duplicate acknowledgements. After [`MAX_RETRANSMISSIONS`] the sender gives the
-//! connection up, as Linux does (`tcp_retries2`); the other end learns it when it sends next.
+//! Loss is modelled on TCP, with one segment per frame. A lost segment is retransmitted after a timeout that doubles each time,
+//! subject to the link's state at that time. Loss therefore appears as delay, and because a connection delivers in order, later
+//! frames wait too (head-of-line blocking).
+//!
+//! Fast retransmit is not modelled: Kafka's requests and responses are rarely followed by segments that would trigger duplicate
+//! ACKs. After [`MAX_RETRANSMISSIONS`] the sender aborts the connection, as Linux does (`tcp_retries2`). The peer finds out on
+//! its next send.
 
 use crate::Rng;
 
-/// How often a segment is sent again before the connection is given up: Linux's `tcp_retries2`.
+/// The number of retransmissions before a connection is aborted: Linux's `tcp_retries2`.
 pub const MAX_RETRANSMISSIONS: u32 = 15;
-/// How often a request for a connection is sent again: Linux's `tcp_syn_retries`.
+/// The maximum number of SYN retransmissions: Linux's `tcp_syn_retries`.
 pub const MAX_SYN_RETRANSMISSIONS: u32 = 6;
 /// The shortest retransmission timeout, in microseconds: Linux's `TCP_RTO_MIN`.
 const RTO_MIN_US: u64 = 200_000;
-/// The first retransmission timeout of a request for a connection, in microseconds: Linux's `TCP_TIMEOUT_INIT`.
+/// The initial retransmission timeout of a SYN, in microseconds: Linux's `TCP_TIMEOUT_INIT`.
 const RTO_SYN_US: u64 = 1_000_000;
-/// The longest, in microseconds: Linux's `TCP_RTO_MAX`.
+/// The longest retransmission timeout, in microseconds: Linux's `TCP_RTO_MAX`.
 const RTO_MAX_US: u64 = 120_000_000;
 
 /// One direction between two hosts.
 #[derive(Clone, Debug)]
 pub struct Link {
-    /// Shortest time a frame takes, in microseconds.
+    /// The minimum latency in microseconds.
     pub latency_us: u64,
-    /// Up to this much more, drawn anew for each frame, in microseconds.
+    /// The maximum random delay added to each frame, in microseconds.
     pub jitter_us: u64,
-    /// What a fault adds, in microseconds.
+    /// The latency added by a fault, in microseconds.
     pub extra_us: u64,
-    /// Of a hundred segments, so many are lost.
+    /// The segment loss rate in percent.
     pub loss_percent: u8,
-    /// So many of the next segments are lost, once each.
+    /// The number of upcoming segments to drop once each.
     pub lose_next: u32,
-    /// Nothing gets through; senders are not told.
+    /// Whether the link blocks all traffic. Senders get no error.
     pub cut: bool,
     pub(crate) rng: Rng,
 }
 
-/// What becomes of a segment.
+/// The outcome of transmitting a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Delivery {
-    /// It arrives after so many microseconds.
+    /// The segment arrives after this many microseconds.
     Arrives(u64),
-    /// It is lost. What becomes of it next depends on the link as it is then.
+    /// The segment is lost and waits for retransmission.
     Lost(Retransmission),
 }
 
-/// What a sender does about a segment that is lost.
+/// The retransmission state of a lost segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Retransmission {
-    /// So long it waits.
+    /// The current retransmission timeout.
     pub(crate) timeout_us: u64,
-    /// So often it will send it again, at most.
-    left: u32,
+    /// The number of retransmissions left.
+    retries_left: u32,
 }
 
 impl Link {
-    /// Draws what becomes of a segment; `syn` asks for a connection.
+    /// Draws the outcome of a segment's first transmission. `syn` is true for a connection request.
     pub(crate) fn draw(&mut self, syn: bool) -> Delivery {
         let travel_us = self.travel_us();
         if self.lose_next == 0 && !self.is_lost() {
             return Delivery::Arrives(travel_us);
         }
         self.lose_next = self.lose_next.saturating_sub(1);
-        let (timeout_us, left) = match syn {
+        let (timeout_us, retries_left) = match syn {
             true => (RTO_SYN_US, MAX_SYN_RETRANSMISSIONS),
             false => ((RTO_MIN_US + 2 * (self.latency_us + self.extra_us)).min(RTO_MAX_US), MAX_RETRANSMISSIONS),
         };
         match self.loss_percent {
             0 => Delivery::Arrives(timeout_us + travel_us),
-            _ => Delivery::Lost(Retransmission { timeout_us, left }),
+            _ => Delivery::Lost(Retransmission { timeout_us, retries_left }),
         }
     }
 
-    /// Draws what becomes of a segment whose timeout is over; `None` if its sender gives up.
-    pub(crate) fn draw_again(&mut self, last: Retransmission) -> Option<Delivery> {
-        let next =
-            Retransmission { timeout_us: (2 * last.timeout_us).min(RTO_MAX_US), left: last.left.checked_sub(1)? };
+    /// Draws the outcome of a retransmission. Returns `None` if no retries are left.
+    pub(crate) fn draw_retransmission(&mut self, last: Retransmission) -> Option<Delivery> {
+        let next = Retransmission {
+            timeout_us: (2 * last.timeout_us).min(RTO_MAX_US),
+            retries_left: last.retries_left.checked_sub(1)?,
+        };
         Some(if self.cut || self.is_lost() { Delivery::Lost(next) } else { Delivery::Arrives(self.travel_us()) })
     }
 

@@ -1,34 +1,35 @@
-//! Deliberately wrong rules, to prove that the simulator would see them. Serves the simulator; invariant: without the cargo
-//! feature `mutations` no rule is ever wrong and the question costs nothing, so the page never has one.
+//! Deliberate bugs that check whether the simulator detects broken guarantees.
+//!
+//! Without the cargo feature `mutations`, the checks compile to `false`, so the site never contains these bugs.
 
-/// A wrong rule. Each breaks a guarantee that Kafka gives.
+/// A deliberate bug. Each one breaks a Kafka guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mutation {
     /// A leader's high watermark does not wait for the slowest in-sync follower.
     HighWatermarkIgnoresSlowest,
-    /// A follower that is told where its log diverges keeps what it has.
+    /// A follower does not truncate when the leader reports a diverging epoch.
     FollowerKeepsDivergence,
-    /// A follower cuts its log to its own high watermark whenever the leader changes, as before KIP-101.
+    /// A follower truncates to its own high watermark on every leader change, as before KIP-101.
     TruncatesToHighWatermark,
     /// `acks=all` is answered once the leader has appended.
     AcksAllAfterLeaderAppend,
-    /// A leader drops a laggard from its ISR without asking the controller.
+    /// A leader removes a lagging follower from the ISR without asking the controller.
     ShrinkWithoutController,
-    /// A follower joins the ISR whatever its log lacks.
+    /// A follower joins the ISR before it has caught up.
     ExpandsBeforeCaughtUp,
-    /// A new leader leads in the epoch of the one before.
+    /// The leader epoch is not bumped when the leader changes.
     LeaderEpochStands,
-    /// The controller takes ISR changes from former leaders and on old partition epochs.
+    /// The controller accepts ISR changes from former leaders and with stale partition epochs.
     StaleLeaderAltersIsr,
     /// The controller elects any live replica although unclean elections are off.
     UncleanWithoutPermission,
     /// A broker that crashed stays in ISR and ELR when it registers again.
     UncleanShutdownForgiven,
-    /// Replicas stay eligible to lead although the ISR goes on without them.
+    /// Replicas stay in the ELR although the ISR commits records without them.
     ElrIgnoresMinIsr,
     /// A leader's high watermark moves although its ISR is smaller than `min.insync.replicas`.
     HighWatermarkIgnoresMinIsr,
-    /// Consumers are given everything up to the log's end.
+    /// Consumers can read up to the log end offset.
     ReadsAboveHighWatermark,
     /// A leader does not compare a follower's last epoch with its own log.
     FetchIgnoresLeaderEpoch,
@@ -36,51 +37,51 @@ pub enum Mutation {
     VotesTwice,
     /// A controller votes for candidates whose log is behind its own.
     VotesForShorterLog,
-    /// The active controller commits what it alone has.
+    /// The active controller commits records without a majority.
     CommitsWithoutMajority,
     /// A controller acknowledges metadata that is not on its disk yet.
     NoFlushBeforeFetch,
-    /// A controller's vote leaves before it is on its disk.
+    /// A controller sends its vote before flushing it.
     NoFlushBeforeVote,
-    /// A log that is opened after a crash is taken as it is, damaged tail and all.
+    /// Log recovery skips CRC checks and keeps a corrupt tail.
     RecoverySkipsCrc,
     /// A leader appends whatever sequence number an idempotent producer sends.
     SequenceUnchecked,
-    /// Followers do not take note of the producers whose batches they copy.
+    /// Followers do not update producer state from replicated batches.
     FollowersForgetProducers,
-    /// Committed records are read up to the high watermark, open transactions and all.
+    /// `read_committed` consumers read up to the high watermark instead of the last stable offset.
     StableOffsetIgnored,
-    /// Consumers are not told which transactions were aborted.
+    /// Fetch responses omit the aborted transactions.
     AbortedNotListed,
-    /// A leader takes a transaction's records without having the partition added to it.
+    /// A leader accepts transactional records without adding the partition to the transaction.
     PartitionsNotAdded,
-    /// A producer that begins leaves the open transaction of the one before as it is.
+    /// InitProducerId does not abort the previous producer's open transaction.
     OpenTransactionStays,
-    /// Who begins gets the epoch that the producer before had.
+    /// InitProducerId does not bump the producer epoch.
     ProducerEpochStands,
-    /// No transaction takes too long.
+    /// Transactions never time out.
     TransactionsNeverTimeOut,
-    /// A new coordinator aborts what the one before had decided to commit.
+    /// A new coordinator aborts a transaction that its predecessor had prepared to commit.
     DecisionForgotten,
     /// Only one partition of a transaction gets a marker.
     OneMarker,
-    /// A group takes offsets from members of former generations.
+    /// A group accepts offset commits from earlier generations.
     GenerationUnchecked,
     /// A rebalance does not begin a new generation.
     GenerationStands,
-    /// Members that say nothing any more keep their partitions.
+    /// Members that stop sending heartbeats keep their partitions.
     SessionsNeverEnd,
-    /// Members are silent while their applications work.
+    /// Members send no heartbeats while the application processes records.
     SilentAtWork,
-    /// A new coordinator knows groups, and none of their offsets.
+    /// A new coordinator loads groups but not their committed offsets.
     OffsetsNotLoaded,
-    /// Offsets committed in a transaction count even if it is aborted.
+    /// Offsets committed in a transaction take effect even if it aborts.
     OffsetsIgnoreAbort,
-    /// Who takes over a partition does not wait for the open transaction that has its offset.
+    /// A partition's new owner does not wait for pending transactional offsets.
     PendingOffsetsIgnored,
 }
 
-/// All of them with the names that the simulator's command takes.
+/// All mutations, with their names on the simulator's command line.
 pub const MUTATIONS: [(&str, Mutation); 37] = [
     ("hw-ignores-slowest", Mutation::HighWatermarkIgnoresSlowest),
     ("follower-keeps-divergence", Mutation::FollowerKeepsDivergence),
@@ -126,21 +127,21 @@ thread_local! {
     static ACTIVE: std::cell::Cell<Option<Mutation>> = const { std::cell::Cell::new(None) };
 }
 
-/// Whether this rule is wrong now, on this thread. Never without the feature.
+/// Whether `mutation` is active on this thread.
 #[cfg(feature = "mutations")]
 #[inline]
 pub fn is(mutation: Mutation) -> bool {
     ACTIVE.get() == Some(mutation)
 }
 
-/// Whether this rule is wrong now, on this thread. Never without the feature.
+/// Always false, because the `mutations` feature is disabled.
 #[cfg(not(feature = "mutations"))]
 #[inline(always)]
 pub const fn is(_mutation: Mutation) -> bool {
     false
 }
 
-/// From now on this rule is wrong on this thread, and no other.
+/// Sets or clears this thread's active mutation.
 #[cfg(feature = "mutations")]
 pub fn set(mutation: Option<Mutation>) {
     ACTIVE.set(mutation);
@@ -151,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_rule_at_a_time() {
+    fn only_one_mutation_is_active() {
         set(Some(Mutation::VotesTwice));
         assert!(is(Mutation::VotesTwice) && !is(Mutation::SequenceUnchecked));
         set(None);

@@ -1,5 +1,4 @@
-//! What a process says happened. Serves whoever watches a run; invariant: the world hands it on and knows nothing of it: a note is any
-//! fact that can say itself, or just a text.
+//! Events that processes report to observers. A note is a typed fact or plain text, and is opaque to the world.
 
 use std::{
     any::Any,
@@ -7,25 +6,25 @@ use std::{
     sync::Arc,
 };
 
-/// What can be noted: data of any type that has a sentence.
+/// The payload of a note: any type that can be displayed.
 pub trait NoteData: Any + Debug + Display + Send + Sync {}
 
 impl<T: Any + Debug + Display + Send + Sync> NoteData for T {}
 
-/// Something that a process noted.
+/// An event reported by a process.
 #[derive(Clone)]
 pub struct Note(Arc<dyn NoteData>);
 
 impl Note {
-    /// A note of this.
-    pub fn new(what: impl NoteData) -> Note {
-        Note(Arc::new(what))
+    /// Wraps a value in a note.
+    pub fn new(data: impl NoteData) -> Note {
+        Note(Arc::new(data))
     }
 
-    /// What was noted, if it is of this type.
+    /// Returns the payload if it has type `T`.
     pub fn fact<T: Any>(&self) -> Option<&T> {
-        let what: &dyn Any = &*self.0;
-        what.downcast_ref()
+        let data: &dyn Any = &*self.0;
+        data.downcast_ref()
     }
 }
 
@@ -41,7 +40,7 @@ impl Debug for Note {
     }
 }
 
-/// Two notes are the same if they say the same.
+/// Notes are equal if their `Display` text is equal.
 impl PartialEq for Note {
     fn eq(&self, other: &Note) -> bool {
         Arc::ptr_eq(&self.0, &other.0) || self.to_string() == other.to_string()
@@ -55,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_fact_is_there_and_says_itself() {
+    fn a_note_downcasts_and_displays_its_payload() {
         let (fact, text) = (Note::new(7_u8), Note::new("7"));
         assert_eq!((fact.fact::<u8>(), fact.fact::<&str>(), fact.to_string()), (Some(&7), None, "7".to_owned()));
         assert_eq!((text.fact::<u8>(), &text), (None, &fact));

@@ -1,5 +1,6 @@
-//! Processes: pure state machines, and what reaches them. Serves every program of a lab; invariant: a process sees only
-//! its inputs, its context and its own state.
+//! The [`Process`] trait and its inputs.
+//!
+//! A process is a pure state machine: it sees only its inputs, its context and its own state.
 
 use crate::{Context, FlushId, HostId, Pid, PipeId, Time, ids::ConnectionId};
 use bytes::Bytes;
@@ -15,16 +16,16 @@ impl Debug for dyn Process {
 
 /// A program that runs on a host.
 ///
-/// `handle` is called with one input at a time and answers through the context. `next_wakeup` is asked after each input:
-/// timers are data of the process, the world only rings once.
+/// The world calls `handle` with one input at a time, and `next_wakeup` after each. A process manages its own timers; the world
+/// tracks only the next wakeup.
 pub trait Process {
     /// The name `jps` and `ps` show, such as `Kafka`.
     fn name(&self) -> &str;
-    /// Takes one input; all effects go through `cx`.
+    /// Handles one input. All effects go through `cx`.
     fn handle(&mut self, cx: &mut Context<'_>, input: Input);
-    /// When [`Input::Wake`] is wanted next, if at all.
+    /// The time at which to deliver the next [`Input::Wake`], if any.
     fn next_wakeup(&self) -> Option<Time>;
-    /// Whether Ctrl-Z leaves it running, as an interactive shell.
+    /// Whether it ignores Ctrl-Z, as an interactive shell does.
     fn ignores_suspend(&self) -> bool {
         false
     }
@@ -34,7 +35,7 @@ pub trait Process {
     }
     /// A copy, for checkpoints.
     fn boxed_clone(&self) -> Box<dyn Process>;
-    /// For read-only views by those who know the concrete type.
+    /// Allows read-only views to downcast to the concrete type.
     fn as_any(&self) -> &dyn Any;
 }
 
@@ -44,99 +45,99 @@ impl Clone for Box<dyn Process> {
     }
 }
 
-/// What can happen to a process.
+/// An event delivered to a process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
     /// The first input of every process.
     Start,
-    /// The moment of `next_wakeup` has come.
+    /// The time returned by `next_wakeup` has been reached.
     Wake,
-    /// Somebody connected to a port this process listens on.
+    /// A client connected to a port that this process listens on.
     Accepted {
         /// The new connection.
         connection: ConnectionId,
-        /// The port they connected to.
+        /// The local port.
         port: u16,
-        /// Their host.
+        /// The client's host.
         peer: HostId,
     },
-    /// A connection this process asked for is open.
+    /// An outgoing connection was established.
     Connected {
-        /// Which.
+        /// The connection.
         connection: ConnectionId,
     },
-    /// A connection this process asked for can't be had.
+    /// An outgoing connection attempt failed.
     ConnectFailed {
-        /// Which.
+        /// The connection.
         connection: ConnectionId,
-        /// Why.
+        /// The cause.
         error: ConnectError,
     },
     /// A frame arrived.
     Frame {
-        /// On which connection.
+        /// The connection.
         connection: ConnectionId,
         /// Its bytes, without the length prefix of a byte stream.
         frame: Bytes,
     },
-    /// The other end closed, or is gone.
+    /// The peer closed the connection, or the connection was lost.
     Closed {
-        /// Which connection.
+        /// The connection.
         connection: ConnectionId,
     },
     /// Bytes on standard input; a terminal gives whole lines with their line end.
     Stdin(Bytes),
     /// Standard input ended.
     StdinClosed,
-    /// Bytes on a pipe this process reads beside its standard input.
+    /// Data arrived on a pipe other than standard input.
     Piped {
-        /// Which.
+        /// The pipe.
         pipe: PipeId,
-        /// What was written.
+        /// The data.
         data: Bytes,
     },
-    /// The last writer of such a pipe is gone.
+    /// A pipe other than standard input reached EOF.
     PipeClosed {
-        /// Which.
+        /// The pipe.
         pipe: PipeId,
     },
     /// A signal that can be handled ([`Signal::Kill`], `Stop` and `Continue` never get here).
     Signal(Signal),
-    /// The files of this flush are in the flushed part.
+    /// A flush completed.
     Flushed(FlushId),
-    /// The disk refused this flush: what was written may not survive, and what waited for it is not sent.
+    /// A flush failed. The data may not be durable, and frames that waited for the flush are dropped.
     FlushFailed(FlushId),
-    /// What whoever runs the world answers to [`Context::ask_host`].
+    /// The response to [`Context::ask_host`].
     HostAnswered {
-        /// 0 if it was done, as of a program.
+        /// The exit code: 0 on success.
         code: u8,
-        /// What to say about it.
+        /// The message to print.
         text: String,
     },
     /// A child of this process ended.
     ChildExited {
-        /// Which.
+        /// The child.
         pid: Pid,
-        /// How.
+        /// The exit status.
         status: ExitStatus,
     },
     /// A child of this process was stopped (SIGSTOP, Ctrl-Z).
     ChildStopped {
-        /// Which.
+        /// The child.
         pid: Pid,
     },
 }
 
-/// Why a connection could not be had.
+/// The reason why a connection attempt failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConnectError {
-    /// The host is there and nobody listens on the port.
+    /// No process listens on the port.
     Refused,
-    /// The name means nothing here.
+    /// The host name does not resolve.
     UnknownHost,
 }
 
-/// Signals, by what they mean.
+/// The supported Unix signals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Signal {
     /// SIGHUP, 1.
@@ -169,7 +170,7 @@ impl Signal {
         }
     }
 
-    /// The signal of a number or a name, with or without `SIG`, as `kill` takes it.
+    /// Parses a signal number or name, with or without `SIG`, as `kill` does.
     pub fn parse(text: &str) -> Option<Signal> {
         let all = [
             (Signal::HangUp, "HUP"),
@@ -204,23 +205,23 @@ impl ExitStatus {
     }
 }
 
-/// Whether a process runs.
+/// The scheduling state of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProcessState {
-    /// It takes its inputs.
+    /// Handling inputs.
     Running,
-    /// SIGSTOP: alive but silent.
+    /// Paused by SIGSTOP. Inputs are queued.
     Stopped,
 }
 
-/// What `ps` shows of a process.
+/// An entry of the process table, as shown by `ps`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProcessInfo {
-    /// Its id.
+    /// The process ID.
     pub pid: Pid,
-    /// Who started it, if a process did.
+    /// The parent process, if any.
     pub parent: Option<Pid>,
-    /// Where it runs.
+    /// The host that it runs on.
     pub host: HostId,
     /// Its name, as [`Process::name`] gave it at the start.
     pub name: String,
@@ -228,6 +229,6 @@ pub struct ProcessInfo {
     pub command: String,
     /// When it started.
     pub started: Time,
-    /// Whether it runs.
+    /// Whether it is running or stopped.
     pub state: ProcessState,
 }

@@ -1,5 +1,7 @@
-//! Seeded random streams. Serves the world and, through their context, the processes; invariant: a stream depends only
-//! on the run's seed and its label, so that one more draw in one place moves nothing elsewhere.
+//! Seeded random number streams.
+//!
+//! A stream depends only on the run's seed, a label and an instance number, so an extra draw from one does not affect the
+//! others.
 
 /// A stream of random numbers (SplitMix64).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -8,7 +10,7 @@ pub struct Rng {
 }
 
 impl Rng {
-    /// The stream of a seed.
+    /// Creates a stream from a seed.
     pub fn new(seed: u64) -> Rng {
         Rng { state: seed }
     }
@@ -65,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn streams_are_apart_and_repeat() {
+    fn streams_are_independent_and_reproducible() {
         let draw = |label, n| Rng::stream(7, label, n).next_u64();
         assert_eq!(draw("link", 1), draw("link", 1));
         assert_ne!(draw("link", 1), draw("link", 2));
@@ -73,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn below_stays_below() {
+    fn below_respects_its_bound() {
         let mut rng = Rng::new(1);
         assert!((0..1000).all(|_| rng.below(3) < 3));
         assert_eq!(rng.below(0), 0);

@@ -1,5 +1,4 @@
-//! Where a process reads and writes. Serves shells and hosts; invariant: a sink or source names a thing of the world, it
-//! holds no data itself.
+//! The standard streams of a process. Sources and sinks refer to terminals, pipes and files that the world owns.
 
 use crate::{CaptureId, PipeId, TerminalId};
 use serde::{Deserialize, Serialize};
@@ -16,28 +15,28 @@ pub enum Fd {
 /// Where standard input comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// Ends at once.
+    /// Immediate EOF, like `/dev/null`.
     Null,
-    /// A person's lines, while the process is in the terminal's foreground.
+    /// Lines typed while the process is in the terminal's foreground.
     Terminal(TerminalId),
-    /// What other processes write.
+    /// The read end of a pipe.
     Pipe(PipeId),
-    /// These bytes, then the end.
+    /// Fixed data followed by EOF.
     Bytes(bytes::Bytes),
 }
 
 /// Where an output stream goes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sink {
-    /// Nowhere.
+    /// Discards the output, like `/dev/null`.
     Null,
     /// A terminal's screen.
     Terminal(TerminalId),
-    /// Another process.
+    /// The write end of a pipe.
     Pipe(PipeId),
-    /// A file on the process's host, appended to (the opener truncates it first where that is meant).
+    /// Appends to a file. To overwrite the file, the caller truncates it first.
     File(String),
-    /// Kept for the host that made the capture.
+    /// A buffer that is read with [`crate::World::take_capture`].
     Capture(CaptureId),
 }
 
@@ -53,12 +52,12 @@ pub struct Stdio {
 }
 
 impl Stdio {
-    /// Nothing in, nothing out: a daemon.
+    /// Connects all three streams to `/dev/null`, as for a daemon.
     pub const fn null() -> Stdio {
         Stdio { stdin: Source::Null, stdout: Sink::Null, stderr: Sink::Null }
     }
 
-    /// All three on one terminal.
+    /// Connects all three streams to a terminal.
     pub const fn terminal(id: TerminalId) -> Stdio {
         Stdio { stdin: Source::Terminal(id), stdout: Sink::Terminal(id), stderr: Sink::Terminal(id) }
     }

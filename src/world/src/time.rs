@@ -1,16 +1,16 @@
-//! Virtual time. Serves every state machine; invariant: whole microseconds since the start of the run, never a float.
+//! Virtual time, in whole microseconds since the start of the run.
 
 use serde::{Deserialize, Serialize};
 use std::ops::Add;
 
-/// A moment of a run: microseconds since its start.
+/// An instant in a run, in microseconds since its start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Time(u64);
 
 impl Time {
     /// The start of the run.
     pub const ZERO: Time = Time(0);
-    /// Later than anything that happens.
+    /// The latest representable time.
     pub const MAX: Time = Time(u64::MAX);
 
     /// The moment `us` microseconds after the start.
@@ -51,7 +51,7 @@ impl Time {
 
 impl Add<u64> for Time {
     type Output = Time;
-    /// This moment plus microseconds.
+    /// Adds microseconds.
     fn add(self, us: u64) -> Time {
         Time(self.0.saturating_add(us))
     }

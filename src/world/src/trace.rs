@@ -1,17 +1,18 @@
-//! What happened, for those who watch. Serves pictures, event logs, predicates and ledgers; invariant: watching changes
-//! nothing, and the trace is the same in each replay.
+//! The trace that the diagram, event log, predicates and ledger read.
+//!
+//! Tracing does not affect a run, and every replay produces the same trace.
 
 use crate::{ConnectError, ConnectionId, ExitStatus, Fault, Fd, HostId, Note, Pid, Sink, Time};
 use bytes::Bytes;
 use std::sync::Arc;
 
-/// One thing that happened in the world.
+/// A traced event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum TraceEvent {
     /// A process connected to another; requests go from `client` to `server`.
     Opened { at: Time, connection: ConnectionId, client: Pid, server: Pid, port: u16 },
-    /// A frame left; it arrives at `arrives` unless the link is cut (`None`) or somebody dies.
+    /// A frame was sent. `arrives` is its scheduled arrival, or `None` if a cut link or a lost segment holds it up.
     Sent { at: Time, arrives: Option<Time>, connection: ConnectionId, from: Pid, to: Pid, frame: Bytes },
     /// A frame was handed to its receiver.
     Delivered { at: Time, connection: ConnectionId, from: Pid, to: Pid, frame: Bytes },
@@ -23,11 +24,11 @@ pub enum TraceEvent {
     Exited { at: Time, pid: Pid, status: Option<ExitStatus> },
     /// A process wrote to a stream.
     Printed { at: Time, pid: Pid, fd: Fd, sink: Sink, data: Bytes },
-    /// A process noted something.
+    /// A process reported a note.
     Note { at: Time, pid: Pid, note: Note },
-    /// A process cut the end off a file, or removed it; of much this is only the beginning.
+    /// A process truncated or removed a file. `data` has the first 64 KiB of the deleted bytes.
     Cut { at: Time, host: HostId, path: Arc<str>, data: Bytes },
-    /// A fault was caused.
+    /// A fault was injected.
     Fault { at: Time, fault: Fault },
     /// A process connects to `HOST:PORT`; `error` says why that will fail. Only worlds with containers report this.
     Connecting { at: Time, pid: Pid, address: String, error: Option<ConnectError> },

@@ -1,32 +1,33 @@
-//! What a disk may still take of the room that several share. Serves the disk; invariant: it is worked out anew by the world
-//! before it runs out, so that bytes which stand on several disks count once.
+//! A disk's share of a budget that several disks use.
+//!
+//! The world recomputes the share before it runs out, so that data stored on several disks counts only once.
 
-/// Below so many bytes it is time to look how much room there really is.
+/// The threshold below which an allowance is recomputed.
 pub(crate) const LOW_BYTES: u64 = 1 << 20;
 
-/// Room for one disk.
+/// The space that one disk may still use.
 #[derive(Clone, Debug)]
 pub(crate) struct Allowance {
-    /// Bytes for everything.
+    /// Bytes available to any file.
     pub(crate) left: u64,
-    /// Bytes for files that a system can't do without.
+    /// Additional bytes available only to essential files.
     pub(crate) reserve: u64,
-    /// Whether a file is one of those.
+    /// Whether the file at a path is essential.
     pub(crate) is_vital: fn(&str) -> bool,
-    /// A program was started since the room ran out: it may use some of the reserve, to make room.
+    /// Whether a program was started after the budget ran out. It may use part of the reserve in order to free space.
     pub(crate) is_granted: bool,
 }
 
 impl Allowance {
-    /// Takes the bytes, if there is room for them.
+    /// Deducts `bytes` from the allowance. Returns false if they do not fit.
     pub(super) fn take(&mut self, path: &str, bytes: u64) -> bool {
         let reserve = if (self.is_vital)(path) { self.reserve } else { 0 };
         if bytes > self.left + reserve {
             return false;
         }
-        let of_reserve = bytes.saturating_sub(self.left);
-        self.left -= bytes - of_reserve;
-        self.reserve -= of_reserve;
+        let from_reserve = bytes.saturating_sub(self.left);
+        self.left -= bytes - from_reserve;
+        self.reserve -= from_reserve;
         true
     }
 }

@@ -11,8 +11,8 @@ use std::{collections::BTreeMap, sync::Arc};
 /// One change to a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DiskChange {
-    /// From byte `start` on the file is these extents, then these bytes, and ends there; `start` stands between two extents
-    /// unless there are none. Appending a few bytes costs a few bytes.
+    /// The file was truncated to `start`, then `extents` and `tail` were appended. `start` is on an extent boundary unless
+    /// `extents` is empty, so a small append produces a small change.
     Written {
         /// The file.
         path: Arc<str>,
@@ -20,25 +20,25 @@ pub enum DiskChange {
         start: u64,
         /// Full extents.
         extents: Vec<Extent>,
-        /// What follows them.
+        /// The bytes after the full extents.
         tail: Bytes,
     },
-    /// A file is gone.
+    /// A file was removed.
     Removed {
         /// The file.
         path: Arc<str>,
     },
-    /// A file has another name; one that stood there is gone.
+    /// A file was renamed, replacing any file at the new path.
     Renamed {
-        /// Its old name.
+        /// The old path.
         from: Arc<str>,
-        /// Its name.
+        /// The new path.
         to: Arc<str>,
     },
 }
 
 impl DiskChange {
-    /// What makes `data` of the file that is the same up to byte `from`.
+    /// Builds the change that turns a file into `data`, given that the first `from` bytes are unchanged.
     pub(super) fn written(path: Arc<str>, data: &Content, from: u64) -> DiskChange {
         let from = from.min(data.len());
         let extents = data.extents().get((from / EXTENT_BYTES) as usize..).unwrap_or_default().to_vec();
@@ -65,7 +65,7 @@ impl DiskChange {
         }
     }
 
-    /// The file that it changes, by its name afterwards.
+    /// The file's path after the change.
     pub fn path(&self) -> &Arc<str> {
         match self {
             DiskChange::Written { path, .. } | DiskChange::Removed { path } | DiskChange::Renamed { to: path, .. } => {
@@ -74,7 +74,7 @@ impl DiskChange {
         }
     }
 
-    /// The bytes that have to be kept for it.
+    /// The size of the change's data in bytes.
     pub fn bytes(&self) -> u64 {
         match self {
             DiskChange::Written { extents, tail, .. } => extents.len() as u64 * EXTENT_BYTES + tail.len() as u64,

@@ -1,5 +1,6 @@
-//! Bytes in equal extents that clones share. Serves files and whoever keeps them elsewhere; invariant: all extents but the
-//! tail are full, so finding a byte is a division.
+//! File contents, stored in fixed-size extents that clones share.
+//!
+//! Only the tail is partial, so an offset maps to its extent by division.
 
 use super::{
     extent::{EXTENT_BYTES, Extent},
@@ -22,17 +23,17 @@ impl Content {
         self.full.len() as u64 * EXTENT_BYTES + self.tail.len() as u64
     }
 
-    /// Whether there is no byte.
+    /// Whether the content is empty.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The full extents, from the first byte on.
+    /// The full extents, in order.
     pub fn extents(&self) -> &[Extent] {
         &self.full
     }
 
-    /// What follows the full extents: less than one.
+    /// The bytes after the last full extent.
     pub fn tail(&self) -> Bytes {
         self.tail.bytes().into()
     }
@@ -52,7 +53,7 @@ impl Content {
         }
     }
 
-    /// Appends an extent as it is, where the content ends between two of them; otherwise its bytes.
+    /// Appends an extent. It is shared if the content ends on an extent boundary, and copied otherwise.
     pub fn append_extent(&mut self, extent: Extent) {
         if self.tail.len() == 0 {
             Arc::make_mut(&mut self.full).push(extent);
@@ -61,7 +62,7 @@ impl Content {
         }
     }
 
-    /// Cuts the content to `len` bytes, if it is longer.
+    /// Truncates the content to `len` bytes, if it is longer.
     pub fn truncate(&mut self, len: u64) {
         if len >= self.len() {
             return;
@@ -102,7 +103,7 @@ impl Content {
         out.freeze()
     }
 
-    /// What stands together in memory from a byte on.
+    /// The contiguous slice that starts at offset `from`.
     fn part(&self, from: u64) -> &[u8] {
         let (index, within) = ((from / EXTENT_BYTES) as usize, (from % EXTENT_BYTES) as usize);
         self.full.get(index).map_or_else(|| self.tail.part(within), |extent| &extent.bytes()[within..])
@@ -114,7 +115,7 @@ impl Content {
     }
 }
 
-/// A length says more than a million numbers.
+/// Prints only the length, because the content can be large.
 impl fmt::Debug for Content {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} bytes", self.len())

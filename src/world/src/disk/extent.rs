@@ -1,5 +1,7 @@
-//! Full extents, each content once. Serves contents; invariant: two extents with equal bytes that are alive at once share
-//! them, whichever files, hosts and clones of a world they stand in: the replicas of a log cost the memory of one.
+//! Deduplicated storage for full extents.
+//!
+//! Live extents with equal bytes share memory across files, hosts and cloned worlds, so all replicas of a log use the memory of
+//! one.
 
 use bytes::Bytes;
 use std::{cell::RefCell, collections::BTreeMap};
@@ -16,7 +18,7 @@ pub struct Extent {
 }
 
 impl Extent {
-    /// The extent with these bytes, shared with those that have the same.
+    /// Creates an extent that shares memory with any equal extent.
     pub fn intern(data: impl Into<Bytes>) -> Extent {
         let bytes = data.into();
         let hash = XxHash3_128::oneshot(&bytes);
@@ -28,14 +30,14 @@ impl Extent {
         &self.bytes
     }
 
-    /// A number that tells its bytes from all others.
+    /// The 128-bit hash that identifies the contents.
     pub fn hash(&self) -> u128 {
         self.hash
     }
 }
 
 thread_local! {
-    /// Nothing that a process sees depends on it: it decides where bytes stand, never which.
+    /// The pool affects only memory use. Processes cannot observe it.
     static POOL: RefCell<Pool> = RefCell::default();
 }
 
@@ -45,7 +47,7 @@ const MIN_CHANGES: usize = 64;
 #[derive(Debug, Default)]
 struct Pool {
     all: BTreeMap<u128, Bytes>,
-    /// Extents that came or went since nobody's were last let go.
+    /// The number of extents added or released since unused extents were last freed.
     changes: usize,
 }
 
@@ -59,30 +61,30 @@ impl Pool {
         bytes
     }
 
-    /// Looks at all only after a quarter as many changes, so that it costs little a change.
+    /// Counts changes, and frees unused extents once the count reaches a quarter of the pool size. This amortizes the scan.
     fn changed(&mut self, extents: usize) {
         self.changes += extents;
         if self.changes >= MIN_CHANGES.max(self.all.len() / 4) {
-            self.let_go();
+            self.free_unused();
         }
     }
 
-    fn let_go(&mut self) {
+    fn free_unused(&mut self) {
         self.changes = 0;
         self.all.retain(|_, bytes| !bytes.is_unique());
     }
 }
 
-/// So many extents were taken out of files.
+/// Records that this many extents were removed from files.
 pub(super) fn released(extents: usize) {
     if extents > 0 {
         POOL.with_borrow_mut(|pool| pool.changed(extents));
     }
 }
 
-/// Lets the memory of extents go that no file holds.
-pub(crate) fn let_go() {
-    POOL.with_borrow_mut(Pool::let_go);
+/// Frees the extents that are no longer referenced.
+pub(crate) fn free_unused() {
+    POOL.with_borrow_mut(Pool::free_unused);
 }
 
 #[cfg(test)]
@@ -94,8 +96,8 @@ mod tests {
     }
 
     #[test]
-    fn equal_bytes_are_kept_once_and_let_go() {
-        let_go();
+    fn equal_extents_are_shared_and_freed_when_unused() {
+        free_unused();
         let data = |n: u8| vec![n; EXTENT_BYTES as usize];
         let (one, same, other) = (Extent::intern(data(1)), Extent::intern(data(1)), Extent::intern(data(2)));
         assert_eq!(one.bytes().as_ptr(), same.bytes().as_ptr());
@@ -105,7 +107,7 @@ mod tests {
         released(MIN_CHANGES);
         assert_eq!(held(), 1);
         drop(other);
-        let_go();
+        free_unused();
         assert_eq!(held(), 0);
     }
 }

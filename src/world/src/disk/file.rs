@@ -1,5 +1,6 @@
-//! One file: what is in the page cache and what is flushed. Serves the disk; invariant: `dirty_from` is the lowest byte
-//! that differs from the flushed part, if any does.
+//! A file's cached and flushed contents.
+//!
+//! `dirty_from` is the lowest offset that has changed since the last flush.
 
 use super::{content::Content, extent};
 use crate::Rng;
@@ -16,15 +17,15 @@ pub(super) struct File {
     pub(super) dropped_bytes: u64,
 }
 
-/// The flushed part. Most files only grow: then it is told by a number, and nothing is copied when they grow on.
+/// The flushed contents. Most files are append-only, so a length is enough and appends copy nothing.
 #[derive(Clone, Debug, Default)]
 enum Durable {
-    /// There is none yet.
+    /// The file has never been flushed.
     #[default]
     Nothing,
-    /// So many bytes at the start of the page cache's content.
+    /// A prefix of the cached contents, with this length.
     Prefix(u64),
-    /// Something else.
+    /// A separate copy, made when flushed bytes were changed in the cache.
     Other(Content),
 }
 
@@ -58,7 +59,7 @@ impl File {
         self.data.append(data);
     }
 
-    /// New content that the caller flushes at once: the old one need not be kept.
+    /// Replaces the contents. The caller flushes immediately, so the old contents are not preserved.
     pub(super) fn replace(&mut self, content: Content) {
         (self.durable, self.dirty_from) = (Durable::Nothing, Some(0));
         self.data = content;
@@ -73,14 +74,15 @@ impl File {
         }
     }
 
-    /// Makes the content durable; the first byte that changed, if any did.
+    /// Makes the contents durable. Returns the first changed offset, if any.
     pub(super) fn flush(&mut self) -> Option<u64> {
         let from = self.dirty_from.take()?;
         self.durable = Durable::Prefix(self.data.len());
         Some(from)
     }
 
-    /// Falls back to the flushed part, perhaps with a damaged piece of what was appended since. True if nothing is left.
+    /// Reverts to the flushed contents, possibly followed by a torn write. Returns true if the file was never flushed and is
+    /// lost.
     pub(super) fn power_cut(&mut self, rng: &mut Rng) -> bool {
         let Some(durable) = self.durable() else { return true };
         let appended_only = self.dirty_from == Some(durable.len());

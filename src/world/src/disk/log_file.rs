@@ -8,7 +8,7 @@ impl Disk {
     /// An ordinary file at this path is the user's data, and is left alone unless it is empty.
     pub fn append_log(&mut self, path: &str, lines: &str, max_bytes: u64) {
         if self.len(path) == Some(0) && !self.is_preinstalled(path) {
-            self.take_out(path);
+            self.remove_entry(path);
             self.record(|| DiskChange::Removed { path: path.into() });
         }
         let file = self.files.entry(path.into()).or_insert_with(|| File::preinstalled(Content::default()));

@@ -1,9 +1,9 @@
-//! A virtual disk: files with a page cache and a flushed part. Serves hosts and, through their context, processes.
+//! A virtual disk with a page cache. Clones share all data.
 //!
-//! Invariant: what a process reads is the page cache; what survives a power cut is the flushed part, plus at most a
-//! damaged piece of what was appended since. Names (create, remove, rename) are durable at once, as on a journaling file
-//! system. A failing device changes nothing any more, as a file system that was remounted read-only: what stands in the
-//! page cache can still be read, every change and every flush is refused. Cloning shares all data.
+//! Processes read from the page cache. Only flushed data survives a power cut, possibly followed by a torn write. Removals and
+//! renames are durable immediately, as on a journaling file system.
+//!
+//! A failing disk behaves like a file system that was remounted read-only: reads succeed, but every change and flush fails.
 
 mod allowance;
 mod change;
@@ -16,7 +16,7 @@ mod tail;
 pub(crate) use allowance::{Allowance, LOW_BYTES};
 pub use change::DiskChange;
 pub use content::Content;
-pub(crate) use extent::let_go;
+pub(crate) use extent::free_unused;
 pub use extent::{EXTENT_BYTES, Extent};
 
 use crate::{Digest, Rng};
@@ -25,7 +25,7 @@ use file::File;
 use std::{collections::BTreeMap, sync::Arc};
 use thiserror::Error;
 
-/// Why a disk refused.
+/// A disk I/O error.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum DiskError {
     /// No such file.
@@ -45,26 +45,26 @@ pub struct Disk {
     files: BTreeMap<Arc<str>, File>,
     /// Bytes in all files.
     used_bytes: u64,
-    /// Files with bytes that are not flushed.
+    /// The number of files with unflushed changes.
     dirty_files: u64,
     capacity_bytes: Option<u64>,
-    /// Its part of the room that it shares with others, if it does.
-    room: Option<Allowance>,
+    /// This disk's share of the disk budget, if there is one.
+    allowance: Option<Allowance>,
     failing: bool,
-    refused: Option<DiskError>,
+    first_error: Option<DiskError>,
     changes: Option<Vec<DiskChange>>,
     /// Whether `changes` follows the page cache instead of the flushed part.
     tracks_writes: bool,
     memory_error: Option<Arc<str>>,
-    /// What was cut off files since somebody looked, with their paths; of removed files all.
+    /// The paths and data that were truncated or removed since the last `take_cuts`.
     cuts: Vec<(Arc<str>, Bytes)>,
 }
 
-/// So many bytes of what is cut off a file are told.
+/// The maximum number of bytes reported for one truncation or removal.
 const CUT_BYTES: u64 = 1 << 16;
 
 impl Disk {
-    /// Starts to record what reaches the flushed part, for a host that keeps it elsewhere.
+    /// Starts recording flushed changes, so that the host can persist them.
     pub fn track_changes(&mut self) {
         self.changes.get_or_insert_with(Vec::new);
     }
@@ -76,7 +76,7 @@ impl Disk {
         self.tracks_writes = true;
     }
 
-    /// Records nothing any more, and forgets what nobody took.
+    /// Stops recording and discards pending changes.
     pub fn stop_tracking(&mut self) {
         (self.changes, self.tracks_writes) = (None, false);
     }
@@ -86,12 +86,12 @@ impl Disk {
         self.changes.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
-    /// Limits the bytes that fit; `None` lifts the limit.
+    /// Sets the capacity in bytes. `None` means unlimited.
     pub fn set_capacity(&mut self, bytes: Option<u64>) {
         self.capacity_bytes = bytes;
     }
 
-    /// The limit of the bytes that fit.
+    /// The capacity in bytes, if it is limited.
     pub fn capacity(&self) -> Option<u64> {
         self.capacity_bytes
     }
@@ -116,21 +116,21 @@ impl Disk {
         self.failing
     }
 
-    /// The first refusal since the last call. What a program does that gives up when its disk does, whichever of its parts
-    /// met the error, as Kafka's `LogDirFailureChannel` carries it.
+    /// Takes the first I/O error since the last call. Like Kafka's `LogDirFailureChannel`, this lets a server react to a disk
+    /// failure in one place, whichever component hit it.
     pub fn take_refusal(&mut self) -> Option<DiskError> {
-        self.refused.take()
+        self.first_error.take()
     }
 
-    pub(crate) fn set_room(&mut self, room: Option<Allowance>) {
-        self.room = room;
+    pub(crate) fn set_allowance(&mut self, allowance: Option<Allowance>) {
+        self.allowance = allowance;
     }
 
-    pub(crate) fn room_mut(&mut self) -> Option<&mut Allowance> {
-        self.room.as_mut()
+    pub(crate) fn allowance_mut(&mut self) -> Option<&mut Allowance> {
+        self.allowance.as_mut()
     }
 
-    /// What stands in the page cache of every file.
+    /// The cached contents of all files that are not preinstalled.
     pub(crate) fn contents(&self) -> impl Iterator<Item = &Content> {
         self.files.values().filter(|file| !file.is_preinstalled).map(|file| &file.data)
     }
@@ -142,29 +142,29 @@ impl Disk {
 
     /// The bytes that still fit, if the disk has a capacity or its shared budget is almost used up.
     pub fn free_bytes(&self) -> Option<u64> {
-        let of_budget = self.room.as_ref().map(|room| room.left).filter(|left| *left < LOW_BYTES);
+        let of_budget = self.allowance.as_ref().map(|allowance| allowance.left).filter(|left| *left < LOW_BYTES);
         self.capacity_bytes.map(|limit| limit.saturating_sub(self.used_bytes)).into_iter().chain(of_budget).min()
     }
 
-    fn admit(&mut self, path: &str, more: u64) -> Result<(), DiskError> {
+    fn check_writable(&mut self, path: &str, more: u64) -> Result<(), DiskError> {
         let error = match self.capacity_bytes {
             _ if self.failing => DiskError::Failed(path.to_owned()),
             Some(limit) if more > 0 && self.used_bytes() + more > limit => DiskError::Full(path.to_owned()),
-            _ if more > 0 && self.room.as_mut().is_some_and(|room| !room.take(path, more)) => {
+            _ if more > 0 && self.allowance.as_mut().is_some_and(|allowance| !allowance.take(path, more)) => {
                 DiskError::Full(path.to_owned())
             }
             _ => return Ok(()),
         };
-        self.refused.get_or_insert_with(|| error.clone());
+        self.first_error.get_or_insert_with(|| error.clone());
         Err(error)
     }
 
-    /// Appends to a file, which is made if missing.
+    /// Appends to a file, creating it if necessary.
     ///
     /// # Errors
-    /// Full or failing disk; then nothing was written.
+    /// Fails without writing if the disk is full or failing.
     pub fn append(&mut self, path: &str, data: &[u8]) -> Result<(), DiskError> {
-        self.admit(path, data.len() as u64)?;
+        self.check_writable(path, data.len() as u64)?;
         self.change(path, |file| file.append(data));
         self.record_write(path, data);
         Ok(())
@@ -174,20 +174,20 @@ impl Disk {
     /// leaves the old or the new content, and the new one is durable.
     ///
     /// # Errors
-    /// Full or failing disk; then the old content stays.
+    /// Fails and keeps the old contents if the disk is full or failing.
     pub fn replace(&mut self, path: &str, data: &[u8]) -> Result<(), DiskError> {
-        self.admit(path, data.len() as u64)?;
+        self.check_writable(path, data.len() as u64)?;
         self.change(path, |file| file.replace(data.into()));
         self.record_write(path, data);
         self.flush(path)
     }
 
-    /// Cuts a file to `len` bytes; a shorter or missing file stays as it is.
+    /// Truncates a file to `len` bytes. Does nothing if the file is shorter or missing.
     ///
     /// # Errors
-    /// Failing disk.
+    /// Fails if the disk is failing.
     pub fn truncate(&mut self, path: &str, len: u64) -> Result<(), DiskError> {
-        self.admit(path, 0)?;
+        self.check_writable(path, 0)?;
         if let Some((path, file)) = self.files.get_key_value(path) {
             if file.data.len() > len {
                 self.cuts.push((path.clone(), file.data.read(len, CUT_BYTES)));
@@ -199,12 +199,12 @@ impl Disk {
         Ok(())
     }
 
-    /// What was cut off files since the last call, with their paths, of removed files all; only the beginning of much.
+    /// Takes the paths and data that were truncated or removed since the last call. Each entry has at most `CUT_BYTES` bytes.
     pub(crate) fn take_cuts(&mut self) -> Vec<(Arc<str>, Bytes)> {
         std::mem::take(&mut self.cuts)
     }
 
-    /// Up to `len` bytes from `offset`; fewer at the end of the file; `None` without a file.
+    /// Reads up to `len` bytes from `offset`. Returns `None` if the file does not exist.
     pub fn read(&self, path: &str, offset: u64, len: u64) -> Option<Bytes> {
         self.files.get(path).map(|f| f.data.read(offset, len))
     }
@@ -219,12 +219,12 @@ impl Disk {
         self.files.get(path).map(|f| f.data.len())
     }
 
-    /// Whether there is no file at all.
+    /// Whether the disk has no files.
     pub fn is_empty(&self) -> bool {
         self.files.is_empty()
     }
 
-    /// Whether the file is there.
+    /// Whether the file exists.
     pub fn exists(&self, path: &str) -> bool {
         self.files.contains_key(path)
     }
@@ -239,7 +239,7 @@ impl Disk {
 
     /// Removes a file; false if there was none, or if the disk fails.
     pub fn remove(&mut self, path: &str) -> bool {
-        let Some(file) = self.admit(path, 0).ok().and_then(|()| self.take_out(path)) else { return false };
+        let Some(file) = self.check_writable(path, 0).ok().and_then(|()| self.remove_entry(path)) else { return false };
         self.cuts.push((path.into(), file.data.read(0, CUT_BYTES)));
         self.record(|| DiskChange::Removed { path: path.into() });
         true
@@ -258,24 +258,24 @@ impl Disk {
     /// # Errors
     /// No such file, or a failing disk.
     pub fn rename(&mut self, from: &str, to: &str) -> Result<(), DiskError> {
-        self.admit(from, 0)?;
+        self.check_writable(from, 0)?;
         self.copy_up(from);
         self.flush(from)?;
-        let file = self.take_out(from).ok_or_else(|| DiskError::NotFound(from.to_owned()))?;
-        self.take_out(to);
+        let file = self.remove_entry(from).ok_or_else(|| DiskError::NotFound(from.to_owned()))?;
+        self.remove_entry(to);
         self.record(|| DiskChange::Renamed { from: from.into(), to: to.into() });
         self.used_bytes += file.data.len();
         self.files.insert(to.into(), file);
         Ok(())
     }
 
-    /// Brings one file to the flushed part; nothing happens if there is no such file.
+    /// Flushes a file. Does nothing if it does not exist.
     ///
     /// # Errors
-    /// Failing disk; then the file stays unflushed.
+    /// Fails if the disk is failing. The file stays dirty.
     pub fn flush(&mut self, path: &str) -> Result<(), DiskError> {
         if self.failing {
-            self.admit(path, 0)?;
+            self.check_writable(path, 0)?;
         }
         let Some(file) = self.files.get_mut(path) else { return Ok(()) };
         let Some(from) = file.flush() else { return Ok(()) };
@@ -286,10 +286,10 @@ impl Disk {
         Ok(())
     }
 
-    /// Brings every file to the flushed part, as `sync` does.
+    /// Flushes all files, like `sync`.
     ///
     /// # Errors
-    /// Failing disk; then all stays unflushed.
+    /// Fails if the disk is failing. The files stay dirty.
     pub fn flush_all(&mut self) -> Result<(), DiskError> {
         if !self.is_dirty() {
             return Ok(());
@@ -297,8 +297,8 @@ impl Disk {
         self.dirty_paths().iter().try_for_each(|path| self.flush(path))
     }
 
-    /// What the operating system does on its own with bytes that stand in the page cache for long. A failing disk tells no
-    /// process: there is none to tell.
+    /// Simulates the operating system's background writeback. A failing disk reports no error, because no process made the
+    /// call.
     pub(crate) fn write_back(&mut self) {
         if !self.failing {
             drop(self.flush_all());
@@ -314,15 +314,15 @@ impl Disk {
         self.files.iter().filter(|(_, f)| f.dirty_from.is_some()).map(|(p, _)| p.clone()).collect()
     }
 
-    /// Power is gone: each file falls back to its flushed part. Of what was appended since, a random piece may have
-    /// reached the disk, and its last bytes may be garbage (a torn write).
+    /// Simulates a power cut: each file reverts to its flushed contents. A random prefix of later appends may survive, and its
+    /// last bytes may be garbage (a torn write).
     pub fn power_cut(&mut self, rng: &mut Rng) {
         for path in self.dirty_paths() {
             let from = self.files[&path].dirty_from.filter(|_| self.tracks_writes).unwrap_or(0);
             let mut vanished = false;
             self.change(&path, |file| vanished = file.power_cut(rng));
             if vanished {
-                self.take_out(&path);
+                self.remove_entry(&path);
                 self.record(|| DiskChange::Removed { path: path.clone() });
             } else if let (Some(changes), Some(file)) = (&mut self.changes, self.files.get(&path)) {
                 changes.push(DiskChange::written(path.clone(), &file.data, from));
@@ -335,17 +335,17 @@ impl Disk {
         self.durable_contents().map(|(path, content)| (path.as_ref(), content.read(0, u64::MAX)))
     }
 
-    /// The flushed part of every file, shared.
+    /// The flushed contents of every file, without copying.
     pub fn durable_contents(&self) -> impl Iterator<Item = (&Arc<str>, Content)> {
         self.files.iter().filter_map(|(path, file)| Some((path, file.durable()?)))
     }
 
-    /// Puts a file there as already flushed: how a host restores what it kept.
+    /// Restores a saved file as already flushed.
     pub fn restore(&mut self, path: &str, data: &[u8]) {
         self.restore_content(path, data.into());
     }
 
-    /// The same with a content that may be shared.
+    /// Like [`Disk::restore`], but shares the content instead of copying it.
     pub fn restore_content(&mut self, path: &str, content: Content) {
         self.change(path, |file| {
             file.replace(content);
@@ -383,7 +383,7 @@ impl Disk {
         }
     }
 
-    /// Changes a file, which is made if missing, and keeps the sums right.
+    /// Modifies a file, creating it if necessary, and updates `used_bytes` and `dirty_files`.
     fn change(&mut self, path: &str, change: impl FnOnce(&mut File)) {
         match self.files.get(path) {
             None => drop(self.files.insert(path.into(), File::default())),
@@ -397,7 +397,7 @@ impl Disk {
         self.dirty_files = self.dirty_files - u64::from(dirty) + u64::from(file.dirty_from.is_some());
     }
 
-    fn take_out(&mut self, path: &str) -> Option<File> {
+    fn remove_entry(&mut self, path: &str) -> Option<File> {
         let file = self.files.remove(path)?;
         if file.is_preinstalled {
             return Some(file);

@@ -1,12 +1,13 @@
-//! The end of a file that does not fill an extent yet. Serves contents; invariant: all pieces but the last are full and never change, so a clone of a disk that goes on
-//! copies little of each file that grows.
+//! The partial extent at the end of a file.
+//!
+//! It is split into pieces. All but the last are full and immutable, so appending to a cloned file copies little data.
 
 use std::sync::Arc;
 
-/// Bytes in a piece.
+/// The size of a piece in bytes.
 const PIECE_BYTES: usize = 1024;
 
-/// Less than an extent of bytes.
+/// The bytes after a file's last full extent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Tail {
     full: Vec<Arc<[u8]>>,
@@ -18,14 +19,14 @@ impl Tail {
         self.full.len() * PIECE_BYTES + self.last.len()
     }
 
-    /// Takes as many bytes as fill a piece; gives the others back.
+    /// Appends as much of `data` as fits in the current piece, and returns the rest.
     pub(super) fn append<'d>(&mut self, data: &'d [u8]) -> &'d [u8] {
         let (now, later) = data.split_at(data.len().min(PIECE_BYTES - self.last.len()));
         if now.len() == PIECE_BYTES {
             self.full.push(now.into());
             return later;
         }
-        make_room(&mut self.last, now.len());
+        reserve(&mut self.last, now.len());
         self.last.extend_from_slice(now);
         if self.last.len() == PIECE_BYTES {
             self.full.push(std::mem::take(&mut self.last).into());
@@ -44,13 +45,13 @@ impl Tail {
         }
     }
 
-    /// What stands in one piece from a byte on.
+    /// The bytes from offset `from` to the end of its piece.
     pub(super) fn part(&self, from: usize) -> &[u8] {
         let piece = self.full.get(from / PIECE_BYTES).map_or(&self.last[..], |piece| &piece[..]);
         &piece[from % PIECE_BYTES..]
     }
 
-    /// All of it.
+    /// A copy of all bytes.
     pub(super) fn bytes(&self) -> Vec<u8> {
         self.joined_with(&[])
     }
@@ -65,8 +66,8 @@ impl Tail {
     }
 }
 
-/// Lets a piece take `more` bytes. It grows by doubling, so that small files stay small.
-fn make_room(piece: &mut Vec<u8>, more: usize) {
+/// Reserves capacity for `more` bytes. The capacity grows by doubling, so small files stay small.
+fn reserve(piece: &mut Vec<u8>, more: usize) {
     let wanted = piece.len() + more;
     if wanted > piece.capacity() {
         piece.reserve_exact(wanted.next_power_of_two().min(PIECE_BYTES) - piece.len());
@@ -78,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_holds_what_was_appended_and_not_cut_off() {
+    fn append_and_truncate_match_a_vec() {
         let (mut tail, mut all, mut next) = (Tail::default(), Vec::new(), 0_u8);
         for (more, left) in
             [(1, 1), (1_023, 1_024), (5_000, 5_000), (90, 3_000), (1, 2_048), (16_400, 18_000), (7, 0), (100, 99)]
@@ -106,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clone_that_goes_on_shares_all_full_pieces() {
+    fn clones_share_full_pieces_after_an_append() {
         let mut tail = Tail::default();
         let mut rest = &[1; 20_000][..];
         while !rest.is_empty() {

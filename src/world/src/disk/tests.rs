@@ -1,8 +1,8 @@
-//! Tests of the disk: what survives what.
+//! Tests of disk durability, change tracking and faults.
 
 use super::*;
 
-fn cut(disk: &Disk) -> Vec<(String, Vec<u8>)> {
+fn after_power_cut(disk: &Disk) -> Vec<(String, Vec<u8>)> {
     let mut disk = disk.clone();
     disk.power_cut(&mut Rng::new(3));
     disk.list("").map(|p| (p.to_owned(), disk.read_all(p).unwrap().to_vec())).collect()
@@ -13,16 +13,16 @@ fn flushed_bytes_survive_a_power_cut() {
     let mut disk = Disk::default();
     disk.append("a", b"one").unwrap();
     disk.flush("a").unwrap();
-    assert_eq!(cut(&disk), [("a".to_owned(), b"one".to_vec())]);
+    assert_eq!(after_power_cut(&disk), [("a".to_owned(), b"one".to_vec())]);
 }
 
 #[test]
-fn what_was_never_flushed_may_survive_only_as_a_damaged_piece() {
+fn unflushed_data_may_survive_as_a_torn_write() {
     let mut disk = Disk::default();
     disk.append("a", b"one").unwrap();
     disk.flush("a").unwrap();
     disk.append("a", &[7; 100]).unwrap();
-    let left = &cut(&disk)[0].1;
+    let left = &after_power_cut(&disk)[0].1;
     assert!(left.starts_with(b"one") && left.len() <= 103);
 }
 
@@ -31,7 +31,7 @@ fn replace_is_atomic_and_durable() {
     let mut disk = Disk::default();
     disk.replace("a", b"old").unwrap();
     disk.replace("a", b"new!").unwrap();
-    assert_eq!(cut(&disk), [("a".to_owned(), b"new!".to_vec())]);
+    assert_eq!(after_power_cut(&disk), [("a".to_owned(), b"new!".to_vec())]);
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn truncation_below_the_flushed_part_is_undone_by_a_power_cut() {
     disk.flush("a").unwrap();
     disk.truncate("a", 2).unwrap();
     assert_eq!(disk.read_all("a").unwrap(), &b"ab"[..]);
-    assert_eq!(cut(&disk), [("a".to_owned(), b"abcdef".to_vec())]);
+    assert_eq!(after_power_cut(&disk), [("a".to_owned(), b"abcdef".to_vec())]);
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn changes_rebuild_the_flushed_part() {
 }
 
 #[test]
-fn an_append_is_told_by_what_was_appended() {
+fn an_append_records_only_the_new_bytes() {
     let mut disk = Disk::default();
     disk.track_changes();
     disk.append("a", &[1; EXTENT_BYTES as usize + 500]).unwrap();
@@ -95,7 +95,7 @@ fn an_append_is_told_by_what_was_appended() {
     assert_eq!(disk.take_changes(), []);
 }
 
-/// Random appends, cuts, replacements, renames, removals and power cuts, flushed now and then.
+/// Applies random appends, truncations, replacements, renames, removals, flushes and power cuts.
 #[test]
 fn random_changes_rebuild_the_flushed_part() {
     for seed in 0..60 {
@@ -141,7 +141,7 @@ fn a_full_disk_writes_nothing() {
 }
 
 #[test]
-fn a_full_disk_takes_truncation_and_removal_and_then_has_room() {
+fn truncation_and_removal_free_space_on_a_full_disk() {
     let mut disk = Disk::default();
     disk.append("a", b"1234").unwrap();
     disk.append("b", b"5678").unwrap();
@@ -154,7 +154,7 @@ fn a_full_disk_takes_truncation_and_removal_and_then_has_room() {
 }
 
 #[test]
-fn a_failing_disk_keeps_what_it_has_and_can_be_read() {
+fn a_failing_disk_is_read_only() {
     let mut disk = Disk::default();
     disk.append("a", b"one").unwrap();
     disk.set_failing(true);
@@ -171,11 +171,11 @@ fn a_failing_disk_keeps_what_it_has_and_can_be_read() {
     assert!(disk.is_dirty());
     disk.set_failing(false);
     assert_eq!(disk.flush_all(), Ok(()));
-    assert_eq!(cut(&disk), [("a".to_owned(), b"one".to_vec())]);
+    assert_eq!(after_power_cut(&disk), [("a".to_owned(), b"one".to_vec())]);
 }
 
 #[test]
-fn the_sums_are_those_of_the_files() {
+fn usage_counters_match_the_files() {
     let mut disk = Disk::default();
     disk.append("a", b"12345").unwrap();
     disk.replace("b", b"12").unwrap();
@@ -192,7 +192,7 @@ fn the_sums_are_those_of_the_files() {
 }
 
 #[test]
-fn what_is_cut_off_is_told_once() {
+fn truncated_data_is_reported_once() {
     let mut disk = Disk::default();
     disk.append("a", b"12345").unwrap();
     disk.truncate("a", 5).unwrap();

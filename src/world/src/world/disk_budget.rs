@@ -1,5 +1,6 @@
-//! Disks that share a budget of memory. Serves worlds that live in a browser's tab; invariant: how much is left depends on what
-//! stands on the disks alone, so that a replay runs out at the same moment.
+//! A memory budget shared by several disks, for worlds that run in a browser tab.
+//!
+//! The remaining space depends only on the disks' contents, so a replay runs out at the same time.
 
 use super::World;
 use crate::{
@@ -8,60 +9,62 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// Bytes beyond the budget for what a system can't do without.
+/// The space beyond the budget that is reserved for essential files.
 const RESERVE_BYTES: u64 = 64 << 20;
 
-/// The budget.
+/// A size limit shared by the disks of `hosts`.
 #[derive(Clone, Debug)]
 pub(super) struct DiskBudget {
     hosts: Vec<HostId>,
     bytes: u64,
-    /// Bytes in all files when the room was worked out last.
-    used_then: u64,
+    /// The total file size when the allowances were last computed.
+    last_used_bytes: u64,
 }
 
 impl World {
-    /// Lets the disks of some hosts share a budget: equal extents count once. Only vital files may go a little beyond it. A budget
-    /// that was set before is gone.
+    /// Sets a shared budget for the disks of `hosts`, replacing any previous one. Equal extents count once. Files for which
+    /// `is_vital` is true may also use the reserve.
     pub fn set_disk_budget(&mut self, hosts: Vec<HostId>, bytes: u64, is_vital: fn(&str) -> bool) {
         for host in &hosts {
-            let room = Allowance { left: 0, reserve: 0, is_vital, is_granted: false };
-            self.hosts[host.0 as usize].disk.set_room(Some(room));
+            let allowance = Allowance { left: 0, reserve: 0, is_vital, is_granted: false };
+            self.hosts[host.0 as usize].disk.set_allowance(Some(allowance));
         }
-        self.space = Some(DiskBudget { hosts, bytes, used_then: 0 });
-        self.work_out_room();
+        self.budget = Some(DiskBudget { hosts, bytes, last_used_bytes: 0 });
+        self.recompute_allowances();
     }
 
-    /// Lifts the budget.
+    /// Removes the budget.
     pub fn lift_disk_budget(&mut self) {
-        self.space = None;
-        self.hosts.iter_mut().for_each(|host| host.disk.set_room(None));
+        self.budget = None;
+        self.hosts.iter_mut().for_each(|host| host.disk.set_allowance(None));
     }
 
-    /// A program that needs its disk is started on a host: if there is no room left it gets some of the reserve, to make room with.
+    /// Grants part of the reserve to a host that is out of space, so that a program starting there can free some.
     pub fn grant_room(&mut self, host: HostId) {
-        if let Some(room) = self.hosts[host.0 as usize].disk.room_mut().filter(|room| room.left < LOW_BYTES) {
-            room.is_granted = true;
-            self.work_out_room();
+        if let Some(allowance) =
+            self.hosts[host.0 as usize].disk.allowance_mut().filter(|allowance| allowance.left < LOW_BYTES)
+        {
+            allowance.is_granted = true;
+            self.recompute_allowances();
         }
     }
 
-    /// Looks after a process has run whether its disk is about to run out.
-    pub(super) fn mind_room(&mut self, host: HostId) {
+    /// Recomputes the allowances if this host's is almost used up. Called after a process handles an input.
+    pub(super) fn refresh_allowance_if_low(&mut self, host: HostId) {
         let disk = &mut self.hosts[host.0 as usize].disk;
-        if disk.room_mut().is_none_or(|room| room.left >= LOW_BYTES) {
+        if disk.allowance_mut().is_none_or(|allowance| allowance.left >= LOW_BYTES) {
             return;
         }
-        let Some(space) = &self.space else { return };
-        // Small changes are not worth a walk over all extents.
-        if self.used_by(space).abs_diff(space.used_then) >= LOW_BYTES / 2 {
-            self.work_out_room();
+        let Some(budget) = &self.budget else { return };
+        // Small changes do not justify scanning all extents.
+        if self.used_by(budget).abs_diff(budget.last_used_bytes) >= LOW_BYTES / 2 {
+            self.recompute_allowances();
         }
     }
 
     /// Frees the memory of deleted files, and returns the bytes that all disks occupy. Equal extents count once.
     pub fn measure_disk_memory(&self) -> u64 {
-        crate::disk::let_go();
+        crate::disk::free_unused();
         self.unique_bytes(&self.hosts().collect::<Vec<_>>())
     }
 
@@ -72,21 +75,25 @@ impl World {
         extents.len() as u64 * EXTENT_BYTES + contents().map(|file| file.len() % EXTENT_BYTES).sum::<u64>()
     }
 
-    fn used_by(&self, space: &DiskBudget) -> u64 {
-        space.hosts.iter().map(|host| self.disk(*host).used_bytes()).sum()
+    fn used_by(&self, budget: &DiskBudget) -> u64 {
+        budget.hosts.iter().map(|host| self.disk(*host).used_bytes()).sum()
     }
 
-    fn work_out_room(&mut self) {
-        let Some(mut space) = self.space.take() else { return };
-        space.used_then = self.used_by(&space);
-        let used = if space.used_then > space.bytes / 2 { self.unique_bytes(&space.hosts) } else { space.used_then };
-        let share = |bytes: u64| bytes.saturating_sub(used) / space.hosts.len().max(1) as u64;
-        for host in &space.hosts {
-            let Some(room) = self.hosts[host.0 as usize].disk.room_mut() else { continue };
-            room.left = share(space.bytes + if room.is_granted { RESERVE_BYTES / 2 } else { 0 });
-            room.reserve = share(space.bytes + RESERVE_BYTES).saturating_sub(room.left);
-            room.is_granted &= share(space.bytes) < LOW_BYTES;
+    fn recompute_allowances(&mut self) {
+        let Some(mut budget) = self.budget.take() else { return };
+        budget.last_used_bytes = self.used_by(&budget);
+        let used = if budget.last_used_bytes > budget.bytes / 2 {
+            self.unique_bytes(&budget.hosts)
+        } else {
+            budget.last_used_bytes
+        };
+        let share = |bytes: u64| bytes.saturating_sub(used) / budget.hosts.len().max(1) as u64;
+        for host in &budget.hosts {
+            let Some(allowance) = self.hosts[host.0 as usize].disk.allowance_mut() else { continue };
+            allowance.left = share(budget.bytes + if allowance.is_granted { RESERVE_BYTES / 2 } else { 0 });
+            allowance.reserve = share(budget.bytes + RESERVE_BYTES).saturating_sub(allowance.left);
+            allowance.is_granted &= share(budget.bytes) < LOW_BYTES;
         }
-        self.space = Some(space);
+        self.budget = Some(budget);
     }
 }

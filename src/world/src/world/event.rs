@@ -1,9 +1,9 @@
-//! The events in the queue. Serves the world; invariant: an event that names something gone does nothing.
+//! Scheduled events and their dispatch. An event for a process, connection or flush that no longer exists is ignored.
 
 use super::{World, network::Segment};
 use crate::{ConnectionId, FlushId, HostId, Input, Pid, link::Retransmission};
 
-/// Something that is due at a moment.
+/// An entry in the event queue.
 #[derive(Clone, Debug)]
 pub(super) enum Event {
     /// An input for a process.
@@ -12,16 +12,16 @@ pub(super) enum Event {
     Wake { pid: Pid },
     /// A segment reaches the far end of its connection.
     Arrive { connection: ConnectionId, to_server: bool, segment: Segment },
-    /// The timeout of a lost segment is over.
+    /// A lost segment's retransmission timeout expires.
     Retransmit { connection: ConnectionId, to_server: bool, number: u64, last: Retransmission },
     /// A flush reaches the disk.
     FlushDone { flush: FlushId },
-    /// The operating system brings a host's dirty pages to the disk.
+    /// The operating system flushes a host's dirty pages.
     WriteBack { host: HostId },
 }
 
 impl World {
-    pub(super) fn happen(&mut self, event: Event) {
+    pub(super) fn handle_event(&mut self, event: Event) {
         match event {
             Event::Input { pid, input } => self.deliver(pid, input),
             Event::Wake { pid } => self.wake(pid),
@@ -38,14 +38,14 @@ impl World {
         }
     }
 
-    /// Most timers are put off again and again before they are due: then a ring comes early and is set to the new time.
+    /// Handles a wakeup event. Timers are often postponed, so an event that fires early is rescheduled for the new deadline.
     fn wake(&mut self, pid: Pid) {
         let now = self.now;
-        let Some(slot) = self.slots.get_mut(&pid).filter(|slot| slot.ring == Some(now)) else { return };
-        slot.ring = None;
+        let Some(slot) = self.slots.get_mut(&pid).filter(|slot| slot.queued_wake == Some(now)) else { return };
+        slot.queued_wake = None;
         match slot.wake {
             Some(at) if at > now => {
-                slot.ring = Some(at);
+                slot.queued_wake = Some(at);
                 self.schedule(at, Event::Wake { pid });
             }
             Some(_) => {
@@ -60,7 +60,7 @@ impl World {
         let Some(pending) = self.flushes.remove(&flush) else { return };
         let disk = &mut self.hosts[pending.host.0 as usize].disk;
         if pending.paths.iter().any(|path| disk.flush(path).is_err()) {
-            // What was to leave only when it is durable never leaves.
+            // Drop the frames that were waiting for this flush.
             return self.deliver(pending.pid, Input::FlushFailed(flush));
         }
         for (connection, frame) in pending.sends {

@@ -1,26 +1,27 @@
-//! Connections that programs outside the world have to ports inside. Serves hosts that carry them over real networks;
-//! invariant: the outside is one more process as far as the network is concerned, only that its host speaks for it, so links,
-//! faults and order are the same for it.
+//! Connections from real clients to ports in the simulated world.
+//!
+//! The network treats external clients as one extra process, driven by the program that runs the world. Links, faults and
+//! ordering apply to it as to any other.
 
 use super::{World, network::Segment};
 use crate::{ConnectionId, HostId, Input, Pid};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-/// Whose the outer ends of these connections are. No process has this id.
+/// The pseudo-PID that owns the client end of external connections. No process has this ID.
 const OUTSIDE: Pid = Pid(0);
 
-/// What waits at the door.
+/// The state of all external connections.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ExternalConnection {
-    /// For the host, in order.
+    /// Inputs waiting for [`World::take_outside`], in order.
     inputs: Vec<Input>,
-    /// Frames sent inside that no process has read yet, by connection.
+    /// The number of inbound frames that no process has read yet, per connection.
     unread: BTreeMap<ConnectionId, u32>,
 }
 
 impl ExternalConnection {
-    /// Keeps an input for the host, if it is for the outside; inputs of the dead are for nobody.
+    /// Queues an input for an external client. Inputs for processes that have exited are dropped.
     pub(super) fn receive(&mut self, pid: Pid, input: Input) {
         if pid != OUTSIDE {
             return;
@@ -31,8 +32,8 @@ impl ExternalConnection {
         self.inputs.push(input);
     }
 
-    /// A process takes an input: if it is a frame from outside, there is room for another.
-    pub(super) fn was_read(&mut self, input: &Input) {
+    /// Decrements the unread count when a process handles a frame from an external client.
+    pub(super) fn mark_read(&mut self, input: &Input) {
         if let Input::Frame { connection, .. } = input
             && let Some(unread) = self.unread.get_mut(connection)
         {
@@ -42,8 +43,8 @@ impl ExternalConnection {
 }
 
 impl World {
-    /// Opens a connection from outside to a port, as a program on the host `from` would. What becomes of it is told by
-    /// [`World::take_outside`]; frames may be sent at once.
+    /// Opens an external connection to a port, as if from host `from`. [`World::take_outside`] reports the result. Frames may
+    /// be sent immediately.
     pub fn connect_outside(&mut self, from: HostId, port: u16) -> ConnectionId {
         let connection = self.ids.connection();
         self.outside.unread.insert(connection, 0);
@@ -51,7 +52,7 @@ impl World {
         connection
     }
 
-    /// Sends a frame on a connection from outside; nothing happens if it is closed.
+    /// Sends a frame on an external connection. Does nothing if it is closed.
     pub fn send_outside(&mut self, connection: ConnectionId, frame: Bytes) {
         if let Some(unread) = self.outside.unread.get_mut(&connection) {
             *unread += 1;
@@ -59,25 +60,25 @@ impl World {
         }
     }
 
-    /// Closes a connection from outside, after what was sent on it.
+    /// Closes an external connection after the frames already sent.
     pub fn close_outside(&mut self, connection: ConnectionId) {
         if self.outside.unread.remove(&connection).is_some() {
             self.close(OUTSIDE, connection);
         }
     }
 
-    /// What reached the outside since the last call: `Connected`, `ConnectFailed`, `Frame` and `Closed`, as for a process.
+    /// Takes the pending inputs for external clients: `Connected`, `ConnectFailed`, `Frame` and `Closed`.
     pub fn take_outside(&mut self) -> Vec<Input> {
         std::mem::take(&mut self.outside.inputs)
     }
 
-    /// How many frames from outside are on their way or wait for a process that is stopped. A host that stops reading while
-    /// there are many does what a full receive window does.
+    /// The number of inbound frames that are in flight or queued for a stopped process. The caller can stop reading its socket
+    /// while this is high, like a full TCP receive window.
     pub fn unread_outside(&self, connection: ConnectionId) -> u32 {
         self.outside.unread.get(&connection).copied().unwrap_or(0)
     }
 
-    /// Whether a process takes connections on a port.
+    /// Whether any process listens on a port.
     pub fn is_listening(&self, port: u16) -> bool {
         self.listeners.keys().any(|(other, _)| *other == port)
     }

@@ -1,10 +1,10 @@
-//! Faults, applied. Serves labs and simulations; invariant: a fault does to the world what its cause would do, no more.
+//! Fault injection. A fault has only the direct effects of its real counterpart.
 
 use super::World;
 use crate::{Fault, HostId, Pid, Rng, TraceEvent};
 
 impl World {
-    /// Causes a fault, or ends one.
+    /// Injects or heals a fault.
     pub fn cause(&mut self, fault: &Fault) {
         let at = self.now;
         self.record(|| TraceEvent::Fault { at, fault: fault.clone() });
@@ -29,7 +29,7 @@ impl World {
         }
     }
 
-    /// Every wall clock jumps, and no time passes: so it is for whoever wakes up on a machine that slept, or whose clock was set.
+    /// Shifts every wall clock without advancing virtual time, as when a machine resumes from sleep or its clock is set.
     pub fn shift_clocks(&mut self, ms: i64) {
         self.config.start_ms = self.config.start_ms.saturating_add(ms);
     }
@@ -41,12 +41,12 @@ impl World {
         entry.disk.set_failing(false);
     }
 
-    /// By how many microseconds flushes on a host's disk take longer than they should.
+    /// The flush latency that a fault adds to a host's disk, in microseconds.
     pub fn disk_extra_us(&self, host: HostId) -> u64 {
         self.hosts[host.0 as usize].flush_extra_us
     }
 
-    /// By how many milliseconds a host's wall clock is off.
+    /// A host's clock skew in milliseconds.
     pub fn clock_skew_ms(&self, host: HostId) -> i64 {
         self.hosts[host.0 as usize].skew_ms
     }
@@ -58,7 +58,7 @@ impl World {
             self.remove(pid);
             self.record(|| TraceEvent::Exited { at, pid, status: None });
         }
-        self.forget_ends(host);
+        self.drop_endpoints(host);
         let entry = &mut self.hosts[host.0 as usize];
         entry.up = false;
         let mut rng: Rng = entry.rng.clone();

@@ -1,8 +1,7 @@
-//! The world: owner of clock, queue, hosts, links, connections, terminals and processes. Serves hosts (browser, native,
-//! simulator) through `step` and `run_until`.
+//! The [`World`], which owns the clock, event queue, hosts, links, connections, terminals and processes. The browser worker,
+//! the native binary and the simulator drive it with `step` and `run_until`.
 //!
-//! Invariant: events happen in the order (time, sequence number); everything a process does is applied before the next
-//! event.
+//! Events run in order of (time, sequence number). All outputs of a process are applied before the next event.
 
 mod disk_budget;
 mod event;
@@ -35,7 +34,7 @@ use queue::Queue;
 use std::collections::{BTreeMap, VecDeque};
 use streams::Pipe;
 
-/// What a world starts from.
+/// The initial configuration of a world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WorldConfig {
     /// The seed of all random streams.
@@ -44,9 +43,9 @@ pub struct WorldConfig {
     pub start_ms: i64,
     /// The virtual time at the start: later than zero when disks of an earlier run are restored.
     pub start: Time,
-    /// Shortest time of a frame between two hosts, in microseconds.
+    /// The minimum latency between two hosts, in microseconds.
     pub latency_us: u64,
-    /// Up to this much more, in microseconds.
+    /// The maximum random delay added to the latency, in microseconds.
     pub jitter_us: u64,
     /// How long a flush takes, in microseconds.
     pub flush_us: u64,
@@ -86,17 +85,17 @@ struct Slot {
     /// The host whose disk has the files that its output is redirected to.
     output_host: HostId,
     stdio: crate::Stdio,
-    /// What it holds beside its streams.
+    /// The pipe ends that it holds in addition to its standard streams.
     ends: Ends,
     reads_stdin: bool,
     started: bool,
     stopped: bool,
     rng: Rng,
-    /// When it wants to be woken.
+    /// The requested wakeup time.
     wake: Option<Time>,
-    /// The earliest ring in the queue: never later than `wake`. A ring that comes too early is put off.
-    ring: Option<Time>,
-    /// Inputs that came while it was stopped or not yet up.
+    /// The time of the earliest queued `Wake` event. If that is before `wake`, the event is rescheduled when it fires.
+    queued_wake: Option<Time>,
+    /// Inputs that arrived while it was stopped or still starting.
     backlog: VecDeque<Input>,
 }
 
@@ -108,7 +107,7 @@ struct PendingFlush {
     sends: Vec<(ConnectionId, bytes::Bytes)>,
 }
 
-/// A world. `Clone` is a checkpoint.
+/// A deterministic simulation. Cloning it creates a checkpoint.
 #[derive(Clone, Debug)]
 pub struct World {
     config: WorldConfig,
@@ -116,7 +115,7 @@ pub struct World {
     queue: Queue,
     ids: Ids,
     hosts: Vec<Host>,
-    space: Option<DiskBudget>,
+    budget: Option<DiskBudget>,
     ports: BTreeMap<u16, HostId>,
     listeners: BTreeMap<(u16, HostId), routing::Listener>,
     containers: Containers,
@@ -128,7 +127,7 @@ pub struct World {
     terminals: Vec<Terminal>,
     pipes: BTreeMap<PipeId, Pipe>,
     captures: BTreeMap<CaptureId, Vec<u8>>,
-    /// What processes ask of whoever runs the world.
+    /// Pending requests from `Context::ask_host`.
     questions: Vec<(Pid, Vec<String>)>,
     outside: ExternalConnection,
     trace: Option<Vec<TraceEvent>>,
@@ -136,27 +135,27 @@ pub struct World {
     digest: Digest,
     hashes_inputs: bool,
     spins: u32,
-    /// The processes that took an input since this was last emptied, by those who watch.
+    /// The processes that handled an input in the last step.
     ran: Vec<Pid>,
-    /// An empty list that keeps its room from one input to the next.
+    /// An output buffer, reused between inputs to avoid allocation.
     outputs: Vec<crate::Output>,
 }
 
-/// So many events at one moment mean a process that wakes itself without end.
+/// The limit on events at one instant. Reaching it indicates that a process is waking itself in an endless loop.
 const MAX_EVENTS_AT_ONE_MOMENT: u32 = 2_000_000;
 
 impl World {
     /// An empty world.
     pub fn new(config: WorldConfig) -> World {
-        // Most often another world has just ended.
-        crate::disk::let_go();
+        // Another world has usually just been dropped, so free its extents.
+        crate::disk::free_unused();
         World {
             now: config.start,
             config,
             queue: Queue::default(),
             ids: Ids::default(),
             hosts: Vec::new(),
-            space: None,
+            budget: None,
             ports: BTreeMap::new(),
             listeners: BTreeMap::new(),
             containers: Containers::default(),
@@ -195,7 +194,7 @@ impl World {
         id
     }
 
-    /// Says which host a port of `localhost` belongs to.
+    /// Routes a port of `localhost` to a host.
     pub fn assign_port(&mut self, port: u16, host: HostId) {
         self.ports.insert(port, host);
     }
@@ -205,7 +204,7 @@ impl World {
         (0..self.hosts.len() as u32).map(HostId)
     }
 
-    /// Every host brings what stands in its page cache to its disk, as `sync` does.
+    /// Flushes every host's page cache, like `sync`.
     pub fn sync(&mut self) {
         self.hosts.iter_mut().for_each(|host| host.disk.write_back());
     }
@@ -220,7 +219,7 @@ impl World {
         self.hosts[host.0 as usize].up
     }
 
-    /// The host's disk, to look at.
+    /// The host's disk.
     pub fn disk(&self, host: HostId) -> &Disk {
         &self.hosts[host.0 as usize].disk
     }
@@ -230,7 +229,7 @@ impl World {
         &mut self.hosts[host.0 as usize].disk
     }
 
-    /// How many events there ever were: what it takes to run so far again.
+    /// The number of events scheduled so far, which measures the cost of a replay.
     pub fn events(&self) -> u64 {
         self.queue.count()
     }
@@ -245,32 +244,32 @@ impl World {
         self.true_wall_ms() + self.hosts[host.0 as usize].skew_ms
     }
 
-    /// What a wall clock shows that is right, in milliseconds since 1970.
+    /// The wall-clock time without skew, in milliseconds since 1970.
     pub fn true_wall_ms(&self) -> i64 {
         self.config.start_ms + self.now.since(self.config.start) as i64 / 1000
     }
 
-    /// Starts to record what happens.
+    /// Enables tracing.
     pub fn watch(&mut self) {
         self.trace.get_or_insert_with(Vec::new);
     }
 
-    /// What happened since the last call; empty unless watched.
+    /// Takes the events traced since the last call. Empty unless tracing is enabled.
     pub fn take_trace(&mut self) -> Vec<TraceEvent> {
         self.trace.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
-    /// Stops to record what happens, and forgets what was recorded.
+    /// Disables tracing and discards the trace.
     pub fn unwatch(&mut self) {
         self.trace = None;
     }
 
-    /// The processes that took an input in the last step; whoever looks at processes after each step need look at no others.
+    /// The processes that handled an input in the last step. Observers need to inspect only these.
     pub fn ran(&self) -> &[Pid] {
         &self.ran
     }
 
-    /// From now on all random streams are those of another seed: worlds with one past get different futures.
+    /// Reseeds all random streams, so that clones of a world can diverge.
     pub fn reseed(&mut self, seed: u64) {
         self.config.seed = seed;
         self.digest.number(seed);
@@ -297,7 +296,7 @@ impl World {
         digest.value()
     }
 
-    /// What happened since the last call, in exchange for an empty list whose room is used again.
+    /// Like [`World::take_trace`], but swaps in an empty vector to reuse its allocation.
     pub fn swap_trace(&mut self, emptied: &mut Vec<TraceEvent>) {
         assert!(emptied.is_empty(), "a trace is taken whole");
         if let Some(trace) = &mut self.trace {
@@ -305,12 +304,12 @@ impl World {
         }
     }
 
-    /// What processes asked of whoever runs the world since the last call; each wants [`World::answer`].
+    /// Takes the pending requests from [`crate::Context::ask_host`]. Respond to each with [`World::answer`].
     pub fn take_questions(&mut self) -> Vec<(Pid, Vec<String>)> {
         std::mem::take(&mut self.questions)
     }
 
-    /// Answers a process's question, now; nothing happens if it is gone.
+    /// Responds to a process's request at the current time. The response is dropped if the process has exited.
     pub fn answer(&mut self, pid: Pid, code: u8, text: String) {
         self.schedule(self.now, Event::Input { pid, input: Input::HostAnswered { code, text } });
     }
@@ -320,7 +319,7 @@ impl World {
         self.queue.next_at()
     }
 
-    /// Lets the next event happen, if it is due at or before `limit`; false if none was. Time is then that of the event.
+    /// Advances the clock to the next event and runs it. Returns false if no event is due at or before `limit`.
     pub fn step(&mut self, limit: Time) -> bool {
         let Some((time, sequence, event)) = self.queue.pop_until(limit) else { return false };
         self.spins = if time == self.now { self.spins + 1 } else { 0 };
@@ -329,11 +328,11 @@ impl World {
         self.ran.clear();
         self.digest.number(time.as_micros());
         self.digest.number(sequence);
-        self.happen(event);
+        self.handle_event(event);
         true
     }
 
-    /// Lets everything happen up to and including `time`, which then is now.
+    /// Runs all events up to and including `time`, then advances the clock to it.
     pub fn run_until(&mut self, time: Time) {
         while self.step(time) {}
         self.now = self.now.max(time);

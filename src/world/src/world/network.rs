@@ -1,7 +1,7 @@
-//! Connections and links. Serves processes through connect, listen, send, close.
+//! Simulated TCP connections.
 //!
-//! Invariant: frames of one direction arrive in order and once; a cut link holds them back (as TCP's retransmission
-//! does) and the sender is not told; a process that dies resets its connections; a host without power says nothing.
+//! Frames in each direction arrive in order and without duplicates. A cut link holds them back, as TCP retransmission would,
+//! and the sender gets no error. A process's connections close when it exits. A host without power does not respond.
 
 use super::{World, event::Event};
 use crate::containers::Interface;
@@ -24,7 +24,7 @@ pub(super) enum Segment {
     Reset,
     /// A frame.
     Frame(Bytes),
-    /// No more will come.
+    /// The sender closed the connection.
     Fin,
 }
 
@@ -33,23 +33,23 @@ pub(super) enum Segment {
 struct End {
     host: HostId,
     pid: Option<Pid>,
-    /// Whose it was, once it is closed: what was sent before still arrives.
-    was: Option<Pid>,
-    /// When the last segment sent from here arrives; none overtakes it.
+    /// The process that closed this end. Frames that it sent earlier are still delivered.
+    closed_by: Option<Pid>,
+    /// The arrival time of the last segment sent from this end. Later segments cannot arrive earlier.
     last_arrival: Time,
     /// Segments that a cut link holds back.
     held: VecDeque<Segment>,
-    /// A segment that is lost and all behind it, each with the time at which it is across, if it is.
+    /// A lost segment and the segments blocked behind it, each with its arrival time if known.
     waiting: VecDeque<(Segment, Option<Time>)>,
-    /// How many have waited there before: the number of the first one.
-    waited: u64,
+    /// The sequence number of the first segment in `waiting`.
+    first_waiting: u64,
 }
 
 impl End {
-    /// Nothing is sent again from here.
-    fn forget(&mut self) {
+    /// Discards all segments that await transmission or retransmission.
+    fn discard_pending(&mut self) {
         self.held.clear();
-        self.waited += self.waiting.len() as u64;
+        self.first_waiting += self.waiting.len() as u64;
         self.waiting.clear();
     }
 }
@@ -71,7 +71,7 @@ impl Connection {
 }
 
 impl World {
-    /// The link from one host to another, to look at or to change.
+    /// The link from one host to another, created on first use.
     pub fn link(&mut self, from: HostId, to: HostId) -> &mut Link {
         let (seed, local) = (self.config.seed, from == to);
         let latency_us = if local { LOOPBACK_LATENCY_US } else { self.config.latency_us };
@@ -95,7 +95,7 @@ impl World {
         }
     }
 
-    /// The links that were used or changed so far, to look at.
+    /// The links that have been used or changed so far.
     pub fn links(&self) -> impl Iterator<Item = (HostId, HostId, &Link)> {
         self.links.iter().map(|((from, to), link)| (*from, *to, link))
     }
@@ -112,7 +112,7 @@ impl World {
         }
     }
 
-    /// Asks for a connection to a port of the host `to`, for a program on the host `from`.
+    /// Starts a connection from host `from` to a port of host `to` by sending a SYN.
     pub(super) fn open(
         &mut self,
         pid: Pid,
@@ -124,11 +124,11 @@ impl World {
         let end = |host, pid| End {
             host,
             pid,
-            was: None,
+            closed_by: None,
             last_arrival: Time::ZERO,
             held: VecDeque::new(),
             waiting: VecDeque::new(),
-            waited: 0,
+            first_waiting: 0,
         };
         let connection =
             Connection { port, interface, client: end(from, Some(pid)), server: end(to, None), open: false };
@@ -136,7 +136,7 @@ impl World {
         self.transmit(id, true, Segment::Syn);
     }
 
-    /// Sends from a process that has an end of the connection; nothing happens if it has none.
+    /// Sends a segment. Does nothing unless `pid` owns an end of the connection.
     pub(super) fn send(&mut self, pid: Pid, id: ConnectionId, segment: Segment) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let to_server = connection.client.pid == Some(pid);
@@ -155,7 +155,7 @@ impl World {
         }
     }
 
-    /// Puts a segment on its link; the time it arrives, or `None` if that is not known yet.
+    /// Transmits a segment. Returns its arrival time, or `None` if that is not known yet.
     fn transmit(&mut self, id: ConnectionId, to_server: bool, segment: Segment) -> Option<Time> {
         let connection = self.connections.get(&id)?;
         let (sender, receiver) = match to_server {
@@ -168,16 +168,16 @@ impl World {
             self.connections.get_mut(&id)?.end(!to_server).held.push_back(segment);
             return None;
         }
-        let passage = link.draw(segment == Segment::Syn);
+        let delivery = link.draw(segment == Segment::Syn);
         let now = self.now;
         let sender = self.connections.get_mut(&id)?.end(!to_server);
-        match passage {
+        match delivery {
             Delivery::Arrives(delay) if sender.waiting.is_empty() => {
-                return self.bring(id, to_server, segment, now + delay);
+                return self.schedule_arrival(id, to_server, segment, now + delay);
             }
             Delivery::Arrives(delay) => sender.waiting.push_back((segment, Some(now + delay))),
             Delivery::Lost(last) => {
-                let number = sender.waited + sender.waiting.len() as u64;
+                let number = sender.first_waiting + sender.waiting.len() as u64;
                 sender.waiting.push_back((segment, None));
                 self.schedule(now + last.timeout_us, Event::Retransmit { connection: id, to_server, number, last });
             }
@@ -185,30 +185,30 @@ impl World {
         None
     }
 
-    /// Sends a lost segment again. With it arrives what has waited for it alone.
+    /// Retransmits a lost segment. On success, this releases the segments that were blocked only by it.
     pub(super) fn retransmit(&mut self, id: ConnectionId, to_server: bool, number: u64, last: Retransmission) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let (now, to, sender) = (self.now, connection.end(to_server).host, connection.end(!to_server));
-        let (from, Some(place)) = (sender.host, number.checked_sub(sender.waited)) else { return };
-        let delay = match self.link(from, to).draw_again(last) {
+        let (from, Some(index)) = (sender.host, number.checked_sub(sender.first_waiting)) else { return };
+        let delay = match self.link(from, to).draw_retransmission(last) {
             Some(Delivery::Arrives(delay)) => delay,
             Some(Delivery::Lost(last)) => {
                 return self
                     .schedule(now + last.timeout_us, Event::Retransmit { connection: id, to_server, number, last });
             }
-            None => return self.give_up(id, !to_server),
+            None => return self.abort_connection(id, !to_server),
         };
         let Some(sender) = self.connections.get_mut(&id).map(|connection| connection.end(!to_server)) else { return };
-        sender.waiting[place as usize].1 = Some(now + delay);
-        let across = sender.waiting.iter().take_while(|(_, at)| at.is_some()).count();
-        sender.waited += across as u64;
-        for (segment, at) in sender.waiting.drain(..across).collect::<Vec<_>>() {
-            self.bring(id, to_server, segment, at.unwrap_or(now));
+        sender.waiting[index as usize].1 = Some(now + delay);
+        let ready = sender.waiting.iter().take_while(|(_, at)| at.is_some()).count();
+        sender.first_waiting += ready as u64;
+        for (segment, at) in sender.waiting.drain(..ready).collect::<Vec<_>>() {
+            self.schedule_arrival(id, to_server, segment, at.unwrap_or(now));
         }
     }
 
-    /// A segment is across at this time; the time it arrives, behind those before it.
-    fn bring(&mut self, id: ConnectionId, to_server: bool, segment: Segment, at: Time) -> Option<Time> {
+    /// Schedules a segment's arrival for `at`, or later to preserve ordering. Returns the scheduled time.
+    fn schedule_arrival(&mut self, id: ConnectionId, to_server: bool, segment: Segment, at: Time) -> Option<Time> {
         let sender = self.connections.get_mut(&id)?.end(!to_server);
         let at = at.max(sender.last_arrival);
         sender.last_arrival = at;
@@ -226,7 +226,7 @@ impl World {
             return self.accept(id);
         }
         let Some(pid) = receiver.pid else {
-            // The host is there and knows nothing of this connection any more.
+            // The host is up, but its end of the connection no longer exists.
             if matches!(segment, Segment::Frame(_)) {
                 self.transmit(id, !to_server, Segment::Reset);
             }
@@ -261,7 +261,7 @@ impl World {
     fn deliver_frame(&mut self, id: ConnectionId, to_server: bool, to: Pid, frame: Bytes) {
         let at = self.now;
         let sender = self.connections.get_mut(&id).map(|c| c.end(!to_server));
-        let from = sender.and_then(|end| end.pid.or(end.was));
+        let from = sender.and_then(|end| end.pid.or(end.closed_by));
         if let Some(from) = from {
             let copy = frame.clone();
             self.record(|| TraceEvent::Delivered { at, connection: id, from, to, frame: copy });
@@ -269,12 +269,12 @@ impl World {
         self.deliver(to, Input::Frame { connection: id, frame });
     }
 
-    /// The sender's TCP gives up: the program there sees its connection end, the other end knows nothing of it.
-    fn give_up(&mut self, id: ConnectionId, sender_is_server: bool) {
+    /// Aborts a connection after too many retransmissions. Only the sender is notified.
+    fn abort_connection(&mut self, id: ConnectionId, sender_is_server: bool) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let open = connection.open;
         let sender = connection.end(sender_is_server);
-        sender.forget();
+        sender.discard_pending();
         let Some(pid) = sender.pid.take() else { return };
         if !open || connection.end(!sender_is_server).pid.is_none() {
             return self.closed_by_peer(id, pid);
@@ -296,7 +296,7 @@ impl World {
         self.deliver(pid, input);
     }
 
-    /// One end closes: the other is told after what was sent before.
+    /// Closes one end. The peer receives a FIN after the frames already sent.
     pub(super) fn close(&mut self, pid: Pid, id: ConnectionId) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let is_client = connection.client.pid == Some(pid);
@@ -304,7 +304,7 @@ impl World {
             return;
         }
         let end = connection.end(!is_client);
-        end.was = end.pid.take();
+        end.closed_by = end.pid.take();
         let peer_gone = connection.end(is_client).pid.is_none();
         if connection.open && !peer_gone {
             self.transmit(id, is_client, Segment::Fin);
@@ -319,21 +319,21 @@ impl World {
         ids.into_iter().for_each(|id| self.close(pid, id));
     }
 
-    /// The host is without power: its ends are gone and nobody is told.
-    pub(super) fn forget_ends(&mut self, host: HostId) {
+    /// Drops the connection ends of a host that lost power, without notifying the peers.
+    pub(super) fn drop_endpoints(&mut self, host: HostId) {
         self.connections.retain(|_, connection| {
             for server in [false, true] {
                 let end = connection.end(server);
                 if end.host == host {
                     end.pid = None;
-                    end.forget();
+                    end.discard_pending();
                 }
             }
             connection.client.pid.is_some() || connection.server.pid.is_some()
         });
     }
 
-    /// The link carries again: what was held back goes out in order.
+    /// Restores a cut link and transmits the held segments in order.
     pub(super) fn heal(&mut self, from: HostId, to: HostId) {
         self.link(from, to).cut = false;
         let ids: Vec<ConnectionId> = self.connections.keys().copied().collect();

@@ -1,11 +1,10 @@
-//! Applies what a process asked for. Serves the process table; invariant: outputs take effect in the order they were
-//! given, and none after the exit.
+//! Applies a process's outputs in order. Outputs after an exit are ignored.
 
 use super::{PendingFlush, World, event::Event, network::Segment};
 use crate::{ExitStatus, HostId, Note, Output, Pid, TraceEvent};
 
 impl World {
-    /// Starts collecting notes and log entries, whether or not the world is watched.
+    /// Starts collecting notes and log entries, whether or not tracing is enabled.
     pub fn collect_log_entries(&mut self) {
         self.log_entries.get_or_insert_default();
     }

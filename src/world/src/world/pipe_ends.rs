@@ -1,5 +1,6 @@
-//! Pipe ends that a process has open beside its three streams, as a shell's descriptors are. Serves shells; invariant: a pipe's reader
-//! learns of its end once nobody has a writing end open any more, and what a process gives back is read before all that came later.
+//! Pipe ends that a process holds in addition to its standard streams, such as a shell's extra file descriptors.
+//!
+//! A reader gets EOF when the last write end closes. Data that is pushed back is read before any later data.
 
 use super::{
     World,
@@ -11,14 +12,14 @@ use bytes::Bytes;
 /// The ends of pipes that a process holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ends {
-    /// Those that it can read from.
+    /// The read ends.
     pub readers: Vec<PipeId>,
-    /// Those that it can write to.
+    /// The write ends.
     pub writers: Vec<PipeId>,
 }
 
 impl World {
-    /// Lets a process hold these ends and none else.
+    /// Replaces the set of pipe ends that a process holds.
     pub(super) fn hold(&mut self, pid: Pid, ends: Ends) {
         let Some(slot) = self.slots.get_mut(&pid) else { return };
         let before = std::mem::replace(&mut slot.ends, ends.clone());
@@ -30,12 +31,12 @@ impl World {
             let pipe = self.pipes.entry(*id).or_default();
             (pipe.holders, pipe.had_holder) = (pipe.holders + 1, true);
         }
-        self.let_go(pid, before, &ends.readers);
+        self.close_ends(pid, before, &ends.readers);
     }
 
-    /// The process has these ends no more; of `retained` it holds others.
-    pub(super) fn let_go(&mut self, pid: Pid, ends: Ends, retained: &[PipeId]) {
-        ends.writers.into_iter().for_each(|id| self.writer_left(id));
+    /// Closes `ends`. The process remains the reader of pipes in `retained`, for which it still holds a read end.
+    pub(super) fn close_ends(&mut self, pid: Pid, ends: Ends, retained: &[PipeId]) {
+        ends.writers.into_iter().for_each(|id| self.close_writer(id));
         for id in ends.readers {
             let Some(pipe) = self.pipes.get_mut(&id) else { continue };
             pipe.holders -= 1;
@@ -54,13 +55,13 @@ impl World {
         let reader = PipeReader { pid, as_stdin: slot.stdio.stdin == Source::Pipe(id) };
         let pipe = self.pipes.entry(id).or_default();
         if pipe.reader != Some(reader) {
-            // It is counted already.
+            // The process already counts as a holder, and `hold_pipe` will count it again.
             pipe.holders = pipe.holders.saturating_sub(1);
             self.hold_pipe(id, Some(reader));
         }
     }
 
-    /// Puts back what a process has read of a pipe and is for another.
+    /// Pushes data back into a pipe for the next reader.
     pub(super) fn unread(&mut self, pid: Pid, id: PipeId, data: Bytes) {
         let Some(pipe) = self.pipes.get_mut(&id) else { return };
         if let Some(reader) = pipe.reader.filter(|reader| reader.pid != pid) {
@@ -73,14 +74,14 @@ impl World {
         }
     }
 
-    /// Puts a file into a pipe.
+    /// Fills a pipe with a file's contents.
     pub(super) fn fill(&mut self, id: PipeId, data: Bytes) {
         let Some(pipe) = self.pipes.get_mut(&id) else { return };
         pipe.is_file = true;
         pipe.waiting.push(data);
     }
 
-    /// Puts back what a process leaves of its standard input.
+    /// Pushes back unused standard input, if it comes from a file.
     pub(super) fn rewind(&mut self, pid: Pid, data: Bytes) {
         let Some(slot) = self.slots.get(&pid) else { return };
         let Source::Pipe(id) = slot.stdio.stdin else { return };
@@ -92,7 +93,7 @@ impl World {
 }
 
 impl Pipe {
-    /// All that waits for a reader.
+    /// Takes all buffered data.
     pub(super) fn take_waiting(&mut self) -> Vec<Bytes> {
         self.returned = 0;
         std::mem::take(&mut self.waiting)

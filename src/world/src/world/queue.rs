@@ -1,13 +1,12 @@
-//! The events that are due, in order. Serves the world; invariant: events leave by (time, sequence number), and each
-//! event gets the next sequence number.
+//! The event queue, ordered by time and then by insertion order.
 //!
-//! The heap sorts small keys; the events themselves lie still until it is their turn.
+//! The heap holds only small keys. The events are stored in a slab, so heap operations do not move them.
 
 use super::event::Event;
 use crate::Time;
 use std::{cmp::Reverse, collections::BinaryHeap};
 
-/// The queue.
+/// A priority queue of events.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
     sequence: u64,
@@ -22,23 +21,23 @@ impl Queue {
         self.heap.peek().map(|Reverse((at, ..))| *at)
     }
 
-    /// Puts an event behind all that are due at the same time.
+    /// Schedules an event after all others that are due at the same time.
     pub(super) fn push(&mut self, at: Time, event: Event) {
         self.sequence += 1;
-        let place = match self.free.pop() {
-            Some(place) => {
-                self.events[place as usize] = Some(event);
-                place
+        let slot = match self.free.pop() {
+            Some(slot) => {
+                self.events[slot as usize] = Some(event);
+                slot
             }
             None => {
                 self.events.push(Some(event));
                 u32::try_from(self.events.len() - 1).expect("fewer events than four billion")
             }
         };
-        self.heap.push(Reverse((at, self.sequence, place)));
+        self.heap.push(Reverse((at, self.sequence, slot)));
     }
 
-    /// How many events there ever were.
+    /// The total number of events ever scheduled.
     pub(super) fn count(&self) -> u64 {
         self.sequence
     }
@@ -48,9 +47,9 @@ impl Queue {
         if self.next_at()? > limit {
             return None;
         }
-        let Reverse((at, sequence, place)) = self.heap.pop()?;
-        let event = self.events[place as usize].take().expect("each key has its event");
-        self.free.push(place);
+        let Reverse((at, sequence, slot)) = self.heap.pop()?;
+        let event = self.events[slot as usize].take().expect("each key has its event");
+        self.free.push(slot);
         Some((at, sequence, event))
     }
 }
@@ -61,7 +60,7 @@ mod tests {
     use crate::HostId;
 
     #[test]
-    fn events_leave_by_time_and_then_in_the_order_they_came() {
+    fn events_pop_by_time_then_insertion_order() {
         let mut queue = Queue::default();
         let at = Time::from_micros;
         for (time, host) in [(5, 0), (3, 1), (5, 2), (3, 3), (9, 4)] {

@@ -1,12 +1,13 @@
-//! Terminals, pipes and captures: what standard streams are connected to. Serves shells and hosts; invariant: a line
-//! typed reaches the process in the foreground that reads, or waits for the next one.
+//! Terminals, pipes and captures, which back the standard streams.
+//!
+//! A typed line goes to the first foreground process that reads standard input. If there is none, the line is buffered.
 
 use super::{World, event::Event};
 use crate::{CaptureId, ExitStatus, Fd, Input, Note, Pid, PipeId, Signal, Sink, Source, Stdio, TerminalId, TraceEvent};
 use bytes::Bytes;
 use std::collections::VecDeque;
 
-/// A terminal: who is in its foreground and what was typed ahead.
+/// A terminal, with its foreground processes and type-ahead buffer.
 #[derive(Clone, Debug, Default)]
 pub struct Terminal {
     foreground: Vec<Pid>,
@@ -35,9 +36,9 @@ pub(super) struct Pipe {
     pub(super) writers: u32,
     pub(super) had_writer: bool,
     pub(super) waiting: Vec<Bytes>,
-    /// How many of the first of these were given back.
+    /// The number of leading entries in `waiting` that were pushed back.
     pub(super) returned: usize,
-    /// Whether it holds a file, of which nobody reads more than they use.
+    /// Whether the pipe represents a file, so that unused input remains for the next reader.
     pub(super) is_file: bool,
 }
 
@@ -65,30 +66,30 @@ impl PipeReader {
 }
 
 impl World {
-    /// A new terminal with nobody in its foreground.
+    /// Adds a terminal with no foreground process.
     pub fn add_terminal(&mut self) -> TerminalId {
         self.terminals.push(Terminal::default());
         TerminalId(self.terminals.len() as u32 - 1)
     }
 
-    /// A terminal, to look at.
+    /// The terminal with this ID.
     pub fn terminal(&self, id: TerminalId) -> &Terminal {
         &self.terminals[id.0 as usize]
     }
 
-    /// A sink whose bytes [`World::take_capture`] gives.
+    /// Creates a capture buffer. Read it with [`World::take_capture`].
     pub fn new_capture(&mut self) -> CaptureId {
         let id = self.ids.capture();
         self.captures.insert(id, Vec::new());
         id
     }
 
-    /// What was written to a capture since the last call.
+    /// Takes the output captured since the last call.
     pub fn take_capture(&mut self, id: CaptureId) -> Vec<u8> {
         self.captures.get_mut(&id).map(std::mem::take).unwrap_or_default()
     }
 
-    /// A line typed at a terminal, without its line end.
+    /// Types a line at a terminal. The newline is added.
     pub fn type_line(&mut self, id: TerminalId, line: &str) {
         let mut data = line.as_bytes().to_vec();
         data.push(b'\n');
@@ -102,7 +103,7 @@ impl World {
         self.pump(id);
     }
 
-    /// Ctrl-C: SIGINT to all in the foreground.
+    /// Ctrl-C: sends SIGINT to the foreground processes.
     pub fn type_interrupt(&mut self, id: TerminalId) {
         let terminal = &mut self.terminals[id.0 as usize];
         terminal.typed.clear();
@@ -111,7 +112,7 @@ impl World {
         }
     }
 
-    /// Ctrl-Z: SIGTSTP to all in the foreground, which stops those that do not ignore it.
+    /// Ctrl-Z: stops the foreground processes that do not ignore SIGTSTP.
     pub fn type_suspend(&mut self, id: TerminalId) {
         for pid in self.terminals[id.0 as usize].foreground.clone() {
             if self.slots.get(&pid).is_some_and(|slot| !slot.process.ignores_suspend()) {
@@ -123,7 +124,7 @@ impl World {
     pub(super) fn give_back(&mut self, by: Pid, id: TerminalId, data: Bytes) {
         if let Some(terminal) = self.terminals.get_mut(id.0 as usize) {
             terminal.typed.push_back(Typed::Line(data));
-            // It would come straight back, for ever at one moment.
+            // Redelivering the line to the same process would loop forever without advancing time.
             if self.reader_at(id) != Some(by) {
                 self.pump(id);
             }
@@ -132,10 +133,10 @@ impl World {
 
     pub(super) fn read_stdin(&mut self, pid: Pid) {
         let Some(slot) = self.slots.get_mut(&pid) else { return };
-        let did = std::mem::replace(&mut slot.reads_stdin, true);
+        let was_reading = std::mem::replace(&mut slot.reads_stdin, true);
         match slot.stdio.stdin {
             Source::Terminal(id) => self.share_foreground(pid, id, vec![pid]),
-            Source::Pipe(id) if !did => {
+            Source::Pipe(id) if !was_reading => {
                 self.pipes.entry(id).or_default().holders -= 1;
                 self.hold_pipe(id, Some(PipeReader { pid, as_stdin: true }));
             }
@@ -152,8 +153,8 @@ impl World {
     }
 
     pub(super) fn share_foreground(&mut self, by: Pid, id: TerminalId, mut pids: Vec<Pid>) {
-        let has_it = |terminal: &&mut Terminal| terminal.foreground.contains(&by);
-        if let Some(terminal) = self.terminals.get_mut(id.0 as usize).filter(has_it) {
+        let is_in_foreground = |terminal: &&mut Terminal| terminal.foreground.contains(&by);
+        if let Some(terminal) = self.terminals.get_mut(id.0 as usize).filter(is_in_foreground) {
             terminal.foreground.retain(|pid| !pids.contains(pid) && self.slots.contains_key(pid));
             pids.append(&mut terminal.foreground);
             terminal.foreground = pids;
@@ -161,7 +162,7 @@ impl World {
         }
     }
 
-    /// Who gets what is typed: the first in the foreground that reads it.
+    /// The first foreground process that reads from the terminal.
     fn reader_at(&self, id: TerminalId) -> Option<Pid> {
         self.terminals[id.0 as usize].foreground.iter().copied().find(|pid| {
             let slot = self.slots.get(pid);
@@ -169,7 +170,7 @@ impl World {
         })
     }
 
-    /// Whether somebody in the foreground reads what is typed now.
+    /// Whether a foreground process reads from the terminal.
     pub fn is_read(&self, id: TerminalId) -> bool {
         self.reader_at(id).is_some()
     }
@@ -215,7 +216,7 @@ impl World {
         }
     }
 
-    /// A program that goes on as another holds its standard input once, not twice, and may be the first that reads.
+    /// Fixes up standard input after `exec`: avoids counting a pipe's holder twice, and delivers buffered terminal input.
     pub(super) fn settle_stdin(&mut self, stdio: &Stdio) {
         match stdio.stdin {
             Source::Pipe(id) => self.pipes.entry(id).or_default().holders -= 1,
@@ -224,7 +225,7 @@ impl World {
         }
     }
 
-    /// The end of a process as the reader of pipes beside its standard input.
+    /// Closes the pipes that an exiting process reads other than standard input.
     pub(super) fn close_read_pipes(&mut self, pid: Pid) {
         for pipe in self.pipes.values_mut() {
             if pipe.reader == Some(PipeReader { pid, as_stdin: false }) {
@@ -237,7 +238,7 @@ impl World {
     pub(super) fn close_streams(&mut self, pid: Pid, stdio: &Stdio, unread: Vec<Bytes>) {
         for sink in [&stdio.stdout, &stdio.stderr] {
             if let Sink::Pipe(id) = sink {
-                self.writer_left(*id);
+                self.close_writer(*id);
             }
         }
         match stdio.stdin {
@@ -262,7 +263,7 @@ impl World {
         }
     }
 
-    pub(super) fn writer_left(&mut self, id: PipeId) {
+    pub(super) fn close_writer(&mut self, id: PipeId) {
         let Some(pipe) = self.pipes.get_mut(&id) else { return };
         pipe.writers -= 1;
         if pipe.writers > 0 {

@@ -1,5 +1,7 @@
-//! The process table: starting, feeding, signalling and ending processes. Serves the world; invariant: a stopped process
-//! gets its inputs in order once it goes on, and a dead one leaves nothing behind.
+//! The process table: spawning, input delivery, signals and exit.
+//!
+//! A stopped process receives its queued inputs in order when it resumes. All resources of a process are released when it
+//! exits.
 
 use super::{Ends, OtherDisks, Slot, World, event::Event};
 use crate::{
@@ -9,7 +11,7 @@ use crate::{
 use std::collections::VecDeque;
 
 impl World {
-    /// Starts a process from outside.
+    /// Starts a process without a parent.
     pub fn spawn(&mut self, spec: SpawnSpec) -> Pid {
         let pid = self.ids.pid();
         self.start(pid, None, spec);
@@ -42,7 +44,7 @@ impl World {
             stopped: false,
             rng,
             wake: None,
-            ring: None,
+            queued_wake: None,
             backlog: VecDeque::new(),
         };
         self.slots.insert(pid, slot);
@@ -60,7 +62,7 @@ impl World {
         }
     }
 
-    /// Puts another program in a process's place; what waits on its standard input is for the new one.
+    /// Replaces a process's program. The new program receives any pending standard input.
     pub(super) fn exec(
         &mut self,
         pid: Pid,
@@ -83,11 +85,11 @@ impl World {
         self.open_streams(pid, &new, reads_stdin);
         self.close_streams(pid, &Stdio { stdin: Source::Null, ..old }, Vec::new());
         self.settle_stdin(&new);
-        self.let_go(pid, ends, &[]);
+        self.close_ends(pid, ends, &[]);
         self.schedule(at + delay_us, Event::Input { pid, input: Input::Start });
     }
 
-    /// Lets a process that asked whoever runs the world for it go on as another program, with the same streams.
+    /// Replaces a process's program and keeps its streams, in response to [`Context::ask_host`].
     pub fn go_on_as(&mut self, pid: Pid, process: Box<dyn Process>, command: String, delay_us: u64) {
         let Some(stdio) = self.slots.get(&pid).map(|slot| slot.stdio.clone()) else { return };
         self.exec(pid, process, [stdio.stdout, stdio.stderr], command, false, delay_us);
@@ -103,17 +105,17 @@ impl World {
         }
     }
 
-    /// What `ps` shows.
+    /// All entries of the process table.
     pub fn processes(&self) -> impl Iterator<Item = &ProcessInfo> {
         self.infos.values()
     }
 
-    /// What `ps` shows of one process.
+    /// The process table entry for `pid`.
     pub fn process_info(&self, pid: Pid) -> Option<&ProcessInfo> {
         self.infos.get(&pid)
     }
 
-    /// Whether the process is there.
+    /// Whether the process exists.
     pub fn is_alive(&self, pid: Pid) -> bool {
         self.slots.contains_key(&pid)
     }
@@ -123,7 +125,7 @@ impl World {
         self.slots.get(&pid)?.process.as_any().downcast_ref()
     }
 
-    /// Gives a process one input now, or keeps it while the process is stopped or not yet up.
+    /// Delivers an input, or queues it while the process is stopped or still starting.
     pub(super) fn deliver(&mut self, pid: Pid, input: Input) {
         let Some(slot) = self.slots.get_mut(&pid) else { return self.outside.receive(pid, input) };
         if slot.stopped || (!slot.started && input != Input::Start) {
@@ -134,11 +136,11 @@ impl World {
         slot.started = true;
         self.run(pid, input);
         if first {
-            self.catch_up(pid);
+            self.deliver_backlog(pid);
         }
     }
 
-    fn catch_up(&mut self, pid: Pid) {
+    fn deliver_backlog(&mut self, pid: Pid) {
         let backlog = self.slots.get_mut(&pid).map(|slot| std::mem::take(&mut slot.backlog)).unwrap_or_default();
         for input in backlog {
             self.deliver(pid, input);
@@ -149,7 +151,7 @@ impl World {
         if self.hashes_inputs {
             self.digest.input(pid, &input);
         }
-        self.outside.was_read(&input);
+        self.outside.mark_read(&input);
         self.ran.push(pid);
         let true_wall_ms = self.true_wall_ms();
         let Some(slot) = self.slots.get_mut(&pid) else { return };
@@ -179,9 +181,9 @@ impl World {
         slot.process.handle(&mut context, input);
         slot.wake = slot.process.next_wakeup();
         if let Some(at) = slot.wake.map(|at| at.max(self.now))
-            && slot.ring.is_none_or(|ring| at < ring)
+            && slot.queued_wake.is_none_or(|queued_wake| at < queued_wake)
         {
-            slot.ring = Some(at);
+            slot.queued_wake = Some(at);
             self.schedule(at, Event::Wake { pid });
         }
         for (path, data) in self.hosts[host.0 as usize].disk.take_cuts() {
@@ -189,7 +191,7 @@ impl World {
             self.record(|| TraceEvent::Cut { at, host, path, data });
         }
         self.schedule_writeback(host);
-        self.mind_room(host);
+        self.refresh_allowance_if_low(host);
         self.apply(pid, host, &mut outputs);
         outputs.clear();
         self.outputs = outputs;
@@ -234,14 +236,14 @@ impl World {
                 info.state = ProcessState::Running;
                 if was_stopped {
                     self.slots.get_mut(&pid).expect("a process with its information").stopped = false;
-                    self.catch_up(pid);
+                    self.deliver_backlog(pid);
                 }
             }
             other => self.schedule(self.now, Event::Input { pid, input: Input::Signal(other) }),
         }
     }
 
-    /// Ends a process: its connections close, its parent is told.
+    /// Terminates a process, closes its connections and notifies its parent.
     pub(super) fn end(&mut self, pid: Pid, status: ExitStatus) {
         let Some(info) = self.remove(pid) else { return };
         let at = self.now;
@@ -252,7 +254,7 @@ impl World {
         }
     }
 
-    /// Takes a process out of the world without a word to anybody.
+    /// Removes a process without notifying its parent or network peers.
     pub(super) fn remove(&mut self, pid: Pid) -> Option<ProcessInfo> {
         let slot = self.slots.remove(&pid)?;
         self.stop_listening(pid);
@@ -263,12 +265,12 @@ impl World {
             _ => None,
         });
         self.close_streams(pid, &slot.stdio, unread.collect());
-        self.let_go(pid, slot.ends, &[]);
+        self.close_ends(pid, slot.ends, &[]);
         self.close_read_pipes(pid);
         self.infos.remove(&pid)
     }
 
-    /// When the process wants to be woken.
+    /// The process's next wakeup time.
     pub fn wake_time(&self, pid: Pid) -> Option<Time> {
         self.slots.get(&pid)?.wake
     }

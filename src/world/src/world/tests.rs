@@ -5,7 +5,7 @@ use crate::{ConnectError, Context, Fault, Fd, Output, Signal, Sink, Source, Spaw
 use bytes::Bytes;
 use std::any::Any;
 
-/// Answers every frame with itself, after a flush where `durable`.
+/// Echoes every frame. If `durable` is set, it writes and flushes the frame first.
 #[derive(Clone, Debug)]
 struct Echo {
     durable: bool,
@@ -110,12 +110,12 @@ impl Bench {
 }
 
 #[test]
-fn frames_go_there_and_back() {
+fn frames_are_echoed() {
     assert_eq!(bench(false).until_ms(350), "1234");
 }
 
 #[test]
-fn same_seed_same_hash_and_a_clone_goes_on_alike() {
+fn reruns_and_clones_have_the_same_hash() {
     let mut a = bench(true);
     a.until_ms(120);
     let mut checkpoint = a.world.clone();
@@ -139,7 +139,7 @@ fn a_killed_server_resets_its_connections_and_refuses_new_ones() {
 }
 
 #[test]
-fn a_stopped_server_answers_everything_once_it_goes_on() {
+fn a_stopped_server_handles_its_backlog_on_resume() {
     let mut b = bench(false);
     assert_eq!(b.until_ms(150), "12");
     b.world.cause(&Fault::Signal { pid: b.server, signal: Signal::Stop });
@@ -160,7 +160,7 @@ fn a_cut_link_holds_frames_back_and_a_healed_one_delivers_them_in_order() {
 }
 
 #[test]
-fn a_power_cut_is_silent_and_what_waited_for_the_disk_is_never_sent() {
+fn a_power_cut_silently_drops_frames_awaiting_a_flush() {
     let mut b = bench(true);
     b.until_ms(150);
     b.world.run_until(Time::from_micros(201_000));
@@ -181,17 +181,17 @@ fn outputs_after_exit_do_nothing() {
     assert!(world.listeners.is_empty() && !world.is_alive(pid));
 }
 
-/// Spawns two children: one that writes to a pipe, one that goes on as `Echo`; prints what it reads.
+/// Spawns a child that execs `Say` with its output on a pipe, and prints what it reads from the pipe.
 #[derive(Clone, Debug, Default)]
 struct Parent {
     pipe: crate::PipeId,
 }
 
-/// Prints a word at its start, and ends.
+/// Prints a word and exits.
 #[derive(Clone, Debug)]
 struct Say(&'static str);
 
-/// Goes on as another program at its start.
+/// Execs `Say` on startup.
 #[derive(Clone, Debug)]
 struct Become(&'static str);
 
@@ -267,7 +267,7 @@ fn a_lossy_link_delays_and_keeps_the_order() {
 }
 
 #[test]
-fn a_link_that_is_well_again_carries_the_next_retransmission() {
+fn a_healed_link_delivers_the_next_retransmission() {
     for percent in [60, 90, 100] {
         let mut b = bench(false);
         let [server, laptop] = b.hosts;
@@ -291,7 +291,7 @@ fn a_segment_lost_once_comes_after_the_retransmission_timeout() {
 }
 
 #[test]
-fn a_sender_that_loses_all_gives_up_and_the_other_end_learns_it_when_it_sends() {
+fn total_loss_aborts_the_connection() {
     let mut b = bench(false);
     let [server, laptop] = b.hosts;
     assert_eq!(b.until_ms(50), "1");
@@ -301,7 +301,7 @@ fn a_sender_that_loses_all_gives_up_and_the_other_end_learns_it_when_it_sends() 
 }
 
 #[test]
-fn nothing_leaves_for_a_flush_that_failed() {
+fn a_failed_flush_drops_its_frames() {
     let mut b = bench(true);
     assert_eq!(b.until_ms(50), "1");
     b.world.cause(&Fault::SlowDisk { host: b.hosts[0], extra_us: 10_000 });
@@ -313,7 +313,7 @@ fn nothing_leaves_for_a_flush_that_failed() {
 }
 
 #[test]
-fn the_outside_is_served_as_a_process_is_and_its_unread_frames_are_counted() {
+fn external_clients_are_served_and_unread_frames_are_counted() {
     let mut b = bench(false);
     b.until_ms(1);
     assert!(b.world.is_listening(9092) && !b.world.is_listening(9093));
