@@ -1,10 +1,9 @@
-//! What a controller or an observer of the metadata log is started with. Serves the lab's node factories; invariant: plain
-//! data, settings under Kafka's own names.
+//! Startup configuration of controllers and metadata log observers. Settings use Kafka's names.
 
 use ottla_wire::config::{ConfigKind, number_of, value_of};
 use std::collections::BTreeMap;
 
-/// A KRaft controller to start.
+/// The configuration of a KRaft controller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ControllerConfig {
     /// `node.id`.
@@ -20,7 +19,7 @@ pub struct ControllerConfig {
 }
 
 impl ControllerConfig {
-    /// All that `server.properties` says: the settings, and what makes this node what it is.
+    /// The full contents of `server.properties`: the node's ID, role, listeners, voters and log directory, plus `settings`.
     pub fn given(&self) -> BTreeMap<String, String> {
         let voters: Vec<String> = self.voters.iter().map(|(id, port)| format!("{id}@localhost:{port}")).collect();
         let port = self.port_of(self.node_id).unwrap_or_default();
@@ -42,18 +41,18 @@ impl ControllerConfig {
         self.voters.iter().find(|(id, _)| *id == node_id).map(|(_, port)| *port)
     }
 
-    /// A whole number setting, or its default; never below 0.
+    /// The value of an integer setting, or its default. Negative values become 0.
     pub fn number(&self, key: &str) -> u64 {
         u64::try_from(number_of(ConfigKind::Broker, &self.settings, key)).unwrap_or(0)
     }
 
-    /// A yes or no setting, or its default.
+    /// The value of a boolean setting, or its default.
     pub fn flag(&self, key: &str) -> bool {
         value_of(ConfigKind::Broker, &self.settings, key).is_some_and(|value| value.eq_ignore_ascii_case("true"))
     }
 }
 
-/// A broker's copy of the metadata log to keep.
+/// The configuration of a broker's replica of the metadata log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ObserverConfig {
     /// The broker's `node.id`.

@@ -1,7 +1,7 @@
-//! What `kafka-storage format` leaves in an empty log directory (`Formatter`): `meta.properties` and a snapshot with the features that a
-//! new cluster begins with. Serves brokers and controllers at their first start, and the first controller that leads.
+//! Formats a log directory like `kafka-storage format` (`Formatter`): writes `meta.properties` and a bootstrap snapshot with
+//! the initial feature levels.
 //!
-//! Invariant: a directory that is formatted stays as it is.
+//! Brokers and controllers format their directory only on their first start. The first active controller reads the snapshot.
 
 use crate::controller::FEATURES;
 use crate::record::{FeatureLevel, MetadataRecord, SnapshotContent, read_snapshot, write_snapshot};
@@ -12,10 +12,10 @@ use ottla_world::{Context, Disk, DiskError};
 /// The snapshot's name.
 const BOOTSTRAP_FILE: &str = "bootstrap.checkpoint";
 
-/// Formats the log directory of a node (such as `node-1`) for a cluster; the directory's id.
+/// Formats a node's log directory, such as `node-1`, and returns the new directory ID.
 ///
 /// # Errors
-/// A disk that refuses.
+/// A disk write fails.
 pub fn format_directory(
     cx: &mut Context<'_>,
     log_dir: &str,
@@ -31,10 +31,10 @@ pub fn format_directory(
     Ok(id)
 }
 
-/// What a cluster begins with whose first leader has this log directory (`BootstrapDirectory.read`).
+/// Reads a new cluster's bootstrap records, falling back to the default features (`BootstrapDirectory.read`).
 pub(crate) fn read_bootstrap(disk: &Disk, log_dir: &str) -> Vec<MetadataRecord> {
-    let kept = disk.read_all(&format!("{log_dir}/{BOOTSTRAP_FILE}")).and_then(|file| read_snapshot(file).ok());
-    let records = kept.map(|content| content.records).filter(|records| !records.is_empty());
+    let stored = disk.read_all(&format!("{log_dir}/{BOOTSTRAP_FILE}")).and_then(|file| read_snapshot(file).ok());
+    let records = stored.map(|content| content.records).filter(|records| !records.is_empty());
     records.unwrap_or_else(default_features)
 }
 

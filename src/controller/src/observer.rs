@@ -1,7 +1,6 @@
-//! The broker's half of the metadata quorum: a copy of the metadata log that follows the leader.
+//! The Raft observer with which a broker replicates the metadata log.
 //!
-//! Serves brokers, which embed it. Invariant: only records below the leader's high watermark are handed out, each once
-//! and in order.
+//! It delivers only records below the leader's high watermark, exactly once and in order.
 
 use crate::config::ObserverConfig;
 use crate::image::MetadataImage;
@@ -22,29 +21,29 @@ pub struct ControllerAddress {
     pub epoch: i32,
 }
 
-/// What was committed since the last look.
+/// The records committed since the previous update.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MetadataUpdate {
-    /// Whether the records make the whole image (they begin with a snapshot): what was replayed before is forgotten then.
+    /// Whether the records start with a snapshot. If so, the caller must replay them into an empty image.
     pub from_snapshot: bool,
     /// Records with their offsets.
     pub records: Vec<(i64, MetadataRecord)>,
 }
 
-/// Keeps a broker's copy of `__cluster_metadata-0`.
+/// Maintains a broker's replica of `__cluster_metadata-0`.
 ///
-/// The owner hands it every input, calls [`MetadataObserver::poll`] after each, and takes the committed records.
+/// The owner passes it every input, calls [`MetadataObserver::poll`] after each, and takes the committed records.
 #[derive(Clone, Debug)]
 pub struct MetadataObserver {
     config: ObserverConfig,
-    /// None once the disk refused: the process is ending.
+    /// `None` if the log could not be opened and the process is exiting.
     quorum: Option<Quorum>,
     metadata_offset: i64,
 }
 
 impl MetadataObserver {
-    /// Opens the copy on the broker's disk (makes it if there is none). Nothing is committed before the leader says so.
-    /// If the disk refuses, the process is told to exit.
+    /// Opens or creates the local metadata log, and exits the process on failure. Log records are delivered only after the
+    /// leader reports them as committed.
     pub fn open(cx: &mut Context<'_>, config: ObserverConfig) -> MetadataObserver {
         let number = |key: &str| {
             let value = number_of(ConfigKind::Broker, &config.settings, key);
@@ -70,19 +69,19 @@ impl MetadataObserver {
         MetadataObserver { config, quorum, metadata_offset: -1 }
     }
 
-    /// Takes an input; true if it was for one of the observer's own connections or flushes.
+    /// Handles an input. Returns true if it belongs to one of the observer's connections or flushes.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.quorum.as_mut().is_some_and(|quorum| quorum.handle(cx, input))
     }
 
-    /// Does what is due: connects, fetches. Call it after each input.
+    /// Connects and fetches as needed. Call this after each input.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
         if let Some(quorum) = &mut self.quorum {
             quorum.poll(cx);
         }
     }
 
-    /// When it wants to be polled next.
+    /// The time of the next poll.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.quorum.as_ref().and_then(Quorum::next_wakeup)
     }
@@ -106,7 +105,7 @@ impl MetadataObserver {
         update
     }
 
-    /// Writes a snapshot, if one is due. `image` has replayed all that was handed out. Call it after each update.
+    /// Writes a snapshot if one is due. Call this after replaying each update into `image`.
     pub fn snapshot_if_due(&mut self, cx: &mut Context<'_>, image: &MetadataImage) {
         if let Some(quorum) = &mut self.quorum {
             quorum.snapshot_if_due(cx, image);
@@ -121,28 +120,28 @@ impl MetadataObserver {
         Some(ControllerAddress { node_id, port, epoch: raft.epoch() })
     }
 
-    /// Offset of the last record handed out (control records count), -1 for none: what heartbeats report as the current
-    /// metadata offset.
+    /// The offset of the last delivered record, including control records, or -1. Heartbeats report it as the current metadata
+    /// offset.
     pub fn metadata_offset(&self) -> i64 {
         self.metadata_offset
     }
 
-    /// The leader's high watermark as known here, -1 for unknown.
+    /// The last known high watermark, or -1 if unknown.
     pub fn high_watermark(&self) -> i64 {
         self.quorum.as_ref().map_or(-1, |quorum| quorum.raft().high_watermark())
     }
 
-    /// End of the local copy.
+    /// The local log end offset.
     pub fn log_end_offset(&self) -> i64 {
         self.quorum.as_ref().map_or(0, |quorum| quorum.raft().log().end_offset())
     }
 
-    /// The Raft core, to look at; none once the disk refused.
+    /// The Raft state, or `None` if the log could not be opened.
     pub fn raft(&self) -> Option<&crate::raft::Raft> {
         self.quorum.as_ref().map(Quorum::raft)
     }
 
-    /// What it was opened with.
+    /// The observer's configuration.
     pub fn config(&self) -> &ObserverConfig {
         &self.config
     }

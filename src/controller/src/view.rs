@@ -1,36 +1,36 @@
-//! What pictures and tests may know of a controller. Serves the lab; invariant: a copy of state, nothing acts through it.
+//! A read-only copy of a controller's state, for the diagram and for tests.
 
 use crate::image::MetadataImage;
 pub use ottla_fact::RoleName;
 use std::sync::Arc;
 
-/// How far a member of the quorum has come, as the leader knows it.
+/// A quorum member's replication progress, as tracked by the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaProgress {
     /// Node id.
     pub node_id: i32,
     /// Its log end offset; -1 before its first fetch.
     pub log_end_offset: i64,
-    /// When it fetched last, in milliseconds since 1970; -1 for never.
+    /// The time of its last fetch in Unix milliseconds, or -1.
     pub last_fetch_ms: i64,
-    /// When it last had all of the leader's log, in milliseconds since 1970; -1 for never.
+    /// When it was last caught up with the leader in Unix milliseconds, or -1.
     pub last_caught_up_ms: i64,
 }
 
-/// A controller as pictures show it.
+/// A controller's state as shown in the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ControllerView {
     /// Node id.
     pub node_id: i32,
-    /// Its part in the quorum.
+    /// Its Raft role.
     pub role: RoleName,
     /// Its epoch.
     pub epoch: i32,
-    /// The leader it knows.
+    /// The current leader, if known.
     pub leader_id: Option<i32>,
-    /// Whom it voted for in this epoch.
+    /// The candidate that it voted for in this epoch.
     pub voted_for: Option<i32>,
-    /// End of its log.
+    /// Its log end offset.
     pub log_end_offset: i64,
     /// Its high watermark; -1 if unknown.
     pub high_watermark: i64,

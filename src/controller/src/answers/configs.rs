@@ -1,5 +1,7 @@
-//! Settings with their sources (`ConfigHelper.describeConfigs`). Serves admin clients; invariant: a value is the strongest of
-//! topic, broker, cluster default, static file and built-in default, and its synonyms are all that were passed over.
+//! Handles DescribeConfigs (`ConfigHelper.describeConfigs`).
+//!
+//! The order of precedence is: topic override, per-broker override, cluster-wide default, `server.properties`, built-in
+//! default. A config's synonyms list these sources in that order.
 
 use super::Loggers;
 use crate::image::{ConfigResource, MetadataImage};
@@ -28,10 +30,10 @@ const BROKER_LOGGER: i8 = 6;
 const CLIENT_METRICS: i8 = 7;
 const GROUP: i8 = 8;
 
-/// Topics, brokers, loggers, client metrics, groups.
+/// The config resource types: topic, broker, broker logger, client metrics and group.
 const KNOWN_TYPES: [i8; 5] = [2, 4, 8, 16, 32];
 
-/// Settings of topics that share a place in Java's hash table with others, in the order in which Kafka defines them (`LogConfig`).
+/// Topic configs that collide with others in Java's `HashMap`, in the order in which `LogConfig` defines them.
 const DEFINED_FIRST: [&str; 7] = [
     "segment.bytes",
     "flush.messages",
@@ -42,29 +44,29 @@ const DEFINED_FIRST: [&str; 7] = [
     "min.cleanable.dirty.ratio",
 ];
 
-/// A setting under one of its names, and where the value comes from.
+/// A config synonym: name, value and source.
 type Layer = (String, String, i8);
 
-/// A server that tells its settings, and those of topics and groups as it sees them.
+/// The state from which a server describes its own configs and those of topics and groups.
 #[derive(Clone, Debug)]
 pub struct NodeConfigs<'a> {
-    /// Its `node.id`.
+    /// The server's `node.id`.
     pub node_id: i32,
-    /// All that its `server.properties` says.
+    /// The static configuration from `server.properties`.
     pub given: BTreeMap<String, String>,
-    /// What was changed since.
+    /// The metadata image, which holds the dynamic configs.
     pub image: &'a MetadataImage,
-    /// Its loggers.
+    /// The server's log levels.
     pub loggers: &'a Loggers,
 }
 
 impl NodeConfigs<'_> {
-    /// The answer to `DescribeConfigs`.
+    /// Builds the DescribeConfigs response.
     pub fn describe(&self, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
         self.describe_in(KafkaVersion::default(), request)
     }
 
-    /// The same with the settings of a version.
+    /// Builds the DescribeConfigs response with the config definitions of the given Kafka version.
     pub fn describe_in(&self, version: KafkaVersion, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
         DescribeContext { node: self, version }.answer(request)
     }
@@ -77,18 +79,18 @@ struct DescribeContext<'a> {
 
 impl DescribeContext<'_> {
     fn answer(&self, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
-        // One resource of a kind that nobody knows spoils them all.
+        // One unknown resource type fails the whole request.
         if request.resources.iter().any(|r| !KNOWN_TYPES.contains(&r.resource_type)) {
-            return refused(request, ErrorCode::InvalidRequest);
+            return reject(request, ErrorCode::InvalidRequest);
         }
         let result = |r: &DescribeConfigsResource| {
             let row = DescribeConfigsResult::default()
                 .with_resource_type(r.resource_type)
                 .with_resource_name(r.resource_name.clone());
-            match self.described(r) {
+            match self.describe_resource(r) {
                 Ok(mut configs) => {
-                    if let Some(asked) = r.configuration_keys.as_ref().filter(|asked| !asked.is_empty()) {
-                        configs.retain(|config| asked.contains(&config.name));
+                    if let Some(requested) = r.configuration_keys.as_ref().filter(|requested| !requested.is_empty()) {
+                        configs.retain(|config| requested.contains(&config.name));
                     }
                     for config in &mut configs {
                         if !request.include_synonyms {
@@ -106,16 +108,16 @@ impl DescribeContext<'_> {
         DescribeConfigsResponse::default().with_results(request.resources.iter().map(result).collect())
     }
 
-    fn described(
+    fn describe_resource(
         &self,
         r: &DescribeConfigsResource,
     ) -> Result<Vec<DescribeConfigsResourceResult>, (ErrorCode, String)> {
-        let refused = |text: &str| Err((ErrorCode::InvalidRequest, text.to_owned()));
+        let reject = |text: &str| Err((ErrorCode::InvalidRequest, text.to_owned()));
         match ConfigResource::from_parts(r.resource_type, &r.resource_name) {
             ConfigResource::Topic(name) if topic_name_fault(&name).is_some() => {
                 Err((ErrorCode::InvalidTopicException, topic_name_fault(&name).unwrap_or_default()))
             }
-            // Kafka's broker says no more than the code.
+            // Kafka returns only the error code, with no message.
             ConfigResource::Topic(name) if self.node.image.topic(&name).is_none() => {
                 Err((ErrorCode::UnknownTopicOrPartition, String::new()))
             }
@@ -123,49 +125,51 @@ impl DescribeContext<'_> {
                 let mut keys: Vec<&ConfigKey> = config_keys_in(self.version, ConfigKind::Topic).collect();
                 keys.sort_by_key(|key| DEFINED_FIRST.iter().position(|name| *name == key.name).unwrap_or(usize::MAX));
                 let configs = keys.into_iter().map(|key| self.topic_config(&name, key));
-                // The one without a default is internal.
-                Ok(hashed(
+                // The only topic config without a default is internal, so it is omitted.
+                Ok(in_hash_order(
                     Some((self.version, ConfigKind::Topic)),
                     configs.filter(|config| config.value.is_some()).collect(),
                 ))
             }
             ConfigResource::Broker(id) if id != self.node.node_id => {
                 let me = self.node.node_id;
-                refused(&format!("Unexpected broker id, expected {me} or empty string, but received {id}"))
+                reject(&format!("Unexpected broker id, expected {me} or empty string, but received {id}"))
             }
-            ConfigResource::Broker(_) => Ok(hashed(Some((self.version, ConfigKind::Broker)), self.broker_configs())),
-            ConfigResource::DefaultBroker => Ok(hashed(None, self.default_configs())),
-            ConfigResource::Other(32, name) if name.is_empty() => refused("Group name must not be empty"),
+            ConfigResource::Broker(_) => {
+                Ok(in_hash_order(Some((self.version, ConfigKind::Broker)), self.broker_configs()))
+            }
+            ConfigResource::DefaultBroker => Ok(in_hash_order(None, self.default_configs())),
+            ConfigResource::Other(32, name) if name.is_empty() => reject("Group name must not be empty"),
             ConfigResource::Other(32, name) => {
-                Ok(hashed(None, group_configs().iter().map(|config| self.group_config(&name, config)).collect()))
+                Ok(in_hash_order(None, group_configs().iter().map(|config| self.group_config(&name, config)).collect()))
             }
             ConfigResource::Other(16, name) if name.is_empty() => {
-                refused("Client metrics subscription name must not be empty")
+                reject("Client metrics subscription name must not be empty")
             }
             resource @ ConfigResource::Other(16, _) => {
                 Ok(client_metrics_configs().iter().map(|key| self.client_metrics_config(&resource, key)).collect())
             }
-            ConfigResource::Other(4, name) => refused(&format!("Broker id must be an integer, but it is: {name}")),
+            ConfigResource::Other(4, name) => reject(&format!("Broker id must be an integer, but it is: {name}")),
             ConfigResource::Other(8, name) => match name.parse::<i32>() {
                 Ok(id) if id == self.node.node_id => Ok(self.node.loggers.levels().map(logger).collect()),
                 Ok(_) => {
                     let me = self.node.node_id;
-                    refused(&format!("Unexpected broker id, expected {me} but received {name}"))
+                    reject(&format!("Unexpected broker id, expected {me} but received {name}"))
                 }
-                Err(_) if name.is_empty() => refused("Broker id must not be empty"),
-                Err(_) => refused(&format!("Broker id must be an integer, but it is: {name}")),
+                Err(_) if name.is_empty() => reject("Broker id must not be empty"),
+                Err(_) => reject(&format!("Broker id must be an integer, but it is: {name}")),
             },
-            ConfigResource::Other(other, _) => refused(&format!("Unsupported resource type: {other}")),
+            ConfigResource::Other(other, _) => reject(&format!("Unsupported resource type: {other}")),
         }
     }
 
-    /// The value of a setting of this broker under exactly this name.
+    /// The effective value of a broker config, ignoring its synonyms.
     fn effective(&self, name: &str) -> Option<String> {
-        let strongest = self.layers_of(&[name]).into_iter().next();
-        strongest.map(|(_, value, _)| value)
+        let highest_precedence = self.layers_of(&[name]).into_iter().next();
+        highest_precedence.map(|(_, value, _)| value)
     }
 
-    /// All layers of some names: changed at this broker, changed for all, given at the start, built in.
+    /// All values of `names` in order of precedence: per-broker, cluster-wide, static, default.
     fn layers_of(&self, names: &[&str]) -> Vec<Layer> {
         let own = ConfigResource::Broker(self.node.node_id);
         let changed = |resource: &ConfigResource, name: &str| self.node.image.config(resource, name).map(str::to_owned);
@@ -184,7 +188,7 @@ impl DescribeContext<'_> {
         sources.into_iter().flat_map(layer).collect()
     }
 
-    /// The layers that a description lists: those before the first of this very name are left out.
+    /// The synonyms to report for `name`, starting at the first entry with exactly that name.
     fn synonyms(&self, name: &str) -> Vec<Layer> {
         let names = broker_synonyms(name);
         let all = self.layers_of(if names.is_empty() { std::slice::from_ref(&name) } else { names });
@@ -193,22 +197,26 @@ impl DescribeContext<'_> {
 
     fn topic_config(&self, topic: &str, key: &ConfigKey) -> DescribeConfigsResourceResult {
         let mut layers = key.synonym().map(|name| self.synonyms(name)).unwrap_or_default();
-        let own = self.node.image.config(&ConfigResource::Topic(topic.to_owned()), key.name).map(|own| read(key, own));
+        let own =
+            self.node.image.config(&ConfigResource::Topic(topic.to_owned()), key.name).map(|own| normalize(key, own));
         let of_broker = || {
             let set = key.synonyms.iter().find_map(|s| self.effective(s.name).map(|value| s.convert(&value)));
-            set.map(|value| read(key, &value)).or_else(|| key.default.map(str::to_owned))
+            set.map(|value| normalize(key, &value)).or_else(|| key.default.map(str::to_owned))
         };
         let value = own.clone().or_else(of_broker);
         if let Some(own) = own {
             layers.insert(0, (key.name.to_owned(), own, DYNAMIC_TOPIC));
         }
-        described(key, value, layers)
+        describe_config(key, value, layers)
     }
 
     fn group_config(&self, group: &str, config: &GroupConfigKey) -> DescribeConfigsResourceResult {
         let GroupConfigKey { key, broker, .. } = config;
-        let own =
-            self.node.image.config(&ConfigResource::Other(32, group.to_owned()), key.name).map(|own| read(key, own));
+        let own = self
+            .node
+            .image
+            .config(&ConfigResource::Other(32, group.to_owned()), key.name)
+            .map(|own| normalize(key, own));
         let built_in = || key.default.map(|value| (key.name.to_owned(), value.to_owned(), DEFAULT));
         let mut layers = match broker {
             Some(name) => self.synonyms(name),
@@ -217,20 +225,20 @@ impl DescribeContext<'_> {
         if let Some(own) = own {
             layers.insert(0, (key.name.to_owned(), own, GROUP));
         }
-        let value = layers.first().map(|(_, value, _)| read(key, value));
-        described(key, value, layers)
+        let value = layers.first().map(|(_, value, _)| normalize(key, value));
+        describe_config(key, value, layers)
     }
 
-    /// A setting of a subscription to clients' metrics.
+    /// Describes one config of a client metrics subscription.
     fn client_metrics_config(&self, resource: &ConfigResource, key: &ConfigKey) -> DescribeConfigsResourceResult {
         let layer = |source| move |value: &str| (key.name.to_owned(), value.to_owned(), source);
         let layers: Vec<Layer> =
             self.node.image.config(resource, key.name).map(layer(CLIENT_METRICS)).into_iter().collect();
         let value = layers.first().map(|(_, value, _)| value.clone());
-        described(key, value.or_else(|| key.default.map(str::to_owned)), layers)
+        describe_config(key, value.or_else(|| key.default.map(str::to_owned)), layers)
     }
 
-    /// What was changed for all brokers.
+    /// Describes the cluster-wide dynamic broker configs.
     fn default_configs(&self) -> Vec<DescribeConfigsResourceResult> {
         let changed = self.node.image.configs(&ConfigResource::DefaultBroker).into_iter().flatten();
         let config = |(name, value): (&String, &String)| {
@@ -244,7 +252,7 @@ impl DescribeContext<'_> {
         changed.map(config).collect()
     }
 
-    /// All settings of this broker: those that are known, and what else was given.
+    /// Describes every public broker config, plus any other key that has been set.
     fn broker_configs(&self) -> Vec<DescribeConfigsResourceResult> {
         let shown = config_keys_in(self.version, ConfigKind::Broker).filter(|key| !key.is_internal).map(|key| key.name);
         let mut names: BTreeSet<&str> = shown.collect();
@@ -256,7 +264,7 @@ impl DescribeContext<'_> {
             let value = self.effective(name)?;
             Some(
                 config_key_in(self.version, ConfigKind::Broker, name)
-                    .map_or_else(|| value.clone(), |key| read(key, &value)),
+                    .map_or_else(|| value.clone(), |key| normalize(key, &value)),
             )
         };
         let config = |name| broker_config(self.version, name, value(name), self.synonyms(name));
@@ -264,8 +272,8 @@ impl DescribeContext<'_> {
     }
 }
 
-/// What was given and is internal, or not known at all, and then all else: each in the order of Java's hash table of settings.
-fn hashed(
+/// Sorts configs as Kafka does: internal and unknown keys first, then the rest, each in Java `HashMap` order.
+fn in_hash_order(
     kind: Option<(KafkaVersion, ConfigKind)>,
     configs: Vec<DescribeConfigsResourceResult>,
 ) -> Vec<DescribeConfigsResourceResult> {
@@ -287,8 +295,8 @@ fn logger((name, level): (&str, &str)) -> DescribeConfigsResourceResult {
     row(name, Some(level.to_owned()), BROKER_LOGGER).with_documentation(Some(StrBytes::default()))
 }
 
-/// An answer that is nothing but an error (`DescribeConfigsRequest.getErrorResponse`).
-fn refused(request: &DescribeConfigsRequest, error: ErrorCode) -> DescribeConfigsResponse {
+/// Builds a response that fails every resource (`DescribeConfigsRequest.getErrorResponse`).
+fn reject(request: &DescribeConfigsRequest, error: ErrorCode) -> DescribeConfigsResponse {
     let row = |r: &DescribeConfigsResource| {
         DescribeConfigsResult::default()
             .with_error_code(error.code())
@@ -299,19 +307,19 @@ fn refused(request: &DescribeConfigsRequest, error: ErrorCode) -> DescribeConfig
     DescribeConfigsResponse::default().with_results(request.resources.iter().map(row).collect())
 }
 
-/// A value as a broker that has read it writes it again: without needless blanks, numbers as Java shows them (`ConfigDef.convertToString`).
-fn read(key: &ConfigKey, value: &str) -> String {
+/// Parses and reformats a value, which trims whitespace and prints numbers as Java does (`ConfigDef.convertToString`).
+fn normalize(key: &ConfigKey, value: &str) -> String {
     parse(key, value).map_or_else(|_| value.to_owned(), |value| value.to_config_text())
 }
 
-/// Settings of brokers that can only be changed while they run, and are listed only then (`QuotaConfig.brokerQuotaConfigs`).
+/// Dynamic-only broker configs, which are listed only when set (`QuotaConfig.brokerQuotaConfigs`).
 const THROTTLES: [&str; 3] = [
     "follower.replication.throttled.rate",
     "leader.replication.throttled.rate",
     "replica.alter.log.dirs.io.max.bytes.per.second",
 ];
 
-/// One of a broker's settings. What is not known might be a secret (`KafkaConfig.maybeSensitive`).
+/// Describes one broker config. Unknown keys are treated as sensitive (`KafkaConfig.maybeSensitive`).
 fn broker_config(
     version: KafkaVersion,
     name: &str,
@@ -319,20 +327,20 @@ fn broker_config(
     layers: Vec<Layer>,
 ) -> DescribeConfigsResourceResult {
     match config_key_in(version, ConfigKind::Broker, name) {
-        Some(key) => described(key, value, layers).with_read_only(key.update == UpdateMode::ReadOnly),
+        Some(key) => describe_config(key, value, layers).with_read_only(key.update == UpdateMode::ReadOnly),
         None if THROTTLES.contains(&name) => {
             with_layers(row(name, value, DEFAULT), layers).with_config_type(type_id(ConfigType::Long))
         }
-        None => hidden(with_layers(row(name, value, DEFAULT), layers)).with_read_only(true),
+        None => redact(with_layers(row(name, value, DEFAULT), layers)).with_read_only(true),
     }
 }
 
-fn described(key: &ConfigKey, value: Option<String>, layers: Vec<Layer>) -> DescribeConfigsResourceResult {
+fn describe_config(key: &ConfigKey, value: Option<String>, layers: Vec<Layer>) -> DescribeConfigsResourceResult {
     let row = row(key.name, value, DEFAULT)
         .with_config_type(type_id(key.ty))
         .with_documentation(Some(StrBytes::from_static_str(key.doc)));
     let row = with_layers(row, layers);
-    if key.ty == ConfigType::Password { hidden(row) } else { row }
+    if key.ty == ConfigType::Password { redact(row) } else { row }
 }
 
 fn row(name: &str, value: Option<String>, source: i8) -> DescribeConfigsResourceResult {
@@ -354,7 +362,7 @@ fn with_layers(row: DescribeConfigsResourceResult, layers: Vec<Layer>) -> Descri
     row.with_config_source(source).with_synonyms(layers.into_iter().map(synonym).collect())
 }
 
-fn hidden(row: DescribeConfigsResourceResult) -> DescribeConfigsResourceResult {
+fn redact(row: DescribeConfigsResourceResult) -> DescribeConfigsResourceResult {
     let synonyms = row.synonyms.iter().map(|synonym| synonym.clone().with_value(None)).collect();
     row.with_is_sensitive(true).with_value(None).with_synonyms(synonyms)
 }

@@ -1,5 +1,6 @@
-//! Levels of a server's loggers (`RuntimeLoggerManager`, KIP-412). Serves admin clients; invariant: levels are this server's alone, and gone
-//! with it. They are kept and told, and nothing is written by them: what nodes say stands in the event log whole.
+//! Runtime log levels (`RuntimeLoggerManager`, KIP-412).
+//!
+//! Levels are local to one server and are lost on restart. They can be altered and described, but do not filter the event log.
 
 use crate::controller::ApiError;
 use ottla_wire::ErrorCode;
@@ -9,20 +10,20 @@ const ROOT: &str = "root";
 const ROOT_LEVEL: &str = "INFO";
 const LEVELS: [&str; 6] = ["DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN"];
 
-/// Whether there is such a logger: every class of Kafka's servers has one, under its full name.
+/// Whether a logger exists. Every Kafka server class has one, under its fully qualified name.
 fn exists(name: &str) -> bool {
     name == ROOT || ["kafka.", "org.apache.kafka."].iter().any(|package| name.starts_with(package))
 }
 
-/// A change of one setting: its name, what to do (set 0, delete 1, append 2, subtract 3), and the value.
+/// A config change: name, operation (0 set, 1 delete, 2 append, 3 subtract) and value.
 pub type Change<'a> = (&'a str, i8, Option<&'a str>);
 
-/// The levels that somebody set, by the loggers' names.
+/// The log levels that were set at runtime, by logger name.
 #[derive(Clone, Debug, Default)]
 pub struct Loggers(BTreeMap<String, String>);
 
 impl Loggers {
-    /// Sets or unsets levels of the node `me`, all or none; `node` is the one that is asked for.
+    /// Sets or deletes log levels atomically. `me` is this node's ID and `node` is the resource name in the request.
     pub fn alter(&mut self, me: i32, node: &str, changes: &[Change<'_>], validate_only: bool) -> Result<(), ApiError> {
         let invalid = |text: String| Err(ApiError::new(ErrorCode::InvalidRequest, text));
         match node.parse::<i32>() {
@@ -42,7 +43,7 @@ impl Loggers {
         Ok(())
     }
 
-    /// The loggers that have a level of their own.
+    /// The root logger and every logger with an explicit level.
     pub fn levels(&self) -> impl Iterator<Item = (&str, &str)> {
         let root = (!self.0.contains_key(ROOT)).then_some((ROOT, ROOT_LEVEL));
         root.into_iter().chain(self.0.iter().map(|(name, level)| (name.as_str(), level.as_str())))

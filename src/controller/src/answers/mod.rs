@@ -1,5 +1,6 @@
-//! What brokers and controllers answer alike: their settings and loggers, and what they refuse without an authorizer and without SASL.
-//! Serves both; invariant: a server speaks for itself, from what it was started with and its copy of the metadata.
+//! Request handling shared by brokers and controllers: configs, log levels, and the errors for ACL and SASL requests.
+//!
+//! Each server responds from its own static configuration and metadata image.
 
 mod configs;
 mod loggers;

@@ -1,5 +1,5 @@
-//! What a server says that has neither an authorizer nor SASL, and whose quorum is fixed (`KafkaApis`, `ControllerApis`). Serves clients that ask
-//! nevertheless; invariant: every answer is an error of its request's own form, with Kafka's code.
+//! Error responses of a server with no authorizer, no SASL and a static quorum (`KafkaApis`, `ControllerApis`). The error codes
+//! match Kafka's.
 
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind,
@@ -12,11 +12,11 @@ use ottla_wire::{
     str_bytes,
 };
 
-/// Who all clients are, without authentication.
+/// The principal of unauthenticated clients.
 const PRINCIPAL: (&str, &str) = ("User", "ANONYMOUS");
 const NO_TOKENS: i16 = ErrorCode::DelegationTokenRequestNotAllowed as i16;
 
-/// The answer to a request about access, authentication or the quorum's voters; `None` for any other.
+/// The error response to an ACL, SASL, delegation token or voter change request. Returns `None` for other requests.
 pub fn refusal(version: i16, request: &RequestKind) -> Option<ResponseKind> {
     let no_state = ErrorCode::IllegalSaslState.code();
     let fixed = |what: &str| {
@@ -24,7 +24,7 @@ pub fn refusal(version: i16, request: &RequestKind) -> Option<ResponseKind> {
         (ErrorCode::UnsupportedVersion.code(), Some(str_bytes(&text)))
     };
     let no_authorizer = ErrorCode::SecurityDisabled.code();
-    // The controller's words: changes are forwarded.
+    // ACL changes are forwarded, so this is the controller's message.
     let of_controller = Some(str_bytes("No Authorizer is configured."));
     Some(match request {
         RequestKind::CreateAcls(body) => {
@@ -84,7 +84,7 @@ fn no_token(version: i16, request: &CreateDelegationTokenRequest) -> CreateDeleg
     }
 }
 
-/// Whether a request about access control names a kind that nobody knows (0, `UNKNOWN`): it can't be read then.
+/// Whether an ACL request contains an `UNKNOWN` (0) enum value, which makes it fail to parse in Kafka.
 pub fn has_unknown_kind(request: &RequestKind) -> bool {
     match request {
         RequestKind::CreateAcls(body) => body

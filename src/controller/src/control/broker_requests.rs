@@ -1,5 +1,6 @@
-//! A decision as requests to brokers (`ControllerBrokerRequestBatch`). Serves the controller; invariant: a broker hears what its replicas do
-//! before it hears what clients may know.
+//! Converts metadata changes into requests to brokers (`ControllerBrokerRequestBatch`).
+//!
+//! When a partition changes, a broker receives LeaderAndIsr before UpdateMetadata.
 
 use crate::image::{MetadataImage, PartitionState, TopicImage};
 use crate::record::MetadataRecord;
@@ -16,10 +17,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// `LeaderAndIsr.LeaderDuringDelete`, `EpochDuringDelete`.
 pub(super) const DURING_DELETE: i32 = -2;
 
-/// Requests, each with the broker that gets it, in order.
+/// Requests in send order, each with the ID of the destination broker.
 pub type BrokerRequests = Vec<(i32, Request)>;
 
-/// Who tells, and of which epoch.
+/// The sending controller's metadata, ID and epoch.
 #[derive(Clone, Copy, Debug)]
 struct Sender<'a> {
     image: &'a MetadataImage,
@@ -27,19 +28,19 @@ struct Sender<'a> {
     epoch: i32,
 }
 
-/// What brokers are told that the controller has not told anything yet: who lives and what there is, then what their replicas do.
+/// The initial requests to `brokers`: a full UpdateMetadata, then LeaderAndIsr for each broker's replicas.
 pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]) -> BrokerRequests {
     let sender = Sender { image, id, epoch };
-    let places = |concerns: &dyn Fn(&PartitionState) -> bool| -> BTreeSet<TopicIdPartition> {
+    let partition_keys = |is_affected: &dyn Fn(&PartitionState) -> bool| -> BTreeSet<TopicIdPartition> {
         let all =
             image.topics().flat_map(|topic| topic.partitions.iter().map(move |(id, state)| (topic.id, *id, state)));
-        all.filter(|(_, _, state)| concerns(state)).map(|(topic, id, _)| (topic, id)).collect()
+        all.filter(|(_, _, state)| is_affected(state)).map(|(topic, id, _)| (topic, id)).collect()
     };
-    let everything = places(&|_| true);
+    let everything = partition_keys(&|_| true);
     let mut orders = Vec::new();
     for broker in brokers {
         orders.push((*broker, sender.metadata(*broker, &everything)));
-        let own = places(&|state| state.replicas.contains(broker));
+        let own = partition_keys(&|state| state.replicas.contains(broker));
         if !own.is_empty() {
             orders.push((*broker, sender.leaders(*broker, &own, false)));
         }
@@ -47,7 +48,7 @@ pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]
     orders
 }
 
-/// What brokers are told of a decision. `before` is the image without its records, `after` the one with them.
+/// The requests that propagate `records` to the brokers. `before` and `after` are the images before and after replaying them.
 pub fn orders(
     before: &MetadataImage,
     after: &MetadataImage,
@@ -56,7 +57,7 @@ pub fn orders(
 ) -> BrokerRequests {
     let mut changed: BTreeSet<TopicIdPartition> = BTreeSet::new();
     let (mut new, mut deleted) = (BTreeSet::new(), Vec::new());
-    let (mut came, mut is_other_cluster) = (Vec::new(), false);
+    let (mut registered, mut broker_removed) = (Vec::new(), false);
     for record in records {
         match record {
             MetadataRecord::Partition(partition) => {
@@ -65,36 +66,39 @@ pub fn orders(
             }
             MetadataRecord::PartitionChange(change) => drop(changed.insert((change.topic_id, change.partition_id))),
             MetadataRecord::RemoveTopic { topic_id } => deleted.extend(before.topic_by_id(*topic_id)),
-            MetadataRecord::RegisterBroker(broker) => came.push(broker.broker_id),
-            MetadataRecord::UnregisterBroker(_) => is_other_cluster = true,
+            MetadataRecord::RegisterBroker(broker) => registered.push(broker.broker_id),
+            MetadataRecord::UnregisterBroker(_) => broker_removed = true,
             _ => {}
         }
     }
     let (id, epoch) = sender;
     let sender = Sender { image: after, id, epoch };
-    let mut orders = greetings(after, (id, epoch), &came);
+    let mut orders = greetings(after, (id, epoch), &registered);
     for broker in after.brokers().keys() {
-        let (mut own, mut made, mut stopped) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
-        for place in &changed {
-            let state = |image: &MetadataImage| image.partition_by_id(place.0, place.1).cloned().unwrap_or_default();
+        let (mut own, mut created, mut stopped) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        for partition_key in &changed {
+            let state = |image: &MetadataImage| {
+                image.partition_by_id(partition_key.0, partition_key.1).cloned().unwrap_or_default()
+            };
             let (old, now) = (state(before), state(after));
-            // Who only loses or gains members of its ISR knows that from its own proposal.
-            let concerns = new.contains(place) || old.leader_epoch != now.leader_epoch || old.replicas != now.replicas;
+            // A change to the ISR alone needs no LeaderAndIsr, because the leader proposed it.
+            let is_affected =
+                new.contains(partition_key) || old.leader_epoch != now.leader_epoch || old.replicas != now.replicas;
             let stops = after.broker(*broker).is_some_and(|b| b.in_controlled_shutdown) && old.leader != *broker;
             match (now.replicas.contains(broker), old.replicas.contains(broker)) {
-                (true, _) if concerns && stops => drop(stopped.insert(*place, (now.leader_epoch, false))),
-                (true, _) if new.contains(place) => drop(made.insert(*place)),
-                (true, _) if concerns => drop(own.insert(*place)),
-                (false, true) => drop(stopped.insert(*place, (now.leader_epoch, true))),
+                (true, _) if is_affected && stops => drop(stopped.insert(*partition_key, (now.leader_epoch, false))),
+                (true, _) if new.contains(partition_key) => drop(created.insert(*partition_key)),
+                (true, _) if is_affected => drop(own.insert(*partition_key)),
+                (false, true) => drop(stopped.insert(*partition_key, (now.leader_epoch, true))),
                 _ => {}
             }
         }
-        for (places, is_new) in [(&made, true), (&own, false)] {
-            if !places.is_empty() {
-                orders.push((*broker, sender.leaders(*broker, places, is_new)));
+        for (partition_keys, is_new) in [(&created, true), (&own, false)] {
+            if !partition_keys.is_empty() {
+                orders.push((*broker, sender.leaders(*broker, partition_keys, is_new)));
             }
         }
-        if !changed.is_empty() || is_other_cluster || (!came.is_empty() && !came.contains(broker)) {
+        if !changed.is_empty() || broker_removed || (!registered.is_empty() && !registered.contains(broker)) {
             orders.push((*broker, sender.metadata(*broker, &changed)));
         }
         if !stopped.is_empty() {
@@ -118,10 +122,10 @@ impl Sender<'_> {
         self.image.broker(broker).map_or(-1, |broker| broker.epoch)
     }
 
-    /// Partitions by topic.
-    fn by_topic(&self, places: &BTreeSet<TopicIdPartition>) -> Vec<(&TopicImage, Vec<(i32, &PartitionState)>)> {
+    /// Groups partitions by topic.
+    fn by_topic(&self, partition_keys: &BTreeSet<TopicIdPartition>) -> Vec<(&TopicImage, Vec<(i32, &PartitionState)>)> {
         let mut topics: BTreeMap<Uuid, Vec<(i32, &PartitionState)>> = BTreeMap::new();
-        for (topic, index) in places {
+        for (topic, index) in partition_keys {
             if let Some(state) = self.image.partition_by_id(*topic, *index) {
                 topics.entry(*topic).or_default().push((*index, state));
             }
@@ -129,7 +133,7 @@ impl Sender<'_> {
         topics.into_iter().filter_map(|(id, partitions)| Some((self.image.topic_by_id(id)?, partitions))).collect()
     }
 
-    fn leaders(&self, broker: i32, places: &BTreeSet<TopicIdPartition>, is_new: bool) -> Request {
+    fn leaders(&self, broker: i32, partition_keys: &BTreeSet<TopicIdPartition>, is_new: bool) -> Request {
         let partition = |(index, state): (i32, &PartitionState)| LeaderAndIsrPartition {
             index,
             controller_epoch: self.epoch,
@@ -143,7 +147,7 @@ impl Sender<'_> {
             is_new,
             leader_recovery_state: state.leader_recovery_state,
         };
-        let topics = self.by_topic(places);
+        let topics = self.by_topic(partition_keys);
         let leaders: BTreeSet<i32> =
             topics.iter().flat_map(|(_, all)| all.iter().map(|(_, state)| state.leader)).collect();
         let live = |id: &i32| {
@@ -167,8 +171,8 @@ impl Sender<'_> {
         })
     }
 
-    fn metadata(&self, broker: i32, places: &BTreeSet<TopicIdPartition>) -> Request {
-        let topics = self.by_topic(places).into_iter().map(|(topic, all)| UpdateMetadataTopic {
+    fn metadata(&self, broker: i32, partition_keys: &BTreeSet<TopicIdPartition>) -> Request {
+        let topics = self.by_topic(partition_keys).into_iter().map(|(topic, all)| UpdateMetadataTopic {
             name: topic.name.clone(),
             id: topic.id,
             partitions: all.into_iter().map(|(index, state)| self.partition(index, state, None)).collect(),
@@ -221,10 +225,15 @@ impl Sender<'_> {
         })
     }
 
-    /// Each partition with its leader epoch, and whether its log goes too; `names` knows the topics.
-    fn stops(&self, broker: i32, names: &MetadataImage, places: &BTreeMap<TopicIdPartition, (i32, bool)>) -> Request {
+    /// Builds a StopReplica request. Each partition maps to its leader epoch and delete flag; `names` resolves topic IDs.
+    fn stops(
+        &self,
+        broker: i32,
+        names: &MetadataImage,
+        partition_keys: &BTreeMap<TopicIdPartition, (i32, bool)>,
+    ) -> Request {
         let mut topics: Vec<StopReplicaTopic> = Vec::new();
-        for ((id, index), (leader_epoch, delete)) in places {
+        for ((id, index), (leader_epoch, delete)) in partition_keys {
             let Some(topic) = names.topic_by_id(*id) else { continue };
             let partition = StopReplicaPartition { index: *index, leader_epoch: *leader_epoch, delete: *delete };
             match topics.last_mut().filter(|last| last.name == topic.name) {

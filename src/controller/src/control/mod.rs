@@ -1,11 +1,11 @@
-//! What the controller of a cluster with ZooKeeper tells its brokers, and what they make of it: LeaderAndIsr for those that have replicas,
-//! UpdateMetadata for all, StopReplica for those that have them no more.
+//! Metadata propagation in ZooKeeper mode. The controller sends LeaderAndIsr to a partition's replicas, UpdateMetadata to all
+//! brokers, and StopReplica to brokers that must stop or delete a replica.
 //!
-//! Serves the brokers of versions 2.8 and 3.9, one of which is the controller. Invariant: a broker that heard everything has the controller's
-//! topics, partitions and brokers in its image.
+//! Used by Kafka 2.8 and 3.9 brokers, one of which is the controller. A broker that has applied every request has the same
+//! topics, partitions and brokers in its image as the controller.
 //!
-//! Nobody waits until all have heard: for a while brokers can have different pictures of the same cluster. That is how it was, and one of
-//! the reasons for the metadata log.
+//! Propagation is asynchronous, so brokers can have inconsistent metadata for a while. This was one of the reasons for KRaft's
+//! metadata log.
 
 mod broker_requests;
 mod replay;

@@ -1,5 +1,6 @@
-//! What a broker's image has to replay to follow the controller. Serves brokers; invariant: what changes nothing gives no records, and an older
-//! state of a partition never comes after a newer one.
+//! Converts a ZooKeeper-mode controller's requests into records for a broker's metadata image.
+//!
+//! Unchanged state and state with an older partition epoch produce no records.
 
 use super::broker_requests::DURING_DELETE;
 use crate::image::MetadataImage;
@@ -10,7 +11,7 @@ use ottla_wire::{
 };
 use std::collections::BTreeSet;
 
-/// UpdateMetadata: all brokers that live, and partitions that changed.
+/// The records for an UpdateMetadata request, which lists all live brokers and the changed partitions.
 pub fn heard_metadata(image: &MetadataImage, request: &UpdateMetadataRequest) -> Vec<MetadataRecord> {
     let live: BTreeSet<i32> = request.live_brokers.iter().map(|broker| broker.id).collect();
     let gone = image.brokers().values().filter(|broker| !live.contains(&broker.id));
@@ -27,52 +28,52 @@ pub fn heard_metadata(image: &MetadataImage, request: &UpdateMetadataRequest) ->
             continue;
         }
         records.extend(new_topic(image, &topic.name, topic.id));
-        let partitions = topic.partitions.iter().map(|heard| {
-            let known = image.partition_by_id(topic.id, heard.index).cloned().unwrap_or_default();
+        let partitions = topic.partitions.iter().map(|received| {
+            let known = image.partition_by_id(topic.id, received.index).cloned().unwrap_or_default();
             Partition {
-                partition_id: heard.index,
+                partition_id: received.index,
                 topic_id: topic.id,
-                replicas: heard.replicas.clone(),
-                isr: heard.isr.clone(),
-                // Of these only brokers with replicas hear.
+                replicas: received.replicas.clone(),
+                isr: received.isr.clone(),
+                // Only LeaderAndIsr carries these fields, so keep their current values.
                 removing_replicas: known.removing,
                 adding_replicas: known.adding,
                 leader_recovery_state: known.leader_recovery_state,
-                leader: heard.leader,
-                leader_epoch: heard.leader_epoch,
-                partition_epoch: heard.partition_epoch,
+                leader: received.leader,
+                leader_epoch: received.leader_epoch,
+                partition_epoch: received.partition_epoch,
                 ..Partition::default()
             }
         });
-        records.extend(partitions.filter(|partition| is_news(image, partition)).map(MetadataRecord::Partition));
+        records.extend(partitions.filter(|partition| is_update(image, partition)).map(MetadataRecord::Partition));
     }
     records
 }
 
-/// LeaderAndIsr: what this broker's replicas do.
+/// The records for a LeaderAndIsr request, which has the state of this broker's partitions.
 pub fn heard_leaders(image: &MetadataImage, request: &LeaderAndIsrRequest) -> Vec<MetadataRecord> {
     let mut records = Vec::new();
     for topic in &request.topics {
         records.extend(new_topic(image, &topic.name, topic.id));
-        let partitions = topic.partitions.iter().map(|heard| Partition {
-            partition_id: heard.index,
+        let partitions = topic.partitions.iter().map(|received| Partition {
+            partition_id: received.index,
             topic_id: topic.id,
-            replicas: heard.replicas.clone(),
-            isr: heard.isr.clone(),
-            removing_replicas: heard.removing.clone(),
-            adding_replicas: heard.adding.clone(),
-            leader: heard.leader,
-            leader_recovery_state: heard.leader_recovery_state,
-            leader_epoch: heard.leader_epoch,
-            partition_epoch: heard.partition_epoch,
+            replicas: received.replicas.clone(),
+            isr: received.isr.clone(),
+            removing_replicas: received.removing.clone(),
+            adding_replicas: received.adding.clone(),
+            leader: received.leader,
+            leader_recovery_state: received.leader_recovery_state,
+            leader_epoch: received.leader_epoch,
+            partition_epoch: received.partition_epoch,
             ..Partition::default()
         });
-        records.extend(partitions.filter(|partition| is_news(image, partition)).map(MetadataRecord::Partition));
+        records.extend(partitions.filter(|partition| is_update(image, partition)).map(MetadataRecord::Partition));
     }
     records
 }
 
-/// The record of a topic that is not known; one of the same name and another id is gone.
+/// The records that add an unknown topic, first removing any topic with the same name and a different ID.
 fn new_topic(image: &MetadataImage, name: &str, topic_id: Uuid) -> Vec<MetadataRecord> {
     if image.topic_by_id(topic_id).is_some() {
         return Vec::new();
@@ -81,7 +82,7 @@ fn new_topic(image: &MetadataImage, name: &str, topic_id: Uuid) -> Vec<MetadataR
     before.into_iter().chain([MetadataRecord::Topic(Topic { name: name.to_owned(), topic_id })]).collect()
 }
 
-fn is_news(image: &MetadataImage, partition: &Partition) -> bool {
+fn is_update(image: &MetadataImage, partition: &Partition) -> bool {
     let known = image.partition_by_id(partition.topic_id, partition.partition_id);
     known.is_none_or(|known| {
         let is_older = partition.partition_epoch < known.partition_epoch;
@@ -107,7 +108,7 @@ fn registration(image: &MetadataImage, broker: &UpdateMetadataBroker) -> Option<
     Some(MetadataRecord::RegisterBroker(RegisterBroker {
         broker_id: broker.id,
         incarnation_id: Uuid::nil(),
-        // Nobody is told the others' epochs.
+        // UpdateMetadata does not include the epochs of other brokers.
         broker_epoch: -1,
         endpoints,
         features: Vec::new(),

@@ -1,4 +1,4 @@
-//! Decisions as requests, against what a controller of Kafka 2.8.2 sent for the same, and back into an image.
+//! Compares controller requests with those captured from Kafka 2.8.2, and replays them into an image.
 
 use super::*;
 use crate::image::MetadataImage;
@@ -9,7 +9,7 @@ use ottla_wire::{
 };
 use uuid::Uuid;
 
-/// Of a new topic `orders` on three brokers, to broker 2.
+/// The request to broker 2 after the topic `orders` was created on three brokers.
 const LEADERS: &str = "0004000500000001000131000000000100000001000000000000003f0002076f726465727300ad79c0056b4a2f9aa3c0e8aab8df81040000\
      0000000000010000000100000000040000000100000002000000030000000004000000010000000200000003010101000000000100000001\
      0000000200000000040000000200000003000000010000000004000000020000000300000001010101000000000200000001000000030000\
@@ -69,7 +69,7 @@ fn replayed(image: &MetadataImage, records: &[MetadataRecord]) -> MetadataImage 
     image
 }
 
-/// The cluster in which `orders` was made, and the decision to make it.
+/// The cluster's initial image, and the records that create `orders`.
 fn cluster() -> (MetadataImage, Vec<MetadataRecord>) {
     let image = replayed(&MetadataImage::default(), &[broker(1, 0x19), broker(2, 0x3f), broker(3, 0x3d)]);
     let topic = MetadataRecord::Topic(Topic { name: "orders".to_owned(), topic_id: id() });
@@ -82,18 +82,18 @@ fn to(broker: i32, orders: &BrokerRequests) -> Vec<Request> {
 }
 
 #[test]
-fn a_new_topic_is_told_as_kafka_told_it() {
+fn new_topic_requests_match_kafka() {
     let (before, records) = cluster();
     let orders = orders(&before, &replayed(&before, &records), (1, 1), &records);
     let Request::LeaderAndIsr(mut leaders) = real(LEADERS) else { panic!("another request") };
-    // A set of Scala's, in the order of nodes' hashes.
+    // Kafka sends a Scala set, in hash order.
     leaders.live_leaders.sort_by_key(|leader| leader.broker_id);
     assert_eq!(to(2, &orders), [Request::LeaderAndIsr(leaders), real(METADATA)]);
     assert_eq!(orders.len(), 6);
 }
 
-/// A broker that hears all orders to it.
-fn hear(mut image: MetadataImage, broker: i32, orders: &BrokerRequests) -> MetadataImage {
+/// Applies all requests addressed to `broker` to its image.
+fn apply_requests(mut image: MetadataImage, broker: i32, orders: &BrokerRequests) -> MetadataImage {
     for request in to(broker, orders) {
         let records = match &request {
             Request::LeaderAndIsr(request) => heard_leaders(&image, request),
@@ -105,19 +105,19 @@ fn hear(mut image: MetadataImage, broker: i32, orders: &BrokerRequests) -> Metad
     image
 }
 
-fn same(ours: &MetadataImage, theirs: &MetadataImage) {
+fn assert_same_metadata(ours: &MetadataImage, theirs: &MetadataImage) {
     assert_eq!(ours.topics().collect::<Vec<_>>(), theirs.topics().collect::<Vec<_>>());
     assert!(ours.brokers().keys().eq(theirs.brokers().keys()));
 }
 
 #[test]
-fn who_hears_everything_knows_what_the_controller_knows() {
+fn broker_image_converges_to_controller_image() {
     let (before, records) = cluster();
     let controller = replayed(&before, &records);
-    let sent = hear(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
-    same(&sent, &controller);
+    let sent = apply_requests(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
+    assert_same_metadata(&sent, &controller);
 
-    let went = UnregisterBroker { broker_id: 2, broker_epoch: 0x3f };
+    let unregistration = UnregisterBroker { broker_id: 2, broker_epoch: 0x3f };
     let change = |index, leader, isr: &[i32]| {
         let isr = Some(isr.to_vec());
         MetadataRecord::PartitionChange(PartitionChange { leader, isr, ..PartitionChange::new(id(), index) })
@@ -127,7 +127,7 @@ fn who_hears_everything_knows_what_the_controller_knows() {
             change(0, 1, &[1, 3]),
             change(1, 3, &[3, 1]),
             change(2, 3, &[3, 1]),
-            MetadataRecord::UnregisterBroker(went),
+            MetadataRecord::UnregisterBroker(unregistration),
         ],
         vec![broker(2, 0x50)],
         vec![MetadataRecord::RemoveTopic { topic_id: id() }],
@@ -135,15 +135,15 @@ fn who_hears_everything_knows_what_the_controller_knows() {
     let (mut controller, mut sent) = (controller, sent);
     for records in steps {
         let after = replayed(&controller, &records);
-        sent = hear(sent, 3, &orders(&controller, &after, (1, 1), &records));
-        same(&sent, &after);
+        sent = apply_requests(sent, 3, &orders(&controller, &after, (1, 1), &records));
+        assert_same_metadata(&sent, &after);
         controller = after;
     }
     assert!(controller.topics().next().is_none());
 }
 
 #[test]
-fn who_only_loses_a_follower_hears_no_leader_and_isr() {
+fn isr_shrink_sends_no_leader_and_isr() {
     let (before, records) = cluster();
     let before = replayed(&before, &records);
     let change = PartitionChange { isr: Some(vec![1, 2]), ..PartitionChange::new(id(), 0) };

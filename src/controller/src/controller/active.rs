@@ -1,6 +1,6 @@
-//! What the active controller decides on: the image with its uncommitted end, the brokers' sessions, its settings.
+//! The active controller's state: metadata image, broker sessions and settings.
 //!
-//! Serves all decisions. Invariant: the image holds every record this controller has appended, committed or not.
+//! The image includes every record that this controller has appended, committed or not.
 
 use super::heartbeat::BrokerHeartbeats;
 use crate::config::ControllerConfig;
@@ -13,9 +13,9 @@ use std::sync::Arc;
 /// The settings that decisions depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DecisionSettings {
-    /// This controller.
+    /// This controller's node ID.
     pub node_id: i32,
-    /// The quorum's members.
+    /// The node IDs of the quorum's voters.
     pub voter_ids: Vec<i32>,
     /// The cluster's id.
     pub cluster_id: String,
@@ -39,7 +39,7 @@ pub struct Controller {
 }
 
 impl Controller {
-    /// Takes over with the metadata as committed; all sessions begin now.
+    /// Creates the active controller from the committed metadata. All broker sessions start at `now`.
     pub fn new(config: &ControllerConfig, image: Arc<MetadataImage>, now: Time) -> Controller {
         let mut heartbeats = BrokerHeartbeats::new(config.number("broker.session.timeout.ms"));
         for broker in image.brokers().values() {
@@ -57,7 +57,7 @@ impl Controller {
         Controller { image, heartbeats, settings, version: KafkaVersion::default() }
     }
 
-    /// The same controller with the settings and rules of a version.
+    /// Selects the Kafka version whose configs and rules apply.
     pub fn with_version(self, version: KafkaVersion) -> Controller {
         Controller { version, ..self }
     }
@@ -72,7 +72,7 @@ impl Controller {
         &self.heartbeats
     }
 
-    /// The brokers' sessions, to be told what happened.
+    /// Mutable access to the broker sessions.
     pub fn heartbeats_mut(&mut self) -> &mut BrokerHeartbeats {
         &mut self.heartbeats
     }

@@ -1,6 +1,6 @@
 //! ISR changes that leaders propose (`ReplicationControlManager.alterPartition`).
 //!
-//! Invariant: only the present leader, with the present epochs, changes an ISR, and only to replicas that serve.
+//! Only the current leader, with the current epochs, can change an ISR, and every member must be an active broker.
 
 use super::active::Controller;
 use super::partition_change::Election;
@@ -14,7 +14,7 @@ use ottla_wire::{BrokerId, ErrorCode};
 use ottla_world::mutation::{self, Mutation};
 
 impl Controller {
-    /// Decides on all proposals of one leader. `version` is the request's.
+    /// Handles an AlterPartition request. `version` is the request's API version.
     ///
     /// # Errors
     /// `STALE_BROKER_EPOCH`.
@@ -61,8 +61,8 @@ impl Controller {
         };
         self.check_proposal(broker_id, partition, data, &states)?;
         let mut isr: Vec<i32> = states.iter().map(|state| state.broker_id.0).collect();
-        // A Java hash set on the leader's side: small ids come in ascending order. Clusters without features, those beside ZooKeeper, keep the
-        // order in which followers came.
+        // Kafka's leader keeps the ISR in a Java `HashSet`, which yields small IDs in ascending order. ZooKeeper clusters,
+        // which have no features, keep the order in which followers joined.
         if !self.image.features().is_empty() {
             isr.sort_unstable();
         }
@@ -79,7 +79,7 @@ impl Controller {
             let leader = change.leader;
             records.push(MetadataRecord::PartitionChange(change));
             if leader != NO_LEADER_CHANGE && leader != broker_id {
-                // It completed a reassignment that took the leader away: an error with a record.
+                // The change completed a reassignment that removed the leader. The record is written despite the error.
                 return Err(ErrorCode::NewLeaderElected);
             }
         }
@@ -101,7 +101,7 @@ impl Controller {
         states: &[BrokerState],
     ) -> Result<(), ErrorCode> {
         if data.leader_epoch > partition.leader_epoch || data.partition_epoch > partition.partition_epoch {
-            // The broker knows more: somebody else is the active controller.
+            // The broker has newer metadata, so another controller must be active.
             return Err(ErrorCode::NotController);
         }
         if !mutation::is(Mutation::StaleLeaderAltersIsr) {
@@ -134,8 +134,8 @@ impl Controller {
 
     fn is_ineligible(&self, state: &BrokerState) -> bool {
         self.image.broker(state.broker_id.0).is_none_or(|broker| {
-            let other_life = state.broker_epoch != -1 && state.broker_epoch != broker.epoch;
-            broker.in_controlled_shutdown || broker.fenced || other_life
+            let epoch_mismatch = state.broker_epoch != -1 && state.broker_epoch != broker.epoch;
+            broker.in_controlled_shutdown || broker.fenced || epoch_mismatch
         })
     }
 }

@@ -1,7 +1,7 @@
-//! Which brokers new partitions get: placed by the controller or named by the asker.
+//! Replica assignment for new partitions, either automatic or given in the request.
 //!
-//! Serves creation and growth of topics. Invariant: every new partition has a replica that may lead, and begins with all
-//! that may as its ISR.
+//! Used by CreateTopics and CreatePartitions. A new partition needs at least one active replica, and its initial ISR is all of
+//! its active replicas.
 
 use super::active::Controller;
 use super::placement::{PlacementError, RandomSource, UsableBroker, place};
@@ -11,7 +11,7 @@ use ottla_wire::ErrorCode;
 use uuid::Uuid;
 
 impl Controller {
-    /// The brokers that replicas can go to: all that are registered and not shutting down.
+    /// The brokers available for placement: registered and not in controlled shutdown.
     pub(super) fn usable_brokers(&self) -> Vec<UsableBroker> {
         let heartbeats = self.heartbeats.brokers().iter();
         let usable = heartbeats.filter(|(_, broker)| broker.controlled_shutdown_offset.is_none());
@@ -34,7 +34,7 @@ impl Controller {
         place(random, &self.usable_brokers(), partitions.max(0) as u32, replication_factor)
     }
 
-    /// The log directory a new replica goes to: the broker's only one, or one it chooses itself
+    /// The log directory of a new replica: the broker's only directory, or unassigned so that the broker chooses
     /// (`ClusterControlManager.defaultDir`).
     pub(super) fn default_directory(&self, id: i32) -> Uuid {
         match self.image.broker(id).map(|broker| &broker.log_dirs[..]) {
@@ -43,7 +43,7 @@ impl Controller {
         }
     }
 
-    /// The record of a new partition; none if no replica may lead.
+    /// The record for a new partition, or `None` if no replica is on an active broker.
     pub(super) fn new_partition(&self, topic_id: Uuid, partition_id: i32, replicas: &[i32]) -> Option<MetadataRecord> {
         let isr: Vec<i32> = replicas.iter().copied().filter(|id| self.image.is_active(*id)).collect();
         let leader = *isr.first()?;
@@ -73,7 +73,7 @@ impl Controller {
         let mut sorted = replicas.to_vec();
         sorted.sort_unstable();
         for (at, id) in sorted.iter().enumerate() {
-            // ZooKeeper does not know a broker that is down from one that never was.
+            // In ZooKeeper mode, an offline broker cannot be distinguished from one that never existed.
             if self.image.broker(*id).is_none() && !self.version.has_zookeeper() {
                 return fail(format!(
                     "The manual partition assignment includes broker {id}, but no such broker is registered."

@@ -1,6 +1,6 @@
-//! Changes of settings (`ConfigurationControlManager.incrementalAlterConfigs`).
+//! Dynamic config changes (`ConfigurationControlManager.incrementalAlterConfigs`).
 //!
-//! Invariant: what is stored passes the validation of its resource; a change of min ISR clears every ELR it concerns.
+//! Configs are validated before they are stored. Changing `min.insync.replicas` clears the ELR of every affected partition.
 
 use super::active::Controller;
 use super::group_configs::check_group_configs;
@@ -24,10 +24,10 @@ use std::collections::BTreeMap;
 /// Type and name of a resource.
 type Name<'a> = (i8, &'a StrBytes);
 
-/// Topics, brokers, loggers, client metrics, groups.
+/// The config resource types: topic, broker, broker logger, client metrics and group.
 const KNOWN_TYPES: [i8; 5] = [2, 4, LOGGERS, 16, 32];
 const LOGGERS: i8 = 8;
-/// The type of groups among the things that have settings.
+/// The config resource type for groups.
 const GROUP: i8 = 32;
 const MIN_ISR: &str = "min.insync.replicas";
 
@@ -40,7 +40,7 @@ impl Controller {
         let mut records = Vec::new();
         let mut responses = Vec::new();
         let names: Vec<Name> = request.resources.iter().map(|r| (r.resource_type, &r.resource_name)).collect();
-        // A server's loggers are its own affair.
+        // Each server handles its log levels locally.
         for (at, resource) in request.resources.iter().enumerate().filter(|(_, r)| r.resource_type != LOGGERS) {
             let response = AlterConfigsResourceResponse::default()
                 .with_resource_type(resource.resource_type)
@@ -69,17 +69,17 @@ impl Controller {
             }
             changes.insert(config.name.to_string(), self.new_value(&resource, config)?);
         }
-        self.altered(&resource, &changes)
+        self.config_records(&resource, &changes)
     }
 
-    /// The records of changes that are in order.
-    fn altered(
+    /// Validates `changes` and returns their records.
+    fn config_records(
         &self,
         resource: &ConfigResource,
         changes: &BTreeMap<String, Option<String>>,
     ) -> Result<Vec<MetadataRecord>, ApiError> {
         self.check_alteration(resource, changes)?;
-        self.check_absences(resource, changes)?;
+        self.check_supported(resource, changes)?;
         let mut records = Vec::new();
         for key in hash_map_order(changes.keys().map(String::as_str)) {
             let value = changes.get(key).cloned().flatten();
@@ -101,8 +101,8 @@ impl Controller {
         Ok(records)
     }
 
-    /// Refuses what asks for something that is not here, unless it is kept from earlier.
-    fn check_absences(
+    /// Rejects values that need a feature that Ottla does not support, unless the value is already stored.
+    fn check_supported(
         &self,
         resource: &ConfigResource,
         changes: &BTreeMap<String, Option<String>>,
@@ -123,7 +123,7 @@ impl Controller {
         }
     }
 
-    /// The older `AlterConfigs`: what is not named is taken away.
+    /// Handles the legacy AlterConfigs request, which deletes every config that it does not list.
     pub fn legacy_alter_configs(&self, request: &AlterConfigsRequest) -> ControllerResult<AlterConfigsResponse> {
         let mut records = Vec::new();
         let mut responses = Vec::new();
@@ -138,7 +138,7 @@ impl Controller {
             let mut changes: BTreeMap<String, Option<String>> = current.map(|key| (key.clone(), None)).collect();
             let named = |c: &AlterableLegacy| (c.name.to_string(), c.value.as_ref().map(|value| value.to_string()));
             changes.extend(resource.configs.iter().map(named));
-            responses.push(match checked.and_then(|()| self.altered(&target, &changes)) {
+            responses.push(match checked.and_then(|()| self.config_records(&target, &changes)) {
                 Ok(changes) => {
                     records.extend(changes);
                     response.with_error_message(None)
@@ -159,7 +159,7 @@ impl Controller {
         let definition = definition_of(resource, key);
         let is_list = definition.is_some_and(|definition| definition.ty == ConfigType::List);
         match config.config_operation {
-            // Brokers let no null pass; here it takes a setting away.
+            // Brokers reject a null value. The controller treats it as a deletion.
             0 => Ok(value.map(str::to_owned)),
             1 => Ok(None),
             2 | 3 if !is_list => {
@@ -180,7 +180,7 @@ impl Controller {
                 }
                 Ok(Some(parts.join(",")))
             }
-            // Kafka's controller stumbles over it.
+            // Kafka's controller fails with an unexpected exception on an unknown operation.
             _ => Err(ApiError::silent(ErrorCode::UnknownServerError)),
         }
     }
@@ -189,7 +189,7 @@ impl Controller {
     pub(super) fn check_topic_configs(&self, all: &BTreeMap<String, String>) -> Result<(), ApiError> {
         let invalid = |message: String| ApiError::new(ErrorCode::InvalidConfig, message);
         validate_topic_configs_in(self.version, all).map_err(|error| invalid(error.to_string()))?;
-        // No cluster has tiers here.
+        // Tiered storage is not supported.
         if all.get("remote.storage.enable").is_some_and(|text| text.trim().eq_ignore_ascii_case("true")) {
             return Err(invalid(
                 "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log \
@@ -200,8 +200,12 @@ impl Controller {
         Ok(())
     }
 
-    /// The settings that a resource will have.
-    fn after(&self, resource: &ConfigResource, changes: &BTreeMap<String, Option<String>>) -> BTreeMap<String, String> {
+    /// A resource's configs after applying `changes`.
+    fn merged_configs(
+        &self,
+        resource: &ConfigResource,
+        changes: &BTreeMap<String, Option<String>>,
+    ) -> BTreeMap<String, String> {
         let mut all = self.image.configs(resource).cloned().unwrap_or_default();
         for (key, value) in changes {
             match value {
@@ -217,7 +221,7 @@ impl Controller {
         resource: &ConfigResource,
         changes: &BTreeMap<String, Option<String>>,
     ) -> Result<(), ApiError> {
-        let mut all = self.after(resource, changes);
+        let mut all = self.merged_configs(resource, changes);
         let min_isr = changes.get(MIN_ISR).filter(|_| self.image.elr_enabled());
         let invalid = |message: String| Err(ApiError::new(ErrorCode::InvalidConfig, message));
         match (resource, min_isr) {
@@ -238,7 +242,7 @@ impl Controller {
                 if let Some(fault) = topic_name_fault(name) {
                     return Err(ApiError::new(ErrorCode::InvalidTopicException, fault));
                 }
-                // What a topic has from earlier does not stand in the way of other changes.
+                // Stored keys that this version does not define must not block other changes.
                 all.retain(|key, _| {
                     changes.contains_key(key) || config_key_in(self.version, ConfigKind::Topic, key).is_some()
                 });
@@ -279,7 +283,8 @@ impl Controller {
     }
 }
 
-/// What is wrong with naming a resource at all; `None` for one that was refused already, as Kafka says it once (`ControllerApis`).
+/// Checks for an unknown type or a duplicate resource. Returns `None` for later duplicates, because Kafka reports the error
+/// once (`ControllerApis`).
 fn check_names(names: &[Name], at: usize) -> Option<Result<(), ApiError>> {
     let name = names[at];
     if !KNOWN_TYPES.contains(&name.0) {
@@ -289,11 +294,11 @@ fn check_names(names: &[Name], at: usize) -> Option<Result<(), ApiError>> {
     if names[..at].contains(&name) {
         return None;
     }
-    let is_twice = names[at + 1..].contains(&name);
-    Some(if is_twice { Err(ApiError::new(ErrorCode::InvalidRequest, "Duplicate resource.")) } else { Ok(()) })
+    let is_duplicate = names[at + 1..].contains(&name);
+    Some(if is_duplicate { Err(ApiError::new(ErrorCode::InvalidRequest, "Duplicate resource.")) } else { Ok(()) })
 }
 
-/// Checks all settings that a subscription to clients' metrics will have.
+/// Validates the resulting configs of a client metrics subscription.
 fn check_client_metrics(name: &str, configs: &BTreeMap<String, String>) -> Result<(), ApiError> {
     if name.is_empty() {
         return Err(ApiError::new(ErrorCode::InvalidRequest, "Subscription name can't be empty"));
@@ -305,7 +310,7 @@ fn check_client_metrics(name: &str, configs: &BTreeMap<String, String>) -> Resul
     })
 }
 
-/// What is known of a key (`KafkaConfigSchema`).
+/// Looks up a config's definition (`KafkaConfigSchema`).
 fn definition_of(resource: &ConfigResource, key: &str) -> Option<&'static ConfigKey> {
     match resource {
         ConfigResource::Broker(_) | ConfigResource::DefaultBroker => config_key(ConfigKind::Broker, key),
@@ -313,7 +318,7 @@ fn definition_of(resource: &ConfigResource, key: &str) -> Option<&'static Config
     }
 }
 
-/// With another min ISR nobody is known to be eligible any more.
+/// The record that clears ELRs, which are no longer valid once `min.insync.replicas` changes.
 fn clear_elr(resource: &ConfigResource) -> Option<MetadataRecord> {
     match resource {
         ConfigResource::Topic(name) => Some(MetadataRecord::ClearElr { topic_name: name.clone() }),

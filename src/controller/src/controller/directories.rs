@@ -1,10 +1,10 @@
-//! Log directories of brokers (KIP-858): where replicas lie, and what fails with a directory (`handleAssignReplicasToDirs`,
+//! Assignment of replicas to log directories, and directory failures (KIP-858; `handleAssignReplicasToDirs`,
 //! `handleDirectoriesOffline`).
 //!
-//! Invariant: a replica in a directory that its broker has lost is in no ISR and leads nothing.
+//! A replica in an offline directory is removed from the ISR and cannot be the leader.
 
 use super::active::Controller;
-use super::isr_updates::BrokerMove;
+use super::isr_updates::BrokerChange;
 use super::result::{ApiError, ControllerResult};
 use crate::image::PartitionState;
 use crate::record::{BrokerRegistrationChange, MetadataRecord};
@@ -18,13 +18,13 @@ const LOST: Uuid = Uuid::from_u128(1);
 const MIGRATING: Uuid = Uuid::from_u128(2);
 
 impl Controller {
-    /// Whether a replica could lead: its broker serves, and has its directory (`LeaderAcceptor`).
+    /// Whether a replica can be the leader: its broker is active and its directory is online (`LeaderAcceptor`).
     pub(super) fn may_lead(&self, partition: &PartitionState, id: i32) -> bool {
-        self.image.is_active(id) && self.has_directory_of(partition, id)
+        self.image.is_active(id) && self.has_online_dir(partition, id)
     }
 
-    /// Whether a broker has the directory in which its replica lies (`BrokerRegistration.hasOnlineDir`).
-    pub(super) fn has_directory_of(&self, partition: &PartitionState, id: i32) -> bool {
+    /// Whether the replica's log directory is online (`BrokerRegistration.hasOnlineDir`).
+    pub(super) fn has_online_dir(&self, partition: &PartitionState, id: i32) -> bool {
         let directory = partition.directory(id);
         match directory {
             None | Some(UNASSIGNED | MIGRATING) => true,
@@ -35,14 +35,14 @@ impl Controller {
         }
     }
 
-    /// A broker reports directories that failed; those known already say nothing new.
-    pub(super) fn lose_directories(&self, id: i32, offline: &[Uuid], records: &mut Vec<MetadataRecord>) {
+    /// Handles the failed directories that a broker reports, ignoring those already offline.
+    pub(super) fn handle_directories_offline(&self, id: i32, offline: &[Uuid], records: &mut Vec<MetadataRecord>) {
         let Some(broker) = self.image.broker(id) else { return };
         let lost: Vec<Uuid> = broker.log_dirs.iter().copied().filter(|dir| offline.contains(dir)).collect();
         if lost.is_empty() {
             return;
         }
-        let moved = BrokerMove { remove: Some(id), ..BrokerMove::default() };
+        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
         let concerns = |p: &PartitionState| p.directory(id).is_some_and(|dir| lost.contains(&dir));
         self.leader_and_isr_updates(records, moved, |p| concerns(p) && (p.isr.contains(&id) || p.leader == id));
         let left = broker.log_dirs.iter().copied().filter(|dir| !lost.contains(dir)).collect();
@@ -56,7 +56,7 @@ impl Controller {
         }));
     }
 
-    /// `AssignReplicasToDirs`: a broker says where its replicas lie.
+    /// Handles AssignReplicasToDirs, in which a broker reports the log directory of each replica.
     ///
     /// # Errors
     /// `STALE_BROKER_EPOCH`.

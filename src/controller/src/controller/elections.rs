@@ -1,6 +1,6 @@
-//! Elections that somebody asks for, or that are due by the clock (`ReplicationControlManager.electLeaders`).
+//! Requested and periodic partition leader elections (`ReplicationControlManager.electLeaders`).
 //!
-//! Invariant: an election that changes nothing is an error to the asker, never a record.
+//! A requested election that would change nothing returns an error and writes no record.
 
 use super::active::Controller;
 use super::partition_change::Election;
@@ -15,10 +15,11 @@ use ottla_wire::{ErrorCode, topic_name};
 const MAX_ELECTIONS: usize = 1000;
 
 impl Controller {
-    /// `ElectLeaders`; without partitions in the request, all are meant, and those that need none are left out.
+    /// Handles ElectLeaders. A null partition list means all partitions, and the response then omits those that need no
+    /// election.
     ///
     /// # Errors
-    /// An election type that is none.
+    /// `INVALID_REQUEST` if the election type is unknown.
     pub fn elect_leaders(
         &self,
         request: &ElectLeadersRequest,
@@ -109,7 +110,7 @@ impl Controller {
         ControllerResult::new(records, more)
     }
 
-    /// Elects uncleanly where nobody leads and the topic allows it (`maybeElectUncleanLeaders`).
+    /// Runs unclean elections for leaderless partitions whose topic allows it (`maybeElectUncleanLeaders`).
     pub fn elect_unclean_leaders(&self) -> ControllerResult<bool> {
         let mut records = Vec::new();
         for topic in self.image.topics().filter(|topic| self.unclean_election_enabled(&topic.name)) {

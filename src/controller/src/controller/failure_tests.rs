@@ -1,7 +1,7 @@
-//! What was seen on a real cluster when brokers died, stopped and came back, told step by step to one controller.
+//! Replays broker crashes, shutdowns and restarts observed on a real cluster against one controller.
 //!
-//! Each story is a partition (replicas, min ISR), steps, and after each step what `kafka-topics --describe` showed:
-//! `leader isr|elr|last known elr`. `observed/failures.md` has the recordings they come from.
+//! Each scenario has a partition (replicas, min ISR) and steps. Each step has the state that `kafka-topics --describe` showed,
+//! as `leader isr|elr|last known elr`. The recordings are in `observed/failures.md`.
 
 use super::*;
 use crate::config::ControllerConfig;
@@ -25,7 +25,7 @@ const TOPIC: Uuid = Uuid::from_u128(500);
 
 struct Cluster {
     controller: Controller,
-    lives: u128,
+    incarnations: u128,
 }
 
 impl Cluster {
@@ -38,7 +38,7 @@ impl Cluster {
             settings: BTreeMap::new(),
         };
         let controller = Controller::new(&config, Arc::new(MetadataImage::default()), Time::ZERO);
-        let mut cluster = Cluster { controller, lives: 0 };
+        let mut cluster = Cluster { controller, incarnations: 0 };
         cluster.apply(vec![
             MetadataRecord::FeatureLevel(record::FeatureLevel {
                 name: "eligible.leader.replicas.version".into(),
@@ -72,13 +72,13 @@ impl Cluster {
         self.controller.image().broker(id).map_or(-1, |broker| broker.epoch)
     }
 
-    /// A new life of a broker: registration and the heartbeat that unfences it.
+    /// Registers a new incarnation of a broker and sends the heartbeat that unfences it.
     fn start(&mut self, id: i32, previous_epoch: i64) {
-        self.lives += 1;
+        self.incarnations += 1;
         let request = BrokerRegistrationRequest::default()
             .with_broker_id(BrokerId(id))
             .with_cluster_id(str_bytes("c"))
-            .with_incarnation_id(Uuid::from_u128(self.lives))
+            .with_incarnation_id(Uuid::from_u128(self.incarnations))
             .with_listeners(vec![Listener::default().with_host(str_bytes("localhost")).with_port(9091 + id as u16)])
             .with_log_dirs(vec![Uuid::from_u128(1000 + id as u128)])
             .with_previous_broker_epoch(previous_epoch);
@@ -105,7 +105,7 @@ impl Cluster {
         response
     }
 
-    /// A clean stop: heartbeats until the controller lets it go.
+    /// Performs a controlled shutdown: sends heartbeats until the controller allows the broker to stop.
     fn stop(&mut self, id: i32) {
         for _ in 0..3 {
             if self.heartbeat(id, true).should_shut_down {
@@ -139,7 +139,7 @@ impl Cluster {
         self.apply(result.records);
     }
 
-    /// The election's error code.
+    /// Requests an election and returns its error code.
     fn elect(&mut self, election_type: i8) -> i16 {
         let topic = TopicPartitions::default().with_topic(topic_name("t")).with_partitions(vec![0]);
         let request =
@@ -159,13 +159,13 @@ impl Cluster {
         self.apply(result.records);
     }
 
-    fn shown(&self) -> String {
+    fn describe(&self) -> String {
         let p = self.controller.image().partition("t", 0).unwrap();
         let text = |ids: &[i32]| ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",");
         format!("{} {}|{}|{}", p.leader, text(&p.isr), text(&p.elr), text(&p.last_known_elr))
     }
 
-    /// One step, such as `kill 2`; what came of it.
+    /// Runs one step, such as `kill 2`, and returns the partition's state or the error.
     fn step(&mut self, step: &str) -> String {
         let (verb, rest) = step.split_once(' ').unwrap_or((step, ""));
         let id = || rest.parse::<i32>().unwrap();
@@ -176,7 +176,7 @@ impl Cluster {
                 self.apply(records);
             }
             "stop" => self.stop(id()),
-            // After a kill there is no marker of a clean shutdown; after a stop it has the last epoch.
+            // A crash leaves no clean shutdown marker. After a clean stop, the marker holds the last broker epoch.
             "restart-after-kill" => self.start(id(), -1),
             "restart-after-stop" => self.start(id(), self.epoch(id())),
             "in-sync" => self.in_sync(rest),
@@ -200,7 +200,7 @@ impl Cluster {
             }
             other => panic!("no step {other}"),
         }
-        self.shown()
+        self.describe()
     }
 }
 
@@ -213,10 +213,10 @@ fn setting(resource_type: i8, resource_name: &str, min_isr: &str) -> MetadataRec
     })
 }
 
-type Story = (&'static str, &'static [i32], &'static str, &'static [(&'static str, &'static str)]);
+type Scenario = (&'static str, &'static [i32], &'static str, &'static [(&'static str, &'static str)]);
 
-const STORIES: &[Story] = &[
-    // (1) The controller's own shrink keeps the order; a leader's proposal comes ascending.
+const SCENARIOS: &[Scenario] = &[
+    // (1) The controller preserves ISR order when it shrinks the ISR. A leader's proposal is sorted.
     (
         "shrink and rejoin",
         &[2, 3, 1],
@@ -240,17 +240,17 @@ const STORIES: &[Story] = &[
             ("balance", "2 1,2,3||"),
         ],
     ),
-    // (2) One replica: both columns hold it, and after a crash the last known leader is taken.
+    // (2) A single replica enters both the ELR and the last known ELR. After a crash, the last known leader is elected.
     ("a single replica, killed", &[2], "1", &[("kill 2", "-1 |2|2"), ("restart-after-kill 2", "2 2||")]),
     ("a single replica, stopped", &[2], "1", &[("stop 2", "-1 |2|2"), ("restart-after-stop 2", "2 2||")]),
-    // (3) Only the one that made the ISR too small is eligible.
+    // (3) Only the replica whose removal took the ISR below min ISR joins the ELR.
     (
         "below min ISR with a live leader",
         &[1, 2, 3],
         "2",
         &[("kill 3", "1 1,2||"), ("kill 2", "1 1|2|"), ("restart-after-kill 2", "1 1||"), ("in-sync 1,2", "1 1,2||")],
     ),
-    // (3b) Crashes cost eligibility.
+    // (3b) An unclean shutdown removes a replica from the ELR.
     (
         "eligible leader replicas, crashed",
         &[2, 3],
@@ -275,7 +275,7 @@ const STORIES: &[Story] = &[
             ("in-sync 2,3", "3 2,3||"),
         ],
     ),
-    // (3c) Nobody but the eligible one, unless asked uncleanly, or the topic allows it.
+    // (3c) Only an ELR member is elected, unless an unclean election is requested or enabled for the topic.
     (
         "offline until the eligible one returns",
         &[1, 3],
@@ -317,13 +317,13 @@ const STORIES: &[Story] = &[
             ("unclean-by-clock", "1 1||"),
         ],
     ),
-    // (23) Another min ISR clears the ELR.
+    // (23) Changing min ISR clears the ELR.
     ("a setting clears the ELR", &[1, 2, 3], "3", &[("kill 2", "1 1,3|2|"), ("set min.insync.replicas=2", "1 1,3||")]),
 ];
 
 #[test]
-fn what_real_clusters_did() {
-    for (name, replicas, min_isr, steps) in STORIES {
+fn failure_scenarios_match_real_clusters() {
+    for (name, replicas, min_isr, steps) in SCENARIOS {
         let mut cluster = Cluster::new(replicas, min_isr);
         for (step, expected) in *steps {
             assert_eq!(cluster.step(step), *expected, "{name}: {step}");
@@ -332,7 +332,7 @@ fn what_real_clusters_did() {
 }
 
 #[test]
-fn a_cleared_elr_is_a_change_of_the_partition() {
+fn clearing_elr_bumps_partition_epoch() {
     let mut cluster = Cluster::new(&[1, 2], "2");
     cluster.step("kill 2");
     let before = cluster.controller.image().partition("t", 0).unwrap().partition_epoch;
@@ -341,7 +341,7 @@ fn a_cleared_elr_is_a_change_of_the_partition() {
 }
 
 #[test]
-fn a_lost_directory_takes_its_replicas_with_it() {
+fn directory_failure_takes_replicas_offline() {
     let mut cluster = Cluster::new(&[1, 2], "1");
     let assign = |cluster: &mut Cluster, id: i32, directory: u128| {
         let partition = dirs::PartitionData::default().with_partition_index(0);
@@ -353,7 +353,7 @@ fn a_lost_directory_takes_its_replicas_with_it() {
             .with_directories(vec![directory]);
         let result = cluster.controller.assign_replicas_to_dirs(&request).unwrap();
         cluster.apply(result.records);
-        (result.response.directories[0].topics[0].partitions[0].error_code, cluster.shown())
+        (result.response.directories[0].topics[0].partitions[0].error_code, cluster.describe())
     };
     assert_eq!(assign(&mut cluster, 1, 1001), (0, "1 1,2||".to_owned()));
     assert_eq!(assign(&mut cluster, 2, 1002), (0, "1 1,2||".to_owned()));
@@ -369,10 +369,10 @@ fn a_lost_directory_takes_its_replicas_with_it() {
         let records = cluster.controller.broker_heartbeat(&request).unwrap().records;
         let count = records.len();
         cluster.apply(records);
-        (count, cluster.shown())
+        (count, cluster.describe())
     };
     assert_eq!(lose(&mut cluster, 77), (0, "1 1,2||".to_owned()), "none of its own");
     assert_eq!(lose(&mut cluster, 1001), (2, "2 2||".to_owned()));
-    // A directory that is offline is none to lie in.
+    // A replica in an offline directory cannot be elected.
     assert_eq!(cluster.step("preferred"), "error 80");
 }

@@ -1,6 +1,6 @@
 //! Levels of the cluster's features (`FeatureControlManager.updateFeatures`, KIP-584).
 //!
-//! Invariant: a level is raised only to what every registered node supports; all updates of a request happen, or none.
+//! Every registered node must support a new level. The updates in a request are applied atomically.
 
 use super::active::Controller;
 use super::result::{ApiError, ControllerResult};
@@ -25,10 +25,10 @@ pub(crate) const FEATURES: &[(&str, i16, i16, i16)] = &[
 
 const METADATA_VERSION: &str = "metadata.version";
 const ELR_VERSION: &str = "eligible.leader.replicas.version";
-/// `MetadataVersion.IBP_4_0_IV1`: the first that knows eligible leader replicas.
+/// `MetadataVersion.IBP_4_0_IV1`, the first version that supports eligible leader replicas.
 const ELR_NEEDS: i16 = 23;
-/// Levels of `metadata.version` that brought new records (`MetadataVersion.didMetadataChange`): to go below one of them might
-/// lose metadata.
+/// The `metadata.version` levels that changed the record format (`MetadataVersion.didMetadataChange`). Downgrading past one
+/// might lose metadata.
 const NEW_RECORDS: &[i16] = &[7, 8, 11, 13, 14, 15, 17, 23, 30];
 
 /// `FeatureUpdate.UpgradeType`.
@@ -50,7 +50,7 @@ fn upgrade_type(update: &FeatureUpdateKey, version: i16) -> UpgradeType {
 }
 
 impl Controller {
-    /// `UpdateFeatures`; `version` is the request's.
+    /// Handles UpdateFeatures. `version` is the request's API version.
     pub fn update_features(
         &self,
         request: &UpdateFeaturesRequest,
@@ -102,7 +102,7 @@ impl Controller {
         if level == 0 && FEATURES.iter().all(|feature| feature.0 != name) {
             return invalid(&format!("Feature {name} not found."));
         }
-        if let Some(reason) = self.not_supported(name, level) {
+        if let Some(reason) = self.reason_not_supported(name, level) {
             return invalid(&reason);
         }
         let current = self.image.features().get(name).copied().unwrap_or(0);
@@ -131,9 +131,9 @@ impl Controller {
         Ok(records)
     }
 
-    /// Why some node could not live with a level, if so (`reasonNotSupported`): this one first, then brokers, then the other
-    /// controllers.
-    fn not_supported(&self, name: &str, level: i16) -> Option<String> {
+    /// The reason why a node does not support a level, if any (`reasonNotSupported`). Checks this controller, then the brokers,
+    /// then the other controllers.
+    fn reason_not_supported(&self, name: &str, level: i16) -> Option<String> {
         let check = |what: String, range: Option<(i16, i16)>| match range.unwrap_or((0, 0)) {
             (min, max) if (min..=max).contains(&level) => None,
             (_, 0) => Some(format!("{what} does not support this feature.")),
@@ -159,7 +159,7 @@ impl Controller {
         local.or_else(brokers).or_else(others).or_else(missing)
     }
 
-    /// With eligible leader replicas the min ISR is the cluster's affair, not one broker's
+    /// ELR requires `min.insync.replicas` to be set cluster-wide and not per broker
     /// (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
     fn elr_safety_records(&self) -> Vec<MetadataRecord> {
         let key = "min.insync.replicas";
@@ -193,7 +193,7 @@ fn check_metadata_version(level: i16, current: i16, upgrade: UpgradeType) -> Res
     Err(format!("Unsupported metadata.version downgrade from {current} to {level}. {reason}"))
 }
 
-/// The answer of a controller that can't decide.
+/// Builds an UpdateFeatures error response.
 pub(crate) fn update_refused(error: &ApiError) -> UpdateFeaturesResponse {
     UpdateFeaturesResponse::default().with_error_code(error.code.code()).with_error_message(error.text())
 }

@@ -1,11 +1,11 @@
-//! Settings of groups (`GroupConfig`). Serves changes of settings; invariant: numbers lie within the brokers' bounds.
+//! Validation of group configs (`GroupConfig`). Numeric values must be within the broker's configured bounds.
 
 use super::result::ApiError;
 use ottla_wire::ErrorCode;
 use ottla_wire::config::{ConfigKind, config_key, group_config, parse_valid};
 use std::collections::BTreeMap;
 
-/// Checks all settings a group will have (`GroupConfigManager.validate`); the bounds are the nodes' settings, or their defaults.
+/// Validates a group's resulting configs (`GroupConfigManager.validate`). Bounds come from `properties` or the defaults.
 pub(super) fn check_group_configs(
     configs: &BTreeMap<String, String>,
     properties: &BTreeMap<String, String>,

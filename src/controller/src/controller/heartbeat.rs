@@ -1,37 +1,37 @@
-//! Sessions of brokers (`BrokerHeartbeatManager`): when each was heard last and how far its metadata is.
+//! Broker sessions (`BrokerHeartbeatManager`): each broker's last heartbeat time and metadata offset.
 //!
-//! Serves the active controller. Invariant: soft state, begun anew by each active controller; nothing here is in records.
+//! This is soft state. It is not written to the metadata log, and each new active controller rebuilds it.
 
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// What the active controller knows of a broker beyond its registration.
+/// One broker's session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerHeartbeat {
-    /// When it was heard last.
+    /// The time of the last heartbeat.
     pub last_contact: Time,
     /// The metadata offset it reported.
     pub metadata_offset: i64,
     /// Whether it is fenced.
     pub fenced: bool,
-    /// Once it shuts down: the offset that all active brokers must have reached before it may end.
+    /// During controlled shutdown, the offset that all active brokers must reach before this broker can stop.
     pub controlled_shutdown_offset: Option<i64>,
 }
 
 /// The states of a broker, as heartbeats move it through them (`BrokerControlState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerControlState {
-    /// Registered, and kept out.
+    /// Registered, but excluded from ISRs and leadership.
     Fenced,
-    /// Serving.
+    /// Active and serving clients.
     Unfenced,
-    /// Giving its leaderships away.
+    /// Waiting for its partition leaderships to move to other brokers.
     ControlledShutdown,
-    /// May end.
+    /// Allowed to shut down.
     ShutdownNow,
 }
 
-/// All sessions.
+/// The sessions of all registered brokers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerHeartbeats {
     session_timeout_ms: u64,
@@ -39,7 +39,7 @@ pub struct BrokerHeartbeats {
 }
 
 impl BrokerHeartbeats {
-    /// No broker is known yet. `session_timeout_ms` is `broker.session.timeout.ms`.
+    /// Creates an empty session table. `session_timeout_ms` is `broker.session.timeout.ms`.
     pub fn new(session_timeout_ms: u64) -> BrokerHeartbeats {
         BrokerHeartbeats { session_timeout_ms, brokers: BTreeMap::new() }
     }
@@ -49,19 +49,19 @@ impl BrokerHeartbeats {
         &self.brokers
     }
 
-    /// A broker registered: its session begins.
+    /// Starts the session of a newly registered broker.
     pub fn register(&mut self, now: Time, id: i32, fenced: bool) {
         let heartbeat =
             BrokerHeartbeat { last_contact: now, metadata_offset: -1, fenced, controlled_shutdown_offset: None };
         self.brokers.insert(id, heartbeat);
     }
 
-    /// A broker is registered no more.
+    /// Removes the session of an unregistered broker.
     pub fn remove(&mut self, id: i32) {
         self.brokers.remove(&id);
     }
 
-    /// A broker was heard. A fenced one leaves its controlled shutdown: it may end at once.
+    /// Records a heartbeat. A fenced broker leaves controlled shutdown, because it can stop immediately.
     pub fn touch(&mut self, now: Time, id: i32, fenced: bool, metadata_offset: i64) {
         if let Some(broker) = self.brokers.get_mut(&id) {
             broker.last_contact = now;
@@ -73,7 +73,7 @@ impl BrokerHeartbeats {
         }
     }
 
-    /// A broker was fenced.
+    /// Marks a broker as fenced.
     pub fn fence(&mut self, id: i32) {
         if let Some(broker) = self.brokers.get_mut(&id) {
             broker.fenced = true;
@@ -81,19 +81,19 @@ impl BrokerHeartbeats {
         }
     }
 
-    /// A broker began its controlled shutdown; the first offset counts.
+    /// Records the offset at which a controlled shutdown began. Later calls do not change it.
     pub fn begin_controlled_shutdown(&mut self, id: i32, offset: i64) {
         if let Some(broker) = self.brokers.get_mut(&id) {
             broker.controlled_shutdown_offset.get_or_insert(offset);
         }
     }
 
-    /// Whether a broker is unfenced and was heard within the session timeout.
+    /// Whether a broker is unfenced and its session has not expired.
     pub fn has_valid_session(&self, now: Time, id: i32) -> bool {
         self.brokers.get(&id).is_some_and(|broker| !broker.fenced && self.expires_at(broker) > now)
     }
 
-    /// How long a broker may be silent, in milliseconds.
+    /// The session timeout in milliseconds.
     pub fn session_timeout_ms(&self) -> u64 {
         self.session_timeout_ms
     }
@@ -102,19 +102,19 @@ impl BrokerHeartbeats {
         broker.last_contact.plus_millis(self.session_timeout_ms)
     }
 
-    /// When the next session ends, unless its broker is heard before.
+    /// The earliest session expiry among unfenced brokers.
     pub fn next_expiry(&self) -> Option<Time> {
         self.brokers.values().filter(|broker| !broker.fenced).map(|broker| self.expires_at(broker)).min()
     }
 
-    /// The unfenced broker that was silent for longest, if its session is over (`findOneStaleBroker`).
+    /// The unfenced broker with the oldest heartbeat, if its session has expired (`findOneStaleBroker`).
     pub fn stale_broker(&self, now: Time) -> Option<i32> {
         let unfenced = self.brokers.iter().filter(|(_, broker)| !broker.fenced);
         let oldest = unfenced.min_by_key(|(_, broker)| broker.last_contact)?;
         (self.expires_at(oldest.1) <= now).then_some(*oldest.0)
     }
 
-    /// The lowest metadata offset of the brokers that serve; `i64::MAX` without any.
+    /// The lowest metadata offset among active brokers, or `i64::MAX` if there are none.
     pub fn lowest_active_offset(&self) -> i64 {
         let active = |broker: &&BrokerHeartbeat| !broker.fenced && broker.controlled_shutdown_offset.is_none();
         self.brokers.values().filter(active).map(|broker| broker.metadata_offset).min().unwrap_or(i64::MAX)

@@ -1,6 +1,7 @@
-//! What happens to partitions when a broker comes, goes or crashed (`ReplicationControlManager.handleBroker*`).
+//! Leader and ISR updates that follow a broker's state change (`ReplicationControlManager.handleBroker*`).
 //!
-//! Serves registration, heartbeats and fencing. Invariant: after a broker is fenced it is in no ISR and leads nothing.
+//! Used by registration, heartbeats and fencing. A fenced broker loses its leaderships and leaves every ISR. With ELR disabled,
+//! the last member of an ISR stays in it.
 
 use super::active::Controller;
 use super::partition_change::{Election, PartitionChangeBuilder};
@@ -8,28 +9,28 @@ use crate::image::{PartitionState, TopicImage};
 use crate::record::{BrokerRegistrationChange, MetadataRecord, UnregisterBroker};
 use ottla_world::mutation::{self, Mutation};
 
-/// Which broker comes or goes, for [`Controller::leader_and_isr_updates`].
+/// The broker state change that [`Controller::leader_and_isr_updates`] applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct BrokerMove {
-    /// It leaves ISRs, and is not elected.
+pub(super) struct BrokerChange {
+    /// A broker to remove from ISRs and exclude from elections.
     pub remove: Option<i32>,
-    /// It may be elected, though still fenced.
+    /// A broker that can be elected even though the image still shows it as fenced.
     pub add: Option<i32>,
-    /// It may have lost records: it leaves ISRs and ELRs, and is not elected.
+    /// A broker that may have lost records. It is removed from ISRs and ELRs and excluded from elections.
     pub unclean_shutdown: Option<i32>,
 }
 
 impl Controller {
-    /// All partitions that `concerns` says, with their topic and number.
+    /// The partitions that match `predicate`, with their topic and index.
     fn partitions_where<'a>(
         &'a self,
-        concerns: impl Fn(&PartitionState) -> bool + 'a,
+        predicate: impl Fn(&PartitionState) -> bool + 'a,
     ) -> impl Iterator<Item = (&'a TopicImage, i32, &'a PartitionState)> {
         let all = self.image.topics().flat_map(|topic| topic.partitions.iter().map(move |(id, p)| (topic, *id, p)));
-        all.filter(move |(_, _, partition)| concerns(partition))
+        all.filter(move |(_, _, partition)| predicate(partition))
     }
 
-    /// A change builder with what this cluster has switched on.
+    /// Creates a change builder with the topic's min ISR and the cluster's ELR setting.
     pub(super) fn change<'a>(
         &self,
         topic: &TopicImage,
@@ -41,19 +42,19 @@ impl Controller {
         builder.elr_enabled(self.image.elr_enabled())
     }
 
-    /// Appends the changes of the partitions concerned (`generateLeaderAndIsrUpdates`).
+    /// Appends change records for the partitions that match `predicate` (`generateLeaderAndIsrUpdates`).
     pub(super) fn leader_and_isr_updates(
         &self,
         records: &mut Vec<MetadataRecord>,
-        moved: BrokerMove,
-        concerns: impl Fn(&PartitionState) -> bool,
+        moved: BrokerChange,
+        predicate: impl Fn(&PartitionState) -> bool,
     ) {
         let acceptable = |partition: &PartitionState, id: i32| {
             let gone = moved.remove == Some(id) || moved.unclean_shutdown == Some(id);
             let serves = moved.add == Some(id) || self.image.is_active(id);
-            !gone && serves && self.has_directory_of(partition, id)
+            !gone && serves && self.has_online_dir(partition, id)
         };
-        for (topic, partition_id, partition) in self.partitions_where(concerns) {
+        for (topic, partition_id, partition) in self.partitions_where(predicate) {
             let stays = |id: &i32| moved.remove != Some(*id) && moved.unclean_shutdown != Some(*id);
             let isr = partition.isr.iter().copied().filter(stays).collect();
             let unclean = self.unclean_election_enabled(&topic.name);
@@ -80,15 +81,15 @@ impl Controller {
 
     /// `handleBrokerFenced`.
     pub(super) fn fence_broker(&self, id: i32, records: &mut Vec<MetadataRecord>) {
-        let moved = BrokerMove { remove: Some(id), ..BrokerMove::default() };
+        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
         self.leader_and_isr_updates(records, moved, |partition| partition.isr.contains(&id));
         records.push(self.registration_change(id, 1, 0));
     }
 
-    /// `handleBrokerUnfenced`: partitions without a leader may have one again.
+    /// Unfences a broker and retries elections for leaderless partitions (`handleBrokerUnfenced`).
     pub(super) fn unfence_broker(&self, id: i32, records: &mut Vec<MetadataRecord>) {
         records.push(self.registration_change(id, -1, 0));
-        let moved = BrokerMove { add: Some(id), ..BrokerMove::default() };
+        let moved = BrokerChange { add: Some(id), ..BrokerChange::default() };
         self.leader_and_isr_updates(records, moved, |partition| !partition.has_leader());
     }
 
@@ -97,27 +98,27 @@ impl Controller {
         if self.image.broker(id).is_some_and(|broker| !broker.in_controlled_shutdown) {
             records.push(self.registration_change(id, 0, 1));
         }
-        let moved = BrokerMove { remove: Some(id), ..BrokerMove::default() };
+        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
         self.leader_and_isr_updates(records, moved, |partition| partition.isr.contains(&id));
     }
 
-    /// A broker registers anew: what its last life left behind (`handleBrokerShutdown`).
-    pub(super) fn clean_up_after(&self, id: i32, clean: bool, records: &mut Vec<MetadataRecord>) {
+    /// Cleans up after a broker's previous incarnation when it registers again (`handleBrokerShutdown`).
+    pub(super) fn handle_broker_shutdown(&self, id: i32, clean: bool, records: &mut Vec<MetadataRecord>) {
         if mutation::is(Mutation::UncleanShutdownForgiven) {
             return;
         }
         if clean || !self.image.elr_enabled() {
-            let moved = BrokerMove { remove: Some(id), ..BrokerMove::default() };
+            let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
             self.leader_and_isr_updates(records, moved, |partition| partition.isr.contains(&id));
         } else {
-            let moved = BrokerMove { unclean_shutdown: Some(id), ..BrokerMove::default() };
+            let moved = BrokerChange { unclean_shutdown: Some(id), ..BrokerChange::default() };
             self.leader_and_isr_updates(records, moved, |p| p.isr.contains(&id) || p.elr.contains(&id));
         }
     }
 
     /// `handleBrokerUnregistered`.
     pub(super) fn unregister(&self, id: i32, broker_epoch: i64, records: &mut Vec<MetadataRecord>) {
-        let moved = BrokerMove { remove: Some(id), ..BrokerMove::default() };
+        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
         self.leader_and_isr_updates(records, moved, |p| p.isr.contains(&id) || p.elr.contains(&id));
         records.push(MetadataRecord::UnregisterBroker(UnregisterBroker { broker_id: id, broker_epoch }));
     }

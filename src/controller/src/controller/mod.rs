@@ -1,7 +1,7 @@
-//! The active controller's decisions (`QuorumController` and its managers).
+//! The active controller's request handlers (`QuorumController` and its managers).
 //!
-//! Serves the controller node. Invariant: deciding changes nothing; a decision is records and a response, and only
-//! replaying the records changes the image.
+//! Handlers do not change metadata. Each returns records and a response, and the image changes only when the records are
+//! replayed.
 
 mod active;
 mod alter_partition;

@@ -1,5 +1,6 @@
-//! How many partitions a client may make and delete in a second (`ControllerMutationQuotaManager`, KIP-599). Serves the active
-//! controller; invariant: who is in debt changes nothing until the debt is paid, and is told how long that takes.
+//! Limits the rate at which a client creates and deletes partitions (`ControllerMutationQuotaManager`, KIP-599).
+//!
+//! While a client's token balance is negative, it is throttled, and newer request versions are rejected.
 
 use super::result::{ApiError, ControllerResult};
 use crate::config::ControllerConfig;
@@ -10,17 +11,17 @@ use std::collections::BTreeMap;
 
 /// Kafka's key for these quotas.
 const KEY: &str = "controller_mutation_rate";
-/// Who all clients are, without authentication.
+/// The user name of unauthenticated clients.
 const USER: &str = "ANONYMOUS";
 
-/// What may still be changed: it grows with the rate up to what a full window brings, and goes below nothing by one request at most.
+/// A token bucket. It refills at the quota rate up to one full window, and a request can overdraw it.
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
     tokens: f64,
     at: Time,
 }
 
-/// The buckets of those who have a quota.
+/// The token buckets of clients that have a quota.
 #[derive(Clone, Debug)]
 pub(crate) struct MutationQuotas {
     window_seconds: f64,
@@ -34,7 +35,8 @@ impl MutationQuotas {
         MutationQuotas { window_seconds: samples as f64 * seconds as f64, buckets: BTreeMap::new() }
     }
 
-    /// What a client's request may do now. Versions before the error was known are never refused (`is_strict`), only held back.
+    /// The quota available to a request. `is_strict` is false for versions that predate `THROTTLING_QUOTA_EXCEEDED`, which are
+    /// throttled but never rejected.
     pub(crate) fn allowance(
         &mut self,
         image: &MetadataImage,
@@ -43,14 +45,14 @@ impl MutationQuotas {
         now: Time,
     ) -> Allowance<'_> {
         let quota = if image.quotas().is_empty() { None } else { image.client_quota(KEY, USER, client) };
-        let purse = quota.map(|(share, rate)| {
+        let balance = quota.map(|(share, rate)| {
             let max = rate * self.window_seconds;
             let bucket = self.buckets.entry(share).or_insert(Bucket { tokens: max, at: now });
             let earned = rate * now.since(bucket.at) as f64 / 1_000_000.0;
             *bucket = Bucket { tokens: (bucket.tokens + earned).min(max), at: now };
             TokenBalance { tokens: &mut bucket.tokens, rate, is_strict }
         });
-        Allowance { purse, throttle_ms: 0 }
+        Allowance { balance, throttle_ms: 0 }
     }
 }
 
@@ -61,32 +63,32 @@ struct TokenBalance<'a> {
     is_strict: bool,
 }
 
-/// What one request may change.
+/// The mutation quota available to one request.
 #[derive(Debug, Default)]
 pub struct Allowance<'a> {
-    purse: Option<TokenBalance<'a>>,
+    balance: Option<TokenBalance<'a>>,
     throttle_ms: i32,
 }
 
 impl Allowance<'_> {
-    /// Takes for so many partitions.
+    /// Consumes one token per partition.
     ///
     /// # Errors
-    /// `THROTTLING_QUOTA_EXCEEDED` while there is a debt.
+    /// `THROTTLING_QUOTA_EXCEEDED` if the quota is strict and the balance is negative.
     pub(super) fn take(&mut self, partitions: usize) -> Result<(), ApiError> {
-        let Some(purse) = &mut self.purse else { return Ok(()) };
-        let is_refused = purse.is_strict && *purse.tokens < 0.0;
+        let Some(balance) = &mut self.balance else { return Ok(()) };
+        let is_refused = balance.is_strict && *balance.tokens < 0.0;
         if !is_refused {
-            *purse.tokens -= partitions as f64;
+            *balance.tokens -= partitions as f64;
         }
-        if is_refused || (!purse.is_strict && *purse.tokens < 0.0) {
-            // More than an int holds is a time nobody waits for.
-            self.throttle_ms = (-*purse.tokens / purse.rate * 1000.0 + 0.5) as i32;
+        if is_refused || (!balance.is_strict && *balance.tokens < 0.0) {
+            // The cast saturates at `i32::MAX`, which is longer than any client waits.
+            self.throttle_ms = (-*balance.tokens / balance.rate * 1000.0 + 0.5) as i32;
         }
         if is_refused { Err(ErrorCode::ThrottlingQuotaExceeded.into()) } else { Ok(()) }
     }
 
-    /// Tells the client how long it is held back.
+    /// Sets the response's throttle time.
     pub(crate) fn with_throttle_time(
         &self,
         mut result: ControllerResult<ResponseKind>,
@@ -104,7 +106,7 @@ mod tests {
     use crate::record::{ClientQuota, MetadataRecord};
 
     #[test]
-    fn who_is_in_debt_waits() {
+    fn negative_balance_is_throttled() {
         let mut image = MetadataImage::default();
         let quota = |rate: f64| {
             let entity = vec![("client-id".to_owned(), Some("app".to_owned()))];
@@ -113,7 +115,7 @@ mod tests {
         };
         image.replay(0, &quota(2.0));
         let mut quotas = MutationQuotas { window_seconds: 11.0, buckets: BTreeMap::new() };
-        // At which second, how many partitions, whether it is refused, and how long the client is held back.
+        // (second, strict, partitions, expected result, throttle time in ms)
         let table = [
             (0, true, 30, Ok(()), 0),
             (1, true, 1, Err(()), 3000),

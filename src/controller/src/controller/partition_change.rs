@@ -1,25 +1,25 @@
 //! How a partition's ISR, ELR and leader change (`PartitionChangeBuilder`, KIP-966).
 //!
-//! Serves every decision about partitions. Invariants: a leader comes from the ISR, or from the ELR if the ISR is empty,
-//! unless the election is unclean; ELR and ISR share no member; an ISR of at least min ISR has no ELR beside it.
+//! Unless the election is unclean, the leader comes from the ISR, or from the ELR if the ISR is empty. The ISR and ELR are
+//! disjoint, and the ELR is empty when the ISR has at least min ISR members.
 
 use crate::image::PartitionState;
 use crate::record::{NO_LEADER, NO_LEADER_CHANGE, PartitionChange};
 use ottla_world::mutation::{self, Mutation};
 use uuid::Uuid;
 
-/// How far an election may go.
+/// The type of a leader election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Election {
-    /// The preferred replica, if it is in sync; else as `Online`.
+    /// Elects the preferred replica if it is in sync, and otherwise behaves like `Online`.
     Preferred,
-    /// Any in-sync replica, the present leader first.
+    /// Elects any in-sync replica, preferring the current leader.
     Online,
-    /// Any live replica if nobody is in sync: records may be lost.
+    /// Falls back to any live replica if none is in sync. Records may be lost.
     Unclean,
 }
 
-/// A change of a partition in the making.
+/// Builds a partition change record.
 #[derive(Clone, Debug)]
 pub struct PartitionChangeBuilder<'a> {
     partition: &'a PartitionState,
@@ -44,7 +44,7 @@ struct Elected {
 }
 
 impl<'a> PartitionChangeBuilder<'a> {
-    /// Begins with the state as it is. `min_isr` is the topic's effective one.
+    /// Starts from the partition's current state. `min_isr` is the topic's effective `min.insync.replicas`.
     pub fn new(partition: &'a PartitionState, (topic_id, partition_id): (Uuid, i32), min_isr: i32) -> Self {
         PartitionChangeBuilder {
             partition,
@@ -64,25 +64,25 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
     }
 
-    /// Whether eligible leader replicas are kept.
+    /// Sets whether eligible leader replicas are tracked.
     pub fn elr_enabled(mut self, enabled: bool) -> Self {
         self.elr_enabled = enabled;
         self
     }
 
-    /// How far an election may go.
+    /// Sets the election type.
     pub fn election(mut self, election: Election) -> Self {
         self.election = election;
         self
     }
 
-    /// The ISR that is wanted.
+    /// Sets the target ISR.
     pub fn target_isr(mut self, isr: Vec<i32>) -> Self {
         self.isr = isr;
         self
     }
 
-    /// The replicas that are wanted, with what a reassignment still has to add and remove, and their directories.
+    /// Sets the target replicas, and the replicas that a reassignment is adding and removing.
     pub fn target_replicas(mut self, replicas: Vec<i32>, adding: Vec<i32>, removing: Vec<i32>) -> Self {
         self.replicas = replicas;
         self.adding = adding;
@@ -90,32 +90,32 @@ impl<'a> PartitionChangeBuilder<'a> {
         self
     }
 
-    /// The log directory of each wanted replica.
+    /// Sets the log directory of each target replica.
     pub fn directories(mut self, directories: Vec<Uuid>) -> Self {
         self.directories = Some(directories);
         self
     }
 
-    /// The recovery state that is wanted.
+    /// Sets the target leader recovery state.
     pub fn recovery_state(mut self, state: i8) -> Self {
         self.recovery_state = state;
         self
     }
 
-    /// A replica that may have lost what it had acknowledged.
+    /// Marks a replica that shut down uncleanly and may have lost acknowledged records.
     pub fn unclean_shutdown(mut self, replica: Option<i32>) -> Self {
         self.unclean_shutdown = replica;
         self
     }
 
-    /// The record of the change; none if nothing changes. `acceptable` says who may lead.
+    /// Builds the record, or returns `None` if nothing changes. `acceptable` tests whether a broker can be the leader.
     pub fn build(mut self, acceptable: impl Fn(i32) -> bool) -> Option<PartitionChange> {
         let mut record = PartitionChange::new(self.topic_id, self.partition_id);
         self.complete_reassignment();
         self.populate_elr();
         self.try_election(&mut record, &acceptable);
         if record.leader == NO_LEADER_CHANGE && self.partition.replicas.iter().any(|id| !self.replicas.contains(id)) {
-            // A replica goes: the epoch has to rise so that it is heard no more.
+            // Bump the leader epoch to fence the removed replica.
             record.leader = self.partition.leader;
         }
         self.put_elr(&mut record);
@@ -130,7 +130,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         (!record.is_no_op()).then_some(record)
     }
 
-    /// A reassignment is complete once all its targets are in sync (`PartitionReassignmentReplicas`).
+    /// Completes a reassignment once all added replicas are in sync (`PartitionReassignmentReplicas`).
     fn complete_reassignment(&mut self) {
         if self.adding.is_empty() && self.removing.is_empty() {
             return;
@@ -138,7 +138,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         let keep = |ids: &[i32]| -> Vec<i32> { ids.iter().copied().filter(|id| !self.removing.contains(id)).collect() };
         let (replicas, isr) = (keep(&self.replicas), keep(&self.isr));
         let complete = !isr.is_empty() && self.adding.iter().all(|id| isr.contains(id));
-        // Whoever stays must not lose its place in the ISR by the removal of the others.
+        // The remaining ISR must be a subset of the remaining replicas.
         let merged = !replicas.is_empty() && isr.iter().all(|id| replicas.contains(id));
         if complete && merged {
             self.isr = isr;
@@ -157,7 +157,7 @@ impl<'a> PartitionChangeBuilder<'a> {
             self.elr.clear();
             return;
         }
-        // A Java hash set: small ids come out in ascending order.
+        // Match Java's `HashSet`, which yields small IDs in ascending order.
         let mut candidates: Vec<i32> = self.elr.iter().chain(&self.partition.isr).copied().collect();
         candidates.sort_unstable();
         candidates.dedup();
@@ -193,7 +193,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
     }
 
-    /// With ISR and ELR empty the last known leader is the best there is.
+    /// Falls back to the last known leader when both the ISR and the ELR are empty.
     fn last_known_leader(&self, acceptable: &impl Fn(i32) -> bool) -> Option<i32> {
         match self.partition.last_known_elr[..] {
             [id] if self.elr_enabled && self.isr.is_empty() && self.elr.is_empty() && acceptable(id) => Some(id),

@@ -1,13 +1,13 @@
-//! Where new replicas go (`StripedReplicaPlacer`): striped over racks and brokers from a random start, fenced brokers last
-//! and never first.
+//! Replica placement (`StripedReplicaPlacer`). Replicas are striped across racks and brokers from a random start. Fenced
+//! brokers are used last, and never as the leader.
 //!
-//! Serves topic creation and growth. Invariant: the same random numbers give the placement Kafka would make.
+//! Given the same random numbers, the placement is identical to Kafka's.
 
 use ottla_wire::java::hash_map_order;
 use std::collections::BTreeMap;
 use thiserror::Error;
 
-/// Where random numbers come from.
+/// A source of random numbers.
 pub trait RandomSource {
     /// A number in `0..bound` (`java.util.Random.nextInt`).
     fn next_int(&mut self, bound: u32) -> u32;
@@ -26,24 +26,24 @@ fn shuffle<T>(items: &mut [T], random: &mut dyn RandomSource) {
     }
 }
 
-/// A broker that replicas can go to.
+/// A broker available for replica placement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UsableBroker {
     /// Node id.
     pub id: i32,
     /// Its rack.
     pub rack: Option<String>,
-    /// Whether it is only a last resort.
+    /// Whether the broker is fenced, and so used only as a last resort.
     pub fenced: bool,
 }
 
 /// Why replicas can't be placed (`InvalidReplicationFactorException`).
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PlacementError {
-    /// Zero or less.
+    /// The replication factor is zero or negative.
     #[error("Invalid replication factor {0}: the replication factor must be positive.")]
     NotPositive(i32),
-    /// Nobody is there to lead.
+    /// No unfenced broker is available as the leader.
     #[error("All brokers are currently fenced, or have all their log directories cordoned.")]
     AllFenced,
     /// More replicas than brokers.
@@ -54,7 +54,7 @@ pub enum PlacementError {
     TooFewBrokers {
         /// The replication factor.
         wanted: i32,
-        /// Brokers there are.
+        /// The number of usable brokers.
         registered: u64,
     },
 }
@@ -75,7 +75,7 @@ impl BrokerList {
         }
     }
 
-    /// The next broker of this partition (`epoch`), none once all were given.
+    /// The next broker for the partition identified by `epoch`, or `None` once all have been returned.
     fn next(&mut self, epoch: u32) -> Option<i32> {
         if self.brokers.is_empty() {
             return None;
@@ -107,7 +107,7 @@ impl Rack {
 
 struct RackList<'a> {
     random: &'a mut dyn RandomSource,
-    /// In the order of a Java hash map, which is the order of the draws.
+    /// In Java `HashMap` order, which determines the order in which random numbers are drawn.
     racks: Vec<(Option<String>, Rack)>,
     /// Indexes into `racks`, first sorted by name, later shuffled.
     order: Vec<usize>,
@@ -185,10 +185,10 @@ impl<'a> RackList<'a> {
     }
 }
 
-/// The replicas of `partitions` new partitions.
+/// Assigns replicas to `partitions` new partitions.
 ///
 /// # Errors
-/// Fewer brokers than replicas, or none that is unfenced.
+/// The replication factor is not positive or exceeds the number of brokers, or all brokers are fenced.
 pub fn place(
     random: &mut dyn RandomSource,
     brokers: &[UsableBroker],
@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn placements_with_javas_random_are_kafkas() {
+    fn placement_matches_kafka_with_java_random() {
         let cases = [
             (0, "1 2 3", 6, 2, "[1,2][2,3][3,1][1,3][3,2][2,1]"),
             (1, "1 2 3", 6, 2, "[1,2][2,3][3,1][3,1][1,2][2,3]"),
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn impossible_placements_say_why() {
+    fn impossible_placements_return_errors() {
         let fails = |ids: &str, factor| place(&mut MockRandom(17), &brokers(ids), 1, factor).unwrap_err();
         assert_eq!(fails("1 2", 3), PlacementError::TooFewBrokers { wanted: 3, registered: 2 });
         assert_eq!(fails("1f 2f", 1), PlacementError::AllFenced);

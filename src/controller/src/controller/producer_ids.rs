@@ -1,4 +1,4 @@
-//! Blocks of producer ids (`ProducerIdControlManager`). Invariant: no id is in two blocks.
+//! Allocates non-overlapping blocks of producer IDs to brokers (`ProducerIdControlManager`).
 
 use super::active::Controller;
 use super::result::{ApiError, ControllerResult};

@@ -1,4 +1,4 @@
-//! Client quotas (`ClientQuotaControlManager`). Invariant: a stored quota is one its entity can have, and positive.
+//! Client quotas (`ClientQuotaControlManager`). A quota must be positive and its key valid for the entity type.
 
 use super::active::Controller;
 use super::result::{ApiError, ControllerResult};
@@ -14,14 +14,14 @@ use ottla_wire::{
 };
 use std::{collections::BTreeMap, net::IpAddr};
 
-/// (key, whether it must be whole) for users and clients.
+/// The quota keys for users and client IDs, and whether each value must be an integer.
 const CLIENT_KEYS: &[(&str, bool)] = &[
     ("producer_byte_rate", true),
     ("consumer_byte_rate", true),
     ("request_percentage", false),
     ("controller_mutation_rate", false),
 ];
-/// The same for IP addresses.
+/// The quota keys for IP addresses.
 const IP_KEYS: &[(&str, bool)] = &[("connection_creation_rate", true)];
 
 impl Controller {
@@ -34,8 +34,8 @@ impl Controller {
         let mut results: BTreeMap<QuotaEntity, Result<(), ApiError>> = BTreeMap::new();
         for entry in &request.entries {
             let entity = entity_of(entry);
-            let is_twice = |op: &OpData| entry.ops.iter().filter(|other| other.key == op.key).count() > 1;
-            let outcome = match results.contains_key(&entity) || entry.ops.iter().any(is_twice) {
+            let is_duplicate = |op: &OpData| entry.ops.iter().filter(|other| other.key == op.key).count() > 1;
+            let outcome = match results.contains_key(&entity) || entry.ops.iter().any(is_duplicate) {
                 true => {
                     let text = format!("Ignoring duplicate entity ClientQuotaEntity(entries={})", java_text(&entity));
                     Err(ApiError::new(ErrorCode::InvalidRequest, text))
@@ -88,14 +88,14 @@ impl Controller {
     }
 }
 
-/// The parts of an entity by their types; of two of a type the last one counts.
+/// The entity's components, sorted by type. If a type is repeated, the last one wins.
 fn entity_of(entry: &EntryData) -> QuotaEntity {
     let name = |name: &StrBytes| name.to_string();
     let parts = entry.entity.iter().map(|part| (part.entity_type.to_string(), part.entity_name.as_ref().map(name)));
     parts.collect::<BTreeMap<_, _>>().into_iter().collect()
 }
 
-/// As Java writes a map.
+/// Formats an entity like Java's `Map.toString`.
 fn java_text(entity: &QuotaEntity) -> String {
     let parts = entity.iter().map(|(key, name)| format!("{key}={}", name.as_deref().unwrap_or("null")));
     format!("{{{}}}", parts.collect::<Vec<_>>().join(", "))
@@ -117,7 +117,7 @@ fn check_entity(entity: &QuotaEntity) -> Result<(), ApiError> {
             invalid(&format!("{host} is not a valid IP or resolvable host."))
         }
         [_] => Ok(()),
-        // Kafka's own sentence.
+        // The typo is in Kafka's message.
         several if several.iter().any(|(entity_type, _)| entity_type == "ip") => {
             invalid("Invalid quota entity combination, IP entity shouldnot be combined with User or ClientId")
         }
@@ -125,7 +125,7 @@ fn check_entity(entity: &QuotaEntity) -> Result<(), ApiError> {
     }
 }
 
-/// An address, or the one name that every host knows.
+/// Whether `text` is an IP address or `localhost`.
 fn is_host(text: &str) -> bool {
     text == "localhost" || text.parse::<IpAddr>().is_ok()
 }

@@ -1,7 +1,7 @@
-//! Moves of replicas to other brokers (KIP-455; `alterPartitionReassignment`).
+//! Partition reassignment (KIP-455; `alterPartitionReassignment`).
 //!
-//! Invariants: a partition under reassignment has both the old and the new replicas; it is complete once all new ones are in
-//! sync, which an AlterPartition finds out.
+//! During a reassignment, a partition has both its old and new replicas. The AlterPartition request that brings the last new
+//! replica into the ISR completes it.
 
 use super::active::Controller;
 use super::partition_change::Election;
@@ -78,7 +78,7 @@ impl Controller {
             responses.push(response.with_partitions(partitions));
         }
         if request.topics.is_empty() {
-            // Nobody was asked, and nobody has put the empty text away.
+            // Kafka returns the default response, whose error message is empty rather than null.
             return ControllerResult::unchanged(AlterPartitionReassignmentsResponse::default());
         }
         let response = AlterPartitionReassignmentsResponse::default()
@@ -92,7 +92,7 @@ impl Controller {
         &self,
         name: &str,
         target: &ReassignablePartition,
-        other_factor: bool,
+        allow_factor_change: bool,
     ) -> Result<Option<MetadataRecord>, ApiError> {
         let missing = |message: String| ApiError::new(ErrorCode::UnknownTopicOrPartition, message);
         let topic = self.image.topic(name).ok_or_else(|| missing(format!("Unable to find a topic named {name}.")))?;
@@ -104,9 +104,9 @@ impl Controller {
             Some(replicas) => {
                 let replicas: Vec<i32> = replicas.iter().map(|id| id.0).collect();
                 self.check_manual_assignment(&replicas, None)?;
-                // What is being added counts, what is being removed does not (KIP-860).
+                // The replication factor includes adding replicas and excludes removing replicas (KIP-860).
                 let factor = partition.replicas.iter().filter(|id| !partition.removing.contains(id)).count();
-                if !other_factor && factor != replicas.len() {
+                if !allow_factor_change && factor != replicas.len() {
                     let message = format!("The replication factor is changed from {factor} to {}", replicas.len());
                     return Err(ApiError::new(ErrorCode::InvalidReplicationFactor, message));
                 }
@@ -116,7 +116,8 @@ impl Controller {
         Ok(record.map(MetadataRecord::PartitionChange))
     }
 
-    /// `changePartitionReassignment`: the targets first, then what has to go.
+    /// Starts a reassignment (`changePartitionReassignment`). The replica list is the targets followed by the replicas to
+    /// remove.
     fn change_reassignment(
         &self,
         topic: &TopicImage,
@@ -124,7 +125,7 @@ impl Controller {
         partition: &PartitionState,
         target: Vec<i32>,
     ) -> Option<crate::record::PartitionChange> {
-        // What an earlier reassignment was still adding is forgotten: it is not part of the partition yet.
+        // Replicas that an earlier reassignment was still adding do not count as existing replicas.
         let settled: Vec<i32> = partition.replicas.iter().copied().filter(|r| !partition.adding.contains(r)).collect();
         let removing: Vec<i32> = sorted(partition.replicas.iter().copied().filter(|r| !target.contains(r)));
         let adding: Vec<i32> = sorted(target.iter().copied().filter(|r| !settled.contains(r)));
@@ -137,7 +138,7 @@ impl Controller {
             .build(|id| self.may_lead(partition, id))
     }
 
-    /// `cancelPartitionReassignment`: back to what was before.
+    /// Reverts to the original replicas (`cancelPartitionReassignment`).
     fn cancel_reassignment(
         &self,
         topic: &TopicImage,

@@ -1,7 +1,7 @@
 //! Registrations, heartbeats and fencing of brokers, registration of controllers (`ClusterControlManager`).
 //!
-//! Invariants: a broker's epoch is the offset at which its registration was appended; a broker serves only once its
-//! metadata reached that offset.
+//! A broker's epoch is the offset at which its registration was appended. The broker is unfenced only after its metadata
+//! reaches that offset.
 
 use super::active::Controller;
 use super::heartbeat::BrokerControlState;
@@ -13,21 +13,21 @@ use ottla_wire::messages::{
 };
 use ottla_world::Time;
 
-/// The answer to a heartbeat (`BrokerHeartbeatReply`), and what the sessions learn from it.
+/// The result of a heartbeat (`BrokerHeartbeatReply`), also used to update the broker's session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeartbeatReply {
     /// Whether the broker's metadata has reached its registration.
     pub is_caught_up: bool,
     /// Whether it is fenced now.
     pub is_fenced: bool,
-    /// Whether it is in its controlled shutdown now.
+    /// Whether the broker is in controlled shutdown.
     pub in_controlled_shutdown: bool,
-    /// Whether it may end.
+    /// Whether the broker can shut down now.
     pub should_shut_down: bool,
 }
 
 impl Controller {
-    /// Whether a request comes from the broker's present life (`checkBrokerEpoch`).
+    /// Checks that a request has the broker's current epoch (`checkBrokerEpoch`).
     ///
     /// # Errors
     /// `STALE_BROKER_EPOCH`.
@@ -42,10 +42,10 @@ impl Controller {
         }
     }
 
-    /// `registerBroker`: the response is the broker's epoch. `next_offset` is where the first record will stand.
+    /// Registers a broker and returns its epoch (`registerBroker`). `next_offset` is the offset that the first record will get.
     ///
     /// # Errors
-    /// Another cluster, another live broker of that id, or directories that can't be.
+    /// The cluster ID does not match, another live broker has the same ID, or the log directories are invalid.
     pub fn register_broker(
         &self,
         now: Time,
@@ -55,14 +55,14 @@ impl Controller {
         let id = request.broker_id.0;
         self.check_registration(now, request)?;
         let existing = self.image.broker(id);
-        let same_life = existing.filter(|broker| broker.incarnation_id == request.incarnation_id);
+        let same_incarnation = existing.filter(|broker| broker.incarnation_id == request.incarnation_id);
         let mut records = Vec::new();
-        if same_life.is_none() {
-            // -2: never registered, so that no previous epoch (-1 without one) counts as a clean shutdown.
+        if same_incarnation.is_none() {
+            // Use -2 for an unregistered broker, so that a missing previous epoch (-1) does not look like a clean shutdown.
             let clean = existing.map_or(-2, |broker| broker.epoch) == request.previous_broker_epoch;
-            self.clean_up_after(id, clean, &mut records);
+            self.handle_broker_shutdown(id, clean, &mut records);
         }
-        let broker_epoch = same_life.map_or(next_offset, |broker| broker.epoch);
+        let broker_epoch = same_incarnation.map_or(next_offset, |broker| broker.epoch);
         records.push(MetadataRecord::RegisterBroker(RegisterBroker {
             broker_id: id,
             incarnation_id: request.incarnation_id,
@@ -78,8 +78,8 @@ impl Controller {
                 .map(|f| feature(&f.name, f.min_supported_version, f.max_supported_version))
                 .collect(),
             rack: request.rack.as_ref().map(|rack| rack.to_string()),
-            fenced: same_life.is_none_or(|broker| broker.fenced),
-            in_controlled_shutdown: same_life.is_some_and(|broker| broker.in_controlled_shutdown),
+            fenced: same_incarnation.is_none_or(|broker| broker.fenced),
+            in_controlled_shutdown: same_incarnation.is_some_and(|broker| broker.in_controlled_shutdown),
             log_dirs: request.log_dirs.clone(),
         }));
         Ok(ControllerResult::new(records, broker_epoch))
@@ -93,8 +93,9 @@ impl Controller {
             return fail(ErrorCode::InconsistentClusterId, message);
         }
         let id = request.broker_id.0;
-        let other_life = self.image.broker(id).is_some_and(|broker| broker.incarnation_id != request.incarnation_id);
-        if other_life && self.heartbeats.has_valid_session(now, id) {
+        let new_incarnation =
+            self.image.broker(id).is_some_and(|broker| broker.incarnation_id != request.incarnation_id);
+        if new_incarnation && self.heartbeats.has_valid_session(now, id) {
             let message = "Another broker is registered with that broker id. If the broker was recently restarted this \
                            should self-resolve once the heartbeat manager expires the broker's session.";
             return fail(ErrorCode::DuplicateBrokerRegistration, message.to_owned());
@@ -120,7 +121,7 @@ impl Controller {
         Ok(())
     }
 
-    /// `processBrokerHeartbeat`. The caller then tells the sessions what the reply says.
+    /// Handles a heartbeat (`processBrokerHeartbeat`). The caller must update the session from the reply.
     ///
     /// # Errors
     /// `STALE_BROKER_EPOCH`.
@@ -140,7 +141,7 @@ impl Controller {
                 BrokerControlState::ControlledShutdown => self.shut_broker_down(id, &mut records),
             }
         }
-        self.lose_directories(id, &request.offline_log_dirs, &mut records);
+        self.handle_directories_offline(id, &request.offline_log_dirs, &mut records);
         let reply = HeartbeatReply {
             is_caught_up,
             is_fenced: matches!(next, BrokerControlState::Fenced | BrokerControlState::ShutdownNow),
@@ -170,8 +171,8 @@ impl Controller {
         }
     }
 
-    /// Fences the broker that was silent for longest, if its session is over (`maybeFenceOneStaleBroker`): the response
-    /// is its id. One at a time, so that each sees what the last one changed.
+    /// Fences the broker whose session expired first and returns its ID (`maybeFenceOneStaleBroker`). Brokers are fenced one at
+    /// a time, so that each step sees the previous step's changes.
     pub fn fence_stale_broker(&self, now: Time) -> ControllerResult<Option<i32>> {
         let stale = self.heartbeats.stale_broker(now);
         let mut records = Vec::new();

@@ -1,4 +1,4 @@
-//! What a decision consists of. Serves all decisions; invariant: an error leaves no records behind.
+//! The result and error types of controller operations. An operation that returns an error writes no records.
 
 use crate::record::MetadataRecord;
 use ottla_wire::{ErrorCode, StrBytes, str_bytes};
@@ -6,57 +6,57 @@ use ottla_wire::{ErrorCode, StrBytes, str_bytes};
 /// Records to append as one batch, and the response once they are committed (`ControllerResult`).
 #[derive(Clone, Debug, PartialEq)]
 pub struct ControllerResult<R> {
-    /// What changes.
+    /// The records to append.
     pub records: Vec<MetadataRecord>,
-    /// What is answered.
+    /// The response to send.
     pub response: R,
 }
 
 impl<R> ControllerResult<R> {
-    /// A decision.
+    /// Creates a result from records and a response.
     pub fn new(records: Vec<MetadataRecord>, response: R) -> ControllerResult<R> {
         ControllerResult { records, response }
     }
 
-    /// A decision that changes nothing.
+    /// Creates a result with no records.
     pub fn unchanged(response: R) -> ControllerResult<R> {
         ControllerResult { records: Vec::new(), response }
     }
 
-    /// The same records with another response.
+    /// Maps the response and keeps the records.
     pub fn map<S>(self, f: impl FnOnce(R) -> S) -> ControllerResult<S> {
         ControllerResult { records: self.records, response: f(self.response) }
     }
 }
 
-/// An error as responses carry it (`ApiError`).
+/// An error code and message for a response (`ApiError`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ApiError {
-    /// The code.
+    /// The error code.
     pub code: ErrorCode,
-    /// Kafka's words.
+    /// The error message, matching Kafka's.
     pub message: String,
 }
 
 impl ApiError {
-    /// An error in words of its own.
+    /// Creates an error with a custom message.
     pub fn new(code: ErrorCode, message: impl Into<String>) -> ApiError {
         ApiError { code, message: message.into() }
     }
 
-    /// An error that Kafka has no words for.
+    /// Creates an error with no message.
     pub fn silent(code: ErrorCode) -> ApiError {
         ApiError::new(code, "")
     }
 
-    /// The message as responses hold it; null for an error without words.
+    /// The message for a response, or `None` if it is empty.
     pub fn text(&self) -> Option<StrBytes> {
         (!self.message.is_empty()).then(|| str_bytes(&self.message))
     }
 }
 
 impl From<ErrorCode> for ApiError {
-    /// The error in its code's own words.
+    /// Creates an error with the code's default message.
     fn from(code: ErrorCode) -> ApiError {
         ApiError::new(code, code.message())
     }

@@ -1,5 +1,5 @@
-//! What is kept of users' passwords (`ScramControlManager`). Invariant: a user's credentials change at most once a request, and what is
-//! removed was there.
+//! SCRAM credentials (`ScramControlManager`). A request can alter each user only once, and can delete only credentials that
+//! exist.
 
 use super::active::Controller;
 use super::result::{ApiError, ControllerResult};
@@ -28,7 +28,7 @@ impl Controller {
                 let text = "A user credential cannot be altered twice in the same request";
                 Err(ApiError::new(ErrorCode::DuplicateResource, text))
             };
-            // The first error stays.
+            // Keep the first error for each user.
             users
                 .entry(user.to_string())
                 .and_modify(|known| *known = known.as_ref().map_or_else(|error| Err(error.clone()), |_| twice()))

@@ -1,4 +1,4 @@
-//! The rules of partition changes as a table, and decisions that need no network.
+//! Unit tests of partition changes and other controller operations, without a network.
 
 use super::*;
 use crate::config::ControllerConfig;
@@ -72,32 +72,33 @@ fn partition_changes() {
     let preferred = |case: Case| Case { election: Preferred, ..case };
     let crashed = |id, case: Case| Case { unclean_shutdown: Some(id), ..case };
     let cases = [
-        // Nothing to do is no record.
+        // No change produces no record.
         case("1 1,2,3||", "1,2,3", "1,2,3", 1, "unchanged"),
-        // A shrink keeps the leader and its epoch; the leader gone, the first live one in replica order leads.
+        // An ISR shrink keeps the leader and its epoch. If the leader leaves, the first in-sync replica in assignment order is
+        // elected.
         case("1 1,2,3||", "1,3", "1,3", 1, "1 1,3|| e5"),
         case("1 3,1,2||", "3,2", "2,3", 1, "2 3,2|| e6"),
         case("2 2,1,3||", "1,3", "1,3", 1, "1 1,3|| e6"),
-        // Below min ISR, who leaves the ISR is eligible.
+        // Below min ISR, a replica that leaves the ISR joins the ELR.
         case("1 1,2||", "1", "1,3", 2, "1 1|2| e5"),
         case("1 1|2|", "1,2", "1,2", 2, "1 1,2|| e5"),
-        // The last one may go too; then the leader is remembered.
+        // The ISR can become empty, and the last known leader is then recorded.
         case("1 1||", "", "3", 1, "-1 |1|1 e6"),
         case("1 1|2|", "", "3", 2, "-1 |1,2|1 e6"),
-        // An eligible one leads when it is back, and is in sync then.
+        // An ELR member that returns is elected and moves to the ISR.
         case("-1 |1,2|1", "", "2", 2, "2 2|1| e6"),
         case("-1 |1,2|1", "", "1,2", 1, "1 1|2| e6"),
         case("-1 |1|1", "", "2,3", 1, "unchanged"),
-        // A crash costs eligibility; the last known leader is the last resort.
+        // An unclean shutdown removes a replica from the ELR. The last known leader is the last resort.
         crashed(1, case("-1 |1,2|1", "", "3", 2, "-1 |2|1 e5")),
         crashed(1, case("-1 |1|1", "", "", 1, "-1 ||1 e5")),
         case("-1 ||1", "", "1,2", 1, "1 1|| e6 recovering"),
         case("-1 ||1", "", "2,3", 1, "unchanged"),
-        // Unclean: whoever lives, with all else forgotten.
+        // An unclean election can pick any live replica, and clears the ELR.
         unclean(case("-1 |1|1", "", "2,3", 1, "2 2|| e6 recovering")),
         unclean(case("-1 |1|1", "", "1,2", 1, "1 1|| e6")),
         unclean(case("1 1||", "", "3", 1, "3 3|| e6 recovering")),
-        // Preferred: back to the first replica, if it is in sync.
+        // A preferred election picks the first replica if it is in sync.
         preferred(case("2 1,2,3||", "1,2,3", "1,2,3", 1, "1 1,2,3|| e6")),
         preferred(case("2 2,3||", "2,3", "1,2,3", 1, "unchanged")),
     ];
@@ -116,7 +117,7 @@ fn partition_changes() {
 }
 
 #[test]
-fn without_elr_the_last_one_stays_in_the_isr() {
+fn without_elr_the_isr_never_becomes_empty() {
     let before = state("1 1||");
     let change = PartitionChangeBuilder::new(&before, (ID, 0), 1).target_isr(vec![]).build(|_| false).unwrap();
     assert_eq!(show(&before.changed(&change)), "-1 1|| e6");
@@ -173,7 +174,7 @@ fn apply(controller: &mut Controller, records: &[MetadataRecord]) {
 }
 
 #[test]
-fn balancing_gives_leadership_back() {
+fn balancing_restores_the_preferred_leader() {
     let mut controller = controller(&[1, 2], partition(&[1, 2], &[1, 2], 2));
     let ControllerResult { records, response: more } = controller.balance_leaders();
     assert!(!more);
@@ -183,7 +184,7 @@ fn balancing_gives_leadership_back() {
 }
 
 #[test]
-fn sessions_end_one_at_a_time_the_oldest_first() {
+fn expired_brokers_are_fenced_oldest_first() {
     let mut controller = controller(&[1, 2, 3], partition(&[1, 2], &[1, 2], 1));
     controller.heartbeats_mut().touch(Time::from_millis(100), 1, false, 5);
     let now = Time::from_millis(9050);
@@ -231,13 +232,13 @@ fn a_reassignment_begins_ends_and_can_be_cancelled() {
     let (records, _) = move_to(&cancelled, None);
     apply(&mut cancelled, &records);
     assert_eq!(shown(&cancelled), (vec![2, 1], vec![1, 2], vec![], vec![], 1));
-    // The new replica is in sync: the old one goes, and with it its leadership.
+    // Once the new replica is in sync, the old one is removed and leadership moves.
     let before = controller.image().partition("t", 0).unwrap().clone();
     let change = PartitionChangeBuilder::new(&before, (ID, 0), 1).target_isr(vec![1, 2, 3]).build(|_| true).unwrap();
     apply(&mut controller, &[MetadataRecord::PartitionChange(change)]);
     assert_eq!(shown(&controller), (vec![3, 2], vec![2, 3], vec![], vec![], 3));
     assert_eq!(controller.image().partition("t", 0).unwrap().directories[0], Uuid::from_u128(1003));
-    // A new order of the same replicas is done at once, and moves no leader.
+    // Reordering the same replicas completes immediately and keeps the leader.
     let (records, _) = move_to(&controller, Some(&[2, 3]));
     apply(&mut controller, &records);
     assert_eq!(shown(&controller), (vec![2, 3], vec![2, 3], vec![], vec![], 3));

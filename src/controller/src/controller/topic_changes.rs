@@ -1,6 +1,6 @@
-//! Deletion and growth of topics (`ReplicationControlManager.deleteTopics`, `createPartitions`).
+//! Deleting topics and adding partitions (`ReplicationControlManager.deleteTopics`, `createPartitions`).
 //!
-//! Invariant: partitions are only ever added; replicas of old ones stay where they are.
+//! A topic's partition count can only increase. Existing partitions keep their replicas.
 
 use super::active::Controller;
 use super::mutation_quota::Allowance;
@@ -24,7 +24,7 @@ impl Controller {
         self.delete_topics_within(&mut Allowance::default(), request)
     }
 
-    /// As [`Controller::delete_topics`], within what the client's quota allows.
+    /// Like [`Controller::delete_topics`], but enforces the client's mutation quota.
     pub fn delete_topics_within(
         &self,
         allowance: &mut Allowance<'_>,
@@ -37,8 +37,8 @@ impl Controller {
         let mut removed = Vec::new();
         let mut responses = Vec::new();
         for (at, state) in states.iter().enumerate() {
-            let is_twice = states.iter().filter(|other| *other == state).count() > 1;
-            if is_twice && states[..at].contains(state) {
+            let is_duplicate = states.iter().filter(|other| *other == state).count() > 1;
+            if is_duplicate && states[..at].contains(state) {
                 continue;
             }
             let result = DeletableTopicResult::default()
@@ -46,8 +46,8 @@ impl Controller {
                 .with_topic_id(state.topic_id)
                 .with_error_message(None);
             let outcome = match self.deletable(state) {
-                // Named twice it stays, and is told of once.
-                _ if is_twice && (state.name.is_some() || !state.topic_id.is_nil()) => {
+                // A topic that is listed twice is not deleted, and gets a single error.
+                _ if is_duplicate && (state.name.is_some() || !state.topic_id.is_nil()) => {
                     let what = if state.name.is_some() { "name" } else { "id" };
                     Err(ApiError::new(ErrorCode::InvalidRequest, format!("Duplicate topic {what}.")))
                 }
@@ -94,7 +94,7 @@ impl Controller {
         self.create_partitions_within(&mut Allowance::default(), random, request)
     }
 
-    /// As [`Controller::create_partitions`], within what the client's quota allows.
+    /// Like [`Controller::create_partitions`], but enforces the client's mutation quota.
     pub fn create_partitions_within(
         &self,
         allowance: &mut Allowance<'_>,
@@ -103,20 +103,20 @@ impl Controller {
     ) -> ControllerResult<CreatePartitionsResponse> {
         let mut records = Vec::new();
         let names = request.topics.iter().map(|topic| &topic.name);
-        let is_twice = |name: &TopicName| names.clone().filter(|other| *other == name).count() > 1;
-        let twice: IndexSet<&TopicName> = names.clone().filter(|name| is_twice(name)).collect();
-        let refused = |name: &TopicName| {
+        let is_duplicate = |name: &TopicName| names.clone().filter(|other| *other == name).count() > 1;
+        let duplicates: IndexSet<&TopicName> = names.clone().filter(|name| is_duplicate(name)).collect();
+        let error_result = |name: &TopicName| {
             CreatePartitionsTopicResult::default()
                 .with_name(name.clone())
                 .with_error_code(ErrorCode::InvalidRequest.code())
                 .with_error_message(Some(str_bytes("Duplicate topic name.")))
         };
-        let mut results: Vec<CreatePartitionsTopicResult> = twice.iter().map(|name| refused(name)).collect();
-        let mut topics: Vec<_> = request.topics.iter().filter(|topic| !twice.contains(&topic.name)).collect();
+        let mut results: Vec<CreatePartitionsTopicResult> = duplicates.iter().map(|name| error_result(name)).collect();
+        let mut topics: Vec<_> = request.topics.iter().filter(|topic| !duplicates.contains(&topic.name)).collect();
         order_by_hash(&mut topics, |topic| string_hash(&topic.name), 16);
         for topic in topics {
             let result = CreatePartitionsTopicResult::default().with_name(topic.name.clone());
-            let grown = self.grow(random, topic).and_then(|new| allowance.take(new.len()).map(|()| new));
+            let grown = self.add_partitions(random, topic).and_then(|new| allowance.take(new.len()).map(|()| new));
             results.push(match grown {
                 Ok(new) => {
                     records.extend(new);
@@ -131,7 +131,7 @@ impl Controller {
         ControllerResult::new(records, CreatePartitionsResponse::default().with_results(results))
     }
 
-    fn grow(
+    fn add_partitions(
         &self,
         random: &mut dyn RandomSource,
         topic: &CreatePartitionsTopic,

@@ -1,6 +1,6 @@
 //! Creation of topics (`ReplicationControlManager.createTopics`).
 //!
-//! Invariant: a topic is created whole or not at all; others in the same request do not depend on it.
+//! Each topic is created atomically, and independently of the others in the request.
 
 use super::active::Controller;
 use super::mutation_quota::Allowance;
@@ -20,11 +20,11 @@ use uuid::Uuid;
 
 type Settings = BTreeMap<String, String>;
 
-/// What `DescribeConfigs` calls a value that nobody set: 5, `DEFAULT_CONFIG`.
+/// The DescribeConfigs source ID of a built-in default.
 const DEFAULT_CONFIG: i8 = 5;
 
 impl Controller {
-    /// Decides on all topics of a request. `random` places replicas and draws ids.
+    /// Handles CreateTopics. `random` is used for replica placement and topic IDs.
     pub fn create_topics(
         &self,
         random: &mut dyn RandomSource,
@@ -33,16 +33,16 @@ impl Controller {
         self.create_topics_within(&mut Allowance::default(), random, request)
     }
 
-    /// As [`Controller::create_topics`], within what the client's quota allows.
+    /// Like [`Controller::create_topics`], but enforces the client's mutation quota.
     pub fn create_topics_within(
         &self,
         allowance: &mut Allowance<'_>,
         random: &mut dyn RandomSource,
         request: &CreateTopicsRequest,
     ) -> ControllerResult<CreateTopicsResponse> {
-        let is_twice =
+        let is_duplicate =
             |topic: &CreatableTopic| request.topics.iter().filter(|other| other.name == topic.name).count() > 1;
-        let refused = |name: &TopicName, error: ApiError| {
+        let error_result = |name: &TopicName, error: ApiError| {
             CreatableTopicResult::default()
                 .with_name(name.clone())
                 .with_error_code(error.code.code())
@@ -51,7 +51,7 @@ impl Controller {
         };
         let (mut records, mut results, mut last) = (Vec::new(), Vec::new(), IndexMap::new());
         for topic in &request.topics {
-            if is_twice(topic) {
+            if is_duplicate(topic) {
                 last.insert(&topic.name, "Duplicate topic name.".to_owned());
             } else if *topic.name.0 == *METADATA_TOPIC {
                 last.insert(&topic.name, format!("Creation of internal topic {METADATA_TOPIC} is prohibited."));
@@ -65,12 +65,13 @@ impl Controller {
                         records.extend(created);
                         result
                     }
-                    Err(error) => refused(&topic.name, error),
+                    Err(error) => error_result(&topic.name, error),
                 });
             }
         }
         last.sort_by_key(|name, _| *name.0 == *METADATA_TOPIC);
-        let last = last.into_iter().map(|(name, text)| refused(name, ApiError::new(ErrorCode::InvalidRequest, text)));
+        let last =
+            last.into_iter().map(|(name, text)| error_result(name, ApiError::new(ErrorCode::InvalidRequest, text)));
         results.extend(last);
         if request.validate_only {
             records.clear();
@@ -85,7 +86,11 @@ impl Controller {
     ) -> Result<(Vec<MetadataRecord>, CreatableTopicResult), ApiError> {
         self.check_new_name(&topic.name)?;
         let settings = self.new_settings(topic)?;
-        let replicas = if topic.assignments.is_empty() { self.placed(random, topic)? } else { self.assigned(topic)? };
+        let replicas = if topic.assignments.is_empty() {
+            self.automatic_assignment(random, topic)?
+        } else {
+            self.manual_assignment(topic)?
+        };
         let topic_id = random_id(random);
         let mut records = vec![MetadataRecord::Topic(Topic { name: topic.name.to_string(), topic_id })];
         for key in hash_map_order(settings.keys().map(String::as_str)) {
@@ -98,7 +103,7 @@ impl Controller {
         }
         for (partition_id, replicas) in (0..).zip(&replicas) {
             let partition = self.new_partition(topic_id, partition_id, replicas);
-            records.push(partition.ok_or_else(|| unled(topic, partition_id, replicas.len()))?);
+            records.push(partition.ok_or_else(|| no_active_replica_error(topic, partition_id, replicas.len()))?);
         }
         let result = CreatableTopicResult::default()
             .with_name(topic.name.clone())
@@ -140,7 +145,11 @@ impl Controller {
         Ok(settings)
     }
 
-    fn placed(&self, random: &mut dyn RandomSource, topic: &CreatableTopic) -> Result<Vec<Vec<i32>>, ApiError> {
+    fn automatic_assignment(
+        &self,
+        random: &mut dyn RandomSource,
+        topic: &CreatableTopic,
+    ) -> Result<Vec<Vec<i32>>, ApiError> {
         if topic.replication_factor < -1 || topic.replication_factor == 0 {
             return Err(ApiError::new(
                 ErrorCode::InvalidReplicationFactor,
@@ -168,7 +177,7 @@ impl Controller {
         })
     }
 
-    fn assigned(&self, topic: &CreatableTopic) -> Result<Vec<Vec<i32>>, ApiError> {
+    fn manual_assignment(&self, topic: &CreatableTopic) -> Result<Vec<Vec<i32>>, ApiError> {
         let invalid = |message: &str| Err(ApiError::new(ErrorCode::InvalidRequest, message));
         if topic.replication_factor != -1 {
             return invalid("A manual partition assignment was specified, but replication factor was not set to -1.");
@@ -202,7 +211,7 @@ impl Controller {
         Ok(partitions.into_values().collect())
     }
 
-    /// The settings the new topic will have, for the response: its own, the brokers' common ones, the built-in ones.
+    /// The new topic's effective configs, for the response. The precedence is topic, cluster-wide, static, default.
     fn effective_configs(&self, settings: &Settings) -> Vec<CreatableTopicConfigs> {
         let effective = |key: &'static ottla_wire::config::ConfigKey| {
             let cluster = || {
@@ -231,7 +240,7 @@ impl Controller {
 /// `ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`.
 const MAX_PARTITIONS_PER_BATCH: i32 = 10_000;
 
-fn unled(topic: &CreatableTopic, partition_id: i32, replicas: usize) -> ApiError {
+fn no_active_replica_error(topic: &CreatableTopic, partition_id: i32, replicas: usize) -> ApiError {
     if topic.assignments.is_empty() {
         let message = format!(
             "Unable to replicate the partition {replicas} time(s): All brokers are currently fenced or in controlled \

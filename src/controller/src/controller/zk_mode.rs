@@ -1,25 +1,25 @@
-//! Decisions of a controller that is a broker and learns of brokers and topics from ZooKeeper (`KafkaController` and its state machines).
+//! Controller operations in ZooKeeper mode (`KafkaController` and its state machines).
 //!
-//! Serves clusters of version 2.8 and 3.9. The rules are those of every controller here; what differs is what they are asked, and that each
-//! change of an ISR by the controller begins a leader epoch.
+//! Used by Kafka 2.8 and 3.9 clusters. The election rules are shared with KRaft, but the triggers are ZooKeeper events, and
+//! every ISR change by the controller bumps the leader epoch.
 
 use super::active::Controller;
-use super::isr_updates::BrokerMove;
+use super::isr_updates::BrokerChange;
 use crate::image::PartitionState;
 use crate::record::{MetadataRecord, NO_LEADER, NO_LEADER_CHANGE, PartitionChange, RegisterBroker, Topic};
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
 impl Controller {
-    /// A broker's node is there: what waited for its replicas gets a leader (`onBrokerStartup`).
+    /// Registers a broker whose znode appeared, and retries elections for leaderless partitions (`onBrokerStartup`).
     pub fn broker_came(&self, broker: RegisterBroker) -> Vec<MetadataRecord> {
-        let moved = BrokerMove { add: Some(broker.broker_id), ..BrokerMove::default() };
+        let moved = BrokerChange { add: Some(broker.broker_id), ..BrokerChange::default() };
         let mut records = vec![MetadataRecord::RegisterBroker(broker)];
         self.leader_and_isr_updates(&mut records, moved, |partition| !partition.has_leader());
         self.with_epochs(records)
     }
 
-    /// A broker's node is gone (`onBrokerFailure`).
+    /// Unregisters a broker whose znode was deleted (`onBrokerFailure`).
     pub fn broker_went(&self, id: i32) -> Vec<MetadataRecord> {
         let mut records = Vec::new();
         if let Some(broker) = self.image.broker(id) {
@@ -28,20 +28,20 @@ impl Controller {
         self.with_epochs(records)
     }
 
-    /// A broker is about to stop: others lead what it led, and do not wait for it (`doControlledShutdown`). The partitions that it still
-    /// leads, since nobody else can, are in the image afterwards.
+    /// Moves leadership away from a stopping broker and removes it from ISRs (`doControlledShutdown`). After replay, the image
+    /// shows the partitions that no other replica could take over.
     pub fn broker_stops(&self, id: i32) -> Vec<MetadataRecord> {
         let mut records = Vec::new();
         self.shut_broker_down(id, &mut records);
         self.with_epochs(records)
     }
 
-    /// What a new controller finds: replicas on brokers that went while nobody looked (`ReplicaStateMachine.startup`).
+    /// After a controller failover, removes unregistered brokers from leadership and ISRs (`ReplicaStateMachine.startup`).
     pub fn forget_the_absent(&self) -> Vec<MetadataRecord> {
-        let is_here = |id: &i32| self.image.broker(*id).is_some();
+        let is_registered = |id: &i32| self.image.broker(*id).is_some();
         let change = |topic: Uuid, index: i32, state: &PartitionState| {
-            let leader = if is_here(&state.leader) { state.leader } else { NO_LEADER };
-            let isr: Vec<i32> = state.isr.iter().copied().filter(is_here).collect();
+            let leader = if is_registered(&state.leader) { state.leader } else { NO_LEADER };
+            let isr: Vec<i32> = state.isr.iter().copied().filter(is_registered).collect();
             let isr = if isr.is_empty() { state.isr.clone() } else { isr };
             let isr = (isr != state.isr).then_some(isr);
             let changes = isr.is_some() || leader != state.leader;
@@ -52,15 +52,15 @@ impl Controller {
         all.filter_map(|(topic, id, state)| change(topic, id, state)).map(MetadataRecord::PartitionChange).collect()
     }
 
-    /// Elects leaders where there is none (`triggerOnlinePartitionStateChange`).
+    /// Elects leaders for leaderless partitions (`triggerOnlinePartitionStateChange`).
     pub fn elect_missing(&self) -> Vec<MetadataRecord> {
         let mut records = Vec::new();
-        self.leader_and_isr_updates(&mut records, BrokerMove::default(), |partition| !partition.has_leader());
+        self.leader_and_isr_updates(&mut records, BrokerChange::default(), |partition| !partition.has_leader());
         self.with_epochs(records)
     }
 
-    /// Partitions whose replicas somebody has written down (`onNewPartitionCreation`); the topic, too, if it is new. One without a living
-    /// replica waits.
+    /// Creates the partitions whose assignment was written to ZooKeeper, and the topic if it is new (`onNewPartitionCreation`).
+    /// Skips partitions with no live replica.
     pub fn partitions_written(
         &self,
         topic: &str,
@@ -70,13 +70,13 @@ impl Controller {
         let known = self.image.topic_by_id(id);
         let new =
             partitions.iter().filter(|(index, _)| known.is_none_or(|known| !known.partitions.contains_key(*index)));
-        let made: Vec<_> = new.filter_map(|(index, replicas)| self.new_partition(id, *index, replicas)).collect();
+        let created: Vec<_> = new.filter_map(|(index, replicas)| self.new_partition(id, *index, replicas)).collect();
         let topic = MetadataRecord::Topic(Topic { name: topic.to_owned(), topic_id: id });
-        known.is_none().then_some(topic).into_iter().chain(made).collect()
+        known.is_none().then_some(topic).into_iter().chain(created).collect()
     }
 
-    /// Moves of replicas, with their epochs: one begins when a move begins, and two when replicas go: one for the leader, one for the smaller
-    /// ISR (`onPartitionReassignment`).
+    /// Adds leader epoch bumps to reassignment records (`onPartitionReassignment`). Starting a reassignment bumps the epoch
+    /// once. Removing replicas bumps it twice: for the leader and for the ISR shrink.
     pub fn with_moves(&self, records: Vec<MetadataRecord>) -> Vec<MetadataRecord> {
         let mut all = Vec::new();
         for record in records {
@@ -103,7 +103,7 @@ impl Controller {
         all
     }
 
-    /// The same changes, each of which names its leader.
+    /// Sets the leader in every partition change, which bumps the leader epoch.
     fn with_epochs(&self, mut records: Vec<MetadataRecord>) -> Vec<MetadataRecord> {
         for record in &mut records {
             if let MetadataRecord::PartitionChange(change) = record

@@ -1,5 +1,4 @@
-//! Brokers and controllers as the metadata log registers them. Serves the image; invariant: a registration's epoch is the
-//! offset of the record that made it.
+//! Broker and controller registrations in the metadata image.
 
 use crate::record::{BrokerRegistrationChange, Endpoint, FeatureRange, RegisterBroker};
 use std::sync::Arc;
@@ -10,26 +9,26 @@ use uuid::Uuid;
 pub struct BrokerRegistration {
     /// Node id.
     pub id: i32,
-    /// Offset of its registration record.
+    /// The broker epoch: the offset at which the registration was appended.
     pub epoch: i64,
-    /// A number its process drew at its start.
+    /// A random ID generated when the process starts.
     pub incarnation_id: Uuid,
-    /// Where it listens.
+    /// The advertised listeners.
     pub endpoints: Arc<[Endpoint]>,
-    /// What it supports.
+    /// The supported feature levels.
     pub features: Arc<[FeatureRange]>,
     /// Its rack.
     pub rack: Option<String>,
     /// Whether it is kept out of ISRs and leadership.
     pub fenced: bool,
-    /// Whether it is about to stop.
+    /// Whether the broker is in controlled shutdown.
     pub in_controlled_shutdown: bool,
     /// Its log directories.
     pub log_dirs: Vec<Uuid>,
 }
 
 impl BrokerRegistration {
-    /// The registration a record makes.
+    /// Creates a registration from its record.
     pub fn new(record: &RegisterBroker) -> BrokerRegistration {
         BrokerRegistration {
             id: record.broker_id,
@@ -73,10 +72,10 @@ impl BrokerRegistration {
 pub struct ControllerRegistration {
     /// Node id.
     pub id: i32,
-    /// A number its process drew at its start.
+    /// A random ID generated when the process starts.
     pub incarnation_id: Uuid,
-    /// Where it listens.
+    /// The advertised listeners.
     pub endpoints: Arc<[Endpoint]>,
-    /// What it supports.
+    /// The supported feature levels.
     pub features: Arc<[FeatureRange]>,
 }

@@ -1,8 +1,8 @@
-//! Settings kept in the metadata log. Serves topics and brokers; invariant: only what was set is here, defaults are not.
+//! Dynamic configs in the metadata image. Only overrides are stored, not defaults.
 
 use std::collections::BTreeMap;
 
-/// Type and name of what a setting belongs to (`ConfigResource`).
+/// The resource that a config applies to (`ConfigResource`).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigResource {
     /// A topic.
@@ -11,13 +11,13 @@ pub enum ConfigResource {
     Broker(i32),
     /// The cluster-wide default of all brokers.
     DefaultBroker,
-    /// Anything else that `kafka-configs` knows: (type id, name), such as consumer groups (32) and client metrics (16).
+    /// Any other resource as (type ID, name), such as a group (32) or a client metrics subscription (16).
     Other(i8, String),
 }
 
 impl ConfigResource {
-    /// From type id (2 topic, 4 broker) and name as requests and records have them. A broker name that is no number
-    /// is kept as [`ConfigResource::Other`].
+    /// Creates a resource from its type ID (2 topic, 4 broker) and name. A non-numeric broker name becomes
+    /// [`ConfigResource::Other`].
     pub fn from_parts(resource_type: i8, name: &str) -> ConfigResource {
         match (resource_type, name.parse()) {
             (2, _) => ConfigResource::Topic(name.to_owned()),
@@ -46,8 +46,8 @@ impl ConfigResource {
     }
 }
 
-/// Where a value comes from, strongest first (`DescribeConfigsResponse.ConfigSource`). Static settings and built-in
-/// defaults are the broker's own affair.
+/// The source of a dynamic config, highest precedence first (`DescribeConfigsResponse.ConfigSource`). Each broker resolves
+/// static configs and defaults itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigSource {
     /// `DYNAMIC_TOPIC_CONFIG` (1).
@@ -59,7 +59,7 @@ pub enum ConfigSource {
 }
 
 impl ConfigSource {
-    /// Number in `DescribeConfigs`.
+    /// The source ID in a DescribeConfigs response.
     pub fn id(self) -> i8 {
         match self {
             ConfigSource::DynamicTopic => 1,

@@ -1,8 +1,7 @@
-//! The cluster's metadata as the log says it is: what Kafka keeps in `MetadataImage` on brokers and in the controller's
-//! timeline structures.
+//! The cluster metadata built from the metadata log. It corresponds to Kafka's `MetadataImage` on brokers and to the
+//! controller's timeline data structures.
 //!
-//! Serves controllers and brokers alike. Invariant: the image is a function of the records replayed; `replay` is the only
-//! way to change it.
+//! The image's contents depend only on the records replayed, and change only through `replay`.
 
 mod cluster;
 mod configs;
@@ -24,10 +23,10 @@ use ottla_wire::java::string_hash;
 use std::{collections::BTreeMap, sync::Arc};
 use uuid::Uuid;
 
-/// Entity of a client quota: sorted pairs of entity type and name; no name stands for the default entity.
+/// A client quota entity: sorted pairs of entity type and name. A name of `None` means the default entity.
 pub type QuotaEntity = Vec<(String, Option<String>)>;
 
-/// `ClientQuotaEntity.hashCode`, by which Kafka's tables of quotas are ordered.
+/// `ClientQuotaEntity.hashCode`, which determines the order in which Kafka lists quotas.
 pub fn quota_entity_hash(entity: &QuotaEntity) -> i32 {
     let part = |(entity_type, name): &(String, Option<String>)| {
         string_hash(entity_type) ^ name.as_deref().map_or(0, string_hash)
@@ -74,7 +73,7 @@ impl MetadataImage {
         self.offset
     }
 
-    /// Counts an offset as replayed that holds no metadata record (control batches).
+    /// Advances the offset without applying a record, as for a control batch.
     pub fn advance(&mut self, offset: i64) {
         self.offset = self.offset.max(offset);
     }
@@ -149,30 +148,30 @@ impl MetadataImage {
         self.topic_by_id(topic)?.partitions.get(&partition)
     }
 
-    /// What was set for a resource.
+    /// A resource's config overrides.
     pub fn configs(&self, resource: &ConfigResource) -> Option<&BTreeMap<String, String>> {
         self.configs.get(resource)
     }
 
-    /// The resources that have settings of their own.
+    /// The resources that have config overrides.
     pub fn configured_resources(&self) -> impl Iterator<Item = &ConfigResource> {
         self.configs.keys()
     }
 
-    /// One value that was set for a resource itself.
+    /// One config override of a resource, with no fallback.
     pub fn config(&self, resource: &ConfigResource, key: &str) -> Option<&str> {
         self.configs.get(resource)?.get(key).map(String::as_str)
     }
 
-    /// The value of a broker setting on a broker with its source: its own, else the cluster-wide default.
+    /// A dynamic broker config and its source: the per-broker override, or else the cluster-wide default.
     pub fn broker_config(&self, broker: i32, key: &str) -> Option<(&str, ConfigSource)> {
         let own = self.config(&ConfigResource::Broker(broker), key).map(|v| (v, ConfigSource::DynamicBroker));
         let cluster = || self.config(&ConfigResource::DefaultBroker, key);
         own.or_else(|| cluster().map(|v| (v, ConfigSource::DynamicDefaultBroker)))
     }
 
-    /// The value of a topic setting with its source: the topic's own, else the first of `broker_keys` (the names that
-    /// brokers have for it) that is set for `broker` or cluster-wide.
+    /// A dynamic topic config and its source: the topic override, or else the first of the synonyms in `broker_keys` that is
+    /// set for `broker` or cluster-wide.
     pub fn topic_config(
         &self,
         topic: &str,
@@ -194,7 +193,7 @@ impl MetadataImage {
         own.or_else(brokers)
     }
 
-    /// The in-sync replicas a partition needs: `min.insync.replicas`, but never more than it has replicas
+    /// The topic's `min.insync.replicas`, capped at its replication factor
     /// (`ReplicationControlManager.getTopicEffectiveMinIsr`).
     pub fn effective_min_isr(&self, topic: &str) -> i32 {
         let value = self.topic_config(topic, "min.insync.replicas", None, &["min.insync.replicas"]);
@@ -208,7 +207,7 @@ impl MetadataImage {
         &self.features
     }
 
-    /// Whether eligible leader replicas are kept (KIP-966).
+    /// Whether eligible leader replicas are enabled (KIP-966).
     pub fn elr_enabled(&self) -> bool {
         self.features.get("eligible.leader.replicas.version").is_some_and(|level| *level >= 1)
     }
@@ -218,12 +217,12 @@ impl MetadataImage {
         &self.quotas
     }
 
-    /// What is kept of users' passwords, by user and mechanism.
+    /// SCRAM credentials by user and mechanism.
     pub fn credentials(&self) -> &BTreeMap<(String, i8), UserScramCredential> {
         &self.credentials
     }
 
-    /// First producer id that no broker has yet.
+    /// The first unallocated producer ID.
     pub fn next_producer_id(&self) -> i64 {
         self.next_producer_id
     }

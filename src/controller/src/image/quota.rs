@@ -1,9 +1,10 @@
-//! Which client quota holds for whom (`ClientQuotaManager`). Serves brokers, and the active controller for its own; invariant: the
-//! most specific entity decides, and with it who is measured together.
+//! Client quota lookup (`ClientQuotaManager`), for brokers and the active controller.
+//!
+//! The most specific matching entity determines both the quota and which clients share it.
 
 use super::MetadataImage;
 
-/// Those who are measured together: all clients of a user, all with an id, or those with both. What does not matter is empty.
+/// The clients that share a quota, identified by user, client ID or both. An unused field is empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct QuotaShare {
     /// The user.
@@ -12,36 +13,36 @@ pub struct QuotaShare {
     pub client: String,
 }
 
-/// A part of an entity: not in it, the default, or this very one.
+/// How an entity specifies the user or client ID: not at all, as the default, or by name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     Absent,
     Default,
-    Own,
+    Named,
 }
 
-/// User and client id of the entities that are looked for, the most specific first.
+/// The lookup order of (user, client ID) entities, most specific first.
 const ORDER: [(Part, Part); 8] = [
-    (Part::Own, Part::Own),
-    (Part::Own, Part::Default),
-    (Part::Own, Part::Absent),
-    (Part::Default, Part::Own),
+    (Part::Named, Part::Named),
+    (Part::Named, Part::Default),
+    (Part::Named, Part::Absent),
+    (Part::Default, Part::Named),
     (Part::Default, Part::Default),
     (Part::Default, Part::Absent),
-    (Part::Absent, Part::Own),
+    (Part::Absent, Part::Named),
     (Part::Absent, Part::Default),
 ];
 
 impl MetadataImage {
-    /// The quota of a client under a key such as `producer_byte_rate`, and with whom it is shared; `None` if it has none.
+    /// A client's quota for a key such as `producer_byte_rate`, if any, and the group that shares it.
     pub fn client_quota(&self, key: &str, user: &str, client: &str) -> Option<(QuotaShare, f64)> {
-        // A client without an id has no part in quotas of ids.
+        // Client ID quotas do not apply to a client with an empty ID.
         let mut order = ORDER.iter().filter(|(_, part)| *part == Part::Absent || !client.is_empty());
         order.find_map(|(of_user, of_client)| {
             let part = |entity: &str, part: Part, name: &str| match part {
                 Part::Absent => None,
                 Part::Default => Some((entity.to_owned(), None)),
-                Part::Own => Some((entity.to_owned(), Some(name.to_owned()))),
+                Part::Named => Some((entity.to_owned(), Some(name.to_owned()))),
             };
             let parts = [part("client-id", *of_client, client), part("user", *of_user, user)];
             let entity: super::QuotaEntity = parts.into_iter().flatten().collect();
@@ -51,7 +52,7 @@ impl MetadataImage {
         })
     }
 
-    /// The quota of a machine under a key such as `connection_creation_rate`, by its address; `None` if it has none.
+    /// An IP address's quota for a key such as `connection_creation_rate`, if any.
     pub fn address_quota(&self, key: &str, address: &str) -> Option<f64> {
         [Some(address.to_owned()), None].into_iter().find_map(|name| {
             let bits = self.quotas.get(&vec![("ip".to_owned(), name)])?.get(key)?;
@@ -80,7 +81,7 @@ mod tests {
     #[test]
     fn the_most_specific_entity_decides() {
         let (client, user) = ("client-id", "user");
-        // From the weakest to the strongest: each takes the place of the one before.
+        // In increasing precedence, so each entry overrides the previous one.
         let table: [(Entity<'_>, (&str, &str)); 8] = [
             (&[(client, None)], ("", "app")),
             (&[(client, Some("app"))], ("", "app")),

@@ -1,5 +1,5 @@
-//! Records applied to the image. Serves every holder of one; invariant: a record about something that is not there (as no
-//! controller writes it) changes nothing.
+//! Applies metadata records to the image. Changes to an unknown broker, topic or partition are ignored; the controller never
+//! writes them.
 
 use super::{BrokerRegistration, ConfigResource, ControllerRegistration, MetadataImage, PartitionState, TopicImage};
 use crate::record::{ClientQuota, Config, MetadataRecord, Partition, PartitionChange, Topic};
@@ -89,7 +89,7 @@ impl MetadataImage {
         self.configs.remove(&ConfigResource::Topic(topic.name.clone()));
     }
 
-    /// Whoever has no ELR stays as it is; for the others it is a change like any other (`clearTopicElr`).
+    /// Clears ELRs as an ordinary partition change, skipping partitions that have none (`clearTopicElr`).
     fn clear_elr(&mut self, topic_name: &str) {
         let has_elr = |p: &PartitionState| !p.elr.is_empty() || !p.last_known_elr.is_empty();
         for topic in self.topics.values_mut().filter(|topic| topic_name.is_empty() || topic.name == topic_name) {

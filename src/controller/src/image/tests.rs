@@ -1,4 +1,4 @@
-//! Tests of the image: what each record changes.
+//! Tests of replaying records into the metadata image.
 
 use super::*;
 use crate::record::{self, Config, MetadataRecord, PartitionChange};
@@ -25,7 +25,7 @@ fn set(image: &mut MetadataImage, resource: &ConfigResource, name: &str, value: 
 }
 
 #[test]
-fn a_change_raises_the_epochs_it_has_to() {
+fn partition_changes_bump_epochs() {
     let mut image = with_topic();
     let shrink = PartitionChange { isr: Some(vec![2]), ..PartitionChange::new(ID, 0) };
     image.replay(2, &MetadataRecord::PartitionChange(shrink));
@@ -39,7 +39,7 @@ fn a_change_raises_the_epochs_it_has_to() {
 }
 
 #[test]
-fn a_removed_topic_takes_its_settings_with_it() {
+fn removing_a_topic_removes_its_configs() {
     let mut image = with_topic();
     set(&mut image, &ConfigResource::Topic("orders".into()), "retention.ms", Some("5"));
     image.replay(9, &MetadataRecord::RemoveTopic { topic_id: ID });
@@ -48,7 +48,7 @@ fn a_removed_topic_takes_its_settings_with_it() {
 }
 
 #[test]
-fn the_nearest_setting_counts_and_min_isr_is_capped_by_the_replicas() {
+fn topic_config_takes_precedence_and_min_isr_is_capped() {
     let mut image = with_topic();
     let key = "min.insync.replicas";
     let topic = ConfigResource::Topic("orders".into());
@@ -64,14 +64,14 @@ fn the_nearest_setting_counts_and_min_isr_is_capped_by_the_replicas() {
 }
 
 #[test]
-fn records_about_nothing_change_nothing() {
+fn change_to_unknown_partition_is_ignored() {
     let mut image = MetadataImage::default();
     image.replay(4, &MetadataRecord::PartitionChange(PartitionChange::new(ID, 0)));
     assert_eq!(image, MetadataImage { offset: 4, ..MetadataImage::default() });
 }
 
 #[test]
-fn an_image_is_made_again_by_the_records_it_writes() {
+fn image_round_trips_through_records() {
     let mut image = with_topic();
     let elr = PartitionChange {
         isr: Some(vec![]),

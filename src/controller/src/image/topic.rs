@@ -1,5 +1,7 @@
-//! Topics and partitions of the image. Serves lookups and the rules of elections; invariant: every change of a partition
-//! raises its partition epoch by one, every change of its leader its leader epoch too (`PartitionRegistration.merge`).
+//! Topics and partitions in the metadata image.
+//!
+//! Every partition change increments the partition epoch. A change that sets the leader also increments the leader epoch
+//! (`PartitionRegistration.merge`).
 
 use crate::record::{self, NO_LEADER, NO_LEADER_CHANGE, PartitionChange};
 use ottla_world::mutation::{self, Mutation};
@@ -15,26 +17,26 @@ pub struct PartitionState {
     pub isr: Vec<i32>,
     /// Leader, or [`NO_LEADER`].
     pub leader: i32,
-    /// Rises with every election.
+    /// Incremented by every change that sets the leader.
     pub leader_epoch: i32,
-    /// Rises with every change.
+    /// Incremented by every change.
     pub partition_epoch: i32,
     /// 1 after an unclean election until the leader has recovered.
     pub leader_recovery_state: i8,
     /// Eligible leader replicas (KIP-966).
     pub elr: Vec<i32>,
-    /// The last known leader, once the partition lost all of ISR.
+    /// The last known leader, recorded when the ISR becomes empty.
     pub last_known_elr: Vec<i32>,
     /// Replicas that a reassignment adds.
     pub adding: Vec<i32>,
-    /// Replicas that a reassignment takes away.
+    /// Replicas that a reassignment removes.
     pub removing: Vec<i32>,
     /// Log directory of each replica, in the order of `replicas`.
     pub directories: Vec<Uuid>,
 }
 
 impl PartitionState {
-    /// The state a partition record makes.
+    /// Creates the state from a partition record.
     pub fn new(record: &record::Partition) -> PartitionState {
         PartitionState {
             replicas: record.replicas.clone(),
@@ -61,7 +63,7 @@ impl PartitionState {
         self.replicas.first().copied().unwrap_or(NO_LEADER)
     }
 
-    /// Whether the preferred replica leads.
+    /// Whether the preferred replica is the leader.
     pub fn has_preferred_leader(&self) -> bool {
         self.leader == self.preferred_replica()
     }
@@ -110,10 +112,10 @@ impl PartitionState {
 /// A topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicImage {
-    /// Its name.
+    /// The topic name.
     pub name: String,
-    /// Its id.
+    /// The topic ID.
     pub id: Uuid,
-    /// Its partitions by number.
+    /// The partitions by index.
     pub partitions: BTreeMap<i32, PartitionState>,
 }

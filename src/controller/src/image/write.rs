@@ -1,6 +1,6 @@
-//! The image as records, for snapshots (`MetadataImage.write`). Serves whoever writes or loads a snapshot.
+//! Converts the metadata image to and from snapshot records (`MetadataImage.write`).
 //!
-//! Invariant: an empty image that replays what an image writes is that image.
+//! Replaying the records into an empty image reproduces the original.
 
 use super::{BrokerRegistration, ControllerRegistration, MetadataImage, PartitionState, TopicImage};
 use crate::record::{
@@ -9,8 +9,7 @@ use crate::record::{
 };
 
 impl MetadataImage {
-    /// The records that make this image, in Kafka's order: features first, then nodes, topics, settings, quotas, producer
-    /// ids, credentials.
+    /// The image as records, in Kafka's order: features, nodes, topics, configs, quotas, producer IDs and credentials.
     pub fn to_records(&self) -> Vec<MetadataRecord> {
         let mut records = Vec::new();
         let level = |(name, level): (&String, &i16)| {
@@ -56,7 +55,7 @@ impl MetadataImage {
         records
     }
 
-    /// The image that a snapshot makes which holds everything up to `last_offset`.
+    /// Builds an image from a snapshot that covers the log up to and including `last_offset`.
     pub fn from_records(records: &[MetadataRecord], last_offset: i64) -> MetadataImage {
         let mut image = MetadataImage::default();
         records.iter().for_each(|record| image.replay(last_offset, record));

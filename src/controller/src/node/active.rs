@@ -1,8 +1,8 @@
-//! The active controller at work: decisions appended after a short linger, answered once committed, and what is due by the
-//! clock (`QuorumController` with its purgatory).
+//! The active controller's write path and periodic tasks (`QuorumController` and its purgatory). Records are replayed
+//! immediately and appended after a short linger.
 //!
-//! Serves the controller node. Invariants: a response leaves only when everything the decision saw and wrote is committed;
-//! offsets are those the log will give.
+//! A response is sent only when every record that its operation read or wrote is committed. Records are replayed at the offsets
+//! that they will get in the log.
 
 use super::notes;
 use super::reply::Reply;
@@ -16,17 +16,17 @@ use ottla_wire::{RequestKind, ResponseKind};
 use ottla_world::{Context, Time};
 use std::sync::Arc;
 
-/// A response that waits for its records.
+/// A response that is deferred until its records are committed.
 #[derive(Clone, Debug)]
-struct Waiting {
-    /// All offsets below must be committed.
+struct DeferredResponse {
+    /// The offset that the high watermark must reach.
     end_offset: i64,
     reply: Reply,
     request: RequestKind,
     response: ResponseKind,
 }
 
-/// What is due by the clock.
+/// The schedule of periodic tasks.
 #[derive(Clone, Debug)]
 struct Timers {
     no_op_every_ms: u64,
@@ -65,9 +65,9 @@ pub(super) struct Active {
     linger_ms: u64,
     pending: Vec<MetadataRecord>,
     drain_at: Option<Time>,
-    /// Offset of the next record that is decided on.
+    /// The offset of the next scheduled record.
     next_offset: i64,
-    waiting: Vec<Waiting>,
+    waiting: Vec<DeferredResponse>,
     timers: Timers,
 }
 
@@ -93,7 +93,7 @@ impl Active {
         }
     }
 
-    /// Offset that the first record of the next decision will have.
+    /// The offset that the next scheduled record will get.
     pub(super) fn next_offset(&self) -> i64 {
         self.next_offset
     }
@@ -116,7 +116,7 @@ impl Active {
         self.drain_at.get_or_insert(now.plus_millis(self.linger_ms));
     }
 
-    /// Schedules a decision's records; its response leaves when they, and all that came before, are committed.
+    /// Schedules a result's records, and defers its response until they and all earlier records are committed.
     pub(super) fn decide(
         &mut self,
         cx: &mut Context<'_>,
@@ -125,10 +125,10 @@ impl Active {
         request: RequestKind,
     ) {
         self.schedule(cx, notes::reason_of(&request), result.records);
-        self.waiting.push(Waiting { end_offset: self.next_offset, reply, request, response: result.response });
+        self.waiting.push(DeferredResponse { end_offset: self.next_offset, reply, request, response: result.response });
     }
 
-    /// Does what is due and appends what has lingered long enough.
+    /// Runs periodic tasks, and appends the pending records once the linger time has passed.
     pub(super) fn poll(&mut self, cx: &mut Context<'_>, quorum: &mut Quorum) {
         self.poll_timers(cx);
         if self.drain_at.is_some_and(|at| at <= cx.now()) {
@@ -180,12 +180,12 @@ impl Active {
         }
     }
 
-    /// This node leads no more: what was asked and is not committed has to be asked of another.
+    /// Returns the uncommitted requests after a loss of leadership. Clients must retry them on the new controller.
     pub(super) fn abandon(self) -> Vec<(Reply, RequestKind)> {
         self.waiting.into_iter().map(|waiting| (waiting.reply, waiting.request)).collect()
     }
 
-    /// When it wants to be polled next.
+    /// The time of the next poll.
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         let timers = [Some(self.timers.no_op_at), self.timers.balance_at, Some(self.timers.unclean_at)];
         let expiry = self.controller.heartbeats().next_expiry();

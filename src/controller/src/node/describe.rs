@@ -1,4 +1,4 @@
-//! Requests that only look: ApiVersions, DescribeQuorum, DescribeCluster. Serves the controller node, and brokers where they say the same.
+//! Read-only requests: ApiVersions, DescribeQuorum and DescribeCluster. Brokers share some of these handlers.
 
 use crate::controller::FEATURES;
 use crate::image::MetadataImage;
@@ -17,13 +17,13 @@ use ottla_wire::messages::{
 use ottla_wire::{ApiKey, BrokerId, ErrorCode, KafkaVersion, acl_ops, str_bytes, topic_name};
 use ottla_world::Time;
 
-/// The first version in which clients say what they are.
-const NAMES_CLIENTS: i16 = 3;
+/// The first ApiVersions version with the client software name and version.
+const CLIENT_SOFTWARE_SINCE: i16 = 3;
 /// The first version whose clients can read a feature that begins at level 0 (KAFKA-17492).
 const FEATURES_FROM_0: i16 = 4;
 
-/// `ApiVersions`: what a server answers, and the features of the cluster (KIP-584). `request` comes with its version, and is none if that is
-/// one that nobody knows here (KIP-511).
+/// Builds the ApiVersions response: the supported APIs and the cluster's features (KIP-584). `request` is the version and body,
+/// or `None` if the version is unsupported (KIP-511).
 pub fn api_versions(
     role: Role,
     image: &MetadataImage,
@@ -36,7 +36,7 @@ pub fn api_versions(
         return ApiVersionsResponse::default().with_error_code(code).with_api_keys(own.map(api).collect());
     };
     let names = [&request.client_software_name, &request.client_software_version];
-    if version >= NAMES_CLIENTS && !names.into_iter().all(|name| is_software_name(name)) {
+    if version >= CLIENT_SOFTWARE_SINCE && !names.into_iter().all(|name| is_software_name(name)) {
         return ApiVersionsResponse::default().with_error_code(ErrorCode::InvalidRequest.code());
     }
     let supported = |name: &str| {
@@ -49,7 +49,7 @@ pub fn api_versions(
         key.with_min_version_level(*level).with_max_version_level(*level)
     };
     let names = unsized_hash_map_order(FEATURES.iter().map(|feature| feature.0));
-    // The last to come into Java's table, in which there are eight places.
+    // Kafka inserts `metadata.version` last, into a `HashMap` with eight buckets.
     let is_last = |name: &str| name == "metadata.version";
     let mut levels: Vec<(&String, &i16)> = image.features().iter().filter(|(_, level)| **level != 0).collect();
     levels.sort_by_key(|(name, _)| is_last(name));
@@ -61,7 +61,7 @@ pub fn api_versions(
         .with_finalized_features(levels.into_iter().map(finalized).collect())
 }
 
-/// `ApiVersions` of a broker beside ZooKeeper: such a cluster has no features.
+/// Builds the ApiVersions response of a ZooKeeper-mode broker, which has no features.
 pub fn api_versions_beside_zookeeper(
     kafka: KafkaVersion,
     request: Option<(i16, &ApiVersionsRequest)>,
@@ -74,19 +74,19 @@ pub fn api_versions_beside_zookeeper(
     };
     let code = match request {
         None => ErrorCode::UnsupportedVersion,
-        Some((version, request)) if version >= NAMES_CLIENTS && !is_named(request) => ErrorCode::InvalidRequest,
+        Some((version, request)) if version >= CLIENT_SOFTWARE_SINCE && !is_named(request) => ErrorCode::InvalidRequest,
         Some(_) => return ApiVersionsResponse::default().with_api_keys(keys).with_finalized_features_epoch(0),
     };
     let keys = if code == ErrorCode::InvalidRequest { Vec::new() } else { keys };
     ApiVersionsResponse::default().with_error_code(code.code()).with_api_keys(keys)
 }
 
-/// A moment as the wall clock shows it; -1 for never.
-pub(super) fn wall_of(moment: Option<Time>, now: Time, wall_ms: i64) -> i64 {
+/// Converts a virtual time to wall-clock milliseconds, or -1 for `None`.
+pub(super) fn to_wall_ms(moment: Option<Time>, now: Time, wall_ms: i64) -> i64 {
     moment.map_or(-1, |moment| wall_ms - now.millis_since(moment) as i64)
 }
 
-/// Every partition that was asked for is unknown: there is one, and it has to be asked for alone (`hasValidTopicPartition`).
+/// Fails every requested partition. A valid request names only the metadata partition (`hasValidTopicPartition`).
 fn unknown_quorum(request: &DescribeQuorumRequest) -> DescribeQuorumResponse {
     let error = ErrorCode::UnknownTopicOrPartition;
     let row = |partition: &describe_quorum_request::PartitionData| {
@@ -102,7 +102,7 @@ fn unknown_quorum(request: &DescribeQuorumRequest) -> DescribeQuorumResponse {
     DescribeQuorumResponse::default().with_topics(request.topics.iter().map(topic).collect())
 }
 
-/// `DescribeQuorum`; only the leader knows (`handleDescribeQuorumRequest`).
+/// Handles DescribeQuorum, which succeeds only on the leader (`handleDescribeQuorumRequest`).
 pub(super) fn describe_quorum(
     request: &DescribeQuorumRequest,
     quorum: &Quorum,
@@ -125,7 +125,7 @@ pub(super) fn describe_quorum(
         Some(leader) => {
             let state = |(id, progress): (&i32, &Progress)| {
                 let me = *id == raft.node_id();
-                let time = |moment| if me { wall_ms } else { wall_of(moment, now, wall_ms) };
+                let time = |moment| if me { wall_ms } else { to_wall_ms(moment, now, wall_ms) };
                 ReplicaState::default()
                     .with_replica_id(BrokerId(*id))
                     .with_replica_directory_id(quorum.directory_of(*id))
@@ -142,7 +142,7 @@ pub(super) fn describe_quorum(
         }
     };
     let topic = TopicData::default().with_topic_name(topic_name(METADATA_TOPIC)).with_partitions(vec![partition]);
-    // Kafka's followers tell no nodes; here brokers find the quorum by them, whomever they ask.
+    // Unlike in Kafka, followers also return the nodes, so that brokers can discover the quorum from any controller.
     let node = |(id, port): &(i32, u16)| {
         let listener = Listener::default().with_name(str_bytes("CONTROLLER")).with_host(str_bytes("localhost"));
         Node::default().with_node_id(BrokerId(*id)).with_listeners(vec![listener.with_port(*port)])
@@ -152,8 +152,7 @@ pub(super) fn describe_quorum(
         .with_nodes(quorum.config().voters.iter().map(node).collect())
 }
 
-/// Why a server does not describe the cluster: it is of another kind than the one that is asked for (`EndpointType`: 1 for brokers, 2 for
-/// controllers).
+/// The DescribeCluster error response if the requested `EndpointType` (1 broker, 2 controller) does not match this server.
 pub fn wrong_endpoint(role: Role, version: i16, request: &DescribeClusterRequest) -> Option<DescribeClusterResponse> {
     let name = |endpoint_type| if endpoint_type == 1 { "BROKER" } else { "CONTROLLER" };
     let mine = if role == Role::Broker { 1 } else { 2 };
@@ -168,7 +167,7 @@ pub fn wrong_endpoint(role: Role, version: i16, request: &DescribeClusterRequest
         }
         other => (ErrorCode::UnsupportedEndpointType, format!("Unsupported endpoint type {other}")),
     };
-    // Version 0 has no endpoint types, and no words for what is wrong with them.
+    // Version 0 predates endpoint types and their error codes.
     let code = if version == 0 { ErrorCode::InvalidRequest } else { code };
     Some(DescribeClusterResponse::default().with_error_code(code.code()).with_error_message(Some(str_bytes(&text))))
 }

@@ -1,5 +1,5 @@
-//! Error responses of every kind of request a controller takes (`AbstractRequest.getErrorResponse`). Serves the controller
-//! node; invariant: the error stands where clients of that request look for it.
+//! Error responses for controller requests (`AbstractRequest.getErrorResponse`). The error is set at the top level or per item,
+//! as each API requires.
 
 use crate::controller::{ApiError, update_refused};
 use ottla_wire::messages::{
@@ -14,7 +14,7 @@ use ottla_wire::messages::{
 };
 use ottla_wire::{RequestKind, ResponseKind};
 
-/// The response that says `error` to everything the request asks; none for a kind that only Raft answers.
+/// Builds a response that fails the whole request with `error`. Returns `None` for APIs handled elsewhere, such as Raft's.
 pub fn error_response(request: &RequestKind, error: &ApiError) -> Option<ResponseKind> {
     let (code, text) = (error.code.code(), error.text());
     Some(match request {

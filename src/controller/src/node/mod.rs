@@ -1,4 +1,4 @@
-//! One KRaft controller as a process. Serves the lab; invariant: everything it knows came over the wire or from its disk.
+//! The KRaft controller process. All of its state comes from the network or its own disk.
 
 mod active;
 pub(crate) mod describe;
@@ -38,22 +38,22 @@ impl ControllerNode {
         ControllerNode { config, running: None }
     }
 
-    /// What it was started with.
+    /// The startup configuration.
     pub fn config(&self) -> &ControllerConfig {
         &self.config
     }
 
-    /// The Raft core, to look at; none before it has started.
+    /// The Raft state, or `None` before startup.
     pub fn raft(&self) -> Option<&crate::raft::Raft> {
         self.running.as_ref().map(|running| running.quorum.raft())
     }
 
-    /// The metadata as committed, as far as it has replayed it; none before it has started.
+    /// The committed metadata replayed so far, or `None` before startup.
     pub fn committed(&self) -> Option<&std::sync::Arc<crate::MetadataImage>> {
         self.running.as_ref().map(|running| &running.committed)
     }
 
-    /// What pictures show of it at `now`, when its host's clock shows `wall_ms`; none before it has started.
+    /// The controller's state for the diagram, or `None` before startup. `wall_ms` is the host's clock at `now`.
     pub fn view(&self, now: Time, wall_ms: i64) -> Option<ControllerView> {
         self.running.as_ref().map(|running| view::view(running, now, wall_ms))
     }
@@ -84,14 +84,14 @@ impl Process for ControllerNode {
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         if input == Input::Start {
-            // What the disk refused an earlier life is not this one's business.
+            // Discard any disk error left by the previous process.
             cx.disk().take_refusal();
             self.start(cx);
         }
         if let Some(running) = &mut self.running {
             running.handle(cx, &input);
         }
-        // Errors of the disk that came back to the quorum have ended the process already; a flush that failed has not.
+        // The quorum exits on the disk errors that it sees. A failed flush is detected only here.
         if let Some(error) = cx.disk().take_refusal() {
             cx.note(Fact::Fatal(format!("Encountered fatal fault: metadata log: {error}")));
             cx.exit(1);

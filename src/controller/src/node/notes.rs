@@ -1,18 +1,17 @@
-//! Decisions as facts. Serves the event log and whoever explains a run; invariant: what a decision changes is told whole, and why it
-//! was made.
+//! Converts controller decisions into facts for the event log. Each fact lists the changes and their reason.
 
 use crate::image::{MetadataImage, PartitionState};
 use crate::record::{self, MetadataRecord, NO_LEADER_CHANGE};
 use ottla_fact::{BrokerChange, Change, Decision, PartitionChange, PartitionName, Reason};
 use ottla_wire::RequestKind;
 
-/// What the records of one decision change; none if that is worth no word. `image` is as before them.
+/// Describes a decision's records, or returns `None` if none is worth reporting. `image` is the state before them.
 pub fn of_records(image: &MetadataImage, reason: Reason, records: &[MetadataRecord]) -> Option<Decision> {
-    let changes: Vec<Change> = records.iter().filter_map(|record| of_record(image, record)).collect();
+    let changes: Vec<Change> = records.iter().filter_map(|record| describe_record(image, record)).collect();
     (!changes.is_empty()).then_some(Decision { reason, changes })
 }
 
-/// Why what a request asks for is decided.
+/// The reason to report for changes caused by `request`.
 pub(super) fn reason_of(request: &RequestKind) -> Reason {
     match request {
         RequestKind::AlterPartition(_) => Reason::Leader,
@@ -22,7 +21,7 @@ pub(super) fn reason_of(request: &RequestKind) -> Reason {
     }
 }
 
-fn of_record(image: &MetadataImage, record: &MetadataRecord) -> Option<Change> {
+fn describe_record(image: &MetadataImage, record: &MetadataRecord) -> Option<Change> {
     Some(match record {
         MetadataRecord::RegisterBroker(b) => Change::Broker(b.broker_id, BrokerChange::Registered(b.broker_epoch)),
         MetadataRecord::UnregisterBroker(b) => Change::Broker(b.broker_id, BrokerChange::Unregistered),
@@ -39,20 +38,20 @@ fn of_record(image: &MetadataImage, record: &MetadataRecord) -> Option<Change> {
         MetadataRecord::RemoveTopic { topic_id } => {
             Change::TopicDeleted(image.topic_by_id(*topic_id).map_or("?", |topic| &topic.name).to_owned())
         }
-        MetadataRecord::PartitionChange(change) => Change::Partition(of_partition(image, change)?),
+        MetadataRecord::PartitionChange(change) => Change::Partition(describe_partition_change(image, change)?),
         _ => return None,
     })
 }
 
-fn of_partition(image: &MetadataImage, change: &record::PartitionChange) -> Option<PartitionChange> {
+fn describe_partition_change(image: &MetadataImage, change: &record::PartitionChange) -> Option<PartitionChange> {
     let topic = image.topic_by_id(change.topic_id)?;
     let before = topic.partitions.get(&change.partition_id)?;
     let PartitionState { leader, leader_epoch, isr, elr, .. } = before.changed(change);
-    let led = |leader: i32| (leader >= 0).then_some(leader);
+    let valid_leader = |leader: i32| (leader >= 0).then_some(leader);
     Some(PartitionChange {
         name: PartitionName::new(&topic.name, change.partition_id),
-        leader_before: led(before.leader),
-        leader: led(leader),
+        leader_before: valid_leader(before.leader),
+        leader: valid_leader(leader),
         elected: change.leader != NO_LEADER_CHANGE,
         epoch: leader_epoch,
         isr_before: before.isr.clone(),

@@ -1,6 +1,6 @@
-//! Frames from brokers, controllers and tools, each to where it is answered (`ControllerApis`).
+//! Dispatches requests from brokers, controllers and tools (`ControllerApis`).
 //!
-//! Serves the controller node. Invariant: only the active controller decides; anybody else says NOT_CONTROLLER.
+//! Only the active controller changes metadata. Standby controllers respond with `NOT_CONTROLLER`.
 
 use super::describe;
 use super::errors::error_response;
@@ -26,9 +26,9 @@ use ottla_world::{ConnectionId, Context};
 const LOGGERS: i8 = 8;
 
 impl Running {
-    /// Takes a frame from a connection that somebody opened to this node.
+    /// Handles a frame from an inbound connection.
     pub(super) fn handle_frame(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &bytes::Bytes) {
-        if self.quorum.handle_quiet_frame(cx, connection, frame) {
+        if self.quorum.handle_fast_fetch(cx, connection, frame) {
             return;
         }
         let request = match decode_request(frame) {
@@ -40,7 +40,7 @@ impl Running {
                 let response = describe::api_versions(Role::Controller, &self.committed, None);
                 return Reply { to, inner: None }.send(cx, response.into());
             }
-            // As Kafka's socket server, without a word.
+            // Like Kafka's socket server, close the connection without a response.
             Err(_) => return cx.close(connection),
         };
         if !is_supported(Role::Controller, request.api_key, request.version) {
@@ -51,21 +51,21 @@ impl Running {
             return self.quorum.handle_request(cx, to, inbound);
         }
         match request.body {
-            RequestKind::Envelope(envelope) => self.open_envelope(cx, to, &envelope.request_data),
+            RequestKind::Envelope(envelope) => self.handle_envelope(cx, to, &envelope.request_data),
             body => self.handle_body(cx, Reply { to, inner: None }, &request.client_id.unwrap_or_default(), body),
         }
     }
 
-    /// A request that a broker forwards for a client (KIP-590).
-    fn open_envelope(&mut self, cx: &mut Context<'_>, to: ReplyTo, data: &bytes::Bytes) {
+    /// Handles a request that a broker forwarded for a client (KIP-590).
+    fn handle_envelope(&mut self, cx: &mut Context<'_>, to: ReplyTo, data: &bytes::Bytes) {
         let refusal = Reply { to, inner: None };
         match decode_request(data) {
             Ok(request) => {
                 let reply = Reply { to, inner: Some((request.version, request.correlation_id)) };
                 self.handle_body(cx, reply, &request.client_id.unwrap_or_default(), request.body);
             }
-            Err(WireError::UnsupportedVersion { .. }) => refusal.refuse_envelope(cx, ErrorCode::UnsupportedVersion),
-            Err(_) => refusal.refuse_envelope(cx, ErrorCode::InvalidRequest),
+            Err(WireError::UnsupportedVersion { .. }) => refusal.send_envelope_error(cx, ErrorCode::UnsupportedVersion),
+            Err(_) => refusal.send_envelope_error(cx, ErrorCode::InvalidRequest),
         }
     }
 
@@ -85,7 +85,7 @@ impl Running {
                 let configs = NodeConfigs { node_id, given, image: &self.committed, loggers: &self.loggers };
                 configs.describe(request).into()
             }
-            // Kafka's controllers advertise these, and have no answer.
+            // Kafka's controllers advertise these APIs but do not implement them.
             RequestKind::DescribeDelegationToken(_) => {
                 DescribeDelegationTokenResponse::default().with_error_code(ErrorCode::UnknownServerError.code()).into()
             }
@@ -119,7 +119,7 @@ impl Running {
 
     fn decide(&mut self, cx: &mut Context<'_>, reply: Reply, client: &str, body: RequestKind) {
         if self.active.is_none() {
-            return refuse(cx, reply, &body, ErrorCode::NotController);
+            return send_error(cx, reply, &body, ErrorCode::NotController);
         }
         match self.decision(cx, reply.version(), client, &body) {
             Some(Ok(result)) => {
@@ -135,7 +135,7 @@ impl Running {
         }
     }
 
-    /// The active controller's decision; none for a request it does not take.
+    /// Runs a request on the active controller. Returns `None` for an unsupported request.
     fn decision(
         &mut self,
         cx: &mut Context<'_>,
@@ -204,7 +204,7 @@ impl Running {
         })
     }
 
-    /// Partitions that come and go, for which clients can have a quota.
+    /// Handles requests that create or delete partitions, which are subject to the mutation quota.
     fn mutation(
         &mut self,
         cx: &mut Context<'_>,
@@ -236,7 +236,7 @@ impl Running {
         Some(allowance.with_throttle_time(result))
     }
 
-    /// A heartbeat tells the sessions something as well.
+    /// Handles BrokerHeartbeat and updates the broker's session.
     fn heartbeat(
         &mut self,
         cx: &mut Context<'_>,
@@ -274,13 +274,13 @@ fn with_rows(mut response: IncrementalAlterConfigsResponse, more: Vec<AlterConfi
     response.into()
 }
 
-/// Changes of this node's loggers, which are nobody else's affair.
+/// Applies log level changes, which are local to this node.
 fn alter_loggers(
     loggers: &mut Loggers,
     me: i32,
     request: &IncrementalAlterConfigsRequest,
 ) -> Vec<AlterConfigsResourceResponse> {
-    let asked = request.resources.iter().filter(|resource| resource.resource_type == LOGGERS);
+    let requested = request.resources.iter().filter(|resource| resource.resource_type == LOGGERS);
     let row = |resource: &AlterConfigsResource| {
         let changes = resource.configs.iter().map(|c| (c.name.as_str(), c.config_operation, c.value.as_deref()));
         let done = loggers.alter(me, &resource.resource_name, &changes.collect::<Vec<_>>(), request.validate_only);
@@ -291,10 +291,11 @@ fn alter_loggers(
             .with_error_code(code)
             .with_error_message(text)
     };
-    asked.map(row).collect()
+    requested.map(row).collect()
 }
 
-/// How long a client waits for a decision: who has no time at all gets none (`ControllerRequestContext.requestTimeoutMsToDeadlineNs`).
+/// The request's timeout, if any. A timeout of zero or less expires immediately
+/// (`ControllerRequestContext.requestTimeoutMsToDeadlineNs`).
 fn request_timeout_ms(body: &RequestKind) -> Option<i32> {
     match body {
         RequestKind::CreateTopics(request) => Some(request.timeout_ms),
@@ -306,10 +307,10 @@ fn request_timeout_ms(body: &RequestKind) -> Option<i32> {
     }
 }
 
-/// This node can't decide: whoever asked looks for the one that can.
-pub(super) fn refuse(cx: &mut Context<'_>, reply: Reply, body: &RequestKind, code: ErrorCode) {
+/// Fails a request with `code`, at the envelope level if the request was forwarded.
+pub(super) fn send_error(cx: &mut Context<'_>, reply: Reply, body: &RequestKind, code: ErrorCode) {
     if reply.inner.is_some() {
-        return reply.refuse_envelope(cx, code);
+        return reply.send_envelope_error(cx, code);
     }
     match error_response(body, &code.into()) {
         Some(response) => reply.send(cx, response),

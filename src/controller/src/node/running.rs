@@ -1,10 +1,9 @@
-//! A controller that has started: member of the quorum, replica of the metadata, active controller while it leads.
+//! A running controller: a quorum voter that replicates the metadata, and is the active controller while it is the Raft leader.
 //!
-//! Serves the controller node. Invariant: it is active only in the epoch it leads, and only after everything committed
-//! before that epoch is replayed.
+//! It becomes active only after replaying everything committed before its epoch, and stays active only for that epoch.
 
 use super::active::Active;
-use super::requests::refuse;
+use super::requests::send_error;
 use super::startup::{bootstrap_records, registration_record, registration_request};
 use crate::answers::Loggers;
 use crate::config::ControllerConfig;
@@ -22,7 +21,7 @@ use ottla_wire::{ErrorCode, RequestKind, ResponseKind, Uuid};
 use ottla_world::{ConnectionId, Context, Input, Signal, Time};
 use std::sync::Arc;
 
-/// How long a leader that stops waits for the others to hear of it.
+/// How long a stopping leader waits for the voters to acknowledge its resignation.
 const STOP_TIMEOUT_MS: u64 = 300;
 
 /// A started controller.
@@ -38,7 +37,7 @@ pub(super) struct Running {
     registrar: Peers<()>,
     incarnation_id: Uuid,
     pub(super) mutations: MutationQuotas,
-    /// Connections that others opened.
+    /// Tracks idle inbound connections.
     idle: IdleConnections,
     stop: Option<(Signal, Time)>,
     pub(super) unclean_elections: Meter,
@@ -47,7 +46,7 @@ pub(super) struct Running {
 }
 
 impl Running {
-    /// Opens the log; none (and the process exits) if the disk refuses.
+    /// Opens the metadata log. On failure, exits the process and returns `None`.
     pub(super) fn start(cx: &mut Context<'_>, config: ControllerConfig) -> Option<Running> {
         let raft = RaftConfig {
             node_id: config.node_id,
@@ -88,7 +87,7 @@ impl Running {
         })
     }
 
-    /// Takes an input.
+    /// Handles one input.
     pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {
         if !self.quorum.handle(cx, input) && !self.handle_registrar(cx, input) {
             match input {
@@ -96,7 +95,7 @@ impl Running {
                 Input::Frame { connection, frame } => {
                     self.idle.touch(*connection, cx.now());
                     match frame.len() as u64 > self.config.number("socket.request.max.bytes") {
-                        true => self.cut_off(cx, *connection),
+                        true => self.disconnect(cx, *connection),
                         false => self.handle_frame(cx, *connection, frame),
                     }
                 }
@@ -111,7 +110,7 @@ impl Running {
         self.poll(cx);
     }
 
-    fn cut_off(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
+    fn disconnect(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         cx.close(connection);
         self.idle.forget(connection);
         self.quorum.handle_closed(connection);
@@ -133,7 +132,7 @@ impl Running {
 
     fn poll(&mut self, cx: &mut Context<'_>) {
         for connection in self.idle.take_expired(cx.now()) {
-            self.cut_off(cx, connection);
+            self.disconnect(cx, connection);
         }
         self.quorum.poll(cx);
         self.replay_committed(cx);
@@ -144,7 +143,7 @@ impl Running {
             active.poll(cx, &mut self.quorum);
             active.complete(cx, self.quorum.raft().high_watermark());
             if self.quorum.raft().log().end_offset() != end {
-                // What was appended is flushed, and handed to the fetches that wait for it.
+                // Flush the new records and complete the delayed fetches.
                 self.quorum.poll(cx);
             }
         }
@@ -186,10 +185,10 @@ impl Running {
         if self.active.as_ref().is_some_and(|active| !leads || active.epoch != epoch) {
             cx.note(Fact::Controller(self.config.node_id, ControllerFact::NoLongerActive));
             for (reply, request) in self.active.take().map(Active::abandon).unwrap_or_default() {
-                refuse(cx, reply, &request, ErrorCode::NotController);
+                send_error(cx, reply, &request, ErrorCode::NotController);
             }
         }
-        // Its own first record committed: all of the earlier epochs is, and is replayed.
+        // Once the epoch's first record is committed, all earlier records are committed and have been replayed.
         let ready = raft.leader().is_some_and(|leader| leader.high_watermark.is_some());
         if self.active.is_some() || !ready {
             return;
@@ -205,12 +204,12 @@ impl Running {
         self.active = Some(active);
     }
 
-    /// Sees to it that this life of the controller is registered (`ControllerRegistrationManager`).
+    /// Registers this incarnation of the controller if necessary (`ControllerRegistrationManager`).
     fn register(&mut self, cx: &mut Context<'_>) {
         let _ = self.registrar.expire(cx);
         let image = self.active.as_ref().map_or(&self.committed, |active| active.controller.image());
         let mine = image.controllers().get(&self.config.node_id).map(|controller| controller.incarnation_id);
-        // Only after the bootstrap records: they say that registrations are understood.
+        // Wait for the bootstrap records, whose metadata version enables controller registration.
         if mine == Some(self.incarnation_id) || self.committed.features().is_empty() {
             return;
         }
@@ -225,7 +224,7 @@ impl Running {
         }
     }
 
-    /// A clean stop: a leader tells the other voters first.
+    /// Starts a graceful shutdown. A leader resigns first.
     fn stop(&mut self, cx: &mut Context<'_>, signal: Signal) {
         super::server_log::server(cx, self.config.node_id, "shutting down");
         self.quorum.resign(cx);
@@ -243,7 +242,7 @@ impl Running {
         }
     }
 
-    /// When it wants to be woken.
+    /// The time of the next wakeup.
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         let active = self.active.as_ref().and_then(Active::next_wakeup);
         let stop = self.stop.map(|(_, deadline)| deadline);

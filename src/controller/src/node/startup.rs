@@ -1,4 +1,4 @@
-//! What a controller finds and writes on its disk before it takes part, and what it registers. Serves the controller node.
+//! Controller startup: checking `meta.properties`, bootstrap records and registration.
 
 use crate::config::ControllerConfig;
 use crate::controller::FEATURES;
@@ -12,7 +12,7 @@ use ottla_world::{Context, Disk};
 /// Reads or writes `meta.properties`, as `kafka-storage format` does (`MetaProperties`).
 ///
 /// # Errors
-/// A directory of another cluster or node, or a disk that refuses, in Kafka's words.
+/// The directory belongs to another cluster or node, or a disk write fails. The message matches Kafka's.
 pub(super) fn check_meta_properties(cx: &mut Context<'_>, config: &ControllerConfig) -> Result<(), String> {
     let path = format!("{}/meta.properties", config.log_dir);
     let node_id = config.node_id.to_string();
@@ -31,8 +31,8 @@ pub(super) fn check_meta_properties(cx: &mut Context<'_>, config: &ControllerCon
     Ok(())
 }
 
-/// The records a new cluster begins with: what was formatted, and the cluster-wide min ISR that eligible leader replicas need
-/// (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`: the controller's own setting becomes everybody's).
+/// A new cluster's first records: the bootstrap snapshot, and the cluster-wide `min.insync.replicas` that ELR requires. That
+/// value comes from this controller's config (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
 pub(super) fn bootstrap_records(disk: &Disk, config: &ControllerConfig) -> Vec<MetadataRecord> {
     let min_isr = Config {
         resource_type: 4,
@@ -47,7 +47,7 @@ pub(super) fn bootstrap_records(disk: &Disk, config: &ControllerConfig) -> Vec<M
     records
 }
 
-/// The registration of this controller, as the active controller itself writes it.
+/// The record with which the active controller registers itself.
 pub(super) fn registration_record(config: &ControllerConfig, incarnation_id: Uuid) -> MetadataRecord {
     let feature = |(name, min, max, _): &(&str, i16, i16, i16)| FeatureRange {
         name: (*name).to_owned(),
@@ -68,7 +68,7 @@ pub(super) fn registration_record(config: &ControllerConfig, incarnation_id: Uui
     })
 }
 
-/// The same as a request to the active controller.
+/// The request with which a standby controller registers.
 pub(super) fn registration_request(config: &ControllerConfig, incarnation_id: Uuid) -> ControllerRegistrationRequest {
     let feature = |(name, min, max, _): &(&str, i16, i16, i16)| {
         let feature = Feature::default().with_name(str_bytes(name));

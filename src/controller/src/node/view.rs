@@ -1,18 +1,18 @@
-//! A controller's state for pictures. Serves the lab.
+//! Builds the view of a controller that the diagram shows.
 
 use super::running::Running;
 use crate::raft::Progress;
 use crate::view::{ControllerView, ReplicaProgress};
 use ottla_world::Time;
 
-/// What pictures show of a started controller at `now`, when its host's clock shows `wall_ms`.
+/// The state of a running controller. `wall_ms` is the host's clock at `now`.
 pub(super) fn view(running: &Running, now: Time, wall_ms: i64) -> ControllerView {
     let raft = running.quorum.raft();
     let progress = |(id, progress): (&i32, &Progress)| ReplicaProgress {
         node_id: *id,
         log_end_offset: progress.end_offset.unwrap_or(-1),
-        last_fetch_ms: super::describe::wall_of(progress.last_fetch, now, wall_ms),
-        last_caught_up_ms: super::describe::wall_of(progress.last_caught_up, now, wall_ms),
+        last_fetch_ms: super::describe::to_wall_ms(progress.last_fetch, now, wall_ms),
+        last_caught_up_ms: super::describe::to_wall_ms(progress.last_caught_up, now, wall_ms),
     };
     let unknown = |id: &i32| ReplicaProgress {
         node_id: *id,

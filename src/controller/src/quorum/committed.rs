@@ -1,5 +1,4 @@
-//! Committed batches, handed out in order. Serves whoever replays; invariant: each batch once, none above the high
-//! watermark, without a gap but where a snapshot stands for what is missing.
+//! Delivers committed batches for replay, in order and exactly once. Batches are skipped only when a snapshot covers them.
 
 use super::{Quorum, halt};
 use crate::raft::EpochAndOffset;
@@ -10,28 +9,28 @@ use ottla_world::Context;
 /// Bytes read from the log at once.
 const READ_BYTES: u64 = 1 << 20;
 
-/// What was committed.
+/// A committed batch or snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommittedBatch {
     /// Offset of its last record.
     pub last_offset: i64,
     /// Epoch of the leader that wrote it.
     pub epoch: i32,
-    /// What it says.
+    /// The decoded contents.
     pub content: Committed,
 }
 
-/// What a batch, or what stands for many, says.
+/// The contents of a committed batch or snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Committed {
     /// A batch of the log.
     Batch(BatchContent),
-    /// A snapshot: these records make the whole image; whatever was replayed before is forgotten.
+    /// A snapshot, whose records replace the whole image.
     Snapshot(Vec<MetadataRecord>),
 }
 
 impl Quorum {
-    /// What was committed since the last call. A batch that can't be read ends the process.
+    /// Returns the batches committed since the last call. Exits the process if a batch cannot be decoded.
     pub fn take_committed(&mut self, cx: &mut Context<'_>) -> Vec<CommittedBatch> {
         let mut taken = Vec::new();
         if self.next_committed >= self.raft.high_watermark() {
@@ -49,7 +48,7 @@ impl Quorum {
                 if header.base_offset >= self.raft.high_watermark() {
                     break;
                 }
-                // A snapshot ends where a batch ends, so that what follows begins with one.
+                // Snapshots end on batch boundaries, so this also holds after loading one.
                 assert_eq!(header.base_offset, self.next_committed, "what is committed is handed out without a gap");
                 let last_offset = header.last_offset();
                 let end = EpochAndOffset { epoch: header.partition_leader_epoch, offset: last_offset + 1 };
@@ -74,7 +73,7 @@ impl Quorum {
         taken
     }
 
-    /// The newest snapshot, if it says more than what was handed out.
+    /// Loads the latest snapshot if it is committed and ahead of the delivered offset.
     fn take_snapshot(&mut self, cx: &mut Context<'_>) -> Option<CommittedBatch> {
         let id = self.raft.log().latest_snapshot()?.id;
         if id.offset <= self.next_committed || id.offset > self.raft.high_watermark() {

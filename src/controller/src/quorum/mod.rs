@@ -1,7 +1,6 @@
-//! A member of the metadata quorum with its disk and its connections: what moves bytes and time for the Raft core.
+//! Connects the Raft core of a controller or observer to the disk, network and clock.
 //!
-//! Serves controllers and observers. Invariants: what the core wants flushed is flushed before it counts; a metadata log
-//! that can't be used ends the process, as Kafka's fault handler does.
+//! Writes are flushed before they are acknowledged. A metadata log error exits the process, as Kafka's fault handler does.
 
 mod committed;
 mod server;
@@ -14,18 +13,18 @@ pub use snapshots::SnapshotSettings;
 use crate::raft::{MetadataLogError, Raft, RaftConfig, RaftError, RaftRequest, RaftResponse};
 use crate::record::{LeaderChange, leader_change_batch};
 use crate::rpc::{
-    Answer, PeerResponse, PeerState, Peers, PeersEvent, QUIET_FETCH_VERSION, raft_request_kind, raft_response_from,
+    Answer, FAST_FETCH_VERSION, PeerResponse, PeerState, Peers, PeersEvent, raft_request_kind, raft_response_from,
     raft_version, write_fetch_request,
 };
 use ottla_fact::{Fact, QuorumFact};
 use ottla_wire::{ApiKey, Uuid};
 use ottla_world::{Context, FlushId, Input, Time};
-use server::Parked;
+use server::DelayedFetch;
 
 /// `controller.quorum.request.timeout.ms`.
 const REQUEST_TIMEOUT_MS: u64 = 2000;
 
-/// What a member is started with.
+/// The configuration of a voter or observer.
 #[derive(Clone, Debug)]
 pub struct QuorumConfig {
     /// The Raft core's settings.
@@ -36,7 +35,7 @@ pub struct QuorumConfig {
     pub voters: Vec<(i32, u16)>,
     /// The log directory's id, for observers.
     pub directory_id: Uuid,
-    /// When it writes snapshots.
+    /// The snapshot thresholds.
     pub snapshots: SnapshotSettings,
 }
 
@@ -48,17 +47,17 @@ pub struct Quorum {
     peers: Peers<RaftRequest>,
     /// The flush of the log that is under way, and the log end offset it covers.
     flush: Option<(FlushId, i64)>,
-    parked: Vec<Parked>,
+    delayed: Vec<DelayedFetch>,
     /// Directory ids of the observers, for `DescribeQuorum`.
     directories: std::collections::BTreeMap<i32, Uuid>,
-    /// Next offset to hand out as committed.
+    /// The next committed offset to deliver.
     next_committed: i64,
-    /// What was handed out since the last snapshot.
+    /// Progress since the last snapshot.
     progress: snapshots::SinceSnapshot,
 }
 
 impl Quorum {
-    /// Opens log and quorum state; none (and the process exits) if the disk refuses.
+    /// Opens the log and quorum state. On failure, exits the process and returns `None`.
     pub fn open(cx: &mut Context<'_>, config: QuorumConfig) -> Option<Quorum> {
         let seed = cx.rng().next_u64();
         let now = cx.now();
@@ -74,15 +73,15 @@ impl Quorum {
         let peers = Peers::new(format!("raft-client-{me}"), REQUEST_TIMEOUT_MS, others);
         let directories = Default::default();
         let progress = snapshots::SinceSnapshot::new(now);
-        Some(Quorum { config, raft, peers, flush: None, parked: Vec::new(), directories, next_committed: 0, progress })
+        Some(Quorum { config, raft, peers, flush: None, delayed: Vec::new(), directories, next_committed: 0, progress })
     }
 
-    /// The Raft core, to look at.
+    /// The Raft state.
     pub fn raft(&self) -> &Raft {
         &self.raft
     }
 
-    /// What it was started with.
+    /// The startup configuration.
     pub fn config(&self) -> &QuorumConfig {
         &self.config
     }
@@ -92,7 +91,7 @@ impl Quorum {
         self.directories.get(&replica_id).copied().unwrap_or(Uuid::nil())
     }
 
-    /// Takes an input; true if it was for this member's own connections or flushes.
+    /// Handles an input. Returns true if it belongs to one of this member's connections or flushes.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         if let Input::Flushed(id) = input {
             return match self.flush {
@@ -108,13 +107,13 @@ impl Quorum {
             PeersEvent::NotMine => false,
             PeersEvent::Nothing => true,
             PeersEvent::Answer(answer) => {
-                self.take_answer(cx, *answer);
+                self.handle_completion(cx, *answer);
                 true
             }
         }
     }
 
-    fn take_answer(&mut self, cx: &mut Context<'_>, answer: Answer<RaftRequest>) {
+    fn handle_completion(&mut self, cx: &mut Context<'_>, answer: Answer<RaftRequest>) {
         let now = cx.now();
         let response = answer.response.and_then(|response| match response {
             PeerResponse::Fetched(response) => Some(response),
@@ -129,7 +128,7 @@ impl Quorum {
         if response.error != RaftError::None {
             self.peers.back_off(now, answer.from);
         }
-        let outcome = self.take_response(cx, answer.from, answer.tag, response);
+        let outcome = self.handle_response(cx, answer.from, answer.tag, response);
         self.check(cx, outcome);
     }
 
@@ -143,15 +142,15 @@ impl Quorum {
         self.raft.handle_failure(voter);
     }
 
-    fn take_response(
+    fn handle_response(
         &mut self,
         cx: &mut Context<'_>,
         from: i32,
-        asked: RaftRequest,
+        sent_request: RaftRequest,
         response: RaftResponse,
     ) -> Result<(), MetadataLogError> {
         let now = cx.now();
-        match asked {
+        match sent_request {
             RaftRequest::Vote(vote) => self.raft.handle_vote_response(cx.disk(), now, from, vote, &response),
             RaftRequest::Fetch(fetch) => self.raft.handle_fetch_response(cx.disk(), now, from, &fetch, response),
             RaftRequest::FetchSnapshot(_) => self.raft.handle_fetch_snapshot_response(cx.disk(), now, from, response),
@@ -161,10 +160,10 @@ impl Quorum {
         }
     }
 
-    /// Does what is due: elections, flushes, requests, fetches that waited. Call it after each input.
+    /// Drives elections, flushes, outbound requests and delayed fetches. Call this after each input.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
         for answer in self.peers.expire(cx) {
-            self.take_answer(cx, answer);
+            self.handle_completion(cx, answer);
         }
         let now = cx.now();
         let outcome = self.raft.handle_time(cx.disk(), now);
@@ -172,12 +171,12 @@ impl Quorum {
         self.announce_leadership(cx);
         self.poll_flush(cx);
         self.poll_peers(cx);
-        self.poll_parked(cx);
+        self.poll_delayed_fetches(cx);
         let id = self.config.raft.node_id;
         self.raft.take_notes().into_iter().for_each(|fact| cx.note(Fact::Quorum(id, fact)));
     }
 
-    /// A new leader opens its epoch with a control batch.
+    /// Appends the LeaderChange control batch that starts a new leader's epoch.
     fn announce_leadership(&mut self, cx: &mut Context<'_>) {
         let end = self.raft.log().end_offset();
         let Some(leader) = self.raft.leader().filter(|leader| leader.epoch_start_offset == end) else { return };
@@ -212,7 +211,7 @@ impl Quorum {
             if let RaftRequest::Fetch(fetch) = &request
                 && let Some(frame) = write_fetch_request(fetch, self.peers.next_header(), cluster_id, directory_id)
             {
-                self.peers.send_frame(cx, to, (ApiKey::Fetch, QUIET_FETCH_VERSION), frame, request, flush);
+                self.peers.send_frame(cx, to, (ApiKey::Fetch, FAST_FETCH_VERSION), frame, request, flush);
                 continue;
             }
             let kind = raft_request_kind(&request, to, cluster_id, directory_id);
@@ -226,15 +225,15 @@ impl Quorum {
         self.check(cx, outcome);
     }
 
-    /// Gives up leadership, for a clean stop.
+    /// Resigns leadership for a graceful shutdown.
     pub fn resign(&mut self, cx: &mut Context<'_>) {
         self.raft.resign(cx.now());
     }
 
-    /// When it wants to be polled next.
+    /// The time of the next poll.
     pub fn next_wakeup(&self) -> Option<Time> {
-        let parked = self.parked.iter().map(|parked| parked.deadline).min();
-        [self.raft.next_wakeup(), self.peers.next_wakeup(), parked].into_iter().flatten().min()
+        let delayed = self.delayed.iter().map(|delayed| delayed.deadline).min();
+        [self.raft.next_wakeup(), self.peers.next_wakeup(), delayed].into_iter().flatten().min()
     }
 
     fn check(&mut self, cx: &mut Context<'_>, outcome: Result<(), MetadataLogError>) {
@@ -244,7 +243,7 @@ impl Quorum {
     }
 }
 
-/// The metadata log can't be used: Kafka's fault handler ends the process.
+/// Exits the process on a fatal metadata log error, as Kafka's fault handler does.
 fn halt(cx: &mut Context<'_>, error: &dyn std::fmt::Display) {
     cx.note(Fact::Fatal(format!("Encountered fatal fault: metadata log: {error}")));
     cx.exit(1);

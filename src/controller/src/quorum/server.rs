@@ -1,23 +1,24 @@
-//! The voter's side of Raft's requests, with the fetches that wait for news. Serves controllers.
+//! Handles inbound Raft requests on a voter, including delayed fetches.
 //!
-//! Invariant: a fetch is answered once: with news, after its time, or as soon as this node does not lead any more.
+//! A delayed fetch completes once: when there are new records or a new high watermark, when it times out, or when this node
+//! loses leadership.
 
 use super::{Quorum, halt};
 use crate::raft::{FetchAnswer, FetchRequest, RaftError, RaftRequest, RaftResponse, ResponseBody};
-use crate::rpc::{InboundRaft, QUIET_FETCH_VERSION, raft_response_kind, read_fetch_request, write_fetch_response};
+use crate::rpc::{FAST_FETCH_VERSION, InboundRaft, raft_response_kind, read_fetch_request, write_fetch_response};
 use ottla_wire::{Request, encode_response};
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{ConnectionId, Context, Time};
 
-/// A fetch that waits.
+/// A fetch that is waiting for new data.
 #[derive(Clone, Debug)]
-pub(super) struct Parked {
+pub(super) struct DelayedFetch {
     reply_to: ReplyTo,
     request: FetchRequest,
     pub(super) deadline: Time,
 }
 
-/// Where a response goes.
+/// The destination of a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplyTo {
     /// The connection.
@@ -29,19 +30,19 @@ pub struct ReplyTo {
 }
 
 impl ReplyTo {
-    /// Whoever sent this request on this connection.
+    /// The destination for the response to `request`.
     pub fn new(connection: ConnectionId, request: &Request) -> ReplyTo {
         ReplyTo { connection, version: request.version, correlation_id: request.correlation_id }
     }
 }
 
 impl Quorum {
-    /// Takes a Raft request from another node.
+    /// Handles a Raft request from another node.
     pub fn handle_request(&mut self, cx: &mut Context<'_>, reply_to: ReplyTo, inbound: InboundRaft) {
         let foreign = inbound.cluster_id.is_some_and(|id| id != self.config.cluster_id);
         let now = cx.now();
         let outcome = match inbound.request {
-            request if foreign => Ok(self.refuse(&request, RaftError::InconsistentClusterId)),
+            request if foreign => Ok(self.error_response(&request, RaftError::InconsistentClusterId)),
             RaftRequest::Vote(vote) => self.raft.handle_vote(cx.disk(), now, vote),
             RaftRequest::BeginQuorumEpoch { epoch, leader_id } => {
                 self.raft.handle_begin_quorum(cx.disk(), now, epoch, leader_id)
@@ -55,7 +56,7 @@ impl Quorum {
                 let deadline = now.plus_millis(request.max_wait_ms);
                 match self.raft.handle_fetch(cx.disk(), now, &request) {
                     FetchAnswer::Now(response) => Ok(response),
-                    FetchAnswer::Wait => return self.parked.push(Parked { reply_to, request, deadline }),
+                    FetchAnswer::Wait => return self.delayed.push(DelayedFetch { reply_to, request, deadline }),
                 }
             }
         };
@@ -65,18 +66,18 @@ impl Quorum {
         }
     }
 
-    /// Takes a frame if it is a usual fetch of the metadata log; false if somebody else has to read it.
-    pub fn handle_quiet_frame(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &[u8]) -> bool {
+    /// The fast path for ordinary metadata fetches. Returns false if the frame needs the general decoder.
+    pub fn handle_fast_fetch(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &[u8]) -> bool {
         let Some((correlation_id, fetch, directory_id)) = read_fetch_request(frame, &self.config.cluster_id) else {
             return false;
         };
-        let reply_to = ReplyTo { connection, version: QUIET_FETCH_VERSION, correlation_id };
+        let reply_to = ReplyTo { connection, version: FAST_FETCH_VERSION, correlation_id };
         let inbound = InboundRaft { request: RaftRequest::Fetch(fetch), cluster_id: None, directory_id };
         self.handle_request(cx, reply_to, inbound);
         true
     }
 
-    fn refuse(&self, request: &RaftRequest, error: RaftError) -> RaftResponse {
+    fn error_response(&self, request: &RaftRequest, error: RaftError) -> RaftResponse {
         let body = match request {
             RaftRequest::Vote(_) => ResponseBody::Vote { granted: false },
             RaftRequest::BeginQuorumEpoch { .. } => ResponseBody::BeginQuorumEpoch,
@@ -88,10 +89,10 @@ impl Quorum {
     }
 
     fn respond(&mut self, cx: &mut Context<'_>, to: ReplyTo, response: &RaftResponse) {
-        let quiet = (to.version == QUIET_FETCH_VERSION)
+        let fast_path = (to.version == FAST_FETCH_VERSION)
             .then(|| write_fetch_response(to.correlation_id, response, &self.config.voters))
             .flatten();
-        let frame = match quiet {
+        let frame = match fast_path {
             Some(frame) => Ok(frame),
             None => encode_response(to.version, to.correlation_id, &raft_response_kind(response, &self.config.voters)),
         };
@@ -101,18 +102,18 @@ impl Quorum {
                 cx.send_after(flush, to.connection, frame);
             }
             Ok(frame) => cx.send(to.connection, frame),
-            // An old version that has no room for what there is to say.
+            // The response cannot be encoded in the request's older version.
             Err(_) => cx.close(to.connection),
         }
     }
 
-    /// Answers the fetches that have waited long enough, or for something that has come.
-    pub(super) fn poll_parked(&mut self, cx: &mut Context<'_>) {
+    /// Completes the delayed fetches that have timed out or can now be satisfied.
+    pub(super) fn poll_delayed_fetches(&mut self, cx: &mut Context<'_>) {
         let (now, mut at) = (cx.now(), 0);
-        while let Some(parked) = self.parked.get(at) {
-            match self.raft.answer_fetch(cx.disk(), &parked.request, parked.deadline <= now) {
+        while let Some(delayed) = self.delayed.get(at) {
+            match self.raft.answer_fetch(cx.disk(), &delayed.request, delayed.deadline <= now) {
                 FetchAnswer::Now(response) => {
-                    let reply_to = self.parked.remove(at).reply_to;
+                    let reply_to = self.delayed.remove(at).reply_to;
                     self.respond(cx, reply_to, &response);
                 }
                 FetchAnswer::Wait => at += 1,
@@ -120,8 +121,8 @@ impl Quorum {
         }
     }
 
-    /// Forgets the fetches of a connection that is gone.
+    /// Drops the delayed fetches of a closed connection.
     pub fn handle_closed(&mut self, connection: ConnectionId) {
-        self.parked.retain(|parked| parked.reply_to.connection != connection);
+        self.delayed.retain(|delayed| delayed.reply_to.connection != connection);
     }
 }

@@ -1,7 +1,7 @@
-//! When a member of the quorum writes a snapshot of what was committed (`SnapshotGenerator`).
+//! Decides when a voter or observer writes a metadata snapshot (`SnapshotGenerator`).
 //!
-//! Serves controllers and observers. Invariant: a snapshot ends where a committed batch ends, and is looked at only when one
-//! was handed out: no timer wakes anybody for it.
+//! A snapshot always ends on a committed batch boundary. The thresholds are checked after batches are delivered, so no timer is
+//! needed.
 
 use super::Quorum;
 use crate::image::MetadataImage;
@@ -11,17 +11,17 @@ use ottla_wire::config::{ConfigKind, number_of};
 use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
-/// When snapshots are due.
+/// The thresholds that trigger a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SnapshotSettings {
     /// `metadata.log.max.record.bytes.between.snapshots`.
     pub max_bytes: u64,
-    /// `metadata.log.max.snapshot.interval.ms`; 0 for never by time.
+    /// `metadata.log.max.snapshot.interval.ms`; 0 disables time-based snapshots.
     pub max_interval_ms: u64,
 }
 
 impl SnapshotSettings {
-    /// From the node's properties.
+    /// Reads the settings from the node's properties.
     pub fn from_properties(settings: &BTreeMap<String, String>) -> SnapshotSettings {
         let number = |key: &str| u64::try_from(number_of(ConfigKind::Broker, settings, key)).unwrap_or(0);
         SnapshotSettings {
@@ -32,7 +32,7 @@ impl SnapshotSettings {
 }
 
 impl LogSettings {
-    /// From the node's properties; -1 is no limit.
+    /// Reads the settings from the node's properties. A retention of -1 means unlimited.
     pub fn from_properties(settings: &BTreeMap<String, String>) -> LogSettings {
         let default = LogSettings::default();
         let limit = |key: &str| settings.get(key).and_then(|value| value.trim().parse::<i64>().ok());
@@ -46,14 +46,14 @@ impl LogSettings {
     }
 }
 
-/// What was handed out since the last snapshot.
+/// Tracks the batches delivered since the last snapshot.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct SinceSnapshot {
     bytes: u64,
     since: Time,
     /// End and epoch of the last batch.
     end: EpochAndOffset,
-    /// Its time stamp, in milliseconds since 1970.
+    /// The last batch's timestamp, in Unix milliseconds.
     last_ms: i64,
 }
 
@@ -67,21 +67,21 @@ impl SinceSnapshot {
         self.end.epoch
     }
 
-    /// A batch was handed out.
+    /// Accounts for a delivered batch.
     pub(super) fn count(&mut self, bytes: u64, end: EpochAndOffset, last_ms: i64) {
         self.bytes += bytes;
         self.end = end;
         self.last_ms = last_ms;
     }
 
-    /// A snapshot was written or read.
+    /// Resets the counters after a snapshot is written or loaded.
     pub(super) fn reset(&mut self, now: Time, end: EpochAndOffset, last_ms: i64) {
         *self = SinceSnapshot { bytes: 0, since: now, end, last_ms };
     }
 }
 
 impl Quorum {
-    /// Writes a snapshot of what was handed out, if one is due. `image` has replayed it all.
+    /// Writes a snapshot if one is due. `image` must include every delivered batch.
     pub fn snapshot_if_due(&mut self, cx: &mut Context<'_>, image: &MetadataImage) {
         let (now, settings, progress) = (cx.now(), self.config.snapshots, self.progress);
         let late = settings.max_interval_ms > 0 && now.millis_since(progress.since) >= settings.max_interval_ms;

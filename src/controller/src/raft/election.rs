@@ -1,5 +1,6 @@
-//! Votes, pre-votes and the announcements of leaders. Serves the Raft core; invariant: a node votes once an epoch, and only
-//! for a candidate whose log is not behind its own.
+//! Raft elections: Vote (including pre-votes), BeginQuorumEpoch and EndQuorumEpoch.
+//!
+//! A node votes for at most one candidate per epoch, and only if the candidate's log is at least as up to date as its own.
 
 use super::message::{RaftError, RaftResponse, ResponseBody, VoteRequest};
 use super::role::Role;
@@ -8,22 +9,22 @@ use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
 
 impl Raft {
-    /// A response that says what this node knows of epoch and leader.
+    /// Builds a response with this node's current epoch and leader.
     pub(super) fn response(&self, error: RaftError, body: ResponseBody) -> RaftResponse {
         RaftResponse { error, epoch: self.epoch, leader_id: self.leader_id(), body }
     }
 
-    /// Answers `Vote` (`KafkaRaftClient.handleVoteRequest`).
+    /// Handles a Vote request (`KafkaRaftClient.handleVoteRequest`).
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn handle_vote(&mut self, disk: &mut Disk, now: Time, request: VoteRequest) -> Outcome<RaftResponse> {
-        let refusal = ResponseBody::Vote { granted: false };
+        let rejection = ResponseBody::Vote { granted: false };
         if request.epoch < self.epoch {
-            return Ok(self.response(RaftError::FencedLeaderEpoch, refusal));
+            return Ok(self.response(RaftError::FencedLeaderEpoch, rejection));
         }
         if !self.is_voter() || !self.config.voters.contains(&request.candidate_id) {
-            return Ok(self.response(RaftError::InvalidRequest, refusal));
+            return Ok(self.response(RaftError::InvalidRequest, rejection));
         }
         if request.epoch > self.epoch {
             self.become_unattached(disk, now, request.epoch)?;
@@ -32,7 +33,7 @@ impl Raft {
         if granted && !request.pre_vote {
             self.vote_for(disk, request.candidate_id)?;
             if let Role::Unattached { .. } = self.role {
-                // Who voted waits a whole timeout for the outcome.
+                // Granting a vote resets the election timer.
                 self.become_unattached(disk, now, self.epoch)?;
             }
         }
@@ -59,24 +60,27 @@ impl Raft {
         }
     }
 
-    /// Takes the answer to a `Vote` of the given epoch (`handleVoteResponse`).
+    /// Handles a Vote response (`handleVoteResponse`).
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn handle_vote_response(
         &mut self,
         disk: &mut Disk,
         now: Time,
         from: i32,
-        asked: VoteRequest,
+        sent_request: VoteRequest,
         response: &RaftResponse,
     ) -> Outcome<()> {
-        if self.learn(disk, now, response)? || response.error != RaftError::None || asked.epoch != self.epoch {
+        if self.handle_common_response(disk, now, response)?
+            || response.error != RaftError::None
+            || sent_request.epoch != self.epoch
+        {
             return Ok(());
         }
         let ResponseBody::Vote { granted } = response.body else { return Ok(()) };
         match &mut self.role {
-            Role::Prospective { votes, .. } if asked.pre_vote => {
+            Role::Prospective { votes, .. } if sent_request.pre_vote => {
                 votes.record(from, granted);
                 let (won, lost) = (votes.is_granted(), votes.is_rejected());
                 match (won, lost) {
@@ -85,7 +89,7 @@ impl Raft {
                     _ => Ok(()),
                 }
             }
-            Role::Candidate { votes, .. } if !asked.pre_vote => {
+            Role::Candidate { votes, .. } if !sent_request.pre_vote => {
                 votes.record(from, granted);
                 if votes.is_rejected() {
                     return self.become_prospective(disk, now);
@@ -105,10 +109,10 @@ impl Raft {
         self.become_leader(disk, now, granting)
     }
 
-    /// Answers `BeginQuorumEpoch` (`handleBeginQuorumEpochRequest`).
+    /// Handles a BeginQuorumEpoch request (`handleBeginQuorumEpochRequest`).
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn handle_begin_quorum(
         &mut self,
         disk: &mut Disk,
@@ -128,15 +132,15 @@ impl Raft {
             return RaftError::FencedLeaderEpoch;
         }
         let other_leader = epoch == self.epoch && self.leader_id().is_some_and(|known| known != leader_id);
-        let stranger = !self.config.voters.contains(&leader_id) || leader_id == self.config.node_id;
-        if other_leader || stranger { RaftError::InvalidRequest } else { RaftError::None }
+        let invalid_leader = !self.config.voters.contains(&leader_id) || leader_id == self.config.node_id;
+        if other_leader || invalid_leader { RaftError::InvalidRequest } else { RaftError::None }
     }
 
-    /// Answers `EndQuorumEpoch`: the first of the preferred successors begins an election at once, the others wait
-    /// the longer the further back they stand (`endEpochElectionBackoff`).
+    /// Handles an EndQuorumEpoch request. The first preferred successor starts an election immediately, and the others back off
+    /// according to their position in the list (`endEpochElectionBackoff`).
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn handle_end_quorum(
         &mut self,
         disk: &mut Disk,
@@ -169,10 +173,10 @@ impl Raft {
         Ok(self.response(RaftError::None, ResponseBody::EndQuorumEpoch))
     }
 
-    /// Takes the answers to `BeginQuorumEpoch` and `EndQuorumEpoch`.
+    /// Handles a BeginQuorumEpoch or EndQuorumEpoch response.
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn handle_announcement_response(
         &mut self,
         disk: &mut Disk,
@@ -180,7 +184,7 @@ impl Raft {
         from: i32,
         response: &RaftResponse,
     ) -> Outcome<()> {
-        if self.learn(disk, now, response)? || response.error != RaftError::None {
+        if self.handle_common_response(disk, now, response)? || response.error != RaftError::None {
             return Ok(());
         }
         match (&mut self.role, &response.body) {
@@ -197,9 +201,14 @@ impl Raft {
         Ok(())
     }
 
-    /// Learns epoch and leader from a response (`maybeHandleCommonResponse`); true if that changed what this node is, or
-    /// the response is of an old epoch: then its body says nothing more.
-    pub(super) fn learn(&mut self, disk: &mut Disk, now: Time, response: &RaftResponse) -> Outcome<bool> {
+    /// Updates the epoch and leader from a response (`maybeHandleCommonResponse`). Returns true if the body must be ignored,
+    /// because this node changed state or a successful response has a stale epoch.
+    pub(super) fn handle_common_response(
+        &mut self,
+        disk: &mut Disk,
+        now: Time,
+        response: &RaftResponse,
+    ) -> Outcome<bool> {
         if response.epoch < self.epoch {
             return Ok(response.error == RaftError::None);
         }

@@ -1,7 +1,7 @@
-//! Fetch of the metadata log, from both sides. Serves the Raft core.
+//! The leader and follower sides of metadata log fetches.
 //!
-//! Invariant: a follower's log is a prefix of the leader's up to where the leader checked it; what diverges is cut before
-//! anything is appended.
+//! A follower's log matches the leader's up to the offset that the leader validated. The follower truncates a diverging suffix
+//! before it appends.
 
 use super::log::Comparison;
 use super::message::{FetchRequest, FetchedData, RaftError, RaftResponse, ResponseBody};
@@ -10,27 +10,27 @@ use super::{Outcome, Raft};
 use ottla_fact::QuorumFact;
 use ottla_world::{Disk, Time};
 
-/// What a leader does with a fetch.
+/// The result of handling a fetch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FetchAnswer {
-    /// It is answered now.
+    /// Respond immediately.
     Now(RaftResponse),
-    /// There is nothing new: it waits until there is, or until its `max_wait_ms` are over.
+    /// Delay the fetch until there is new data or `max_wait_ms` has passed.
     Wait,
 }
 
 impl Raft {
-    /// Takes a `Fetch` (`handleFetchRequest`): counts it and answers it, if there is something to say.
+    /// Handles a Fetch request (`handleFetchRequest`): records the replica's progress and tries to complete the fetch.
     pub fn handle_fetch(&mut self, disk: &Disk, now: Time, request: &FetchRequest) -> FetchAnswer {
         if self.fetch_error(request) == RaftError::None && self.compare(request) == Comparison::Valid {
-            self.count_fetch(now, request);
+            self.update_replica_state(now, request);
         }
         self.answer_fetch(disk, request, request.max_wait_ms == 0)
     }
 
-    /// Answers a fetch that was taken before; `at_once` even if there is nothing new.
+    /// Tries to complete a fetch. With `at_once`, responds even if there is no new data.
     pub fn answer_fetch(&self, disk: &Disk, request: &FetchRequest, at_once: bool) -> FetchAnswer {
-        if !at_once && self.has_no_news_for(request) {
+        if !at_once && self.is_up_to_date(request) {
             return FetchAnswer::Wait;
         }
         let high_watermark = self.leader().and_then(|leader| leader.high_watermark).unwrap_or(-1);
@@ -44,16 +44,16 @@ impl Raft {
         }
         if comparison == Some(Comparison::Valid) {
             data.records = self.log.read(disk, request.offset, request.max_bytes);
-            let news = !data.records.is_empty() || high_watermark > request.high_watermark;
-            if !news && !at_once {
+            let has_new_data = !data.records.is_empty() || high_watermark > request.high_watermark;
+            if !has_new_data && !at_once {
                 return FetchAnswer::Wait;
             }
         }
         FetchAnswer::Now(self.response(error, ResponseBody::Fetch(data)))
     }
 
-    /// Whether a replica has all of this leader's log and knows its high watermark, as nearly all do that wait.
-    fn has_no_news_for(&self, request: &FetchRequest) -> bool {
+    /// Whether the replica already has the leader's whole log and high watermark. This is the usual case for a delayed fetch.
+    fn is_up_to_date(&self, request: &FetchRequest) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         request.epoch == self.epoch
             && request.offset == self.log.end_offset()
@@ -68,7 +68,7 @@ impl Raft {
         }
     }
 
-    /// Whether this node leads the epoch that a replica knows (`validateLeaderOnlyRequest`).
+    /// Checks that this node is the leader of the request's epoch (`validateLeaderOnlyRequest`).
     pub(super) fn epoch_error(&self, epoch: i32) -> RaftError {
         if epoch < self.epoch {
             RaftError::FencedLeaderEpoch
@@ -94,20 +94,20 @@ impl Raft {
         }
     }
 
-    /// Takes the answer to a fetch (`handleFetchResponse`). Afterwards the log may have to be flushed before the next
-    /// fetch: that one acknowledges.
+    /// Handles a Fetch response (`handleFetchResponse`). Appended records must be flushed before the next fetch, which
+    /// acknowledges them.
     ///
     /// # Errors
-    /// A disk that can't be written, or a leader that sends what does not fit.
+    /// A disk write fails, or the batches are corrupt or do not start at the log end offset.
     pub fn handle_fetch_response(
         &mut self,
         disk: &mut Disk,
         now: Time,
         from: i32,
-        asked: &FetchRequest,
+        sent_request: &FetchRequest,
         response: RaftResponse,
     ) -> Outcome<()> {
-        let changed = self.learn(disk, now, &response)?;
+        let changed = self.handle_common_response(disk, now, &response)?;
         let timeout = self.config.fetch_timeout_ms;
         let Role::Follower(follower) = &mut self.role else { return Ok(()) };
         let from_leader = follower.leader_id == from;
@@ -116,7 +116,10 @@ impl Raft {
             return Ok(());
         }
         let ResponseBody::Fetch(data) = response.body else { return Ok(()) };
-        if response.epoch != self.epoch || asked.epoch != self.epoch || asked.offset != self.log.end_offset() {
+        if response.epoch != self.epoch
+            || sent_request.epoch != self.epoch
+            || sent_request.offset != self.log.end_offset()
+        {
             return Ok(());
         }
         follower.fetch_timeout_at = now.plus_millis(timeout);
@@ -140,12 +143,12 @@ impl Raft {
         assert!(offset >= self.high_watermark, "what is committed is never truncated");
         self.notes.push(QuorumFact::Truncated { to: offset });
         self.log.truncate_to(disk, offset)?;
-        // The shorter file has to reach the disk as well before it is acknowledged.
+        // The truncation must also be flushed before the next fetch.
         self.flushed_offset = self.flushed_offset.min(self.log.end_offset() - 1).max(0);
         Ok(())
     }
 
-    /// A request to `to` got no answer in time, or its connection is gone.
+    /// Handles a timeout or disconnect of a request to node `to`.
     pub fn handle_failure(&mut self, to: i32) {
         if let Role::Follower(follower) = &mut self.role {
             follower.ask_another = follower.leader_id == to;

@@ -1,4 +1,4 @@
-//! What a leader does: append, count who has what, and step down without a majority (`LeaderState`).
+//! The Raft leader: appends batches, tracks replica progress and resigns if it loses the majority (`LeaderState`).
 //!
 //! Invariant: an offset is committed once a majority of the voters has flushed it and it lies beyond the start of the
 //! leader's own epoch.
@@ -10,20 +10,20 @@ use ottla_fact::QuorumFact;
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
 
-/// An observer that has not fetched for so long is forgotten (`LeaderState.OBSERVER_SESSION_TIMEOUT_MS`).
+/// An observer is removed after this long without a fetch (`LeaderState.OBSERVER_SESSION_TIMEOUT_MS`).
 const OBSERVER_SESSION_TIMEOUT_MS: u64 = 300_000;
 
 impl Raft {
     /// Appends a batch that the leader built at its log end offset and epoch.
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn append_as_leader(&mut self, disk: &mut Disk, batch: Bytes) -> Outcome<()> {
         assert!(matches!(self.role, Role::Leader(_)), "only a leader appends");
         self.log.append(disk, batch)
     }
 
-    /// The disk surely holds everything below `offset`.
+    /// Records that the log is durable below `offset`.
     pub fn handle_flushed(&mut self, now: Time, offset: i64) {
         self.flushed_offset = self.flushed_offset.max(offset.min(self.log.end_offset()));
         let (me, flushed) = (self.config.node_id, self.flushed_offset);
@@ -36,12 +36,12 @@ impl Raft {
         self.advance_high_watermark();
     }
 
-    /// Counts a replica's fetch as the acknowledgement it is.
-    pub(super) fn count_fetch(&mut self, now: Time, request: &FetchRequest) {
+    /// Updates a replica's progress. A fetch acknowledges every record below its offset.
+    pub(super) fn update_replica_state(&mut self, now: Time, request: &FetchRequest) {
         let end = self.log.end_offset();
         let Role::Leader(leader) = &mut self.role else { return };
         if request.replica_id < 0 {
-            // Somebody who reads and is no replica.
+            // A fetch without a replica ID.
             return;
         }
         let is_voter = leader.voters.contains_key(&request.replica_id);
@@ -58,13 +58,14 @@ impl Raft {
         progress.acknowledged = true;
         leader.observers.retain(|_, p| p.last_fetch.is_some_and(|t| now.millis_since(t) < OBSERVER_SESSION_TIMEOUT_MS));
         if is_voter {
-            self.heard_from(now, request.replica_id);
+            self.update_check_quorum(now, request.replica_id);
             self.advance_high_watermark();
         }
     }
 
-    /// A voter fetches: the more of them, the longer this node leads (`updateCheckQuorumForFollowingVoter`).
-    pub(super) fn heard_from(&mut self, now: Time, replica_id: i32) {
+    /// Records a voter's fetch, and resets the check quorum timer once a majority has fetched
+    /// (`updateCheckQuorumForFollowingVoter`).
+    pub(super) fn update_check_quorum(&mut self, now: Time, replica_id: i32) {
         let timeout = self.check_quorum_ms();
         let needed = self.majority() - 1;
         let Role::Leader(leader) = &mut self.role else { return };
@@ -91,15 +92,15 @@ impl Raft {
         }
     }
 
-    /// Voters that have to be told who leads: they neither answered nor fetched.
-    pub(super) fn unaware_voters(&self) -> Vec<i32> {
+    /// The voters that need BeginQuorumEpoch because they have neither responded nor fetched.
+    pub(super) fn unacknowledged_voters(&self) -> Vec<i32> {
         let Role::Leader(leader) = &self.role else { return Vec::new() };
         let unaware = |(id, p): (&i32, &Progress)| (!p.acknowledged && *id != self.config.node_id).then_some(*id);
         leader.voters.iter().filter_map(unaware).collect()
     }
 
-    /// Time for the announcement again: whoever did not fetch since long is told once more.
-    pub(super) fn remind_voters(&mut self, now: Time) {
+    /// Schedules another BeginQuorumEpoch for voters that have not fetched within the fetch timeout.
+    pub(super) fn schedule_begin_quorum(&mut self, now: Time) {
         let (interval, timeout) = (self.config.fetch_timeout_ms / 2, self.config.fetch_timeout_ms);
         let me = self.config.node_id;
         let Role::Leader(leader) = &mut self.role else { return };

@@ -1,7 +1,6 @@
-//! What members of the quorum say to each other, free of the wire's nesting and versions.
+//! Raft requests and responses, independent of the wire format and API versions.
 //!
-//! Serves the Raft core and its translation to requests. Invariant: every response carries the responder's epoch and the
-//! leader it knows, so that whoever is behind learns of it.
+//! Every response includes the responder's epoch and leader, so that a stale node discovers them.
 
 use super::log::EpochAndOffset;
 use bytes::Bytes;
@@ -9,22 +8,22 @@ use bytes::Bytes;
 /// A request to a voter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RaftRequest {
-    /// `Vote`, with `pre_vote` a question that binds nobody (KIP-996).
+    /// `Vote`, or a non-binding pre-vote if `pre_vote` is set (KIP-996).
     Vote(VoteRequest),
     /// `BeginQuorumEpoch`: the leader of `epoch` announces itself.
     BeginQuorumEpoch {
-        /// Its epoch.
+        /// The leader's epoch.
         epoch: i32,
         /// The leader.
         leader_id: i32,
     },
-    /// `EndQuorumEpoch`: the leader of `epoch` gives up.
+    /// `EndQuorumEpoch`: the leader of `epoch` resigns.
     EndQuorumEpoch {
-        /// Its epoch.
+        /// The leader's epoch.
         epoch: i32,
         /// The leader.
         leader_id: i32,
-        /// The other voters, furthest log first.
+        /// The other voters, by descending log end offset.
         preferred_successors: Vec<i32>,
     },
     /// `Fetch` of the metadata log.
@@ -33,73 +32,73 @@ pub enum RaftRequest {
     FetchSnapshot(FetchSnapshotRequest),
 }
 
-/// A candidate's question.
+/// A request for a vote or pre-vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct VoteRequest {
-    /// The epoch it wants to lead; for a pre-vote its current one.
+    /// The candidate's new epoch, or its current epoch for a pre-vote.
     pub epoch: i32,
-    /// Who asks.
+    /// The candidate's node ID.
     pub candidate_id: i32,
     /// Epoch of its last batch.
     pub last_epoch: i32,
     /// Its log end offset.
     pub last_offset: i64,
-    /// Whether it only asks.
+    /// Whether this is a pre-vote.
     pub pre_vote: bool,
 }
 
 /// A replica's fetch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FetchRequest {
-    /// Who fetches.
+    /// The fetching replica's node ID.
     pub replica_id: i32,
-    /// The epoch it knows.
+    /// The replica's current leader epoch.
     pub epoch: i32,
-    /// Its log end offset: it has flushed everything below.
+    /// The replica's log end offset. A voter has flushed all earlier records.
     pub offset: i64,
     /// Epoch of its last batch.
     pub last_fetched_epoch: i32,
-    /// The high watermark it knows, -1 for none (KIP-1166).
+    /// The replica's high watermark, or -1 if unknown (KIP-1166).
     pub high_watermark: i64,
-    /// How many bytes it takes.
+    /// The maximum number of bytes to return.
     pub max_bytes: u64,
-    /// How long the leader may wait for news, in milliseconds.
+    /// How long the leader may wait for new data, in milliseconds.
     pub max_wait_ms: u64,
 }
 
-/// A replica's request for a piece of a snapshot.
+/// A request for a chunk of a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FetchSnapshotRequest {
-    /// Who fetches.
+    /// The fetching replica's node ID.
     pub replica_id: i32,
-    /// The epoch it knows.
+    /// The replica's current leader epoch.
     pub epoch: i32,
-    /// The snapshot.
+    /// The snapshot ID.
     pub id: EpochAndOffset,
-    /// From which byte on.
+    /// The byte position to read from.
     pub position: u64,
-    /// How many bytes it takes.
+    /// The maximum number of bytes to return.
     pub max_bytes: u64,
 }
 
 /// Errors of the Raft requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RaftError {
-    /// Fine.
+    /// No error.
     None,
-    /// The request's epoch is old.
+    /// The request's epoch is older than the responder's.
     FencedLeaderEpoch,
-    /// The responder does not know that epoch yet.
+    /// The request's epoch is newer than the responder's.
     UnknownLeaderEpoch,
-    /// The responder does not lead.
+    /// The responder is not the leader.
     NotLeaderOrFollower,
-    /// A voter's request that is not one (`INCONSISTENT_VOTER_SET`, `INVALID_REQUEST`).
+    /// The request is invalid, such as a Vote from a non-voter (`INCONSISTENT_VOTER_SET`, `INVALID_REQUEST`).
     InvalidRequest,
-    /// Another cluster's node.
+    /// The cluster IDs do not match.
     InconsistentClusterId,
-    /// The leader has not that snapshot (any more).
+    /// The leader does not have the requested snapshot.
     SnapshotNotFound,
-    /// A piece that begins behind the snapshot's end.
+    /// The position is at or past the end of the snapshot.
     PositionOutOfRange,
     /// Any other error.
     Other,
@@ -108,56 +107,56 @@ pub enum RaftError {
 /// A response to a [`RaftRequest`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RaftResponse {
-    /// What went wrong.
+    /// The error code.
     pub error: RaftError,
     /// The responder's epoch.
     pub epoch: i32,
-    /// The leader it knows in that epoch.
+    /// The leader of that epoch, if known.
     pub leader_id: Option<i32>,
-    /// What was asked for.
+    /// The API-specific fields.
     pub body: ResponseBody,
 }
 
-/// What a response says beyond epoch and leader.
+/// The API-specific part of a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ResponseBody {
-    /// To `Vote`.
+    /// A Vote response.
     Vote {
-        /// Whether it is granted.
+        /// Whether the vote was granted.
         granted: bool,
     },
-    /// To `BeginQuorumEpoch`.
+    /// A BeginQuorumEpoch response.
     BeginQuorumEpoch,
-    /// To `EndQuorumEpoch`.
+    /// An EndQuorumEpoch response.
     EndQuorumEpoch,
-    /// To `Fetch`.
+    /// A Fetch response.
     Fetch(FetchedData),
-    /// To `FetchSnapshot`.
+    /// A FetchSnapshot response.
     FetchSnapshot(SnapshotChunk),
 }
 
-/// What a fetch brought.
+/// The body of a Fetch response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FetchedData {
     /// The leader's high watermark, -1 for unknown.
     pub high_watermark: i64,
-    /// Where the replica's log leaves the leader's: (epoch, end offset).
+    /// The (epoch, end offset) at which the replica's log diverges from the leader's.
     pub diverging: Option<(i32, i64)>,
-    /// What the replica has to fetch instead, because the leader's log begins later.
+    /// The snapshot to fetch instead, if the replica's log is empty or ends before the leader's log start offset.
     pub snapshot: Option<EpochAndOffset>,
     /// Whole batches.
     pub records: Bytes,
 }
 
-/// A piece of a snapshot.
+/// A chunk of a snapshot file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SnapshotChunk {
-    /// The snapshot.
+    /// The snapshot ID.
     pub id: EpochAndOffset,
-    /// Bytes of the whole file.
+    /// The size of the whole file.
     pub size_bytes: u64,
-    /// Where the piece begins.
+    /// The chunk's byte position in the file.
     pub position: u64,
-    /// The piece.
+    /// The chunk's contents.
     pub bytes: Bytes,
 }

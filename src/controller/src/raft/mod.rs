@@ -1,8 +1,11 @@
-//! One member of the metadata quorum (KIP-595, KIP-996), free of I/O: requests, responses and time go in; requests and
-//! state come out (`KafkaRaftClient`).
+//! The Raft state machine of one quorum member (`KafkaRaftClient`, KIP-595, KIP-996). It does no network I/O: the caller passes
+//! in requests, responses and the time, and polls for requests to send.
 //!
-//! Serves controllers (voters) and brokers (observers). Invariants: at most one leader an epoch; a vote or an epoch is on
-//! disk before anyone hears of it; the high watermark never goes back, and what is below it is on the disks of a majority.
+//! Controllers are voters and brokers are observers. Invariants:
+//!
+//! - Each epoch has at most one leader.
+//! - A vote or epoch is persisted before any message that depends on it is sent.
+//! - The high watermark never decreases, and a majority of voters has flushed every record below it.
 
 mod election;
 mod fetch;
@@ -35,11 +38,11 @@ use std::collections::BTreeSet;
 /// The quorum's settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RaftConfig {
-    /// This node.
+    /// This node's ID.
     pub node_id: i32,
     /// `controller.quorum.voters`.
     pub voters: BTreeSet<i32>,
-    /// Where log and quorum state lie, such as `node-11/__cluster_metadata-0`.
+    /// The directory of the log and quorum state, such as `node-11/__cluster_metadata-0`.
     pub dir: String,
     /// `controller.quorum.election.timeout.ms`.
     pub election_timeout_ms: u64,
@@ -47,7 +50,7 @@ pub struct RaftConfig {
     pub fetch_timeout_ms: u64,
     /// `controller.quorum.election.backoff.max.ms`.
     pub election_backoff_max_ms: u64,
-    /// How much of the log is kept.
+    /// Segment size and retention limits.
     pub log: LogSettings,
 }
 
@@ -59,32 +62,32 @@ pub struct Raft {
     voted_id: Option<i32>,
     role: Role,
     log: MetadataLog,
-    /// End of what the disk surely holds.
+    /// The offset below which the log is known to be flushed.
     flushed_offset: i64,
     high_watermark: i64,
     rng: Rng,
     notes: Vec<QuorumFact>,
-    /// Whether `quorum-state` was written since it was last asked.
+    /// Whether `quorum-state` was written since the last call to `take_stored`.
     stored: bool,
 }
 
 type Outcome<T> = Result<T, MetadataLogError>;
 
 impl Raft {
-    /// Starts from what the disk holds. `seed` feeds the election timeouts.
+    /// Recovers the log and election state from disk. `seed` randomizes the election timeouts.
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails, or a voter's log lacks a required snapshot.
     pub fn open(disk: &mut Disk, config: RaftConfig, seed: u64, now: Time) -> Outcome<Raft> {
         let log = match MetadataLog::open(disk, &config.dir, config.log) {
-            // An observer has acknowledged nothing: it may fetch everything again.
+            // Commits never depend on an observer, so it can safely discard its log and fetch it again.
             Err(MetadataLogError::NoSnapshot(_)) if !config.voters.contains(&config.node_id) => {
                 MetadataLog::wipe(disk, &config.dir);
                 MetadataLog::open(disk, &config.dir, config.log)?
             }
             opened => opened?,
         };
-        // What is in a snapshot was committed.
+        // A snapshot contains only committed records.
         let high_watermark = log.latest_snapshot().map_or(-1, |latest| latest.id.offset);
         let state = store::load(disk, &config.dir);
         let flushed_offset = 0;
@@ -109,7 +112,7 @@ impl Raft {
         self.config.node_id
     }
 
-    /// Whether this node has a vote.
+    /// Whether this node is a voter.
     pub fn is_voter(&self) -> bool {
         self.config.voters.contains(&self.config.node_id)
     }
@@ -124,7 +127,7 @@ impl Raft {
         self.epoch
     }
 
-    /// Whom this node voted for in the current epoch.
+    /// The candidate that this node voted for in the current epoch.
     pub fn voted_id(&self) -> Option<i32> {
         self.voted_id
     }
@@ -134,7 +137,7 @@ impl Raft {
         &self.role
     }
 
-    /// The current role's name, as pictures show it.
+    /// The current role's name, as shown in the diagram.
     pub fn role_name(&self) -> RoleName {
         if self.is_voter() { self.role.name() } else { RoleName::Observer }
     }
@@ -149,7 +152,7 @@ impl Raft {
         }
     }
 
-    /// What the leader knows, on the leader.
+    /// The leader state, if this node is the leader.
     pub fn leader(&self) -> Option<&Leader> {
         match &self.role {
             Role::Leader(leader) => Some(leader),
@@ -162,39 +165,39 @@ impl Raft {
         &self.log
     }
 
-    /// The high watermark known here, -1 for unknown. Everything below it is committed for good.
+    /// The last known high watermark, or -1. All records below it are committed.
     pub fn high_watermark(&self) -> i64 {
         self.high_watermark
     }
 
-    /// Whether the log has bytes that were not flushed: the owner then flushes [`Raft::unflushed_paths`], and reports
-    /// [`Raft::handle_flushed`]. An observer's fetch acknowledges nothing, so it never has to.
+    /// Whether the caller must flush [`Raft::unflushed_paths`] and then call [`Raft::handle_flushed`]. Always false for an
+    /// observer, whose fetches do not count toward commits.
     pub fn needs_flush(&self) -> bool {
         self.is_voter() && self.flushed_offset < self.log.end_offset()
     }
 
-    /// The files of the log with bytes that were not flushed.
+    /// The paths of the segments with unflushed data.
     pub fn unflushed_paths(&self) -> Vec<String> {
         self.log.paths_from(self.flushed_offset)
     }
 
-    /// Whether votes or epochs were written since the last call: what leaves now has to wait for a flush of
+    /// Whether the election state was written since the last call. If so, outgoing messages must wait for a flush of
     /// [`Raft::state_path`].
     pub fn take_stored(&mut self) -> bool {
         std::mem::take(&mut self.stored)
     }
 
-    /// The file of votes and epochs.
+    /// The path of the `quorum-state` file.
     pub fn state_path(&self) -> String {
         store::path(&self.config.dir)
     }
 
-    /// What happened since the last call.
+    /// Drains the facts recorded since the last call.
     pub fn take_notes(&mut self) -> Vec<QuorumFact> {
         std::mem::take(&mut self.notes)
     }
 
-    /// When time alone changes something.
+    /// The time of the next timeout.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.role.next_wakeup()
     }
@@ -212,7 +215,7 @@ impl Raft {
         self.config.voters.iter().copied().filter(|id| *id != self.config.node_id)
     }
 
-    /// The high watermark only rises (a new leader may start out with less knowledge than its followers).
+    /// Advances the high watermark but never lowers it, because a new leader's can be behind its followers'.
     fn raise_high_watermark(&mut self, offset: i64) {
         self.high_watermark = self.high_watermark.max(offset.min(self.log.end_offset()));
     }

@@ -1,6 +1,6 @@
-//! What is due by itself: timeouts, and the requests to send now. Serves the Raft core's owner.
+//! Raft timeouts and outbound requests.
 //!
-//! Invariant: `poll` may be called at any time; it sends at most one request to a peer that is ready for one.
+//! Polling is safe at any time, and yields at most one request for each ready peer.
 
 use super::message::{RaftRequest, VoteRequest};
 use super::role::Role;
@@ -14,10 +14,10 @@ const MAX_FETCH_WAIT_MS: u64 = 500;
 const MAX_FETCH_SIZE_BYTES: u64 = 8 << 20;
 
 impl Raft {
-    /// Lets time pass: elections begin, leaders give up.
+    /// Handles expired timers, which can start an election or make the leader resign.
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn handle_time(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
         match &self.role {
             Role::Unattached { election_at: Some(at) } if *at <= now => self.become_prospective(disk, now),
@@ -35,7 +35,7 @@ impl Raft {
             }
             Role::Leader(leader) => {
                 if leader.begin_quorum_at <= now {
-                    self.remind_voters(now);
+                    self.schedule_begin_quorum(now);
                 }
                 self.check_quorum(now);
                 Ok(())
@@ -44,8 +44,8 @@ impl Raft {
         }
     }
 
-    /// The requests to send now, to those peers that `ready` says can take one. `waiting` says that some request is under
-    /// way: then no other voter is asked for the leader.
+    /// Returns the requests to send to peers for which `ready` is true. While `waiting` reports a request in flight, no leader
+    /// discovery fetch is sent.
     pub fn poll_requests(
         &mut self,
         ready: impl Fn(i32) -> bool,
@@ -58,7 +58,9 @@ impl Raft {
         match &self.role {
             Role::Prospective { votes, .. } => to_all(votes.unrecorded().collect(), self.vote_request(true)),
             Role::Candidate { votes, .. } => to_all(votes.unrecorded().collect(), self.vote_request(false)),
-            Role::Leader(_) => to_all(self.unaware_voters(), RaftRequest::BeginQuorumEpoch { epoch, leader_id: me }),
+            Role::Leader(_) => {
+                to_all(self.unacknowledged_voters(), RaftRequest::BeginQuorumEpoch { epoch, leader_id: me })
+            }
             Role::Resigned { unacknowledged, preferred_successors, .. } => {
                 let preferred_successors = preferred_successors.clone();
                 let request = RaftRequest::EndQuorumEpoch { epoch, leader_id: me, preferred_successors };
@@ -79,7 +81,8 @@ impl Raft {
         })
     }
 
-    /// A fetch from the leader, or, to find one, from any voter. What is not flushed is not acknowledged: no fetch then.
+    /// Fetches from the leader, or from a random voter to discover the leader. A fetch is an acknowledgement, so a voter must
+    /// flush its log first.
     fn poll_fetch(&mut self, ready: impl Fn(i32) -> bool, waiting: impl Fn() -> bool) -> Option<(i32, RaftRequest)> {
         if self.needs_flush() && !mutation::is(Mutation::NoFlushBeforeFetch) {
             return None;

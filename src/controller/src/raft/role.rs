@@ -1,6 +1,6 @@
-//! The states of a member of the quorum (`QuorumState`), each with what only it knows.
+//! The roles of a quorum member and their state (`QuorumState`).
 //!
-//! Serves the Raft core. Legal transitions, as in Kafka's `QuorumState` with pre-vote (KIP-996):
+//! The valid transitions match Kafka's `QuorumState` with pre-vote (KIP-996):
 //!
 //! - any state → Unattached on a higher epoch without leader, → Follower on a leader of the same or a higher epoch
 //!   (a leader only of a higher one)
@@ -10,7 +10,7 @@
 //! - Candidate → Leader with a majority of votes; → Prospective when rejected or timed out
 //! - Leader → Resigned when it stops or has no majority; Resigned → Unattached in the next epoch after a timeout
 //!
-//! Invariant: only `Raft` moves from one to the other, by the functions in `transition.rs`.
+//! All transitions are implemented in `transition.rs`.
 
 use super::log::EpochAndOffset;
 use crate::view::RoleName;
@@ -24,12 +24,12 @@ pub struct Votes {
 }
 
 impl Votes {
-    /// Nobody but `id` has voted, and for itself.
+    /// Starts a tally that has only the candidate's vote for itself.
     pub fn of_candidate(voters: &BTreeSet<i32>, id: i32) -> Votes {
         Votes { voters: voters.iter().map(|voter| (*voter, (*voter == id).then_some(true))).collect() }
     }
 
-    /// Records an answer; the first one counts.
+    /// Records a voter's first response and ignores later ones.
     pub fn record(&mut self, voter: i32, granted: bool) {
         if let Some(vote) = self.voters.get_mut(&voter) {
             vote.get_or_insert(granted);
@@ -40,128 +40,128 @@ impl Votes {
         self.voters.values().filter(|v| **v == vote).count()
     }
 
-    /// Whether a majority granted.
+    /// Whether a majority granted the vote.
     pub fn is_granted(&self) -> bool {
         self.count(Some(true)) > self.voters.len() / 2
     }
 
-    /// Whether a majority can't be had any more.
+    /// Whether a majority is no longer possible.
     pub fn is_rejected(&self) -> bool {
         self.count(Some(true)) + self.count(None) <= self.voters.len() / 2
     }
 
-    /// Who has not answered yet.
+    /// The voters that have not responded.
     pub fn unrecorded(&self) -> impl Iterator<Item = i32> {
         self.voters.iter().filter(|(_, vote)| vote.is_none()).map(|(id, _)| *id)
     }
 
-    /// Who granted.
+    /// The voters that granted the vote.
     pub fn granting(&self) -> Vec<i32> {
         self.voters.iter().filter(|(_, vote)| **vote == Some(true)).map(|(id, _)| *id).collect()
     }
 }
 
-/// How far a replica has come, as its leader knows it (`LeaderState.ReplicaState`).
+/// A replica's progress, as tracked by the leader (`LeaderState.ReplicaState`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Its log end offset, once known.
     pub end_offset: Option<i64>,
-    /// When it fetched last.
+    /// The time of its last fetch.
     pub last_fetch: Option<Time>,
-    /// When it last had all of the leader's log.
+    /// When it was last caught up with the leader.
     pub last_caught_up: Option<Time>,
     /// The leader's log end offset at its last fetch.
     pub leader_end_at_last_fetch: i64,
-    /// Whether it knows of this leader: it answered `BeginQuorumEpoch` or fetched.
+    /// Whether it has acknowledged this leader, by responding to `BeginQuorumEpoch` or by fetching.
     pub acknowledged: bool,
 }
 
-/// What a leader knows.
+/// The leader's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leader {
-    /// Offset of its `LeaderChangeMessage`; nothing is committed before that is.
+    /// The offset of the epoch's `LeaderChangeMessage`. The high watermark advances only once that record is committed.
     pub epoch_start_offset: i64,
-    /// Who voted for it.
+    /// The voters that elected this leader.
     pub granting_voters: Vec<i32>,
-    /// The voters, itself among them.
+    /// The progress of each voter, including the leader.
     pub voters: BTreeMap<i32, Progress>,
-    /// Brokers that fetch.
+    /// The progress of each observer.
     pub observers: BTreeMap<i32, Progress>,
     /// The high watermark of this epoch, once it has one.
     pub high_watermark: Option<i64>,
-    /// When to announce itself again to those who do not fetch.
+    /// When to resend `BeginQuorumEpoch` to voters that are not fetching.
     pub begin_quorum_at: Time,
     /// Voters that fetched since the check-quorum timer was set.
     pub fetched: BTreeSet<i32>,
-    /// When it resigns unless a majority fetched; none with a single voter.
+    /// When the leader resigns unless a majority has fetched. `None` with a single voter.
     pub check_quorum_at: Option<Time>,
 }
 
-/// What a follower knows.
+/// A follower's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Follower {
-    /// Whom it follows.
+    /// The leader's node ID.
     pub leader_id: i32,
-    /// When it gives the leader up.
+    /// When the fetch timeout expires.
     pub fetch_timeout_at: Time,
-    /// Whether this leader has answered a fetch: then pre-votes are refused.
+    /// Whether a fetch from this leader has succeeded. If so, the follower rejects pre-votes.
     pub has_fetched: bool,
-    /// Whether the last fetch from the leader failed: then another voter is asked once.
+    /// Whether the last fetch from the leader failed. If so, the next fetch goes to another voter.
     pub ask_another: bool,
-    /// The snapshot it fetches, if the leader's log begins later than its own ends.
+    /// The snapshot download in progress, if any.
     pub snapshot: Option<SnapshotFetch>,
 }
 
-/// A snapshot on its way.
+/// A partially downloaded snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SnapshotFetch {
-    /// Which.
+    /// The snapshot ID.
     pub id: EpochAndOffset,
-    /// What has come.
+    /// The bytes received so far.
     pub bytes: Vec<u8>,
 }
 
 /// The state of a member of the quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Knows no leader it follows, and waits.
+    /// No leader is known.
     Unattached {
-        /// When a voter begins an election; never for an observer.
+        /// When a voter starts an election. `None` for an observer.
         election_at: Option<Time>,
     },
-    /// Asks whether it could win.
+    /// Requesting pre-votes before starting an election.
     Prospective {
-        /// The leader it followed.
+        /// The last known leader.
         leader_id: Option<i32>,
-        /// The answers.
+        /// The pre-vote tally.
         votes: Votes,
-        /// When it gives up.
+        /// When the election timeout expires.
         election_at: Time,
     },
-    /// Asks for votes.
+    /// Requesting votes.
     Candidate {
-        /// The answers.
+        /// The vote tally.
         votes: Votes,
-        /// When it gives up.
+        /// When the election timeout expires.
         election_at: Time,
     },
-    /// Leads.
+    /// The leader of the current epoch.
     Leader(Box<Leader>),
-    /// Follows.
+    /// Replicating from the leader.
     Follower(Follower),
-    /// Led, and tells the others that it does not any more.
+    /// A former leader that is notifying the voters of its resignation.
     Resigned {
         /// Voters that have not answered `EndQuorumEpoch`.
         unacknowledged: BTreeSet<i32>,
-        /// The other voters, furthest log first.
+        /// The other voters, by descending log end offset.
         preferred_successors: Vec<i32>,
-        /// When it takes part again.
+        /// When it becomes unattached in the next epoch.
         election_at: Time,
     },
 }
 
 impl Role {
-    /// The role's name, for those with a vote.
+    /// The role's name on a voter.
     pub fn name(&self) -> RoleName {
         match self {
             Role::Unattached { .. } => RoleName::Unattached,
@@ -173,7 +173,7 @@ impl Role {
         }
     }
 
-    /// When time alone changes something.
+    /// The time of the next timeout.
     pub fn next_wakeup(&self) -> Option<Time> {
         match self {
             Role::Unattached { election_at } => *election_at,

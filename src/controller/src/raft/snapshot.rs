@@ -1,6 +1,6 @@
-//! Snapshots from leader to follower (`FetchSnapshot`, KIP-630), and those a node writes itself. Serves the Raft core.
+//! Snapshot transfer from leader to follower (`FetchSnapshot`, KIP-630), and storage of locally generated snapshots.
 //!
-//! Invariant: a snapshot holds committed records only; a follower takes one over whole, or not at all.
+//! A snapshot contains only committed records. A follower installs it only when it is complete and valid.
 
 use super::log::{Comparison, EpochAndOffset};
 use super::message::{FetchSnapshotRequest, RaftError, RaftResponse, ResponseBody, SnapshotChunk};
@@ -12,7 +12,7 @@ use ottla_fact::QuorumFact;
 use ottla_world::{Disk, Time};
 
 impl Raft {
-    /// How a follower's log compares with this leader's. One that has nothing is always served best by a snapshot.
+    /// Validates a fetch against the leader's log. A replica with an empty log gets the latest snapshot, if there is one.
     pub(super) fn compare(&self, request: &FetchRequest) -> Comparison {
         match self.log.latest_snapshot() {
             Some(latest) if request.offset == 0 => Comparison::Snapshot(latest.id),
@@ -23,7 +23,7 @@ impl Raft {
         }
     }
 
-    /// Answers `FetchSnapshot` (`handleFetchSnapshotRequest`): a piece of the file.
+    /// Handles a FetchSnapshot request by returning a chunk of the file (`handleFetchSnapshotRequest`).
     pub fn handle_fetch_snapshot(&mut self, disk: &Disk, now: Time, request: &FetchSnapshotRequest) -> RaftResponse {
         let chunk = SnapshotChunk { id: request.id, position: request.position, ..SnapshotChunk::default() };
         let error = self.epoch_error(request.epoch);
@@ -39,12 +39,12 @@ impl Raft {
         }
         let end = size_bytes.min(request.position.saturating_add(request.max_bytes.max(1)));
         let bytes = file.slice(request.position as usize..end as usize);
-        self.heard_from(now, request.replica_id);
+        self.update_check_quorum(now, request.replica_id);
         let chunk = SnapshotChunk { size_bytes, bytes, ..chunk };
         self.response(RaftError::None, ResponseBody::FetchSnapshot(chunk))
     }
 
-    /// The leader named a snapshot instead of records: the next request asks for it. One that is here already is none.
+    /// Starts downloading the snapshot named in a Fetch response, unless the local high watermark already covers it.
     pub(super) fn begin_snapshot_fetch(&mut self, id: EpochAndOffset) {
         if id.offset <= self.high_watermark {
             return;
@@ -55,7 +55,7 @@ impl Raft {
         }
     }
 
-    /// The request for the next piece, while a snapshot is being fetched.
+    /// The request for the next chunk, if a download is in progress.
     pub(super) fn fetch_snapshot_request(&self, max_bytes: u64) -> Option<FetchSnapshotRequest> {
         let Role::Follower(follower) = &self.role else { return None };
         let fetch = follower.snapshot.as_ref()?;
@@ -69,10 +69,10 @@ impl Raft {
         })
     }
 
-    /// Takes a piece of a snapshot; the last one makes it this node's own (`handleFetchSnapshotResponse`).
+    /// Handles a FetchSnapshot response, and installs the snapshot after the last chunk (`handleFetchSnapshotResponse`).
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn handle_fetch_snapshot_response(
         &mut self,
         disk: &mut Disk,
@@ -80,7 +80,7 @@ impl Raft {
         from: i32,
         response: RaftResponse,
     ) -> Outcome<()> {
-        let changed = self.learn(disk, now, &response)?;
+        let changed = self.handle_common_response(disk, now, &response)?;
         let timeout = self.config.fetch_timeout_ms;
         let Role::Follower(follower) = &mut self.role else { return Ok(()) };
         if changed || follower.leader_id != from {
@@ -91,7 +91,7 @@ impl Raft {
         };
         let expected = fetch.bytes.len() as u64;
         if response.error != RaftError::None || chunk.id != fetch.id || chunk.position != expected {
-            // It is gone, or another one: a fetch of records tells what there is now.
+            // Abandon the download. The next Fetch response names the leader's current snapshot.
             follower.snapshot = None;
             return Ok(());
         }
@@ -120,11 +120,10 @@ impl Raft {
         Ok(())
     }
 
-    /// Keeps a snapshot of all that was committed below `id.offset`, and lets go what is too old or too much. `now_ms` in
-    /// milliseconds since 1970.
+    /// Stores a snapshot of the committed records below `id.offset`, then applies retention. `now_ms` is in Unix milliseconds.
     ///
     /// # Errors
-    /// A disk that can't be written.
+    /// A disk write fails.
     pub fn keep_snapshot(
         &mut self,
         disk: &mut Disk,

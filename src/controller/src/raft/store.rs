@@ -1,6 +1,6 @@
-//! The file `quorum-state`: epoch, vote and leader as they must survive a crash (`FileQuorumStateStore`, version 0).
+//! The `quorum-state` file, which persists the epoch, vote and leader (`FileQuorumStateStore`, version 0).
 //!
-//! Serves the Raft core. Invariant: written and flushed before anything that rests on it leaves the node.
+//! It must be flushed before the node sends any message that depends on it.
 
 use super::log::MetadataLogError;
 use ottla_world::{
@@ -9,14 +9,14 @@ use ottla_world::{
 };
 use serde_json::Value;
 
-/// What a member of the quorum must not forget.
+/// The election state that must survive a restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ElectionState {
     /// The highest epoch seen.
     pub epoch: i32,
-    /// Its leader, if known.
+    /// The leader of that epoch, if known.
     pub leader_id: Option<i32>,
-    /// Whom this node voted for in it.
+    /// The candidate that this node voted for in that epoch.
     pub voted_id: Option<i32>,
 }
 
@@ -24,7 +24,7 @@ pub(super) fn path(dir: &str) -> String {
     format!("{dir}/quorum-state")
 }
 
-/// Reads the file; a missing or damaged one is a fresh start.
+/// Reads the file. Returns the default state if it is missing or corrupt.
 pub(super) fn load(disk: &Disk, dir: &str) -> ElectionState {
     let bytes = disk.read_all(&path(dir)).unwrap_or_default();
     let Ok(json) = serde_json::from_slice::<Value>(&bytes) else { return ElectionState::default() };
@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_saved_is_loaded() {
+    fn election_state_round_trips() {
         let mut disk = Disk::default();
         assert_eq!(load(&disk, "d"), ElectionState::default());
         let state = ElectionState { epoch: 3, leader_id: None, voted_id: Some(12) };

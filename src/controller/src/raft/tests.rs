@@ -1,4 +1,4 @@
-//! The roles' table walked by hand: one member, its disk, and what others say to it.
+//! Unit tests of Raft state transitions, which drive one member with scripted messages.
 
 use super::*;
 use crate::record::{MetadataRecord, records_batch};
@@ -30,7 +30,7 @@ fn vote(epoch: i32, candidate_id: i32, pre_vote: bool) -> VoteRequest {
     VoteRequest { epoch, candidate_id, last_epoch: 0, last_offset: 0, pre_vote }
 }
 
-fn said(error: RaftError, epoch: i32, leader_id: Option<i32>, body: ResponseBody) -> RaftResponse {
+fn raft_response(error: RaftError, epoch: i32, leader_id: Option<i32>, body: ResponseBody) -> RaftResponse {
     RaftResponse { error, epoch, leader_id, body }
 }
 
@@ -44,11 +44,11 @@ impl Member {
         self.raft.handle_time(&mut self.disk, at).unwrap();
     }
 
-    fn answer(&mut self, from: i32, granted: bool) {
+    fn receive_vote(&mut self, from: i32, granted: bool) {
         let pre_vote = self.raft.role_name() == RoleName::Prospective;
-        let asked = vote(self.raft.epoch(), 11, pre_vote);
-        let response = said(RaftError::None, self.raft.epoch(), None, ResponseBody::Vote { granted });
-        self.raft.handle_vote_response(&mut self.disk, NOW, from, asked, &response).unwrap();
+        let sent_request = vote(self.raft.epoch(), 11, pre_vote);
+        let response = raft_response(RaftError::None, self.raft.epoch(), None, ResponseBody::Vote { granted });
+        self.raft.handle_vote_response(&mut self.disk, NOW, from, sent_request, &response).unwrap();
     }
 
     fn begin(&mut self, epoch: i32, leader: i32) -> RaftError {
@@ -62,8 +62,8 @@ impl Member {
 
     fn lead(&mut self) {
         self.wait();
-        self.answer(12, true);
-        self.answer(12, true);
+        self.receive_vote(12, true);
+        self.receive_vote(12, true);
         assert_eq!(self.role(), (RoleName::Leader, 1, Some(11)));
     }
 
@@ -84,23 +84,23 @@ impl Member {
 }
 
 #[test]
-fn up_the_ladder_and_down_again() {
+fn transitions_through_every_role() {
     let mut m = member(11, &[11, 12, 13]);
     assert_eq!(m.role(), (RoleName::Unattached, 0, None));
     m.wait();
     assert_eq!(m.role(), (RoleName::Prospective, 0, None));
-    m.answer(12, true);
+    m.receive_vote(12, true);
     assert_eq!(m.role(), (RoleName::Candidate, 1, None));
-    m.answer(12, false);
+    m.receive_vote(12, false);
     assert_eq!(m.role(), (RoleName::Candidate, 1, None), "one may still grant");
-    m.answer(13, false);
+    m.receive_vote(13, false);
     assert_eq!(m.role(), (RoleName::Prospective, 1, None));
-    m.answer(12, false);
-    m.answer(13, false);
+    m.receive_vote(12, false);
+    m.receive_vote(13, false);
     assert_eq!(m.role(), (RoleName::Unattached, 1, None));
     m.wait();
-    m.answer(13, true);
-    m.answer(13, true);
+    m.receive_vote(13, true);
+    m.receive_vote(13, true);
     assert_eq!(m.role(), (RoleName::Leader, 2, Some(11)));
     assert_eq!(m.begin(2, 12), RaftError::InvalidRequest, "two leaders in one epoch");
     m.raft.resign(NOW);
@@ -117,11 +117,11 @@ fn up_the_ladder_and_down_again() {
 }
 
 #[test]
-fn an_epoch_is_led_once_also_after_crashes() {
+fn restarted_leader_resigns() {
     let mut m = member(11, &[11, 12, 13]);
     m.wait();
-    m.answer(13, true);
-    m.answer(13, true);
+    m.receive_vote(13, true);
+    m.receive_vote(13, true);
     assert_eq!(m.role(), (RoleName::Leader, 1, Some(11)));
     for _ in 0..2 {
         m.raft = Raft::open(&mut m.disk, m.raft.config().clone(), 8, NOW).unwrap();
@@ -130,7 +130,7 @@ fn an_epoch_is_led_once_also_after_crashes() {
 }
 
 #[test]
-fn one_vote_an_epoch_also_after_a_restart() {
+fn one_vote_per_epoch_across_restarts() {
     let mut m = member(11, &[11, 12, 13]);
     assert!(m.granted(vote(1, 12, false)) && m.granted(vote(1, 12, false)));
     assert!(!m.granted(vote(1, 13, false)));
@@ -142,7 +142,7 @@ fn one_vote_an_epoch_also_after_a_restart() {
 }
 
 #[test]
-fn nobody_with_less_gets_a_vote_and_nobody_who_hears_a_leader_wants_another() {
+fn votes_are_rejected_for_a_stale_log_or_a_live_leader() {
     let mut m = member(11, &[11, 12, 13]);
     m.lead();
     m.append();
@@ -153,15 +153,15 @@ fn nobody_with_less_gets_a_vote_and_nobody_who_hears_a_leader_wants_another() {
     assert_eq!(m.begin(2, 12), RaftError::None);
     let ahead = |pre_vote| VoteRequest { last_epoch: 1, last_offset: 5, ..vote(2, 13, pre_vote) };
     assert!(m.granted(ahead(true)), "not heard yet");
-    let asked = m.raft.fetch_request(1 << 20, 500);
+    let sent_request = m.raft.fetch_request(1 << 20, 500);
     let nothing = FetchedData { high_watermark: -1, ..FetchedData::default() };
-    let response = said(RaftError::None, 2, Some(12), ResponseBody::Fetch(nothing));
-    m.raft.handle_fetch_response(&mut m.disk, NOW, 12, &asked, response).unwrap();
+    let response = raft_response(RaftError::None, 2, Some(12), ResponseBody::Fetch(nothing));
+    m.raft.handle_fetch_response(&mut m.disk, NOW, 12, &sent_request, response).unwrap();
     assert!(!m.granted(ahead(true)) && !m.granted(ahead(false)));
 }
 
 #[test]
-fn committed_is_what_a_majority_has_of_the_leaders_own_epoch() {
+fn commit_requires_a_majority_in_the_current_epoch() {
     let mut m = member(11, &[11, 12, 13]);
     m.lead();
     m.append();
@@ -178,16 +178,16 @@ fn committed_is_what_a_majority_has_of_the_leaders_own_epoch() {
 }
 
 #[test]
-fn a_diverging_follower_cuts_its_log() {
+fn a_diverging_follower_truncates_its_log() {
     let mut m = member(11, &[11, 12, 13]);
     m.lead();
     m.append();
     m.append();
     assert_eq!(m.begin(2, 12), RaftError::None);
-    let asked = m.raft.fetch_request(1 << 20, 500);
+    let sent_request = m.raft.fetch_request(1 << 20, 500);
     let data = FetchedData { high_watermark: 0, diverging: Some((1, 1)), ..FetchedData::default() };
-    let response = said(RaftError::None, 2, Some(12), ResponseBody::Fetch(data));
-    m.raft.handle_fetch_response(&mut m.disk, NOW, 12, &asked, response).unwrap();
+    let response = raft_response(RaftError::None, 2, Some(12), ResponseBody::Fetch(data));
+    m.raft.handle_fetch_response(&mut m.disk, NOW, 12, &sent_request, response).unwrap();
     assert_eq!(m.raft.log().end(), EpochAndOffset { epoch: 1, offset: 1 });
     assert!(m.raft.needs_flush() && m.raft.poll_requests(|_| true, || false).is_empty());
     m.raft.handle_flushed(NOW, 1);
@@ -195,7 +195,7 @@ fn a_diverging_follower_cuts_its_log() {
 }
 
 #[test]
-fn whoever_is_first_among_the_successors_begins_at_once() {
+fn first_successor_starts_an_election_immediately() {
     for (successors, expected) in [(vec![11, 13], RoleName::Prospective), (vec![13, 11], RoleName::Follower)] {
         let mut m = member(11, &[11, 12, 13]);
         m.begin(3, 12);
@@ -206,8 +206,8 @@ fn whoever_is_first_among_the_successors_begins_at_once() {
 }
 
 #[test]
-fn later_successors_wait_for_a_moment_that_can_be_set() {
-    // How long at most, and how long it is; a few milliseconds are random.
+fn later_successors_back_off_up_to_the_configured_maximum() {
+    // (maximum backoff, expected backoff). The actual backoff adds a few milliseconds of jitter.
     for (max_ms, waits_ms) in [(1000, 500), (100, 100)] {
         let mut m = member(11, &[11, 12, 13]);
         m.raft.config.election_backoff_max_ms = max_ms;
@@ -225,9 +225,10 @@ fn an_observer_only_follows() {
     let requests = m.raft.poll_requests(|_| true, || false);
     assert!(matches!(&requests[..], [(11, RaftRequest::Fetch(_))]));
     assert!(m.raft.poll_requests(|_| true, || true).is_empty(), "one question at a time");
-    let asked = m.raft.fetch_request(1 << 20, 500);
-    let response = said(RaftError::FencedLeaderEpoch, 5, Some(11), ResponseBody::Fetch(FetchedData::default()));
-    m.raft.handle_fetch_response(&mut m.disk, NOW, 11, &asked, response).unwrap();
+    let sent_request = m.raft.fetch_request(1 << 20, 500);
+    let response =
+        raft_response(RaftError::FencedLeaderEpoch, 5, Some(11), ResponseBody::Fetch(FetchedData::default()));
+    m.raft.handle_fetch_response(&mut m.disk, NOW, 11, &sent_request, response).unwrap();
     assert_eq!((m.raft.epoch(), m.raft.leader_id()), (5, Some(11)));
     assert!(!m.granted(vote(6, 11, false)));
     m.wait();

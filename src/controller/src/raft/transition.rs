@@ -1,5 +1,6 @@
-//! From one role to another. Serves the Raft core; invariant: epoch, vote and leader are written to `quorum-state` before
-//! the function returns, and the epoch never falls.
+//! Raft role transitions.
+//!
+//! The epoch never decreases. A new epoch, vote or leader is written to `quorum-state` before the transition returns.
 
 use super::role::{Follower, Leader, Progress, Role, Votes};
 use super::store::{self, ElectionState};
@@ -10,7 +11,7 @@ use ottla_world::{Disk, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Raft {
-    /// The role after a start (`QuorumState.initialize`).
+    /// Restores the role at startup (`QuorumState.initialize`).
     pub(super) fn recover(&mut self, disk: &mut Disk, now: Time, state: ElectionState) -> Outcome<()> {
         self.epoch = state.epoch.max(self.log.last_epoch());
         let current = state.epoch == self.epoch;
@@ -59,13 +60,13 @@ impl Raft {
         self.save(disk)
     }
 
-    /// Unattached in `epoch`; with a vote if one was given in it.
+    /// Becomes unattached in `epoch`, keeping any vote cast in that epoch.
     pub(super) fn become_unattached(&mut self, disk: &mut Disk, now: Time, epoch: i32) -> Outcome<()> {
         self.raise_epoch(epoch);
         self.wait_unattached(disk, now)
     }
 
-    /// Remembers a vote for another node in the current epoch.
+    /// Persists a vote for another node in the current epoch.
     pub(super) fn vote_for(&mut self, disk: &mut Disk, candidate: i32) -> Outcome<()> {
         let first = self.voted_id.is_none_or(|voted| voted == candidate);
         assert!(first || mutation::is(Mutation::VotesTwice), "one vote an epoch");
@@ -85,7 +86,7 @@ impl Raft {
         self.save(disk)
     }
 
-    /// Follows the leader of `epoch`; nothing happens if it does already.
+    /// Becomes a follower of `leader_id` in `epoch`, unless it already is one.
     pub(super) fn become_follower(&mut self, disk: &mut Disk, now: Time, epoch: i32, leader_id: i32) -> Outcome<()> {
         let known = epoch == self.epoch && matches!(&self.role, Role::Follower(f) if f.leader_id == leader_id);
         if known {
@@ -110,7 +111,7 @@ impl Raft {
         if alone { self.become_candidate(disk, now) } else { Ok(()) }
     }
 
-    /// A prospective that can't win goes back to where it came from.
+    /// After a failed pre-vote, follows the last known leader again or becomes unattached.
     pub(super) fn give_up_prospective(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
         match self.role {
             Role::Prospective { leader_id: Some(leader), .. } => self.follow(disk, now, leader),
@@ -126,7 +127,7 @@ impl Raft {
         self.become_leader_if_elected(disk, now)
     }
 
-    /// A candidate that crashed goes on in the epoch in which it voted for itself.
+    /// Enters the candidate role without bumping the epoch, as a candidate does after a restart.
     fn become_candidate_again(&mut self, now: Time) {
         let election_at = now.plus_millis(self.random_election_timeout_ms());
         let votes = Votes::of_candidate(&self.config.voters, self.config.node_id);
@@ -134,7 +135,7 @@ impl Raft {
         self.note_role();
     }
 
-    /// Leads from now on; the owner appends the `LeaderChangeMessage` at the log end offset at once.
+    /// Becomes the leader. The caller must append the `LeaderChangeMessage` next.
     pub(super) fn become_leader(&mut self, disk: &mut Disk, now: Time, granting_voters: Vec<i32>) -> Outcome<()> {
         let me = self.config.node_id;
         let progress = |id: &i32| (*id, Progress { acknowledged: *id == me, ..Progress::default() });
@@ -154,13 +155,14 @@ impl Raft {
         self.save(disk)
     }
 
-    /// How long a leader leads without hearing from a majority (`LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR` 1.5).
+    /// How long a leader waits for fetches from a majority before it resigns (`LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR` is
+    /// 1.5).
     pub(super) fn check_quorum_ms(&self) -> u64 {
         self.config.fetch_timeout_ms * 3 / 2
     }
 
-    /// Stops to lead in this epoch. Nothing is written: after a crash the node must still know that it was this epoch's
-    /// leader, or it would be elected into it once more (`QuorumState.transitionToResigned`).
+    /// Resigns without updating `quorum-state`. After a crash, the node must still know that it led this epoch, or it could be
+    /// elected in the same epoch again (`QuorumState.transitionToResigned`).
     pub(super) fn become_resigned(&mut self, now: Time) {
         let unacknowledged: BTreeSet<i32> = self.other_voters().collect();
         let preferred_successors = self.successors();
@@ -169,7 +171,7 @@ impl Raft {
         self.note_role();
     }
 
-    /// The other voters, furthest log first.
+    /// The other voters, by descending log end offset.
     fn successors(&self) -> Vec<i32> {
         let end = |id: &i32| self.leader().and_then(|leader| leader.voters.get(id)?.end_offset).unwrap_or(-1);
         let mut others: Vec<i32> = self.other_voters().collect();
@@ -177,7 +179,7 @@ impl Raft {
         others
     }
 
-    /// Gives up leadership, if it leads: before a clean stop, or when the active controller fails.
+    /// Resigns if this node is the leader, for a graceful shutdown or after an active controller failure.
     pub fn resign(&mut self, now: Time) {
         if matches!(self.role, Role::Leader(_)) {
             self.become_resigned(now);

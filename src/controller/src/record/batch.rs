@@ -1,7 +1,6 @@
 //! Batches of the metadata log: metadata records, or the one control record that opens a leader's epoch.
 //!
-//! Serves the raft log's writer and its readers. Invariant: a batch is uncompressed, with create time, and carries the
-//! epoch of the leader that wrote it.
+//! Batches are uncompressed, use `CreateTime`, and carry the epoch of the leader that wrote them.
 
 use super::fields::{MetadataRecordError, Reader, Tagged, put_array, put_tagged};
 use super::{MetadataRecord, MetadataRecordError as Error};
@@ -15,22 +14,22 @@ pub struct LeaderChange {
     pub leader_id: i32,
     /// All voters.
     pub voters: Vec<i32>,
-    /// Those whose vote made it leader.
+    /// The voters that elected the leader.
     pub granting_voters: Vec<i32>,
 }
 
-/// What one batch of the metadata log says.
+/// The decoded contents of a metadata batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BatchContent {
     /// Metadata records with their offsets.
     Records(Vec<(i64, MetadataRecord)>),
-    /// A leader announces itself.
+    /// The start of a new leader's epoch.
     LeaderChange(LeaderChange),
-    /// A snapshot begins; the time stamp of the last record of the log it stands for.
+    /// A snapshot header, with the timestamp of the last log record that the snapshot covers.
     SnapshotHeader(i64),
-    /// A snapshot ends.
+    /// A snapshot footer.
     SnapshotFooter,
-    /// Another control batch, which this version need not understand.
+    /// Any other control batch, which is ignored.
     OtherControl,
 }
 
@@ -64,7 +63,7 @@ pub fn leader_change_batch(change: &LeaderChange, base_offset: i64, leader_epoch
 /// Reads one batch of the metadata log.
 ///
 /// # Errors
-/// A batch whose records can't be read, or hold what this version does not know.
+/// A record is malformed or has an unknown type or version.
 pub fn read_batch(batch: &Batch) -> Result<BatchContent, Error> {
     let records = batch.records(&Limits::default())?;
     if !batch.header.is_control() {

@@ -1,6 +1,6 @@
-//! Bytes to metadata records, in every version that Kafka 4.3 can still find in a log.
+//! Decodes metadata records, in every version that Kafka 4.3 can read.
 //!
-//! Invariant: never panics on any bytes; all bytes are consumed.
+//! Malformed input, including trailing bytes, returns an error and never panics.
 
 use super::encode::FRAME_VERSION;
 use super::fields::{MetadataRecordError, Reader};
@@ -16,7 +16,7 @@ impl MetadataRecord {
     /// Reads the value of a record in the metadata log.
     ///
     /// # Errors
-    /// Whatever [`MetadataRecordError`] names.
+    /// See [`MetadataRecordError`].
     pub fn decode(bytes: &[u8]) -> Read<MetadataRecord> {
         let mut input = Reader { rest: bytes };
         let frame_version = input.varint()?;

@@ -1,6 +1,6 @@
-//! Metadata records to bytes (`MetadataRecordSerde`): frame version, type and version as unsigned varints, then the body.
+//! Encodes metadata records (`MetadataRecordSerde`): the frame version, type and version as unsigned varints, then the body.
 //!
-//! Invariant: what is written here, `decode` reads back to the same record.
+//! Every encoded record round-trips through `decode`.
 
 use super::fields::{
     Tagged, field, put_array, put_bytes, put_ints, put_nullable_string, put_string, put_tagged, put_uuid, put_uuids,
@@ -12,11 +12,11 @@ use super::{
 use bytes::{BufMut, Bytes};
 use ottla_records::varint::put_unsigned_varint;
 
-/// The only version of the frame around a record.
+/// The only supported frame version.
 pub(super) const FRAME_VERSION: u32 = 1;
 
 impl MetadataRecord {
-    /// The record as the value of a record in the metadata log.
+    /// Serializes the record for use as a record value in the metadata log.
     pub fn encode(&self) -> Bytes {
         let mut out = Vec::new();
         put_unsigned_varint(&mut out, FRAME_VERSION);

@@ -1,14 +1,13 @@
 //! The primitive fields of Kafka's flexible message versions, for metadata records.
 //!
-//! Serves the records' encodings. Invariant: reading checks every length against the bytes that are there before anything
-//! is allocated; writing and reading are inverse.
+//! The reader checks every length against the remaining input before it allocates.
 
 use bytes::BufMut;
 use ottla_records::varint::{get_unsigned_varint, put_unsigned_varint};
 use thiserror::Error;
 use uuid::Uuid;
 
-/// Why bytes are not a metadata record (Kafka: `MetadataParseException`).
+/// An error decoding a metadata record (`MetadataParseException`).
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum MetadataRecordError {
     /// Fewer bytes than the record declares.
@@ -20,10 +19,10 @@ pub enum MetadataRecordError {
     /// Only frame version 1 is known.
     #[error("unknown frame version {0}")]
     FrameVersion(u32),
-    /// A record type this version does not know.
+    /// An unknown record type.
     #[error("unknown metadata record type {0}")]
     UnknownType(u32),
-    /// A version of a known type that is not known here.
+    /// An unsupported version of a known record type.
     #[error("unknown version {version} of metadata record type {api_key}")]
     UnknownVersion {
         /// The record's type.
@@ -31,19 +30,19 @@ pub enum MetadataRecordError {
         /// Its version.
         version: u32,
     },
-    /// Null where the schema has none.
+    /// A null in a non-nullable field.
     #[error("unexpected null in field {0}")]
     UnexpectedNull(&'static str),
     /// Text that is not UTF-8.
     #[error("field {0} is not UTF-8")]
     NotUtf8(&'static str),
-    /// Bytes behind the last field.
+    /// Extra bytes after the last field.
     #[error("{0} bytes behind the record")]
     TrailingBytes(u64),
-    /// A batch that is none, or whose checksum is wrong.
+    /// A malformed batch or a checksum mismatch.
     #[error("batch: {0}")]
     Batch(#[from] ottla_records::RecordError),
-    /// A snapshot that is not whole.
+    /// An incomplete or malformed snapshot.
     #[error("snapshot: {0}")]
     Snapshot(&'static str),
 }
@@ -105,7 +104,7 @@ pub(super) fn field(put: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
 
 type Read<T> = Result<T, MetadataRecordError>;
 
-/// What is left to read of a record.
+/// A cursor over a record's bytes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reader<'a> {
     pub(super) rest: &'a [u8],
@@ -178,14 +177,14 @@ impl<'a> Reader<'a> {
         self.take(length as usize).map(<[u8]>::to_vec)
     }
 
-    /// `smallest` is the least number of bytes an element can have.
+    /// Reads a nullable compact array. `min_size` is the minimum encoded size of an element.
     pub(super) fn nullable_list<T>(
         &mut self,
-        smallest: usize,
+        min_size: usize,
         mut read: impl FnMut(&mut Self) -> Read<T>,
     ) -> Read<Option<Vec<T>>> {
         let Some(count) = self.varint()?.checked_sub(1) else { return Ok(None) };
-        if (count as usize).saturating_mul(smallest) > self.rest.len() {
+        if (count as usize).saturating_mul(min_size) > self.rest.len() {
             return Err(MetadataRecordError::Truncated);
         }
         (0..count).map(|_| read(self)).collect::<Read<Vec<T>>>().map(Some)
@@ -194,10 +193,10 @@ impl<'a> Reader<'a> {
     pub(super) fn list<T>(
         &mut self,
         name: &'static str,
-        smallest: usize,
+        min_size: usize,
         read: impl FnMut(&mut Self) -> Read<T>,
     ) -> Read<Vec<T>> {
-        self.nullable_list(smallest, read)?.ok_or(MetadataRecordError::UnexpectedNull(name))
+        self.nullable_list(min_size, read)?.ok_or(MetadataRecordError::UnexpectedNull(name))
     }
 
     pub(super) fn ints(&mut self, name: &'static str) -> Read<Vec<i32>> {
@@ -212,7 +211,7 @@ impl<'a> Reader<'a> {
         self.list(name, 16, Reader::uuid)
     }
 
-    /// Hands each tagged field to `read`; unknown tags are skipped, as Kafka keeps but does not use them.
+    /// Passes each tagged field to `read`, which ignores unknown tags. Kafka retains those but does not use them.
     pub(super) fn tagged(&mut self, mut read: impl FnMut(u32, &mut Reader<'a>) -> Read<()>) -> Read<()> {
         for _ in 0..self.varint()? {
             let tag = self.varint()?;

@@ -1,7 +1,7 @@
 //! The records of Kafka's metadata log `__cluster_metadata`, in Kafka's own serialization.
 //!
-//! Serves the controller (writes), controllers and brokers (replay) and the dump tools (print). Invariant: the bytes are
-//! those Kafka 4.3 would write for the same record.
+//! The active controller writes them, controllers and brokers replay them, and the dump tools print them. The encoding is
+//! byte-for-byte the same as Kafka 4.3's.
 
 mod batch;
 mod decode;

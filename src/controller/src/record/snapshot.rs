@@ -1,6 +1,6 @@
-//! A snapshot of the metadata as a file (KIP-630): a header, the records that make the image, a footer (`RecordsSnapshotWriter`).
+//! The metadata snapshot file format (KIP-630, `RecordsSnapshotWriter`): a header, the image's records and a footer.
 //!
-//! Serves the members of the quorum. Invariant: what is read without an error is whole: header, footer and checksums agree.
+//! Reading succeeds only if the header and footer are present and every checksum is valid.
 
 use super::batch::{BatchContent, read_batch, records_batch};
 use super::{MetadataRecord, MetadataRecordError};
@@ -10,16 +10,16 @@ use ottla_records::{BatchBuilder, Batches, Compression, ControlType, RecordError
 /// Records in one batch of a snapshot (`RaftSnapshotWriter.batchSize`).
 const RECORDS_IN_A_BATCH: usize = 1024;
 
-/// What a snapshot holds.
+/// The contents of a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SnapshotContent {
-    /// Time stamp of the last record of the log that it stands for, in milliseconds since 1970.
+    /// The timestamp of the last log record covered, in Unix milliseconds.
     pub last_contained_ms: i64,
-    /// The records that make the image.
+    /// The records that rebuild the image.
     pub records: Vec<MetadataRecord>,
 }
 
-/// The file of a snapshot whose last record was written in `epoch`. `now_ms` in milliseconds since 1970.
+/// Encodes a snapshot whose last record was written in `epoch`. `now_ms` is in Unix milliseconds.
 pub fn write_snapshot(content: &SnapshotContent, epoch: i32, now_ms: i64) -> Bytes {
     let mut file = BytesMut::new();
     let mut header = Vec::new();
@@ -46,7 +46,7 @@ fn control_batch(kind: ControlType, value: &[u8], offset: i64, epoch: i32, now_m
 /// Reads a snapshot.
 ///
 /// # Errors
-/// Bytes that are no whole snapshot, or hold what this version does not know.
+/// The snapshot is incomplete or corrupt, or has an unknown record type or version.
 pub fn read_snapshot(file: Bytes) -> Result<SnapshotContent, MetadataRecordError> {
     let mut content = SnapshotContent { last_contained_ms: -1, records: Vec::new() };
     let (mut offset, mut begun, mut ended) = (0, false, false);
@@ -66,7 +66,7 @@ pub fn read_snapshot(file: Bytes) -> Result<SnapshotContent, MetadataRecordError
                 content.records.extend(records.into_iter().map(|(_, record)| record));
             }
             BatchContent::SnapshotFooter if begun => ended = true,
-            // Version and voters of the quorum, which a static quorum has not.
+            // KRaft version and voter set records, which a static quorum does not use.
             BatchContent::OtherControl if begun => {}
             _ => return Err(MetadataRecordError::Snapshot("a batch where it does not belong")),
         }
@@ -74,7 +74,7 @@ pub fn read_snapshot(file: Bytes) -> Result<SnapshotContent, MetadataRecordError
     if ended { Ok(content) } else { Err(MetadataRecordError::Snapshot("no footer")) }
 }
 
-/// The time stamp in the value of a header record.
+/// Reads the timestamp from a snapshot header record.
 pub(super) fn read_header(value: &[u8]) -> Result<i64, MetadataRecordError> {
     let bytes = value.get(2..10).and_then(|bytes| bytes.try_into().ok());
     bytes
@@ -87,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_snapshot_is_read_back_whole_or_not_at_all() {
+    fn snapshots_round_trip_and_corruption_is_detected() {
         let records = vec![MetadataRecord::EndTransaction; 3000];
         let content = SnapshotContent { last_contained_ms: 77, records };
         let file = write_snapshot(&content, 4, 99);

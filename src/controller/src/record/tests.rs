@@ -1,4 +1,4 @@
-//! Records against the sizes that `kafka-dump-log` showed for Kafka 4.3.1's own, and against themselves.
+//! Round-trip tests of metadata records, and size comparisons with `kafka-dump-log` output from Kafka 4.3.1.
 
 use super::*;
 use ottla_records::Batch;
@@ -121,7 +121,7 @@ fn recorded() -> Vec<(Vec<MetadataRecord>, usize)> {
 }
 
 #[test]
-fn batches_are_as_long_as_kafkas() {
+fn batch_sizes_match_kafka() {
     for (records, size) in recorded() {
         let bytes = records_batch(&records, 7, 3, 1000);
         assert_eq!(bytes.len(), size, "{records:?}");
@@ -129,7 +129,7 @@ fn batches_are_as_long_as_kafkas() {
 }
 
 #[test]
-fn credentials_are_as_long_as_kafkas() {
+fn credential_sizes_match_kafka() {
     let credential = MetadataRecord::UserScramCredential(UserScramCredential {
         name: "alice".into(),
         mechanism: 1,
@@ -165,7 +165,7 @@ fn leader_changes_are_control_batches_of_kafkas_size() {
 }
 
 #[test]
-fn versions_follow_what_is_said() {
+fn record_version_depends_on_the_fields_set() {
     assert_eq!(register_broker().version(), 4);
     assert_eq!(registration_change(1, None).version(), 0);
     assert_eq!(registration_change(0, Some(vec![])).version(), 3);
@@ -173,7 +173,7 @@ fn versions_follow_what_is_said() {
 }
 
 #[test]
-fn foreign_records_are_refused() {
+fn invalid_records_are_rejected() {
     let decode = MetadataRecord::decode;
     assert_eq!(decode(&[2, 20, 0, 0]), Err(MetadataRecordError::FrameVersion(2)));
     assert_eq!(decode(&[1, 99, 0, 0]), Err(MetadataRecordError::UnknownType(99)));
@@ -201,7 +201,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_make_the_reader_panic(api_key in 0_u8..30, version in 0_u8..5, body in proptest::collection::vec(any::<u8>(), 0..80)) {
+    fn decoding_arbitrary_bytes_never_panics(api_key in 0_u8..30, version in 0_u8..5, body in proptest::collection::vec(any::<u8>(), 0..80)) {
         let mut bytes = vec![1, api_key, version];
         bytes.extend(body);
         let _ = MetadataRecord::decode(&bytes);

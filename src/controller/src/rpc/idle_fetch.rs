@@ -1,21 +1,21 @@
-//! The Fetch of the metadata log and its answer as a quiet cluster sends them twenty times a second: written and read here
-//! without the general codec, which costs ten times as much.
+//! A fast-path codec for metadata Fetch requests and responses. An idle cluster sends twenty per second, and the general codec
+//! is ten times slower.
 //!
-//! Serves the quorum's driver. Invariant: the bytes are those of the general codec; whatever is in any way unusual is left
-//! to it (`None`).
+//! The bytes are identical to the general codec's. For any unusual message these functions return `None`, and the caller falls
+//! back to the general codec.
 
 use super::{EndpointTable, METADATA_TOPIC_ID};
 use crate::raft::{FetchRequest, FetchedData, RaftError, RaftResponse, ResponseBody};
 use bytes::{BufMut, Bytes, BytesMut};
 use ottla_wire::{ApiKey, Uuid};
 
-/// The version in which both are written.
-pub const QUIET_FETCH_VERSION: i16 = 18;
-/// More than the fixed fields take.
+/// The Fetch API version of the fast path.
+pub const FAST_FETCH_VERSION: i16 = 18;
+/// An upper bound on the size of the fixed fields.
 const FIXED_BYTES: usize = 192;
 const HOST: &[u8] = b"localhost";
 
-/// A fetch's frame; `None` for names that are long.
+/// Encodes a Fetch request. Returns `None` if an ID is too long or a limit is out of range.
 pub fn write_fetch_request(
     request: &FetchRequest,
     (correlation_id, client_id): (i32, &str),
@@ -24,7 +24,7 @@ pub fn write_fetch_request(
 ) -> Option<Bytes> {
     let mut out = BytesMut::with_capacity(FIXED_BYTES + client_id.len() + cluster_id.len());
     out.put_i16(ApiKey::Fetch as i16);
-    out.put_i16(QUIET_FETCH_VERSION);
+    out.put_i16(FAST_FETCH_VERSION);
     out.put_i32(correlation_id);
     out.put_i16(i16::try_from(client_id.len()).ok()?);
     out.put_slice(client_id.as_bytes());
@@ -36,9 +36,9 @@ pub fn write_fetch_request(
     out.put_i8(0);
     out.put_i32(0);
     out.put_i32(-1);
-    one(&mut out);
+    put_single_element_len(&mut out);
     out.put_slice(METADATA_TOPIC_ID.as_bytes());
-    one(&mut out);
+    put_single_element_len(&mut out);
     out.put_i32(0);
     out.put_i32(request.epoch);
     out.put_i64(request.offset);
@@ -54,7 +54,7 @@ pub fn write_fetch_request(
         out.put_slice(&[1, 8]);
         out.put_i64(request.high_watermark);
     }
-    // No more fields of the topic, no forgotten topics, an empty rack.
+    // No tagged fields for the topic, no forgotten topics, and an empty rack ID.
     out.put_slice(&[0, 1, 1]);
     let name_bytes = u8::try_from(cluster_id.len()).ok().filter(|bytes| *bytes < 0x7e)? + 1;
     out.put_slice(&[2, 0, name_bytes, name_bytes]);
@@ -69,16 +69,16 @@ pub fn write_fetch_request(
 /// `min_bytes` of every fetch of the metadata log.
 const MIN_BYTES: i32 = 0;
 
-/// An array of one element, in the compact form.
-fn one(out: &mut BytesMut) {
+/// Writes the length prefix of a compact array with one element.
+fn put_single_element_len(out: &mut BytesMut) {
     out.put_u8(2);
 }
 
-/// A fetch from a frame: its correlation id, itself and the replica's directory. `None` for anything but what
-/// [`write_fetch_request`] writes for this cluster.
+/// Decodes a Fetch request into its correlation ID, body and replica directory ID. Returns `None` unless it has the form that
+/// [`write_fetch_request`] produces for this cluster.
 pub fn read_fetch_request(frame: &[u8], cluster_id: &str) -> Option<(i32, FetchRequest, Uuid)> {
     let mut input = Cursor(frame);
-    (input.i16()? == ApiKey::Fetch as i16 && input.i16()? == QUIET_FETCH_VERSION).then_some(())?;
+    (input.i16()? == ApiKey::Fetch as i16 && input.i16()? == FAST_FETCH_VERSION).then_some(())?;
     let correlation_id = input.i32()?;
     let name_bytes = usize::try_from(input.i16()?).ok()?;
     std::str::from_utf8(input.take(name_bytes)?).ok()?;
@@ -115,7 +115,7 @@ pub fn read_fetch_request(frame: &[u8], cluster_id: &str) -> Option<(i32, FetchR
     Some((correlation_id, request, directory_id))
 }
 
-/// The frame of a fetch's answer; `None` if it says more than records and a high watermark.
+/// Encodes a Fetch response. Returns `None` if it has an error, a diverging epoch, a snapshot ID or no leader.
 pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters: &EndpointTable) -> Option<Bytes> {
     let ResponseBody::Fetch(data) = &response.body else { return None };
     let leader_id = response.leader_id?;
@@ -127,9 +127,9 @@ pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters
     out.put_i32(0);
     out.put_i16(0);
     out.put_i32(0);
-    one(&mut out);
+    put_single_element_len(&mut out);
     out.put_slice(METADATA_TOPIC_ID.as_bytes());
-    one(&mut out);
+    put_single_element_len(&mut out);
     out.put_i32(0);
     out.put_i16(0);
     out.put_i64(data.high_watermark);
@@ -143,7 +143,7 @@ pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters
     out.put_slice(&[1, 1, 9]);
     out.put_i32(leader_id);
     out.put_i32(response.epoch);
-    // No more fields: of the leader, of the partition (its length came first), of the topic.
+    // No tagged fields for the leader or the topic. The partition's tag count was written above.
     out.put_slice(&[0, 0]);
     let node_bytes = 1 + 4 + 1 + HOST.len() as u8 + 4 + 1 + 1;
     out.put_slice(&[1, 0, node_bytes, 2]);
@@ -158,7 +158,8 @@ pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters
 /// An empty array of aborted transactions, in the compact form.
 const ABORTED: u8 = 1;
 
-/// A fetch's answer from a frame, with its correlation id. `None` for anything but what [`write_fetch_response`] writes.
+/// Decodes a Fetch response and its correlation ID. Returns `None` unless it has the form that [`write_fetch_response`]
+/// produces.
 pub fn read_fetch_response(frame: &Bytes) -> Option<(i32, RaftResponse)> {
     let mut input = Cursor(frame);
     let correlation_id = input.i32()?;
@@ -174,7 +175,7 @@ pub fn read_fetch_response(frame: &Bytes) -> Option<(i32, RaftResponse)> {
     let records = frame.slice(start..start + records_bytes);
     input.expect(&[1, 1, 9])?;
     let (leader_id, epoch) = (input.i32()?, input.i32()?);
-    // Who the leader is stands behind it once more, with an endpoint this node knows from its own settings.
+    // Skip the leader's endpoint, which this node already has in its configuration.
     input.expect(&[0, 0, 1, 0])?;
     let rest = usize::from(input.u8()?);
     (leader_id >= 0 && rest < 0x7f && input.0.len() == rest).then_some(())?;

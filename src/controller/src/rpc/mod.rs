@@ -1,7 +1,6 @@
-//! Kafka requests between members of the quorum: connections to the voters, and Raft's messages as real bytes.
+//! RPC between quorum members: connections to voters, and the wire encoding of Raft messages.
 //!
-//! Serves controllers and observers. Invariant: nothing that a peer sends makes a process panic; what can't be read counts
-//! as a failed request.
+//! Malformed input from a peer never causes a panic. An undecodable response counts as a failed request.
 
 mod idle_fetch;
 mod peers;
@@ -13,7 +12,7 @@ mod snapshot;
 mod tests;
 
 pub use idle_fetch::{
-    QUIET_FETCH_VERSION, read_fetch_request, read_fetch_response, write_fetch_request, write_fetch_response,
+    FAST_FETCH_VERSION, read_fetch_request, read_fetch_response, write_fetch_request, write_fetch_response,
 };
 pub use peers::{Answer, PeerResponse, PeerState, Peers, PeersEvent};
 pub use raft_request::{InboundRaft, raft_request_from, raft_request_kind, raft_version};
@@ -23,5 +22,5 @@ use ottla_wire::Uuid;
 
 /// The topic of the metadata log.
 pub const METADATA_TOPIC: &str = "__cluster_metadata";
-/// Its id, `AAAAAAAAAAAAAAAAAAAAAQ`.
+/// The metadata topic's ID, `AAAAAAAAAAAAAAAAAAAAAQ`.
 pub const METADATA_TOPIC_ID: Uuid = Uuid::from_u128(1);

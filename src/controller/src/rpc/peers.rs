@@ -1,7 +1,6 @@
-//! Connections to other nodes, with at most one request under way to each (`RequestManager` and the raft network client).
+//! Connections to other nodes, with at most one in-flight request each (`RequestManager` and the Raft network client).
 //!
-//! Serves the quorum's driver and controller registration. Invariant: every request sent is answered exactly once: by a
-//! response, or by a failure.
+//! Used for Raft and for controller registration. Every request completes exactly once, with a response or a failure.
 
 use super::read_fetch_response;
 use crate::raft::RaftResponse;
@@ -9,50 +8,50 @@ use bytes::Bytes;
 use ottla_wire::{ApiKey, RequestKind, ResponseKind, decode_response, encode_request, request_api_key};
 use ottla_world::{ConnectionId, Context, FlushId, Input, Time};
 
-/// First pause after a failure, in milliseconds.
+/// The initial retry backoff, in milliseconds.
 const BACKOFF_MIN_MS: u64 = 20;
-/// Longest pause after repeated failures, in milliseconds.
+/// The maximum retry backoff, in milliseconds.
 const BACKOFF_MAX_MS: u64 = 500;
 
 /// Whether a peer can take a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PeerState {
-    /// Yes.
+    /// A request can be sent.
     Ready,
-    /// It has one that is not answered.
+    /// A request is in flight.
     Busy,
-    /// It failed a moment ago, or does not exist.
+    /// The peer failed recently or is unknown.
     BackingOff,
 }
 
-/// A response as it was read.
+/// A decoded response.
 #[derive(Clone, Debug)]
 pub enum PeerResponse {
-    /// By the general codec.
+    /// A response decoded by the general codec.
     Kind(ResponseKind),
-    /// The usual answer to a fetch of the metadata log.
+    /// A Fetch response decoded by the fast path.
     Fetched(RaftResponse),
 }
 
-/// What became of a request: `T` is what its sender remembers of it.
+/// The outcome of a request. `T` is the caller's context for it.
 #[derive(Clone, Debug)]
 pub struct Answer<T> {
     /// The peer.
     pub from: i32,
-    /// The sender's own.
+    /// The context passed when the request was sent.
     pub tag: T,
-    /// The response; none if there will be none.
+    /// The response, or `None` if the request failed.
     pub response: Option<PeerResponse>,
 }
 
-/// What an input meant for the peers.
+/// The result of handling an input.
 #[derive(Clone, Debug)]
 pub enum PeersEvent<T> {
-    /// It was not for them.
+    /// The input does not belong to a peer connection.
     NotMine,
-    /// It was, and there is nothing to do.
+    /// The input was handled and completed no request.
     Nothing,
-    /// A request is answered.
+    /// A request completed.
     Answer(Box<Answer<T>>),
 }
 
@@ -63,7 +62,7 @@ struct InFlight<T> {
     correlation_id: i32,
     deadline: Time,
     tag: T,
-    /// Waits for the connection.
+    /// The frame to send once the connection is established.
     unsent: Option<(Bytes, Option<FlushId>)>,
 }
 
@@ -83,13 +82,13 @@ struct Peer<T> {
 pub struct Peers<T> {
     client_id: String,
     timeout_ms: u64,
-    /// Few: a look through them all is quicker than any order.
+    /// There are few peers, so a linear search is faster than a map.
     peers: Vec<Peer<T>>,
     next_correlation_id: i32,
 }
 
 impl<T> Peers<T> {
-    /// Nobody is connected yet. `nodes` are (id, port on localhost); requests time out after `timeout_ms`.
+    /// Creates the peers without connecting. `nodes` are (ID, port on localhost); requests time out after `timeout_ms`.
     pub fn new(client_id: String, timeout_ms: u64, nodes: impl Iterator<Item = (i32, u16)>) -> Peers<T> {
         let peer = |(id, port)| Peer {
             id,
@@ -116,8 +115,8 @@ impl<T> Peers<T> {
         }
     }
 
-    /// Sends a request to a peer that is ready; connects first if need be. It leaves after `flush`, if one is given.
-    /// What the codec can't write is a defect of ours.
+    /// Sends a request to a ready peer, connecting first if necessary. If `flush` is given, the send waits for it. Panics if
+    /// the request cannot be encoded, which is a bug.
     pub fn send(
         &mut self,
         cx: &mut Context<'_>,
@@ -139,7 +138,7 @@ impl<T> Peers<T> {
         (self.next_correlation_id, &self.client_id)
     }
 
-    /// Sends a request that is written already, with [`Peers::next_header`].
+    /// Sends a request that was already encoded with [`Peers::next_header`].
     pub fn send_frame(
         &mut self,
         cx: &mut Context<'_>,
@@ -169,7 +168,7 @@ impl<T> Peers<T> {
         peer.in_flight = Some(InFlight { api_key, version, correlation_id, deadline, tag, unsent });
     }
 
-    /// Takes an input.
+    /// Handles a connection event or response frame.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> PeersEvent<T> {
         let connection = match input {
             Input::Connected { connection }
@@ -190,16 +189,16 @@ impl<T> Peers<T> {
                 }
                 PeersEvent::Nothing
             }
-            Input::Frame { frame, .. } => self.take_frame(cx, id, frame),
+            Input::Frame { frame, .. } => self.handle_frame(cx, id, frame),
             _ => self.fail(cx.now(), id),
         }
     }
 
-    fn take_frame(&mut self, cx: &mut Context<'_>, id: i32, frame: &Bytes) -> PeersEvent<T> {
+    fn handle_frame(&mut self, cx: &mut Context<'_>, id: i32, frame: &Bytes) -> PeersEvent<T> {
         let Some(peer) = self.peer(id) else { return PeersEvent::NotMine };
         let Some(request) = peer.in_flight.take() else { return PeersEvent::Nothing };
-        let quiet = (request.api_key == ApiKey::Fetch).then(|| read_fetch_response(frame)).flatten();
-        let read = match quiet {
+        let fast_path = (request.api_key == ApiKey::Fetch).then(|| read_fetch_response(frame)).flatten();
+        let read = match fast_path {
             Some((correlation_id, response)) => Ok((correlation_id, PeerResponse::Fetched(response))),
             None => decode_response(request.api_key, request.version, frame)
                 .map(|(correlation_id, response)| (correlation_id, PeerResponse::Kind(response))),
@@ -218,7 +217,7 @@ impl<T> Peers<T> {
         }
     }
 
-    /// The connection is gone.
+    /// Handles a lost connection and fails its in-flight request.
     fn fail(&mut self, now: Time, id: i32) -> PeersEvent<T> {
         self.back_off(now, id);
         let Some(peer) = self.peer(id) else { return PeersEvent::NotMine };
@@ -230,7 +229,7 @@ impl<T> Peers<T> {
         }
     }
 
-    /// Leaves a peer in peace for a moment: it failed, or answered with an error. The longer the more often in a row.
+    /// Starts a backoff after a failure or error response. It grows exponentially with consecutive failures.
     pub fn back_off(&mut self, now: Time, id: i32) {
         if let Some(peer) = self.peer(id) {
             let pause = (BACKOFF_MIN_MS << peer.failures.min(10)).min(BACKOFF_MAX_MS);
@@ -246,7 +245,7 @@ impl<T> Peers<T> {
         }
     }
 
-    /// Gives up the requests whose time is over, closing their connections, and forgets pauses that are over.
+    /// Fails timed-out requests, closes their connections and clears expired backoffs.
     pub fn expire(&mut self, cx: &mut Context<'_>) -> Vec<Answer<T>> {
         let now = cx.now();
         let mut answers = Vec::new();
@@ -268,7 +267,7 @@ impl<T> Peers<T> {
         answers
     }
 
-    /// When time alone changes something.
+    /// The time of the next request timeout or backoff expiry.
     pub fn next_wakeup(&self) -> Option<Time> {
         let times = |peer: &Peer<T>| [peer.retry_at, peer.in_flight.as_ref().map(|request| request.deadline)];
         self.peers.iter().flat_map(times).flatten().min()

@@ -1,5 +1,4 @@
-//! Raft's requests to Kafka's and back. Serves the driver; invariant: both directions agree, and a request about another
-//! topic or partition is none.
+//! Converts Raft requests to and from Kafka protocol requests. Only requests for the metadata partition are accepted.
 
 use super::{METADATA_TOPIC, METADATA_TOPIC_ID, snapshot};
 use crate::raft::{FetchRequest, RaftRequest, VoteRequest};
@@ -8,12 +7,12 @@ use ottla_wire::messages::{
 };
 use ottla_wire::{BrokerId, RequestKind, StrBytes, Uuid, str_bytes, topic_name};
 
-/// A Raft request as it came in.
+/// An inbound Raft request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InboundRaft {
     /// The request.
     pub request: RaftRequest,
-    /// The cluster the sender believes to be in.
+    /// The sender's cluster ID.
     pub cluster_id: Option<String>,
     /// The log directory of the replica that fetches.
     pub directory_id: Uuid,
@@ -29,7 +28,8 @@ pub fn raft_version(request: &RaftRequest) -> i16 {
     }
 }
 
-/// The request to the voter `to`. `directory_id` is that of a fetching replica; voters of a static quorum have none.
+/// Builds the Kafka request for voter `to`. `directory_id` identifies a fetching replica's directory, and is nil for voters in
+/// a static quorum.
 pub fn raft_request_kind(request: &RaftRequest, to: i32, cluster_id: &str, directory_id: Uuid) -> RequestKind {
     let cluster_id = Some(str_bytes(cluster_id));
     match request {
@@ -91,7 +91,7 @@ fn fetch_kind(request: &FetchRequest, cluster_id: Option<StrBytes>, directory_id
         .with_topics(vec![topic])
 }
 
-/// The Raft request in a Kafka request; none if it is about anything but the metadata log's only partition.
+/// Converts a Kafka request to a Raft request. Returns `None` unless it names exactly the metadata partition.
 pub fn raft_request_from(request: &RequestKind) -> Option<InboundRaft> {
     match request {
         RequestKind::Vote(request) => {

@@ -1,5 +1,5 @@
-//! Raft's responses to Kafka's and back. Serves the driver; invariant: both directions agree; a leader is always named with
-//! its endpoint.
+//! Converts Raft responses to and from Kafka protocol responses. Vote, Fetch and FetchSnapshot responses include the leader's
+//! endpoint.
 
 use super::{METADATA_TOPIC, METADATA_TOPIC_ID, snapshot};
 use crate::raft::{EpochAndOffset, FetchedData, RaftError, RaftResponse, ResponseBody};
@@ -42,7 +42,7 @@ fn error_of(codes: [i16; 2]) -> RaftError {
     }
 }
 
-/// The Kafka response of a Raft response.
+/// Converts a Raft response to a Kafka response.
 pub fn raft_response_kind(response: &RaftResponse, voters: &EndpointTable) -> ResponseKind {
     let leader_id = BrokerId(response.leader_id.unwrap_or(-1));
     let endpoint = voters.iter().find(|(id, _)| Some(*id) == response.leader_id);
@@ -115,7 +115,7 @@ fn fetch_partition(data: &FetchedData, code: i16, leader_id: BrokerId, epoch: i3
     partition
 }
 
-/// The Raft response in a Kafka response; none if it has not the one partition it should have.
+/// Converts a Kafka response to a Raft response. Returns `None` if it has neither a partition nor a top-level error.
 pub fn raft_response_from(response: ResponseKind) -> Option<RaftResponse> {
     match response {
         ResponseKind::Vote(response) => {
@@ -175,7 +175,7 @@ fn raft_response(codes: [i16; 2], epoch: i32, leader_id: BrokerId, body: Respons
     RaftResponse { error: error_of(codes), epoch, leader_id: Some(leader_id.0).filter(|id| *id >= 0), body }
 }
 
-/// A response that is an error as a whole says nothing of epochs.
+/// Converts a top-level error, which has no epoch or leader.
 fn top_level(code: i16, body: ResponseBody) -> Option<RaftResponse> {
     (code != 0).then(|| RaftResponse { error: error_of([code, 0]), epoch: -1, leader_id: None, body })
 }

@@ -1,5 +1,4 @@
-//! `FetchSnapshot` and its answer, to Kafka's messages and back. Serves the translation of Raft's messages; invariant: both
-//! directions agree.
+//! Converts FetchSnapshot requests and responses between Raft's types and Kafka protocol messages.
 
 use super::METADATA_TOPIC;
 use super::raft_request::{InboundRaft, inbound, only};
@@ -10,38 +9,42 @@ use ottla_wire::messages::{
 };
 use ottla_wire::{BrokerId, StrBytes, Uuid, str_bytes, topic_name};
 
-pub(super) fn request_kind(asked: &FetchSnapshotRequest, cluster_id: Option<StrBytes>, directory_id: Uuid) -> Request {
-    let id = request::SnapshotId::default().with_end_offset(asked.id.offset).with_epoch(asked.id.epoch);
+pub(super) fn request_kind(
+    message: &FetchSnapshotRequest,
+    cluster_id: Option<StrBytes>,
+    directory_id: Uuid,
+) -> Request {
+    let id = request::SnapshotId::default().with_end_offset(message.id.offset).with_epoch(message.id.epoch);
     let partition = request::PartitionSnapshot::default()
-        .with_current_leader_epoch(asked.epoch)
+        .with_current_leader_epoch(message.epoch)
         .with_snapshot_id(id)
-        .with_position(i64::try_from(asked.position).unwrap_or(i64::MAX))
+        .with_position(i64::try_from(message.position).unwrap_or(i64::MAX))
         .with_replica_directory_id(directory_id);
     let topic =
         request::TopicSnapshot::default().with_name(topic_name(METADATA_TOPIC)).with_partitions(vec![partition]);
     Request::default()
         .with_cluster_id(cluster_id)
-        .with_replica_id(BrokerId(asked.replica_id))
-        .with_max_bytes(i32::try_from(asked.max_bytes).unwrap_or(i32::MAX))
+        .with_replica_id(BrokerId(message.replica_id))
+        .with_max_bytes(i32::try_from(message.max_bytes).unwrap_or(i32::MAX))
         .with_topics(vec![topic])
 }
 
-pub(super) fn request_from(asked: &Request) -> Option<InboundRaft> {
-    let topic = only(&asked.topics).filter(|topic| topic.name.as_str() == METADATA_TOPIC)?;
+pub(super) fn request_from(message: &Request) -> Option<InboundRaft> {
+    let topic = only(&message.topics).filter(|topic| topic.name.as_str() == METADATA_TOPIC)?;
     let data = only(&topic.partitions).filter(|data| data.partition == 0)?;
     let fetch = FetchSnapshotRequest {
-        replica_id: asked.replica_id.0,
+        replica_id: message.replica_id.0,
         epoch: data.current_leader_epoch,
         id: EpochAndOffset { epoch: data.snapshot_id.epoch, offset: data.snapshot_id.end_offset },
-        // A negative one lies outside of every snapshot.
+        // Treat a negative position as out of range.
         position: u64::try_from(data.position).unwrap_or(u64::MAX),
-        max_bytes: u64::try_from(asked.max_bytes).unwrap_or(0),
+        max_bytes: u64::try_from(message.max_bytes).unwrap_or(0),
     };
-    let inbound = inbound(RaftRequest::FetchSnapshot(fetch), &asked.cluster_id);
+    let inbound = inbound(RaftRequest::FetchSnapshot(fetch), &message.cluster_id);
     Some(InboundRaft { directory_id: data.replica_directory_id, ..inbound })
 }
 
-/// `(code, leader, epoch)` is what every answer carries; `endpoint` is the leader's id and port.
+/// Builds a FetchSnapshot response. `endpoint` is the leader's ID and port.
 pub(super) fn response_kind(
     chunk: &SnapshotChunk,
     (code, leader_id, epoch): (i16, BrokerId, i32),
@@ -65,9 +68,9 @@ pub(super) fn response_kind(
     Response::default().with_topics(vec![topic]).with_node_endpoints(endpoint.map(node).into_iter().collect())
 }
 
-/// The error code, the leader and the piece; none without the one partition there should be.
-pub(super) fn chunk_from(answer: Response) -> Option<(i16, response::LeaderIdAndEpoch, SnapshotChunk)> {
-    let data = answer.topics.into_iter().next()?.partitions.into_iter().next()?;
+/// Extracts the error code, leader and chunk. Returns `None` if the response has no partition.
+pub(super) fn chunk_from(message: Response) -> Option<(i16, response::LeaderIdAndEpoch, SnapshotChunk)> {
+    let data = message.topics.into_iter().next()?.partitions.into_iter().next()?;
     let chunk = SnapshotChunk {
         id: EpochAndOffset { epoch: data.snapshot_id.epoch, offset: data.snapshot_id.end_offset },
         size_bytes: u64::try_from(data.size).unwrap_or(0),

@@ -1,4 +1,4 @@
-//! Raft's messages over the wire and back.
+//! Round-trip tests of the wire encoding of Raft messages.
 
 use super::*;
 use crate::raft::{
@@ -34,7 +34,7 @@ fn requests() -> Vec<RaftRequest> {
 }
 
 #[test]
-fn requests_travel() {
+fn requests_round_trip() {
     for request in requests() {
         let kind = raft_request_kind(&request, 11, "cluster", METADATA_TOPIC_ID);
         let frame = encode_request(raft_version(&request), 9, Some("raft-client-12"), &kind).unwrap();
@@ -45,7 +45,7 @@ fn requests_travel() {
 }
 
 #[test]
-fn responses_travel() {
+fn responses_round_trip() {
     let fetched = |diverging, high_watermark| {
         let records = b"whatever"[..].into();
         let snapshot = (high_watermark == 13).then_some(EpochAndOffset { epoch: 1, offset: 9 });
@@ -81,7 +81,7 @@ fn responses_travel() {
 }
 
 #[test]
-fn a_request_about_another_topic_is_none() {
+fn request_for_another_topic_is_rejected() {
     let fetch = requests().pop().unwrap();
     let mut kind = raft_request_kind(&fetch, 11, "cluster", METADATA_TOPIC_ID);
     if let ottla_wire::RequestKind::Fetch(fetch) = &mut kind {
@@ -92,7 +92,7 @@ fn a_request_about_another_topic_is_none() {
 }
 
 #[test]
-fn quiet_fetches_are_the_bytes_of_the_general_codec() {
+fn fast_path_requests_match_the_general_codec() {
     let RaftRequest::Fetch(plain) = requests().pop().unwrap() else { panic!("the last one is a fetch") };
     for (high_watermark, directory) in [(5, METADATA_TOPIC_ID), (-1, Uuid::nil()), (i64::MAX, Uuid::from_u128(7))] {
         let request = FetchRequest { high_watermark, ..plain };
@@ -108,7 +108,7 @@ fn quiet_fetches_are_the_bytes_of_the_general_codec() {
 }
 
 #[test]
-fn quiet_answers_are_the_bytes_of_the_general_codec() {
+fn fast_path_responses_match_the_general_codec() {
     let id = EpochAndOffset { epoch: 2, offset: 5 };
     for (records, diverging, snapshot, error) in [
         (vec![], None, None, RaftError::None),
@@ -121,9 +121,9 @@ fn quiet_answers_are_the_bytes_of_the_general_codec() {
             ResponseBody::Fetch(FetchedData { high_watermark: 12, diverging, snapshot, records: records.into() });
         let response = RaftResponse { error, epoch: 4, leader_id: Some(13), body };
         let frame = encode_response(18, 9, &raft_response_kind(&response, &[(13, 9194)])).unwrap();
-        let quiet = diverging.is_none() && snapshot.is_none() && error == RaftError::None;
-        assert_eq!(write_fetch_response(9, &response, &[(13, 9194)]), quiet.then(|| frame.clone()));
-        assert_eq!(read_fetch_response(&frame), quiet.then_some((9, response)));
+        let fast_path = diverging.is_none() && snapshot.is_none() && error == RaftError::None;
+        assert_eq!(write_fetch_response(9, &response, &[(13, 9194)]), fast_path.then(|| frame.clone()));
+        assert_eq!(read_fetch_response(&frame), fast_path.then_some((9, response)));
         for cut in 0..frame.len() {
             assert_eq!(read_fetch_response(&frame.slice(..cut)), None);
         }

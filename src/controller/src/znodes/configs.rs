@@ -1,5 +1,6 @@
-//! Settings and quotas, in `/config`: brokers learn from a numbered node which to read again. Serves brokers; invariant: what can't be read
-//! sets nothing, and what is gone from a node is gone from the image.
+//! Dynamic configs and quotas under `/config`. A sequential change notification znode tells brokers which entity to reload.
+//!
+//! Unparsable values are ignored. Keys that are missing from a znode are removed from the image.
 
 use super::nodes::object;
 use super::paths::CONFIG_CHANGES;
@@ -9,18 +10,18 @@ use crate::record::{ClientQuota, Config, MetadataRecord};
 use ottla_wire::{java::unsized_hash_map_order, schema::quoted};
 use std::collections::BTreeMap;
 
-/// What stands for all of a kind.
+/// The name of the default entity.
 const DEFAULT: &str = "<default>";
 
 /// Settings by name.
 type Settings = BTreeMap<String, String>;
 
-/// Something that has settings there.
+/// An entity with configs in ZooKeeper.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Entity {
-    /// A topic, or brokers.
+    /// A topic, a broker or the cluster-wide broker default.
     Resource(ConfigResource),
-    /// Whom a quota binds.
+    /// A client quota entity.
     Quota(QuotaEntity),
 }
 
@@ -43,18 +44,18 @@ impl Entity {
         })
     }
 
-    /// A topic's settings.
+    /// The entity for a topic.
     pub fn topic(name: &str) -> Entity {
         Entity::Resource(ConfigResource::Topic(name.to_owned()))
     }
 
-    /// What a numbered node below [`CONFIG_CHANGES`] tells of.
+    /// Parses the entity from a change notification under [`CONFIG_CHANGES`].
     pub fn changed(data: &[u8]) -> Option<Entity> {
         let node = serde_json::from_slice::<serde_json::Value>(data).ok()?;
         Entity::parse(node["entity_path"].as_str()?)
     }
 
-    /// Its path below `/config`; none for what has no place there.
+    /// The entity's path under `/config`, or `None` if its type is not stored in ZooKeeper.
     pub fn path(&self) -> Option<String> {
         let part = |kind: &str, of: &QuotaEntity| {
             let (_, name) = of.iter().find(|(other, _)| other == kind)?;
@@ -74,7 +75,7 @@ impl Entity {
         })
     }
 
-    /// What it has in an image.
+    /// The entity's current configs in `image`.
     fn settings(&self, image: &MetadataImage) -> Settings {
         match self {
             Entity::Resource(resource) => image.configs(resource).cloned().unwrap_or_default(),
@@ -103,7 +104,7 @@ impl Entity {
     }
 }
 
-/// The text of a node with settings.
+/// The JSON of a config znode.
 pub fn config_json(settings: &Settings) -> String {
     let names = unsized_hash_map_order(settings.keys().map(String::as_str));
     let settings: Vec<String> = names
@@ -113,19 +114,19 @@ pub fn config_json(settings: &Settings) -> String {
     object(&[("version", "1".to_owned()), ("config", format!("{{{}}}", settings.join(",")))])
 }
 
-/// What an image has to replay to have the settings that a node says; no data for a node that is not there.
+/// The records that bring `image` in line with a config znode. `data` is `None` if the znode does not exist.
 pub fn config_records(image: &MetadataImage, entity: &Entity, data: Option<&[u8]>) -> Vec<MetadataRecord> {
     let node = data.and_then(|data| serde_json::from_slice::<serde_json::Value>(data).ok()).unwrap_or_default();
     let pairs = node["config"].as_object().into_iter().flatten();
     let wanted: Settings = pairs.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))).collect();
     let before = entity.settings(image);
-    let gone = before.keys().filter(|name| !wanted.contains_key(*name)).filter_map(|name| entity.record(name, None));
+    let removed = before.keys().filter(|name| !wanted.contains_key(*name)).filter_map(|name| entity.record(name, None));
     let other = wanted.iter().filter(|(name, value)| before.get(*name) != Some(value));
-    gone.chain(other.filter_map(|(name, value)| entity.record(name, Some(value)))).collect()
+    removed.chain(other.filter_map(|(name, value)| entity.record(name, Some(value)))).collect()
 }
 
-/// What records about settings and quotas make of `/config`: each node whole, and a change that tells the brokers; so for those that are named,
-/// whether there is a record or not.
+/// Converts config and quota records to ZooKeeper writes: each entity's full znode and a change notification. Entities in
+/// `named` are written even if no record changes them.
 pub fn config_writes(image: &MetadataImage, records: &[MetadataRecord], named: &[Entity]) -> Vec<Write> {
     let mut changed: BTreeMap<Entity, Settings> =
         named.iter().map(|entity| (entity.clone(), entity.settings(image))).collect();

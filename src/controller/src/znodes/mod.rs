@@ -1,7 +1,7 @@
-//! What a cluster of version 2.8 or 3.9 keeps in ZooKeeper: where it stands, what stands there, and how decisions get there.
+//! The ZooKeeper data of a Kafka 2.8 or 3.9 cluster: znode paths, JSON formats, and the writes for metadata changes.
 //!
-//! Serves the brokers of such a cluster. Everything here is a function from text and records to text and records. Invariant: what is written
-//! is what Kafka's own `ZkData` writes, and whatever was written by hand is read without a panic.
+//! These are pure conversions between JSON and metadata records. The output matches Kafka's `ZkData`, and manually edited
+//! znodes never cause a panic.
 
 mod configs;
 mod nodes;

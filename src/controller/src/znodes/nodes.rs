@@ -1,5 +1,4 @@
-//! What stands in the nodes, as JSON in Kafka's own order of fields. Serves readers and writers; invariant: what is written is read back, and
-//! what can't be read is none.
+//! The JSON contents of znodes, with fields in Kafka's order. Parsers return `None` or an empty value for malformed data.
 
 use crate::image::PartitionState;
 use crate::record::{Endpoint, RegisterBroker};
@@ -14,14 +13,14 @@ use std::collections::BTreeMap;
 /// Replicas by partition.
 pub(super) type Replicas = BTreeMap<i32, Vec<i32>>;
 
-/// An object of these fields, in this order.
+/// Formats a JSON object with the fields in the given order.
 pub(super) fn object<N: AsRef<str>>(fields: &[(N, String)]) -> String {
     let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{}:{value}", quoted(name.as_ref()))).collect();
     format!("{{{}}}", fields.join(","))
 }
 
-/// An object whose fields stand as in a `mutable.HashMap` of Scala.
-fn hashed<N: AsRef<str>>(mut fields: Vec<(N, String)>) -> String {
+/// Formats a JSON object with the fields in Scala `mutable.HashMap` order.
+fn object_in_hash_order<N: AsRef<str>>(mut fields: Vec<(N, String)>) -> String {
     order_as_mutable_map(&mut fields, |field| string_hash(field.0.as_ref()));
     object(&fields)
 }
@@ -43,20 +42,20 @@ fn list(ids: &[i32]) -> String {
 }
 
 fn replicas_json(replicas: &Replicas) -> String {
-    hashed(replicas.iter().map(|(id, replicas)| (id.to_string(), list(replicas))).collect())
+    object_in_hash_order(replicas.iter().map(|(id, replicas)| (id.to_string(), list(replicas))).collect())
 }
 
-/// A broker that lives, in `/brokers/ids/N`.
+/// A live broker's registration, in `/brokers/ids/N`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerNode {
-    /// Where it listens.
+    /// The advertised listeners.
     pub endpoints: Vec<Endpoint>,
     /// Its rack.
     pub rack: Option<String>,
 }
 
 impl BrokerNode {
-    /// Its text.
+    /// Serializes the znode.
     pub fn to_json(&self, timestamp_ms: i64) -> String {
         let (protocols, endpoints): (Vec<String>, Vec<String>) = self
             .endpoints
@@ -75,10 +74,10 @@ impl BrokerNode {
             ("features", "{}".to_owned()),
         ];
         fields.extend(self.rack.as_deref().map(|rack| ("rack", quoted(rack))));
-        hashed(fields)
+        object_in_hash_order(fields)
     }
 
-    /// Reads it.
+    /// Parses the znode.
     pub fn from_json(data: &[u8]) -> Option<BrokerNode> {
         let node = parse(data)?;
         let endpoint = |text: &Value| {
@@ -91,7 +90,7 @@ impl BrokerNode {
         Some(BrokerNode { endpoints, rack: node["rack"].as_str().map(str::to_owned) })
     }
 
-    /// The record that makes this broker known; its epoch is the transaction that created the node.
+    /// The broker's registration record. The broker epoch is the zxid that created the znode.
     pub fn registration(self, broker_id: i32, broker_epoch: i64) -> RegisterBroker {
         RegisterBroker {
             broker_id,
@@ -110,18 +109,18 @@ impl BrokerNode {
 /// A topic, in `/brokers/topics/TOPIC`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TopicNode {
-    /// Its id; a topic that a tool made has none until the controller gives it one.
+    /// The topic ID. A topic created by a tool has none until the controller assigns one.
     pub id: Option<Uuid>,
     /// The replicas of each partition, preferred leader first.
     pub partitions: Replicas,
     /// Replicas that a reassignment adds.
     pub adding: Replicas,
-    /// Replicas that a reassignment takes away.
+    /// Replicas that a reassignment removes.
     pub removing: Replicas,
 }
 
 impl TopicNode {
-    /// Its text.
+    /// Serializes the znode.
     pub fn to_json(&self) -> String {
         let mut fields = vec![
             ("partitions", replicas_json(&self.partitions)),
@@ -135,7 +134,7 @@ impl TopicNode {
         object(&fields)
     }
 
-    /// Reads it.
+    /// Parses the znode.
     pub fn from_json(data: &[u8]) -> Option<TopicNode> {
         let node = parse(data)?;
         let replicas = |value: &Value| -> Option<Replicas> {
@@ -150,7 +149,7 @@ impl TopicNode {
         })
     }
 
-    /// The topic with these partitions.
+    /// Builds the znode from the topic's partitions.
     pub fn from_partitions<'a>(
         id: Uuid,
         partitions: impl IntoIterator<Item = (&'a i32, &'a PartitionState)>,
@@ -175,7 +174,7 @@ pub struct PartitionNode {
     pub controller_epoch: i32,
     /// Leader, -1 for none.
     pub leader: i32,
-    /// Rises with every election.
+    /// The leader epoch.
     pub leader_epoch: i32,
     /// In-sync replicas.
     pub isr: Vec<i32>,
@@ -184,7 +183,7 @@ pub struct PartitionNode {
 }
 
 impl PartitionNode {
-    /// What a controller of this epoch writes of a state.
+    /// Builds the znode from a partition's state and the controller epoch.
     pub fn from_state(state: &PartitionState, controller_epoch: i32) -> PartitionNode {
         PartitionNode {
             controller_epoch,
@@ -195,7 +194,7 @@ impl PartitionNode {
         }
     }
 
-    /// Its text.
+    /// Serializes the znode.
     pub fn to_json(&self) -> String {
         let mut fields = vec![
             ("version", "1".to_owned()),
@@ -207,11 +206,11 @@ impl PartitionNode {
         if self.leader_recovery_state != 0 {
             fields.push(("leader_recovery_state", self.leader_recovery_state.to_string()));
         }
-        // An `immutable.HashMap` of Scala.
+        // Match the order of Scala's `immutable.HashMap`.
         object(&order_as_map(fields, |field| string_hash(field.0)))
     }
 
-    /// Reads it.
+    /// Parses the znode.
     pub fn from_json(data: &[u8]) -> Option<PartitionNode> {
         let node = parse(data)?;
         Some(PartitionNode {
@@ -224,7 +223,7 @@ impl PartitionNode {
     }
 }
 
-/// What the controller writes of itself.
+/// The JSON of `/controller`.
 pub fn controller_json(version: KafkaVersion, broker: i32, timestamp_ms: i64) -> String {
     let start = format!("\"brokerid\":{broker},\"timestamp\":\"{timestamp_ms}\"");
     match version {
@@ -233,17 +232,17 @@ pub fn controller_json(version: KafkaVersion, broker: i32, timestamp_ms: i64) ->
     }
 }
 
-/// The broker that is controller.
+/// Parses the controller's broker ID from `/controller`.
 pub fn broker_of_controller(data: &[u8]) -> Option<i32> {
     int(&parse(data)?["brokerid"])
 }
 
-/// No features, which are on.
+/// The JSON of `/feature`: versioning is enabled, with no finalized features.
 pub fn feature_json(version: KafkaVersion) -> String {
     format!("{{\"features\":{{}},\"version\":{},\"status\":1}}", if version == KafkaVersion::V2_8 { 1 } else { 2 })
 }
 
-/// The cluster's id.
+/// The JSON of `/cluster/id`.
 pub fn cluster_json(id: &str) -> String {
     format!("{{\"version\":\"1\",\"id\":{}}}", quoted(id))
 }
@@ -253,19 +252,19 @@ pub fn cluster_id(data: &[u8]) -> Option<String> {
     parse(data)?["id"].as_str().map(str::to_owned)
 }
 
-/// A block of producer ids: `first` and the `size` - 1 behind it.
+/// The JSON for a block of `size` producer IDs that starts at `first`.
 pub fn producer_ids_json(broker: i32, first: i64, size: i64) -> String {
     let last = first.saturating_add(size - 1);
     format!("{{\"version\":1,\"broker\":{broker},\"block_start\":\"{first}\",\"block_end\":\"{last}\"}}")
 }
 
-/// The first producer id that nobody has yet.
+/// Parses the latest block and returns the first unallocated producer ID.
 pub fn producer_ids(data: &[u8]) -> i64 {
     let last = parse(data).and_then(|node| node["block_end"].as_str()?.parse::<i64>().ok());
     last.map_or(0, |last| last.saturating_add(1))
 }
 
-/// The partitions that a tool names, in [`super::PREFERRED_ELECTION`] and [`super::REASSIGNMENT`], each with the replicas it is to have.
+/// Parses the (topic, partition, target replicas) entries of [`super::PREFERRED_ELECTION`] or [`super::REASSIGNMENT`].
 pub fn named_partitions(data: &[u8]) -> Vec<(String, i32, Vec<i32>)> {
     let node = parse(data).unwrap_or_default();
     let named = |entry: &Value| {

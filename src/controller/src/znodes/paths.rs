@@ -1,33 +1,33 @@
-//! Where things stand (`ZkData`). Serves whoever reads or writes them.
+//! The paths of Kafka's znodes (`ZkData`).
 
-/// The broker that is controller; gone with its session.
+/// The ephemeral znode that identifies the controller.
 pub const CONTROLLER: &str = "/controller";
-/// How often a controller was elected.
+/// The controller epoch, incremented by each controller election.
 pub const CONTROLLER_EPOCH: &str = "/controller_epoch";
-/// A node for each broker that lives; gone with its session.
+/// The parent of each live broker's ephemeral znode.
 pub const BROKER_IDS: &str = "/brokers/ids";
-/// A node for each topic.
+/// The parent of the topic znodes.
 pub const TOPICS: &str = "/brokers/topics";
-/// A node for each topic that is to be deleted.
+/// The parent of the znodes that mark topics for deletion.
 pub const DELETED_TOPICS: &str = "/admin/delete_topics";
-/// Replicas that a tool wants elsewhere.
+/// A pending partition reassignment.
 pub const REASSIGNMENT: &str = "/admin/reassign_partitions";
-/// Partitions that a tool wants led by their first replica.
+/// A pending preferred leader election.
 pub const PREFERRED_ELECTION: &str = "/admin/preferred_replica_election";
-/// A numbered node for each change of settings.
+/// The parent of the sequential config change notifications.
 pub const CONFIG_CHANGES: &str = "/config/changes";
 /// The cluster's id.
 pub const CLUSTER_ID: &str = "/cluster/id";
 /// Features of the cluster.
 pub const FEATURE: &str = "/feature";
-/// The last block of producer ids that was given.
+/// The most recently allocated block of producer IDs.
 pub const PRODUCER_IDS: &str = "/latest_producer_id_block";
 
-/// What has settings, each kind with its node.
+/// The config root of each entity type.
 pub const CONFIGURED: [&str; 5] =
     ["/config/topics", "/config/clients", "/config/users", "/config/brokers", "/config/ips"];
 
-/// The nodes that are always there, parents first.
+/// The persistent znodes that every cluster has, parents first.
 pub const PERSISTENT: [&str; 18] = [
     "/consumers",
     "/brokers",
@@ -49,12 +49,12 @@ pub const PERSISTENT: [&str; 18] = [
     "/cluster",
 ];
 
-/// A topic's replicas.
+/// The path of a topic's replica assignment.
 pub fn topic_path(topic: &str) -> String {
     format!("{TOPICS}/{topic}")
 }
 
-/// Who leads a partition, and who is in sync.
+/// The path of a partition's leader and ISR.
 pub fn state_path(topic: &str, partition: i32) -> String {
     format!("{TOPICS}/{topic}/partitions/{partition}/state")
 }

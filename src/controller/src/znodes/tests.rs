@@ -1,4 +1,4 @@
-//! Nodes as brokers of Kafka 2.8.2 and 3.9.1 left them in ZooKeeper, and decisions as changes of nodes.
+//! Compares znodes with those written by Kafka 2.8.2 and 3.9.1, and tests the conversion of records to ZooKeeper writes.
 
 use super::*;
 use crate::image::{ConfigResource, MetadataImage};
@@ -35,7 +35,7 @@ fn nodes_are_written_as_kafka_writes_them() {
 }
 
 #[test]
-fn what_is_no_node_is_none() {
+fn malformed_znodes_are_rejected() {
     for text in ["", "null", "[]", "{", r#"{"partitions":{"x":[1]}}"#, r#"{"partitions":[1],"isr":{}}"#] {
         let data = text.as_bytes();
         assert!(BrokerNode::from_json(data).is_none() && TopicNode::from_json(data).is_none(), "{text}");
@@ -45,7 +45,7 @@ fn what_is_no_node_is_none() {
 }
 
 #[test]
-fn settings_come_and_go_with_their_node() {
+fn configs_track_their_znode() {
     let mut image = MetadataImage::default();
     let entity = Entity::parse("topics/orders").unwrap();
     let replay = |image: &mut MetadataImage, records: &[MetadataRecord]| {
@@ -67,13 +67,13 @@ fn settings_come_and_go_with_their_node() {
         data: r#"{"version":1,"config":{"retention.ms":"5"}}"#.into(),
     };
     assert_eq!(config_writes(&image, &less, &[]), [put, change]);
-    let gone = config_records(&image, &entity, None);
-    replay(&mut image, &gone);
+    let removal = config_records(&image, &entity, None);
+    replay(&mut image, &removal);
     assert_eq!(image.configs(&ConfigResource::Topic("orders".into())), None);
 }
 
 #[test]
-fn quotas_have_their_places() {
+fn quota_paths_round_trip() {
     let mut image = MetadataImage::default();
     for path in ["clients/app", "users/me", "users/me/clients/<default>", "ips/10.0.0.1", "users/<default>"] {
         let entity = Entity::parse(path).unwrap();
@@ -90,7 +90,7 @@ fn quotas_have_their_places() {
 }
 
 #[test]
-fn decisions_become_changes_of_nodes() {
+fn records_convert_to_znode_writes() {
     let id = uuid_from_text("AK15wAVrSi-ao8DoqrjfgQ").unwrap();
     let partition = |partition_id, replicas: &[i32]| {
         let (replicas, leader) = (replicas.to_vec(), replicas[0]);
@@ -108,9 +108,9 @@ fn decisions_become_changes_of_nodes() {
     let records = [topic, partition(0, &[1, 2, 3]), partition(1, &[2, 3, 1]), partition(2, &[3, 1, 2])];
     let mut image = MetadataImage::default();
     let paths = |writes: &[Write]| writes.iter().map(|write| write.path().to_owned()).collect::<Vec<_>>();
-    let made = administered(&image, &records);
-    assert_eq!(paths(&made), ["/config/topics/orders", "/brokers/topics/orders"]);
-    assert_eq!(made[1], Write::Create { path: "/brokers/topics/orders".into(), data: Some(TOPIC.into()) });
+    let created = administered(&image, &records);
+    assert_eq!(paths(&created), ["/config/topics/orders", "/brokers/topics/orders"]);
+    assert_eq!(created[1], Write::Create { path: "/brokers/topics/orders".into(), data: Some(TOPIC.into()) });
 
     let writes = decided(&image, 1, &records);
     let below = |rest: &str| format!("/brokers/topics/orders/partitions{rest}");
@@ -122,10 +122,10 @@ fn decisions_become_changes_of_nodes() {
     let set = Write::Set { path: below("/0/state"), data, version: 0 };
     assert_eq!(decided(&image, 4, &[MetadataRecord::PartitionChange(change)]), [set]);
 
-    let gone = MetadataRecord::RemoveTopic { topic_id: id };
-    let asked = Write::Create { path: "/admin/delete_topics/orders".into(), data: None };
-    assert_eq!(administered(&image, std::slice::from_ref(&gone)), [asked]);
-    let deleted = paths(&decided(&image, 1, &[gone]));
+    let removal = MetadataRecord::RemoveTopic { topic_id: id };
+    let delete_marker = Write::Create { path: "/admin/delete_topics/orders".into(), data: None };
+    assert_eq!(administered(&image, std::slice::from_ref(&removal)), [delete_marker]);
+    let deleted = paths(&decided(&image, 1, &[removal]));
     assert_eq!((deleted.len(), deleted[0].as_str()), (10, "/brokers/topics/orders/partitions/0/state"));
     assert_eq!(administered(&image, &[partition(3, &[1])]).len(), 1);
 }

@@ -1,5 +1,6 @@
-//! Decisions as changes of nodes. Serves brokers that administer and the controller; invariant: each change of a partition writes its state
-//! once, so that the node's version is the partition epoch.
+//! Converts metadata records to ZooKeeper writes, for admin requests and for the controller.
+//!
+//! Each partition change writes the state znode exactly once, so the znode's version equals the partition epoch.
 
 use super::configs::config_json;
 use super::nodes::{PartitionNode, TopicNode};
@@ -8,24 +9,24 @@ use crate::image::{ConfigResource, MetadataImage, PartitionState, TopicImage};
 use crate::record::MetadataRecord;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A change of a node.
+/// A ZooKeeper write operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum Write {
-    /// A node that is not there yet.
+    /// Creates a znode that must not exist yet.
     Create { path: String, data: Option<String> },
-    /// A node whose name gets the next number.
+    /// Creates a sequential znode.
     CreateNumbered { path: String, data: String },
-    /// A node that has this version; -1 for any.
+    /// Updates a znode if it has this version. -1 matches any version.
     Set { path: String, data: String, version: i32 },
-    /// A node, whether it is there or not.
+    /// Creates or overwrites a znode.
     Put { path: String, data: String },
-    /// A node is to go.
+    /// Deletes a znode.
     Delete { path: String },
 }
 
 impl Write {
-    /// The node.
+    /// The znode's path.
     pub fn path(&self) -> &str {
         match self {
             Write::Create { path, .. }
@@ -37,7 +38,8 @@ impl Write {
     }
 }
 
-/// What a broker writes of topics that are to be made, to grow or to go (`AdminZkClient`): the controller sees to the rest. `image` is as before.
+/// The writes with which a broker creates topics, adds partitions or requests deletions (`AdminZkClient`). The controller
+/// completes these operations. `image` is the state before `records`.
 pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Write> {
     let mut after = image.clone();
     records.iter().for_each(|record| after.replay(image.offset(), record));
@@ -49,18 +51,18 @@ pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Wr
                 let settings = after.configs(&ConfigResource::Topic(topic.name.clone())).cloned().unwrap_or_default();
                 let path = format!("/config/topics/{}", topic.name);
                 writes.push(Write::Put { path, data: config_json(&settings) });
-                writes.extend(after.topic_by_id(topic.topic_id).map(|made| Write::Create {
+                writes.extend(after.topic_by_id(topic.topic_id).map(|created| Write::Create {
                     path: topic_path(&topic.name),
-                    data: Some(TopicNode::from_partitions(made.id, &made.partitions).to_json()),
+                    data: Some(TopicNode::from_partitions(created.id, &created.partitions).to_json()),
                 }));
             }
             MetadataRecord::Partition(partition) if image.topic_by_id(partition.topic_id).is_some() => {
                 grown.insert(partition.topic_id);
             }
             MetadataRecord::RemoveTopic { topic_id } => {
-                let gone = image.topic_by_id(*topic_id);
+                let deleted = image.topic_by_id(*topic_id);
                 let path = |topic: &TopicImage| format!("{DELETED_TOPICS}/{}", topic.name);
-                writes.extend(gone.map(|topic| Write::Create { path: path(topic), data: None }));
+                writes.extend(deleted.map(|topic| Write::Create { path: path(topic), data: None }));
             }
             _ => {}
         }
@@ -74,17 +76,17 @@ fn set_topic(topic: &TopicImage) -> Write {
     Write::Set { path: topic_path(&topic.name), data, version: -1 }
 }
 
-/// What a controller writes of its decisions. `image` is as before them.
+/// The writes that persist the controller's changes. `image` is the state before `records`.
 pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[MetadataRecord]) -> Vec<Write> {
     let mut known = image.clone();
     let is_topic = |record: &&MetadataRecord| matches!(record, MetadataRecord::Topic(_));
     records.iter().filter(is_topic).for_each(|record| known.replay(image.offset(), record));
     let image = &known;
     let state = |state: &PartitionState| PartitionNode::from_state(state, controller_epoch).to_json();
-    // Nodes come before what stands below them.
+    // Parent znodes must be created before their children.
     let (mut parents, mut nodes, mut states, mut others) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
     let mut moved: BTreeMap<_, TopicImage> = BTreeMap::new();
-    // Of a partition that changes more than once.
+    // Tracks the latest state, because a partition can change more than once.
     let mut latest: BTreeMap<_, PartitionState> = BTreeMap::new();
     for record in records {
         match record {
@@ -100,11 +102,11 @@ pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[Metadata
             }
             MetadataRecord::PartitionChange(change) => {
                 let Some(topic) = image.topic_by_id(change.topic_id) else { continue };
-                let place = (change.topic_id, change.partition_id);
-                let before = latest.get(&place).or_else(|| topic.partitions.get(&change.partition_id)).cloned();
+                let key = (change.topic_id, change.partition_id);
+                let before = latest.get(&key).or_else(|| topic.partitions.get(&change.partition_id)).cloned();
                 let Some(before) = before else { continue };
                 let after = before.changed(change);
-                latest.insert(place, after.clone());
+                latest.insert(key, after.clone());
                 let (path, version) = (state_path(&topic.name, change.partition_id), before.partition_epoch);
                 states.push(Write::Set { path, data: state(&after), version });
                 if (&before.replicas, &before.adding, &before.removing)
@@ -124,16 +126,16 @@ pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[Metadata
     parents.into_values().chain(nodes).chain(topics).chain(states).chain(others).collect()
 }
 
-/// All nodes of a topic, those below first.
+/// Deletes all of a topic's znodes, children first.
 fn removal(topic: &TopicImage) -> Vec<Write> {
     let path = topic_path(&topic.name);
-    let mut gone = Vec::new();
+    let mut deleted = Vec::new();
     for index in topic.partitions.keys() {
-        gone.extend([state_path(&topic.name, *index), format!("{path}/partitions/{index}")]);
+        deleted.extend([state_path(&topic.name, *index), format!("{path}/partitions/{index}")]);
     }
     if !topic.partitions.is_empty() {
-        gone.push(format!("{path}/partitions"));
+        deleted.push(format!("{path}/partitions"));
     }
-    gone.extend([path, format!("/config/topics/{}", topic.name), format!("{DELETED_TOPICS}/{}", topic.name)]);
-    gone.into_iter().map(|path| Write::Delete { path }).collect()
+    deleted.extend([path, format!("/config/topics/{}", topic.name), format!("{DELETED_TOPICS}/{}", topic.name)]);
+    deleted.into_iter().map(|path| Write::Delete { path }).collect()
 }

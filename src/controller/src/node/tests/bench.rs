@@ -1,4 +1,4 @@
-//! A little world of controllers, with faults and the invariants that hold after every event. Serves the node's tests.
+//! A test harness that runs controllers, injects faults and checks Raft's invariants after every event.
 
 use crate::config::ControllerConfig;
 use crate::node::ControllerNode;
@@ -16,7 +16,7 @@ pub(crate) struct Bench {
     pub(crate) settings: BTreeMap<String, String>,
     /// The leader of each epoch seen so far.
     leaders: BTreeMap<i32, i32>,
-    /// The highest high watermark each controller's life had.
+    /// The highest high watermark seen for each controller process.
     watermarks: BTreeMap<Pid, i64>,
     pub(crate) notes: Vec<String>,
 }
@@ -24,7 +24,7 @@ pub(crate) struct Bench {
 pub(crate) const CLUSTER: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 
 impl Bench {
-    /// `n` controllers, started.
+    /// Starts `n` controllers.
     pub(crate) fn new(n: u16, seed: u64) -> Bench {
         Bench::with_settings(n, seed, &[])
     }
@@ -101,7 +101,7 @@ impl Bench {
         self.world.disk(self.hosts[&id])
     }
 
-    /// Cuts a file of a controller short.
+    /// Truncates a controller's file to half its length.
     pub(crate) fn damage(&mut self, id: i32, path: &str) {
         self.damage_on(self.hosts[&id], path);
     }
@@ -136,7 +136,7 @@ impl Bench {
         self.world.run_until(end);
     }
 
-    /// Runs until `done`, for at most 30 seconds; how long it took in milliseconds.
+    /// Runs until `done` is true, for at most 30 seconds. Returns the elapsed milliseconds.
     pub(crate) fn until(&mut self, what: &str, done: impl Fn(&Bench) -> bool) -> u64 {
         let start = self.world.now();
         let end = start.plus_millis(30_000);
@@ -174,13 +174,13 @@ impl Bench {
         }
     }
 
-    /// The active controller, if there is exactly one that the living majority follows.
+    /// The active controller of the latest epoch, if any.
     pub(crate) fn active(&self) -> Option<ControllerView> {
         let newest = self.views().into_iter().max_by_key(|view| view.epoch)?;
         self.views().into_iter().find(|view| view.epoch == newest.epoch && view.active.is_some())
     }
 
-    /// Whether all living controllers agree on leader and committed metadata length (to within what is under way).
+    /// Whether all running controllers follow the active controller and know a high watermark.
     pub(crate) fn settled(&self) -> bool {
         let Some(active) = self.active() else { return false };
         let follows = |view: &ControllerView| view.leader_id == Some(active.node_id) && view.high_watermark >= 0;
@@ -192,7 +192,7 @@ impl Bench {
         info.is_some_and(|info| info.state == ottla_world::ProcessState::Running)
     }
 
-    /// All images replayed to the same offset are the same.
+    /// Asserts that images at the same offset are equal.
     pub(crate) fn check_images(&self) {
         for a in self.views() {
             for b in self.views().iter().filter(|b| b.committed.offset() == a.committed.offset()) {

@@ -1,5 +1,5 @@
-//! A broker that does what a controller sees of brokers: it registers, sends heartbeats and follows the metadata log; and
-//! whatever request a test hands it. Serves the node's tests.
+//! A minimal broker for controller tests. It registers, sends heartbeats, replicates the metadata log and sends the requests
+//! that a test queues.
 
 use super::bench::{Bench, CLUSTER};
 use crate::config::ObserverConfig;
@@ -18,10 +18,10 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
 /// API and version of a request, and of the one in its envelope.
-type Asked = (ApiKey, i16, Option<(ApiKey, i16)>);
+type InFlightRequest = (ApiKey, i16, Option<(ApiKey, i16)>);
 
 #[derive(Debug, Default)]
-pub(crate) struct Orders {
+pub(crate) struct Commands {
     pub(crate) want_shut_down: bool,
     /// (version, request, in an envelope): sent at the next wake-up.
     outbox: Vec<(i16, RequestKind, bool)>,
@@ -40,13 +40,13 @@ pub(crate) struct TestBroker {
     pub(crate) image: MetadataImage,
     pub(crate) epoch: Option<i64>,
     pub(crate) last_heartbeat: Option<BrokerHeartbeatResponse>,
-    /// What the test's hand gives it to do.
-    orders: Arc<Mutex<Orders>>,
+    /// Commands from the test.
+    commands: Arc<Mutex<Commands>>,
     link: Option<(i32, ConnectionId)>,
-    in_flight: BTreeMap<i32, Asked>,
+    in_flight: BTreeMap<i32, InFlightRequest>,
     next_correlation: i32,
     next_send: Time,
-    pub(crate) answers: Vec<ResponseKind>,
+    pub(crate) responses: Vec<ResponseKind>,
 }
 
 impl TestBroker {
@@ -62,12 +62,12 @@ impl TestBroker {
             image: MetadataImage::default(),
             epoch: None,
             last_heartbeat: None,
-            orders: Arc::default(),
+            commands: Arc::default(),
             link: None,
             in_flight: BTreeMap::new(),
             next_correlation: 0,
             next_send: Time::ZERO,
-            answers: Vec::new(),
+            responses: Vec::new(),
         }
     }
 
@@ -93,7 +93,7 @@ impl TestBroker {
             .with_broker_id(BrokerId(self.id))
             .with_broker_epoch(epoch)
             .with_current_metadata_offset(self.image.offset())
-            .with_want_shut_down(self.orders.lock().unwrap().want_shut_down)
+            .with_want_shut_down(self.commands.lock().unwrap().want_shut_down)
             .into()
     }
 
@@ -137,8 +137,8 @@ impl TestBroker {
             Some(epoch) => (1, self.heartbeat(epoch)),
         };
         self.send(cx, routine.0, routine.1, false);
-        let orders = std::mem::take(&mut self.orders.lock().unwrap().outbox);
-        for (version, body, envelope) in orders {
+        let commands = std::mem::take(&mut self.commands.lock().unwrap().outbox);
+        for (version, body, envelope) in commands {
             self.send(cx, version, body, envelope);
         }
     }
@@ -152,10 +152,10 @@ impl TestBroker {
             }
             (ResponseKind::BrokerHeartbeat(response), _) => self.last_heartbeat = Some(response),
             (ResponseKind::Envelope(response), Some((key, version))) => match response.response_data {
-                Some(data) => self.answers.push(decode_response(key, version, &data).unwrap().1),
-                None => self.answers.push(response.into()),
+                Some(data) => self.responses.push(decode_response(key, version, &data).unwrap().1),
+                None => self.responses.push(response.into()),
             },
-            (response, _) => self.answers.push(response),
+            (response, _) => self.responses.push(response),
         }
     }
 }
@@ -227,7 +227,7 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    /// Started, with all brokers unfenced.
+    /// Starts a cluster and waits until all brokers are unfenced.
     pub(crate) fn new(controllers: u16, brokers: i32) -> Cluster {
         Cluster::with_settings(controllers, brokers, &[])
     }
@@ -264,14 +264,14 @@ impl Cluster {
         self.bench.world.disk(self.hosts[&id])
     }
 
-    /// Cuts a file of a broker short.
+    /// Truncates a broker's file to half its length.
     pub(crate) fn damage(&mut self, id: i32, path: &str) {
         self.bench.damage_on(self.hosts[&id], path);
     }
 
     /// Begins a broker's controlled shutdown.
     pub(crate) fn shut_down(&self, id: i32) {
-        self.broker(id).orders.lock().unwrap().want_shut_down = true;
+        self.broker(id).commands.lock().unwrap().want_shut_down = true;
     }
 
     /// The active controller's committed metadata.
@@ -289,15 +289,15 @@ impl Cluster {
         self.bench.world.now().millis_since(start)
     }
 
-    /// Sends a request through broker 1 (in an envelope) and waits for the answer.
+    /// Sends a request through broker 1, optionally in an envelope, and waits for the response.
     pub(crate) fn ask(&mut self, version: i16, request: RequestKind, envelope: bool) -> ResponseKind {
-        let before = self.broker(1).answers.len();
-        self.broker(1).orders.lock().unwrap().outbox.push((version, request, envelope));
-        self.until("an answer", |c| c.broker(1).answers.len() > before);
-        self.broker(1).answers[before].clone()
+        let before = self.broker(1).responses.len();
+        self.broker(1).commands.lock().unwrap().outbox.push((version, request, envelope));
+        self.until("an answer", |c| c.broker(1).responses.len() > before);
+        self.broker(1).responses[before].clone()
     }
 
-    /// Leader, ISR, ELR, last known leader of a partition, as a describe shows them.
+    /// Formats a partition's leader, ISR, ELR and last known ELR like `kafka-topics --describe`.
     pub(crate) fn show(&self, topic: &str, partition: i32) -> String {
         let image = self.image();
         let Some(p) = image.partition(topic, partition) else { return "missing".into() };

@@ -1,4 +1,4 @@
-//! What brokers and tools see of controllers: registration, topics, failures and elections, over the wire.
+//! Protocol-level tests of the controller: registration, topics, broker failures and elections.
 
 use super::broker::Cluster;
 use crate::image::ConfigResource;
@@ -42,7 +42,7 @@ fn create(cluster: &mut Cluster, topics: Vec<CreatableTopic>) -> Vec<String> {
     response.topics.iter().map(text).collect()
 }
 
-fn one(cluster: &mut Cluster, topic: CreatableTopic) -> String {
+fn create_one(cluster: &mut Cluster, topic: CreatableTopic) -> String {
     create(cluster, vec![topic]).remove(0)
 }
 
@@ -69,7 +69,7 @@ fn set(cluster: &mut Cluster, resource: &ConfigResource, key: &str, value: Optio
     response.responses[0].error_message.as_ref().map_or("ok".to_owned(), |message| message.to_string())
 }
 
-/// The leader proposes an ISR.
+/// Sends AlterPartition on behalf of the leader.
 fn propose(cluster: &mut Cluster, topic: &str, isr: &[i32]) -> ErrorCode {
     let image = cluster.image();
     let (topic_image, partition) = (image.topic(topic).unwrap(), image.partition(topic, 0).unwrap());
@@ -88,7 +88,7 @@ fn propose(cluster: &mut Cluster, topic: &str, isr: &[i32]) -> ErrorCode {
 }
 
 #[test]
-fn topics_are_created_or_refused_in_kafkas_words() {
+fn create_topics_results_match_kafka() {
     let mut c = Cluster::new(1, 3);
     assert_eq!(create(&mut c, vec![placed("orders", 3, 2), placed("page.views", 1, -1)]), ["NONE", "NONE"]);
     let image = c.image();
@@ -120,14 +120,14 @@ fn topics_are_created_or_refused_in_kafkas_words() {
         ),
     ];
     for (topic, expected) in refusals {
-        assert_eq!(one(&mut c, topic), expected);
+        assert_eq!(create_one(&mut c, topic), expected);
     }
 }
 
 #[test]
-fn topics_grow_and_go() {
+fn create_partitions_and_delete_topics() {
     let mut c = Cluster::new(1, 2);
-    assert_eq!(one(&mut c, placed("orders", 3, 2)), "NONE");
+    assert_eq!(create_one(&mut c, placed("orders", 3, 2)), "NONE");
     let grow_to = |c: &mut Cluster, name: &str, count: i32| {
         let topic = grow::CreatePartitionsTopic::default().with_name(topic_name(name)).with_count(count);
         let request = grow::CreatePartitionsRequest::default().with_topics(vec![topic.with_assignments(None)]);
@@ -153,7 +153,7 @@ fn topics_grow_and_go() {
 #[test]
 fn a_dead_broker_is_fenced_after_its_session_and_isr_keeps_its_order() {
     let mut c = Cluster::new(1, 3);
-    assert_eq!(one(&mut c, assigned("t", &[&[2, 3, 1]], &[])), "NONE");
+    assert_eq!(create_one(&mut c, assigned("t", &[&[2, 3, 1]], &[])), "NONE");
     assert_eq!(c.show("t", 0), "Leader: 2 Isr: 2,3,1 Elr:  LastKnownElr: ");
     c.kill(2);
     let took = c.until("fenced", |c| !c.image().is_alive(2));
@@ -170,9 +170,9 @@ fn a_dead_broker_is_fenced_after_its_session_and_isr_keeps_its_order() {
 }
 
 #[test]
-fn a_controlled_shutdown_moves_leaders_at_once_and_lets_go() {
+fn controlled_shutdown_moves_leaders_and_completes() {
     let mut c = Cluster::new(1, 3);
-    one(&mut c, assigned("t", &[&[1, 2], &[2, 1]], &[]));
+    create_one(&mut c, assigned("t", &[&[1, 2], &[2, 1]], &[]));
     c.shut_down(2);
     let took = c.until("moved", |c| c.show("t", 1).starts_with("Leader: 1 "));
     assert!(took < 500, "{took} ms");
@@ -189,7 +189,7 @@ fn a_controlled_shutdown_moves_leaders_at_once_and_lets_go() {
 #[test]
 fn eligible_leader_replicas_after_crashes() {
     let mut c = Cluster::new(1, 3);
-    one(&mut c, assigned("t", &[&[2, 3]], &[("min.insync.replicas", "2")]));
+    create_one(&mut c, assigned("t", &[&[2, 3]], &[("min.insync.replicas", "2")]));
     c.kill(3);
     c.until("3 is fenced", |c| !c.image().is_alive(3));
     assert_eq!(c.show("t", 0), "Leader: 2 Isr: 2 Elr: 3 LastKnownElr: ");
@@ -207,7 +207,7 @@ fn eligible_leader_replicas_after_crashes() {
 #[test]
 fn offline_until_an_unclean_election() {
     let mut c = Cluster::new(1, 3);
-    one(&mut c, assigned("t", &[&[2, 3]], &[]));
+    create_one(&mut c, assigned("t", &[&[2, 3]], &[]));
     for id in [2, 3] {
         c.kill(id);
         c.until("fenced", |c| !c.image().is_alive(id));
@@ -223,9 +223,9 @@ fn offline_until_an_unclean_election() {
 }
 
 #[test]
-fn settings_and_their_refusals() {
+fn config_changes_are_validated() {
     let mut c = Cluster::new(1, 1);
-    one(&mut c, placed("orders", 1, 1));
+    create_one(&mut c, placed("orders", 1, 1));
     let topic = ConfigResource::Topic("orders".into());
     let cases = [
         (topic.clone(), "retention.ms", Some("60000"), "ok"),
@@ -268,7 +268,7 @@ fn settings_and_their_refusals() {
 #[test]
 fn isr_proposals_are_checked() {
     let mut c = Cluster::new(1, 3);
-    one(&mut c, assigned("t", &[&[1, 2, 3]], &[]));
+    create_one(&mut c, assigned("t", &[&[1, 2, 3]], &[]));
     assert_eq!(propose(&mut c, "t", &[2, 3]), ErrorCode::InvalidRequest, "without the leader");
     assert_eq!(propose(&mut c, "t", &[1, 9]), ErrorCode::InvalidRequest, "no replica");
     c.kill(3);
@@ -291,7 +291,7 @@ fn producer_ids_come_in_blocks() {
 }
 
 #[test]
-fn the_quorum_describes_itself_and_brokers_can_be_unregistered() {
+fn describe_quorum_and_unregister_broker() {
     let mut c = Cluster::new(3, 2);
     let partition = ottla_wire::messages::describe_quorum_request::PartitionData::default();
     let topic = ottla_wire::messages::describe_quorum_request::TopicData::default();
@@ -316,22 +316,22 @@ fn the_quorum_describes_itself_and_brokers_can_be_unregistered() {
 #[test]
 fn a_controller_failover_keeps_brokers_and_topics() {
     let mut c = Cluster::new(3, 3);
-    one(&mut c, placed("orders", 3, 3));
+    create_one(&mut c, placed("orders", 3, 3));
     let old = c.bench.active().unwrap().node_id;
     c.bench.signal(old, ottla_world::Signal::Kill);
     c.until("another one", |c| c.bench.active().is_some_and(|a| a.node_id != old));
     c.bench.run(12_000);
     assert_eq!(c.image().alive_brokers().count(), 3, "nobody is fenced by mistake");
-    assert_eq!(one(&mut c, placed("payments", 1, 3)), "NONE");
+    assert_eq!(create_one(&mut c, placed("payments", 1, 3)), "NONE");
     c.until("brokers know", |c| (1..=3).all(|id| c.broker(id).image.topic("payments").is_some()));
     let offset = c.broker(1).image.offset();
     assert!(offset > 0 && c.image().offset() >= offset);
 }
 
 #[test]
-fn an_unclean_topic_setting_elects_by_itself() {
+fn unclean_election_is_automatic_when_enabled() {
     let mut c = Cluster::new(1, 3);
-    one(&mut c, assigned("t", &[&[2, 3]], &[("unclean.leader.election.enable", "true")]));
+    create_one(&mut c, assigned("t", &[&[2, 3]], &[("unclean.leader.election.enable", "true")]));
     for id in [2, 3] {
         c.kill(id);
         c.until("fenced", |c| !c.image().is_alive(id));
@@ -344,7 +344,7 @@ fn an_unclean_topic_setting_elects_by_itself() {
 #[test]
 fn a_lower_min_isr_clears_the_elr() {
     let mut c = Cluster::new(1, 3);
-    one(&mut c, assigned("t", &[&[1, 2, 3]], &[("min.insync.replicas", "3")]));
+    create_one(&mut c, assigned("t", &[&[1, 2, 3]], &[("min.insync.replicas", "3")]));
     c.kill(2);
     c.until("fenced", |c| !c.image().is_alive(2));
     assert_eq!(c.show("t", 0), "Leader: 1 Isr: 1,3 Elr: 2 LastKnownElr: ");
@@ -354,7 +354,7 @@ fn a_lower_min_isr_clears_the_elr() {
 }
 
 #[test]
-fn features_move_as_far_as_every_node_goes() {
+fn feature_updates_are_limited_to_supported_levels() {
     let mut c = Cluster::new(1, 2);
     let mut update = |name: &str, level: i16, upgrade_type: i8, validate_only: bool| {
         let key = FeatureUpdateKey::default().with_feature(str_bytes(name)).with_max_version_level(level);

@@ -1,4 +1,4 @@
-//! Elections of controllers in a little world: one, three and five of them, and what faults do.
+//! Tests of leader election under faults, in quorums of one, three and five controllers.
 
 use super::bench::Bench;
 use crate::view::RoleName;
@@ -16,7 +16,7 @@ fn a_single_controller_leads_at_once_and_bootstraps() {
     assert_eq!(view.committed.controllers().len(), 1);
     assert_eq!(view.committed.effective_min_isr("any"), 1);
     assert!(view.log_end_offset >= 12, "{}", view.log_end_offset);
-    // The log begins with the batches that Kafka 4.3.1 begins with, byte for byte as long.
+    // The first batches have the same sizes as in Kafka 4.3.1.
     let log = bench.disk(11).read_all("node-11/__cluster_metadata-0/00000000000000000000.log").unwrap();
     let sizes: Vec<usize> = ottla_records::Batches::new(log).take(4).map(|batch| batch.unwrap().bytes.len()).collect();
     assert_eq!(sizes, [91, 330, 286, 72]);
@@ -87,7 +87,7 @@ fn a_follower_that_stops_changes_nothing() {
 }
 
 #[test]
-fn without_a_majority_nobody_leads_and_nothing_is_committed() {
+fn no_leader_or_commits_without_a_majority() {
     let mut bench = Bench::new(3, 2);
     bench.until("an active controller", Bench::settled);
     bench.run(500);
@@ -107,7 +107,7 @@ fn without_a_majority_nobody_leads_and_nothing_is_committed() {
 }
 
 #[test]
-fn a_paused_leader_finds_itself_replaced() {
+fn a_paused_leader_is_replaced() {
     let mut bench = Bench::new(3, 5);
     bench.until("an active controller", Bench::settled);
     bench.run(500);
@@ -139,7 +139,7 @@ fn a_leader_cut_off_from_the_others_resigns() {
 }
 
 #[test]
-fn power_cuts_of_all_lose_nothing_committed() {
+fn committed_records_survive_a_full_power_loss() {
     let mut bench = Bench::new(3, 8);
     bench.until("an active controller", Bench::settled);
     bench.run(2345);
@@ -164,10 +164,10 @@ fn same_seed_same_run() {
     assert_eq!(hash(), hash());
 }
 
-/// Random faults, then peace: the invariants hold throughout, and in the end all agree. In half of the runs the logs are
-/// so short that whoever was away has to fetch a snapshot.
+/// Injects random faults, heals them and checks that the controllers converge. Half of the runs use such short retention that a
+/// returning node must fetch a snapshot.
 #[test]
-fn chaos_ends_in_agreement() {
+fn quorum_converges_after_random_faults() {
     for seed in 1..9 {
         let settings = if seed > 4 { super::snapshots::SHORT } else { &[] };
         let mut bench = Bench::with_settings(if seed % 2 == 0 { 5 } else { 3 }, seed, settings);

@@ -1,4 +1,4 @@
-//! Tests of controller nodes in a little world.
+//! Tests of controller nodes in a simulated cluster.
 
 mod bench;
 mod broker;

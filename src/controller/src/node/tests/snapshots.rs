@@ -1,4 +1,4 @@
-//! Snapshots in a little world: logs stay short, and whoever was away too long, or lost its file, still catches up.
+//! Tests that snapshots bound the metadata log's size, and let nodes recover from long outages and corrupt files.
 
 use super::bench::Bench;
 use super::broker::Cluster;
@@ -31,7 +31,7 @@ fn create(cluster: &mut Cluster, name: &str) {
     cluster.ask(7, request.into(), true);
 }
 
-/// All controllers and the brokers named have the same metadata.
+/// Whether all controllers and the given brokers have the same metadata.
 fn agree(c: &Cluster, brokers: &[i32]) -> bool {
     let image = c.image();
     let same = |other: &crate::MetadataImage| {
@@ -69,7 +69,7 @@ fn logs_stay_short_and_nodes_that_were_away_fetch_a_snapshot() {
     c.until("all agree", |c| agree(c, &[1, 2]));
     assert_eq!(fetched(&c), 2);
     assert!(c.image().topic("orders").is_some() && c.image().topic("payments").is_some());
-    // Those with the snapshot alone elect the next leader, and go on.
+    // Electing the next leader needs the vote of the controller that recovered from the snapshot.
     c.bench.signal(active, Signal::Kill);
     c.until("another leader", |c| c.bench.active().is_some_and(|view| view.node_id != active));
     create(&mut c, "refunds");
@@ -81,7 +81,7 @@ fn knows_refunds(c: &Cluster) -> bool {
 }
 
 #[test]
-fn a_restart_loads_the_newest_whole_snapshot_and_the_log_behind_it() {
+fn restart_loads_the_newest_valid_snapshot_and_replays_the_log() {
     let mut c = Cluster::with_settings(1, 1, SHORT);
     create(&mut c, "orders");
     c.bench.run(10_000);
@@ -93,7 +93,7 @@ fn a_restart_loads_the_newest_whole_snapshot_and_the_log_behind_it() {
     assert!(view.high_watermark >= before.high_watermark);
     assert_eq!(view.committed.topic_ids(), before.committed.topic_ids());
     assert!(snapshots(c.bench.disk(11)).len() >= 2);
-    // The newest one is damaged: an older one and the log make the same.
+    // If the newest snapshot is corrupt, an older snapshot and the log restore the same state.
     let newest = snapshots(c.bench.disk(11)).pop().unwrap();
     c.bench.power_cut(11);
     c.bench.damage(11, &newest);
@@ -103,7 +103,7 @@ fn a_restart_loads_the_newest_whole_snapshot_and_the_log_behind_it() {
 }
 
 #[test]
-fn an_observer_without_any_snapshot_begins_anew() {
+fn observer_without_a_valid_snapshot_resets_its_log() {
     let mut c = Cluster::with_settings(1, 2, SHORT);
     create(&mut c, "orders");
     c.bench.run(10_000);
@@ -116,7 +116,7 @@ fn an_observer_without_any_snapshot_begins_anew() {
 }
 
 #[test]
-fn six_idle_hours_leave_little() {
+fn log_stays_small_after_six_idle_hours() {
     let mut bench = Bench::new(1, 1);
     let end = bench.world.now().plus_millis(6 * 3_600_000);
     bench.world.run_until(end);

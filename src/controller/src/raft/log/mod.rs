@@ -1,7 +1,7 @@
-//! The local replica of `__cluster_metadata-0`: files of batches, snapshots, and what has to be known to find a batch.
+//! The local replica of `__cluster_metadata-0`: segments, snapshots and indexes.
 //!
-//! Serves the quorum's members and observers. Invariant: from the first file to the last stand whole batches with consecutive
-//! offsets and valid checksums; `epochs` says where each leader epoch starts; all below `start` is in a snapshot.
+//! The segments contain complete batches with consecutive offsets and valid checksums. `epochs` has the start offset of each
+//! leader epoch, and a snapshot covers everything below `start`.
 
 mod open;
 mod recent;
@@ -21,24 +21,24 @@ use segment::Segment;
 use std::sync::Arc;
 use thiserror::Error;
 
-/// Why the metadata log can't be used; the process halts then, as Kafka's does.
+/// A metadata log error. It is fatal to the process, as in Kafka.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum MetadataLogError {
-    /// The disk refused.
+    /// A disk operation failed.
     #[error("{0}")]
     Disk(#[from] DiskError),
-    /// A leader sent bytes that are no batches.
+    /// The leader sent a corrupt batch.
     #[error("corrupt batch: {0}")]
     Batch(#[from] RecordError),
     /// A leader sent a batch that does not continue this log.
     #[error("batch at offset {got} does not continue the log that ends at {end}")]
     Gap {
-        /// Where the batch starts.
+        /// The batch's base offset.
         got: i64,
-        /// Where it had to start.
+        /// The log end offset.
         end: i64,
     },
-    /// The log's beginning is gone and no snapshot is whole.
+    /// The log does not start at offset 0 and there is no valid snapshot.
     #[error("snapshot expected, since the log start offset is {0}")]
     NoSnapshot(i64),
 }
@@ -52,10 +52,10 @@ pub struct EpochAndOffset {
     pub offset: i64,
 }
 
-/// How much of the log is kept.
+/// Segment size and retention limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogSettings {
-    /// `metadata.log.segment.bytes`: a file is not made longer.
+    /// `metadata.log.segment.bytes`: the size at which a segment is rolled.
     pub segment_bytes: u64,
     /// `metadata.max.retention.bytes`, log and snapshots together.
     pub retention_bytes: u64,
@@ -64,59 +64,59 @@ pub struct LogSettings {
 }
 
 impl Default for LogSettings {
-    /// Kafka keeps 100 MiB in files of 1 GiB. Nobody can see the difference but by listing a directory, and here the disks of
-    /// a whole cluster lie in a browser tab: without a setting it is 1 MiB in files of 256 KiB. The time is Kafka's.
+    /// Retains 1 MiB in 256 KiB segments, because a whole cluster's disks must fit in a browser tab. Kafka retains 100 MiB in 1
+    /// GiB segments; the difference shows only in a directory listing. The retention time matches Kafka's.
     fn default() -> LogSettings {
         LogSettings { segment_bytes: 256 << 10, retention_bytes: 1 << 20, retention_ms: 7 * 24 * 3600 * 1000 }
     }
 }
 
-/// What a leader finds when it looks for a follower's end in its own log (`ValidOffsetAndEpoch`).
+/// The result of validating a follower's fetch offset and epoch against the leader's log (`ValidOffsetAndEpoch`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Comparison {
     /// The follower's log is a prefix.
     Valid,
-    /// It leaves this log here.
+    /// The follower's log diverges at this epoch and offset.
     Diverging(EpochAndOffset),
-    /// What it lacks is only in this snapshot.
+    /// The follower is behind the log start offset and must fetch this snapshot.
     Snapshot(EpochAndOffset),
 }
 
-/// A copy of the metadata log; the disk is lent for each call.
+/// A replica of the metadata log. Methods borrow the disk for each call.
 #[derive(Clone, Debug)]
 pub struct MetadataLog {
     dir: Arc<str>,
     settings: LogSettings,
     /// Never empty.
     segments: Vec<Segment>,
-    /// (epoch, offset of its first batch), rising.
+    /// (epoch, start offset), in ascending order.
     epochs: Vec<(i32, i64)>,
     /// Oldest first.
     snapshots: Vec<Snapshot>,
-    /// What lies below is in a snapshot, for whoever needs it.
+    /// The log start offset. A snapshot covers all earlier records.
     start: EpochAndOffset,
     end_offset: i64,
     recent: RecentBatches,
 }
 
 impl MetadataLog {
-    /// The file that is written to.
+    /// The path of the active segment.
     pub fn path(&self) -> &Arc<str> {
         &self.segments.last().expect("there is always one").path
     }
 
-    /// The files that hold `offset` and what follows, for flushes.
+    /// The paths of the segments from `offset` onward, for flushing.
     pub fn paths_from(&self, offset: i64) -> Vec<String> {
         let first = self.segments.partition_point(|segment| segment.base <= offset).saturating_sub(1);
         self.segments[first..].iter().map(|segment| segment.path.to_string()).collect()
     }
 
-    /// The first offset that the log answers for, with the epoch of the last record before it.
+    /// The log start offset and the epoch of the record before it.
     pub fn start(&self) -> EpochAndOffset {
         self.start
     }
 
-    /// The next offset.
+    /// The log end offset.
     pub fn end_offset(&self) -> i64 {
         self.end_offset
     }
@@ -126,12 +126,12 @@ impl MetadataLog {
         self.epochs.last().map_or(self.start.epoch, |(epoch, _)| *epoch)
     }
 
-    /// End and last epoch together, in the order in which logs are compared.
+    /// The last epoch and the log end offset, which together determine how up to date a log is.
     pub fn end(&self) -> EpochAndOffset {
         EpochAndOffset { epoch: self.last_epoch(), offset: self.end_offset }
     }
 
-    /// Where `epoch` ends here: the greatest epoch not above it, and the start of the next one (KIP-101).
+    /// The largest epoch not above `epoch`, and its end offset (KIP-101).
     pub fn end_of_epoch(&self, epoch: i32) -> EpochAndOffset {
         let after = self.epochs.partition_point(|(known, _)| *known <= epoch);
         let offset = self.epochs.get(after).map_or(self.end_offset, |(_, start)| *start);
@@ -161,7 +161,7 @@ impl MetadataLog {
     /// Appends whole batches that continue the log.
     ///
     /// # Errors
-    /// Batches that are corrupt or do not continue the log, or a disk that refuses; nothing of the failed batch is kept.
+    /// A batch is corrupt or does not start at the log end offset, or a disk write fails. The failed batch is not appended.
     pub fn append(&mut self, disk: &mut Disk, batches: Bytes) -> Result<(), MetadataLogError> {
         let epochs = self.epochs.len();
         for batch in Batches::new(batches) {
@@ -203,8 +203,8 @@ impl MetadataLog {
         self.end_offset = header.next_offset();
     }
 
-    /// Whole batches from the one that holds `offset` on: as many as one file has and fit into `max_bytes`, at least one,
-    /// none at the end.
+    /// Reads whole batches from one segment, starting with the batch that contains `offset`. Returns up to `max_bytes`, but at
+    /// least one batch unless `offset` is outside the log.
     pub fn read(&self, disk: &Disk, offset: i64, max_bytes: u64) -> Bytes {
         if offset >= self.end_offset {
             return Bytes::new();
@@ -219,10 +219,10 @@ impl MetadataLog {
         }
     }
 
-    /// Cuts off everything from the batch that holds `offset` on.
+    /// Removes the batch that contains `offset` and all later batches.
     ///
     /// # Errors
-    /// A disk that refuses.
+    /// A disk write fails.
     pub fn truncate_to(&mut self, disk: &mut Disk, offset: i64) -> Result<(), MetadataLogError> {
         if offset >= self.end_offset {
             return Ok(());
@@ -249,7 +249,7 @@ impl MetadataLog {
         self.store_epochs(disk)
     }
 
-    /// Kafka's `leader-epoch-checkpoint`, for whoever looks at the directory; it is never read back.
+    /// Writes `leader-epoch-checkpoint` so that the directory looks like Kafka's. The file is never read.
     fn store_epochs(&self, disk: &mut Disk) -> Result<(), MetadataLogError> {
         let mut text = format!("0\n{}\n", self.epochs.len());
         for (epoch, start) in &self.epochs {

@@ -1,15 +1,15 @@
-//! Finds the log on a disk: what is torn or damaged is cut off. Serves the start of a node; invariant: what is left is whole.
+//! Loads and recovers the metadata log at startup, discarding torn writes and corrupt data.
 
 use super::{EpochAndOffset, LogSettings, MetadataLog, MetadataLogError, Segment, snapshots};
 use ottla_records::Batches;
 use ottla_world::Disk;
 
 impl MetadataLog {
-    /// Opens the log in `dir` (such as `node-11/__cluster_metadata-0`), makes it if missing, cuts a torn tail off and removes
-    /// damaged snapshots. A log that ends before its newest snapshot begins anew there.
+    /// Opens or creates the log in `dir`, such as `node-11/__cluster_metadata-0`. Truncates a torn tail and deletes corrupt
+    /// snapshots. A log that ends before the latest snapshot is reset to start at that snapshot.
     ///
     /// # Errors
-    /// A disk that can't be written, or a log without its beginning for which no snapshot is left.
+    /// A disk write fails, or the log starts after offset 0 and has no usable snapshot.
     pub fn open(disk: &mut Disk, dir: &str, settings: LogSettings) -> Result<MetadataLog, MetadataLogError> {
         let snapshots = snapshots::find(disk, dir);
         let start = EpochAndOffset::default();
@@ -32,12 +32,12 @@ impl MetadataLog {
                 Segment::new(dir, *base).remove(disk);
             }
         }
-        log.settle_start(disk, first)?;
+        log.recover_start_offset(disk, first)?;
         log.store_epochs(disk)?;
         Ok(log)
     }
 
-    /// Removes all of it: an observer that can't go on from what it has fetches everything again.
+    /// Deletes the log directory, so that an observer that cannot recover fetches everything again.
     pub fn wipe(disk: &mut Disk, dir: &str) {
         disk.remove_all(&format!("{dir}/"));
     }
@@ -50,7 +50,7 @@ impl MetadataLog {
         bases
     }
 
-    /// Reads one file as far as it is whole and cuts the rest off.
+    /// Scans a segment and truncates it at the first invalid batch.
     fn recover_segment(&mut self, disk: &mut Disk, base: i64) -> Result<(), MetadataLogError> {
         self.segments.push(Segment::new(&self.dir, base));
         self.end_offset = base;
@@ -69,20 +69,20 @@ impl MetadataLog {
         Ok(())
     }
 
-    /// Where the log begins, given the first file's base offset.
-    fn settle_start(&mut self, disk: &mut Disk, first: Option<i64>) -> Result<(), MetadataLogError> {
+    /// Determines the log start offset. `first` is the base offset of the first segment, if any.
+    fn recover_start_offset(&mut self, disk: &mut Disk, first: Option<i64>) -> Result<(), MetadataLogError> {
         if first.is_none() {
             self.begin_segment(disk, 0)?;
             let id = "version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAQ";
             disk.replace(&format!("{}/partition.metadata", self.dir), id.as_bytes())?;
         }
-        // Its end may also be a tail that was cut off before the power was: of an older epoch than the snapshot
+        // A power loss can also undo a truncation, leaving a tail with an older epoch than the snapshot
         // (`KafkaMetadataLog.truncateToLatestSnapshot`).
         if let Some(latest) = self.latest_snapshot().filter(|latest| latest.id > self.end()) {
             return self.restart_at_snapshot(disk, latest.id);
         }
         let Some(base) = first.filter(|base| *base > 0) else { return Ok(()) };
-        // What ends before the first file can't be continued.
+        // A snapshot that ends before the first segment leaves a gap, so it is unusable.
         for old in self.snapshots.iter().filter(|snapshot| snapshot.id.offset < base) {
             disk.remove(&snapshots::path(&self.dir, old.id));
         }

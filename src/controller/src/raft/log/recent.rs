@@ -1,20 +1,19 @@
-//! The newest batches of the metadata log at hand: what nearly every read is after. Serves the log; invariant: they are the
-//! end of the log, without a gap.
+//! A cache of the metadata log's latest batches, which serves nearly all reads. It always holds a contiguous suffix of the log.
 
 use bytes::{Bytes, BytesMut};
 use ottla_records::Batch;
 use std::collections::VecDeque;
 
-/// So many of the newest batches are kept at hand, unless they are large.
+/// The maximum number of cached batches.
 const MAX_RECENT_BATCHES: usize = 16;
-/// A batch above this size is read from the disk again.
+/// Batches larger than this are not cached.
 const MAX_RECENT_BYTES: usize = 4096;
 
 /// The newest batches.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RecentBatches(VecDeque<Recent>);
 
-/// A batch as it was appended.
+/// A cached batch.
 #[derive(Clone, Debug)]
 struct Recent {
     last_offset: i64,
@@ -23,12 +22,12 @@ struct Recent {
 }
 
 impl RecentBatches {
-    /// The log was cut, or begins anew.
+    /// Clears the cache after the log is truncated or reset.
     pub(super) fn clear(&mut self) {
         self.0.clear();
     }
 
-    /// A batch was appended.
+    /// Caches an appended batch. An oversized batch clears the cache instead, to avoid a gap.
     pub(super) fn remember(&mut self, batch: Batch) {
         if batch.bytes.len() > MAX_RECENT_BYTES {
             return self.0.clear();
@@ -40,7 +39,7 @@ impl RecentBatches {
         self.0.push_back(Recent { last_offset, base_offset, bytes: batch.bytes });
     }
 
-    /// The batches from the one that holds `offset` on, if they are all at hand.
+    /// Reads from the batch that contains `offset`. Returns `None` on a cache miss.
     pub(super) fn read(&self, offset: i64, max_bytes: u64) -> Option<Bytes> {
         let oldest = self.0.front()?;
         if offset < oldest.base_offset {

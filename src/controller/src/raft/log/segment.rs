@@ -1,5 +1,4 @@
-//! One file of the metadata log, with what has to be known to find a batch in it. Serves the log; invariant: the index names
-//! batches that begin where it says.
+//! A segment of the metadata log, with a sparse in-memory offset index.
 
 use bytes::Bytes;
 use ottla_records::{Batch, Batches};
@@ -9,12 +8,12 @@ use std::sync::Arc;
 /// Bytes between two entries of the index.
 const INDEX_INTERVAL_BYTES: u64 = 4096;
 
-/// A file of batches.
+/// A log segment.
 #[derive(Clone, Debug)]
 pub(super) struct Segment {
-    /// Where it lies.
+    /// The path of the `.log` file.
     pub(super) path: Arc<str>,
-    /// Offset of its first batch, which is in its name.
+    /// The base offset, which is also the file name.
     pub(super) base: i64,
     pub(super) size_bytes: u64,
     /// (base offset, byte position) of a batch every few kilobytes.
@@ -22,18 +21,18 @@ pub(super) struct Segment {
 }
 
 impl Segment {
-    /// An empty one, in the log's directory.
+    /// Creates an empty segment in `dir`, without touching the disk.
     pub(super) fn new(dir: &str, base: i64) -> Segment {
         Segment { path: format!("{dir}/{base:020}.log").into(), base, size_bytes: 0, index: Arc::default() }
     }
 
-    /// Makes its files. Those of Kafka's indexes stay empty: what they would say is kept in memory.
+    /// Creates the segment's files. The index files stay empty, because the index is held in memory.
     pub(super) fn create(&self, disk: &mut Disk) -> Result<(), DiskError> {
         disk.append(&self.path, &[])?;
         self.indexes().iter().try_for_each(|path| disk.replace(path, &[]))
     }
 
-    /// Removes its files.
+    /// Deletes the segment's files.
     pub(super) fn remove(&self, disk: &mut Disk) {
         disk.remove(&self.path);
         for path in self.indexes() {
@@ -46,7 +45,7 @@ impl Segment {
         ["index", "timeindex"].map(|suffix| format!("{name}{suffix}"))
     }
 
-    /// Counts a batch that stands at the end.
+    /// Updates the size and index for an appended batch.
     pub(super) fn count(&mut self, batch: &Batch) {
         let indexed = self.index.last().map_or(0, |(_, position)| position + INDEX_INTERVAL_BYTES);
         if self.index.is_empty() || self.size_bytes >= indexed {
@@ -55,7 +54,8 @@ impl Segment {
         self.size_bytes += batch.bytes.len() as u64;
     }
 
-    /// Whole batches from the one that holds `offset` on: as many as fit into `max_bytes`, at least one, none behind the end.
+    /// Reads whole batches, starting with the one that contains `offset`. Returns up to `max_bytes`, but at least one batch
+    /// unless `offset` is past the end.
     pub(super) fn read(&self, disk: &Disk, offset: i64, max_bytes: u64) -> Bytes {
         let before = self.index.partition_point(|(base, _)| *base <= offset).saturating_sub(1);
         let position = self.index.get(before).map_or(0, |(_, position)| *position);
@@ -77,7 +77,7 @@ impl Segment {
         }
         match start {
             Some(start) => bytes.slice(start as usize..end as usize),
-            // A batch longer than the window: all of the rest has it.
+            // The batch is larger than the read window, so retry without a limit.
             None if max_bytes < u64::MAX / 2 => self.read(disk, offset, u64::MAX / 2),
             None => Bytes::new(),
         }

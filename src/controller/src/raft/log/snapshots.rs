@@ -1,20 +1,20 @@
-//! The snapshots beside the log, and what of both may go (`KafkaMetadataLog.maybeClean`).
+//! Snapshot files and retention of the metadata log (`KafkaMetadataLog.maybeClean`).
 //!
-//! Serves the log. Invariants: what the log does not hold any more is in a snapshot; one snapshot is always kept.
+//! Segments are deleted only when a snapshot covers them, and the latest snapshot is never deleted.
 
 use super::{EpochAndOffset, MetadataLog, MetadataLogError};
 use crate::record::{SnapshotContent, read_snapshot};
 use bytes::Bytes;
 use ottla_world::Disk;
 
-/// A snapshot on the disk: all below `id.offset`, whose last record was written in `id.epoch`.
+/// A snapshot file. It covers all records below `id.offset`, the last of which has epoch `id.epoch`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Snapshot {
-    /// What it stands for.
+    /// The snapshot ID: its end offset and epoch.
     pub id: EpochAndOffset,
-    /// Bytes of the file.
+    /// The file size.
     pub size_bytes: u64,
-    /// Time stamp of the last record it stands for, in milliseconds since 1970.
+    /// The timestamp of the last record covered, in Unix milliseconds.
     pub last_contained_ms: i64,
 }
 
@@ -28,7 +28,7 @@ fn id_of(file_name: &str) -> Option<EpochAndOffset> {
     Some(EpochAndOffset { epoch: epoch.parse().ok()?, offset: offset.parse().ok()? })
 }
 
-/// The whole snapshots in `dir`, oldest first; damaged ones are removed.
+/// Lists the valid snapshots in `dir`, oldest first, and deletes corrupt ones.
 pub(super) fn find(disk: &mut Disk, dir: &str) -> Vec<Snapshot> {
     let prefix = format!("{dir}/");
     let ids: Vec<EpochAndOffset> =
@@ -63,10 +63,11 @@ impl MetadataLog {
         disk.read_all(&path(&self.dir, id))
     }
 
-    /// Writes a snapshot of everything below `id.offset`; one that is there already, or older than the log's start, is none.
+    /// Stores a snapshot of all records below `id.offset`. Returns false, and writes nothing, if it is below the log start
+    /// offset or no newer than an existing snapshot.
     ///
     /// # Errors
-    /// A disk that refuses.
+    /// A disk write fails.
     pub fn store_snapshot(
         &mut self,
         disk: &mut Disk,
@@ -83,8 +84,8 @@ impl MetadataLog {
         Ok(true)
     }
 
-    /// Lets old snapshots go, and with each the log before the next one, while both together are too large or the oldest is
-    /// too old. `now_ms` in milliseconds since 1970.
+    /// Deletes the oldest snapshots, and the segments before the next snapshot, while the retention size or time is exceeded.
+    /// `now_ms` is in Unix milliseconds.
     pub fn clean(&mut self, disk: &mut Disk, now_ms: i64) {
         while let [oldest, next, ..] = self.snapshots[..] {
             let logs: u64 = self.segments.iter().map(|segment| segment.size_bytes).sum();
@@ -98,7 +99,7 @@ impl MetadataLog {
         }
     }
 
-    /// The log begins at a snapshot: older ones go, and the segments that hold nothing but what is before it.
+    /// Advances the log start offset to a snapshot, deleting older snapshots and fully covered segments.
     fn start_at(&mut self, disk: &mut Disk, id: EpochAndOffset) {
         assert!(id.offset >= self.start.offset, "the log's start never goes back");
         for old in self.snapshots.iter().filter(|snapshot| snapshot.id.offset < id.offset) {
@@ -116,10 +117,10 @@ impl MetadataLog {
         }
     }
 
-    /// Forgets the log: it begins anew, empty, at the end of a snapshot that is stored (`truncateToLatestSnapshot`).
+    /// Discards the log and starts an empty one at the end of a stored snapshot (`truncateToLatestSnapshot`).
     ///
     /// # Errors
-    /// A disk that refuses.
+    /// A disk write fails.
     pub fn restart_at_snapshot(&mut self, disk: &mut Disk, id: EpochAndOffset) -> Result<(), MetadataLogError> {
         assert!(self.snapshots.iter().any(|snapshot| snapshot.id == id), "only what a snapshot holds is forgotten");
         for segment in std::mem::take(&mut self.segments) {

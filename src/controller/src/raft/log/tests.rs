@@ -1,4 +1,4 @@
-//! The log on its disk: what is read, cut, damaged and let go.
+//! Tests of metadata log reads, truncation, recovery and retention.
 
 use super::*;
 use crate::record::{MetadataRecord, SnapshotContent, records_batch, write_snapshot};
@@ -18,7 +18,7 @@ fn filled(disk: &mut Disk, epochs: &[i32]) -> MetadataLog {
 }
 
 #[test]
-fn it_comes_back_as_it_was_without_a_torn_tail() {
+fn recovery_truncates_a_torn_tail() {
     let mut disk = Disk::default();
     let log = filled(&mut disk, &[1, 1, 3]);
     disk.append(log.path(), &batch(6, 3)[..40]).unwrap();
@@ -52,7 +52,7 @@ fn epochs_end_where_the_next_one_starts() {
     assert_eq!(log.append(&mut disk, batch(4, 5)), Err(MetadataLogError::Gap { got: 4, end: 2 }));
 }
 
-/// Files of two batches, and no more than about ten batches kept.
+/// Settings with two batches per segment and a retention of about ten batches.
 fn small() -> LogSettings {
     let size = batch(0, 1).len() as u64;
     LogSettings { segment_bytes: 2 * size, retention_bytes: 10 * size, retention_ms: i64::MAX }
@@ -82,7 +82,7 @@ fn files(disk: &Disk) -> Vec<String> {
 }
 
 #[test]
-fn files_are_rolled_read_and_cut() {
+fn segments_are_rolled_read_and_truncated() {
     let mut disk = Disk::default();
     let mut log = with_snapshots(&mut disk);
     assert_eq!(log.segments.len(), 10);
@@ -103,7 +103,7 @@ fn files_are_rolled_read_and_cut() {
 }
 
 #[test]
-fn what_is_in_a_later_snapshot_may_go_and_stays_gone() {
+fn size_retention_advances_the_log_start_durably() {
     let mut disk = Disk::default();
     let mut log = with_snapshots(&mut disk);
     log.clean(&mut disk, 0);
@@ -125,7 +125,7 @@ fn what_is_in_a_later_snapshot_may_go_and_stays_gone() {
 }
 
 #[test]
-fn age_lets_snapshots_go_too_but_never_the_last() {
+fn time_retention_keeps_the_latest_snapshot() {
     let mut disk = Disk::default();
     let mut log = with_snapshots(&mut disk);
     log.settings = LogSettings { retention_bytes: u64::MAX, retention_ms: 100, ..small() };
@@ -138,7 +138,7 @@ fn age_lets_snapshots_go_too_but_never_the_last() {
 }
 
 #[test]
-fn a_damaged_snapshot_falls_back_as_far_as_the_log_reaches() {
+fn corrupt_snapshot_falls_back_to_an_older_one_if_retained() {
     let mut disk = Disk::default();
     with_snapshots(&mut disk);
     let newest = snapshots::path(DIR, EpochAndOffset { epoch: 2, offset: 30 });
@@ -155,7 +155,7 @@ fn a_damaged_snapshot_falls_back_as_far_as_the_log_reaches() {
 }
 
 #[test]
-fn a_log_that_ends_before_its_snapshot_begins_anew_there() {
+fn log_behind_its_snapshot_is_reset() {
     let mut disk = Disk::default();
     let mut log = with_snapshots(&mut disk);
     log.clean(&mut disk, 0);
